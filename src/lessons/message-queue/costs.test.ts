@@ -1,4 +1,4 @@
-/** What the expert text says that a job costs, counted: messages, by the size of the batch, and time. */
+/** Checks the reference's numbers for messages, latency, and throughput. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -13,8 +13,8 @@ function played(seconds: number, ...lines: readonly string[]): Run {
   return run;
 }
 
-/** What a reading of the queue says at the end. */
-function reading(run: Run, id: string): number {
+/** Returns the final value of one of the queue's metrics. */
+function metricOf(run: Run, id: string): number {
   const metricValues = scenario.metrics[0]!.read(run.world.metrics[0], run.world);
   return metricValues.find((metric) => metric.id === id)!.value!;
 }
@@ -26,7 +26,7 @@ function logsNamed(run: Run, eventName: string) {
 }
 
 test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) => {
-  // Jobs are stored while no worker can ask; then one worker takes all of them, in full batches.
+  // The jobs are queued while the workers are cut off. Then one worker takes them in full batches.
   const lines = ["seed 1", "set workload off", "set capacity 12", `set batch ${batch}`];
   const away = ["w1", "w2", "w3"].map((worker) => `at 10ms cut ${worker}-broker`);
   const jobs = Array.from({ length: 8 }, () => "at 20ms client p1 send job");
@@ -50,7 +50,7 @@ test.each([1, 2, 4])("a job in a batch of %d costs 3 + 2 / B messages", (batch) 
   expect((others.length + polls.length) / 8).toBe(3 + 2 / batch);
 });
 
-test("a job takes two delays and the work with an idle worker, and a timeout more when it crashes", () => {
+test("a job takes two delays and the work with an idle worker, plus a timeout if the worker crashes", () => {
   for (let seed = 1; seed <= 20; seed++) {
     const opens = [`seed ${seed}`, "set workload off", "at 1s client p1 send job"];
     const took = (run: Run): number => (logsNamed(run, "done")[0]!.time - SECOND) / MILLISECOND;
@@ -67,16 +67,24 @@ test("a job takes two delays and the work with an idle worker, and a timeout mor
 test.each([
   ["batches of 1", 2.9, 3, ["set batch 1"]],
   ["batches of 4", 3.4, 3.5, ["set batch 4"]],
-  ["room for them", 3.8, 3.9, ["set batch 4", "set visibility 6s", "set capacity 12"]],
-])("in a rush three workers with %s do %d to %d jobs a second", (_, low, high, parameters) => {
-  for (const seed of [1, 2, 3]) {
-    const run = played(60, `seed ${seed}`, "set workload rush", ...parameters);
-    expect(reading(run, "done") / 60, `seed ${seed}`).toBeGreaterThan(low);
-    expect(reading(run, "done") / 60, `seed ${seed}`).toBeLessThan(high);
-  }
-});
+  [
+    "batches of 4 and a larger queue",
+    3.8,
+    3.9,
+    ["set batch 4", "set visibility 6s", "set capacity 12"],
+  ],
+])(
+  "under heavy traffic, three workers with %s do %d to %d jobs per second",
+  (_, low, high, parameters) => {
+    for (const seed of [1, 2, 3]) {
+      const run = played(60, `seed ${seed}`, "set workload rush", ...parameters);
+      expect(metricOf(run, "done") / 60, `seed ${seed}`).toBeGreaterThan(low);
+      expect(metricOf(run, "done") / 60, `seed ${seed}`).toBeLessThan(high);
+    }
+  },
+);
 
-test("without dead letters, poison takes all workers for ever; with them, work goes on", () => {
+test("poison messages block every worker unless they are dead-lettered", () => {
   for (const seed of [1, 2, 3]) {
     const doneLate = (...rules: readonly string[]): number => {
       const run = played(80, `seed ${seed}`, ...rules, "set poison 0.33");

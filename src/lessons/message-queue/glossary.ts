@@ -8,19 +8,19 @@ export const terms: readonly Term[] = [
     term: "message broker",
     also: ["broker", "work queue"],
     about: TOPIC,
-    eli5: "Rosa at the rail: she takes orders from the waiters and gives them to the cooks.",
+    eli5: "Rosa, who takes orders from the waiters and hands them to the cooks.",
     expert:
-      "A server that keeps messages between those who send and those who receive, so that neither needs the other to be there, or to be as fast.",
+      "A server that stores messages between senders and receivers, so that they don’t have to run at the same time or at the same speed.",
     related: ["acknowledgement", "backpressure"],
   },
   {
     id: "acknowledgement",
-    term: "acknowledgement",
+    term: "acknowledgment",
     also: ["ack", "basic.ack", "publisher confirm"],
     about: TOPIC,
-    eli5: "“Mine now”, says Rosa to the waiter. The cook’s bell says: “Done, you may take it down.”",
+    eli5: "Rosa’s nod to a waiter, or a cook’s bell. It means, “You can forget about this one.”",
     expert:
-      "The message that moves responsibility: the one that gets it may forget the job. From broker to producer a publisher confirm, from worker to broker the permission to delete (SQS: DeleteMessage).",
+      "A message that transfers responsibility, so that its receiver can forget the job. From broker to producer, it’s a publisher confirm. From worker to broker, it’s permission to delete (DeleteMessage in SQS).",
     related: ["message-broker", "visibility-timeout", "outcome-unknown"],
   },
   {
@@ -28,9 +28,9 @@ export const terms: readonly Term[] = [
     term: "visibility timeout",
     also: ["in flight", "redelivery"],
     about: TOPIC,
-    eli5: "The egg timer beside a slip that a cook has taken. When it rings and no bell has, the slip is turned face up again.",
+    eli5: "Rosa’s egg timer. If it rings before the cook’s bell does, she hands out the order again.",
     expert:
-      "How long a received message is hidden from other receivers. It is a lease on the message that ends by itself, and a failure detector for workers that guesses by time.",
+      "How long a delivered message stays hidden from other consumers. It acts as a lease on the message and as a timeout-based failure detector for the worker.",
     related: ["acknowledgement", "lease", "receipt-handle"],
   },
   {
@@ -38,9 +38,9 @@ export const terms: readonly Term[] = [
     term: "receipt handle",
     also: ["delivery tag"],
     about: TOPIC,
-    eli5: "The number on the egg timer. A bell with the number of an earlier timer counts for nothing.",
+    eli5: "The number on Rosa’s egg timer. A bell for an older timer doesn’t count.",
     expert:
-      "Names one receive of one message. An acknowledgement bears it; one that belongs to an earlier receive does not delete.",
+      "Identifies one delivery of one message. An ack with the handle of an earlier delivery doesn’t delete the message.",
     related: ["visibility-timeout"],
   },
   {
@@ -48,9 +48,9 @@ export const terms: readonly Term[] = [
     term: "poison message",
     also: ["poison pill", "poison"],
     about: TOPIC,
-    eli5: "A slip that nobody can read. Each worker who tries stands there until they give up.",
+    eli5: "An order that no one can read. Every cook who tries gets stuck.",
     expert:
-      "A message whose processing fails every time, so that at-least-once delivery repeats it without end.",
+      "A message whose processing always fails, so at-least-once delivery would repeat it forever.",
     related: ["dead-letter-queue"],
   },
   {
@@ -58,9 +58,9 @@ export const terms: readonly Term[] = [
     term: "dead-letter queue",
     also: ["DLQ", "dead letter", "maxReceiveCount", "delivery limit"],
     about: TOPIC,
-    eli5: "The chef’s box: slips that were tried three times lie there until somebody looks at them.",
+    eli5: "Rosa’s problem box. An order goes in after three tries and waits for the boss.",
     expert:
-      "Where messages go that were received maxReceiveCount times without being acknowledged. It bounds what poison costs, and leaves it to people.",
+      "Holds messages that were delivered maxReceiveCount times without an ack. It limits the cost of poison messages and leaves them for a person to inspect.",
     related: ["poison-message"],
   },
   {
@@ -68,9 +68,9 @@ export const terms: readonly Term[] = [
     term: "backpressure",
     also: ["flow control"],
     about: TOPIC,
-    eli5: "“Not now”: a full rail makes the waiters wait, and the guests with them.",
+    eli5: "“Not now!” When the board is full, the waiters have to wait.",
     expert:
-      "A part that cannot keep up slows down the part before it, instead of growing a buffer. Here: a bounded queue that refuses with basic.nack.",
+      "An overloaded component slows down its senders instead of growing its buffer. Here, a bounded queue rejects new jobs with basic.nack.",
     related: ["message-broker"],
   },
 ];

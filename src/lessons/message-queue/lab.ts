@@ -29,7 +29,15 @@ export const lab: LabGuide = {
       text: {
         five: "Rosa takes an order off her board as soon as she hands it over. If that cook never bakes it, the order is gone.",
         student:
-          "The broker deletes each job as it hands it out. If the worker crashes or the message is lost, nobody does that job.",
+          "The broker deletes each job as it hands it out. If the worker crashes or the message is lost, no one does that job.",
+      },
+    },
+    {
+      settings: { "dead-letter": "off" },
+      text: {
+        five: "Rosa has lost her problem box. An order that no one can read goes back to the cooks again and again.",
+        student:
+          "Without a [dead-letter queue](term:dead-letter-queue), an unacknowledged job is redelivered forever. A poison message ties up a worker every time.",
       },
     },
     {
@@ -46,6 +54,8 @@ export const lab: LabGuide = {
         five: "If Rosa doesn’t hear that a pizza is done, she hands out the order again when her timer rings. The guest might get two.",
         student:
           "An unacknowledged job is redelivered after its [visibility timeout](term:visibility-timeout). If only the acknowledgment was lost, the job is done twice. A producer that’s cut off keeps resending.",
+        expert:
+          "The visibility timeout is a lease without fencing. The broker ignores an ack with an old [receipt handle](term:receipt-handle), but it can’t undo that worker’s side effects.",
       },
     },
     {
@@ -54,6 +64,8 @@ export const lab: LabGuide = {
         five: "When Rosa’s board is full, she says, “Not now,” and the waiter has to wait for a free spot.",
         student:
           "The queue absorbs short bursts. When it’s full, the broker applies [backpressure](term:backpressure): it rejects new jobs, and producers wait before trying again.",
+        expert:
+          "With [backpressure](term:backpressure), the broker nacks jobs beyond its capacity. By Little’s law, that bounds an accepted job’s wait at about the capacity divided by the service rate.",
       },
     },
     {
@@ -83,9 +95,9 @@ export const lab: LabGuide = {
     {
       done: "rule ack-after-work off",
       text: {
-        five: "Turn off “ack after work,” then put a cook to sleep during the next pizza. Where does the order go?",
+        five: "Turn off “Ack after work,” then put a cook to sleep during the next pizza. Where does the order go?",
         student:
-          "Turn off “ack after work,” then crash a worker during its next job. Does anyone finish that job?",
+          "Turn off “Ack after work,” then crash a worker during its next job. Does anyone finish that job?",
       },
     },
   ],

@@ -7,7 +7,7 @@ import { scenario } from "./scenario.ts";
 
 const FAULT_DURATION = 8 * SECOND;
 
-/** One of a knob's values. */
+/** Returns one of a parameter's values. */
 function value(id: string, which: number): string {
   const { values } = scenario.parameters.find((parameter) => parameter.id === id)!;
   return values[which % values.length]!.value;
@@ -15,7 +15,7 @@ function value(id: string, which: number): string {
 
 testLesson(scenario, {
   lasts: FAULT_DURATION,
-  // Over some seeds, each with each.
+  // The seeds cycle through combinations of settings.
   settings: (seed) => ({
     visibility: value("visibility", seed),
     batch: value("batch", Math.floor(seed / 3)),
@@ -25,7 +25,7 @@ testLesson(scenario, {
   }),
   quietFrom: FAULT_DURATION,
   recovered(run, seed) {
-    // Poison takes three timeouts to be put aside; all the more where it holds up a batch.
+    // A poison message needs three timeouts to be dead-lettered, and longer if it delays a batch.
     const calm = FAULT_DURATION + 2 * scenario.recovery;
     while (run.time < calm && queueOf(run.world).length > 0)
       expect(violatedInvariant(run, run.time + SECOND), `seed ${seed}`).toBe(null);

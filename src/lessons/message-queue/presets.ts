@@ -1,4 +1,4 @@
-/** What goes wrong with a job that is handed over now, as lines of script. */
+/** Scripts that make something go wrong with a job. */
 import { ifFound, MILLISECOND, definePresets, soon, type NodeId, type World } from "#sdk";
 import { pollsOf, WORKER } from "../../protocols/message-queue/selectors.ts";
 import { presetTexts } from "./text.ts";
@@ -6,36 +6,36 @@ import { presetTexts } from "./text.ts";
 export const SENDS = "client p1 send job";
 export const SENDS_POISON = "client p1 send poison";
 
-/** A request that ends so soon may be replaced by the next one before a job comes. */
+/** A poll that expires within this time might be replaced before a job arrives. */
 const SOON = 400 * MILLISECOND;
 
-/** The worker that gets the next job, if that is sent now and arrives; null while that is not certain. */
+/** Returns the worker that would get a job sent now, or null if that's uncertain. */
 export function nextWorker(world: World): NodeId | null {
   const [first] = pollsOf(world);
   return first !== undefined && first.until > world.time + SOON ? first.worker : null;
 }
 
 /**
- * A job goes out to the next worker. It is there after 300 to 400 ms and takes 500 to 800: so many ms after it is sent, it is in the
- * worker's hands.
+ * The time after sending at which a job is sure to be in progress. It reaches the worker in 300 to 400 ms and takes
+ * 500 to 800 ms.
  */
 const MID_JOB_MS = 550;
 
-/** The worker crashes with the job in its hands. Somebody else gets it when the visibility timeout is over; the worker comes back. */
+/** Crashes the next worker in the middle of its job, and restarts it after the visibility timeout. */
 export const crashMidJob = ifFound(nextWorker, (worker, world) => [
   SENDS,
   soon(world, MID_JOB_MS, `crash ${worker}`),
   soon(world, 4_500, `restart ${worker}`),
 ]);
 
-/** The worker does the job, and its acknowledgement is lost. */
+/** Loses the ack for the next worker's job. */
 export const ackLost = ifFound(nextWorker, (worker, world) => [
   SENDS,
   soon(world, MID_JOB_MS, `cut ${worker}>broker`),
   soon(world, 1_600, `heal ${worker}>broker`),
 ]);
 
-/** A worker with a job in its hands, the first by name; null while there is none. */
+/** Returns the first worker that's busy, or null. */
 function busyWorker({ nodes }: World): NodeId | null {
   return (
     nodes.find(({ status, stateName }) => status === "up" && stateName === "working")?.spec.id ??
@@ -43,7 +43,7 @@ function busyWorker({ nodes }: World): NodeId | null {
   );
 }
 
-// A node that is busy loses what it holds; while nobody is, a job is sent to somebody who will be.
+// If no worker is busy, the first two presets send a job first.
 export const faultPresets = definePresets(presetTexts, {
   "crash-worker"(world) {
     const busy = busyWorker(world);

@@ -1,4 +1,4 @@
-/** A work queue: two producers who hand jobs over, a broker who keeps them, and workers who do them. */
+/** A work queue with two producers, one broker, and several workers. */
 import {
   nodeGroup,
   lesson,
@@ -13,7 +13,7 @@ import {
 } from "#sdk";
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
-import { queueInvariants } from "../../protocols/message-queue/invariants.ts";
+import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
   JOB,
@@ -23,7 +23,7 @@ import {
 } from "../../protocols/message-queue/producer.ts";
 import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
-import { queueLegend, queueRenderers } from "../../protocols/message-queue/view.ts";
+import { queueRenderers } from "../../protocols/message-queue/view.ts";
 import { workerNode, type WorkerConfig } from "../../protocols/message-queue/worker.ts";
 import { BROKER, PRODUCER, WORKER } from "../../protocols/message-queue/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -57,19 +57,11 @@ const producer: ProducerConfig = {
   backoff: 800 * MILLISECOND,
 };
 
-const THREE_WORKERS: readonly Position[] = [
-  { x: 0.79, y: 0.1 },
-  { x: 0.91, y: 0.4 },
-  { x: 0.79, y: 0.69 },
-];
+const COOKS = ["Max", "Lulu", "Otis", "Nina", "Theo", "Ruby", "Hugo", "Cleo", "Finn"];
 
-/** Workers stand in a zigzag to the right of the broker. */
+/** Returns a worker's position in a row below the broker. More than five workers alternate between two rows. */
 function workerPosition(i: number, count: number): Position {
-  if (count === THREE_WORKERS.length) return THREE_WORKERS[i]!;
-  return {
-    x: i % 2 === 0 ? 0.74 : 0.91,
-    y: 0.4 + Math.min(0.3, 0.64 / (count - 1)) * (i - (count - 1) / 2),
-  };
+  return { x: (i + 0.5) / count, y: count > 5 && i % 2 === 0 ? 0.72 : 0.9 };
 }
 
 function withWorkers(count: number) {
@@ -84,17 +76,37 @@ function withWorkers(count: number) {
       closes: { to: "broker", message: { type: "ConnectionClosed" } },
     }),
   ];
-  const layout: Readonly<Record<NodeId, Position>> = {
-    p1: { x: 0.12, y: 0.22 },
-    p2: { x: 0.12, y: 0.6 },
-    broker: { x: 0.45, y: 0.4 },
-    ...Object.fromEntries(ids.map((id, i) => [id, workerPosition(i, count)])),
+  const byWorker = <T>(valueOf: (i: number) => T): Record<NodeId, T> =>
+    Object.fromEntries(ids.map((id, i) => [id, valueOf(i)]));
+  const workers = byWorker((i) => workerPosition(i, count));
+  return {
+    nodes,
+    layout: {
+      p1: { x: 0.08, y: 0.25 },
+      p2: { x: 0.92, y: 0.25 },
+      broker: { x: 0.5, y: 0.25 },
+      ...workers,
+    },
+    portrait: {
+      p1: { x: 0.2, y: 0.06 },
+      p2: { x: 0.8, y: 0.06 },
+      broker: { x: 0.5, y: 0.46 },
+      ...workers,
+    },
+    names: { p1: "Web 1", p2: "Web 2", broker: "Broker", ...byWorker((i) => `Worker ${i + 1}`) },
+    childNames: {
+      p1: "Wally",
+      p2: "Wanda",
+      broker: "Rosa",
+      DLQ: "Box",
+      ...byWorker((i) => COOKS[i]!),
+    },
   };
-  return { nodes, layout };
 }
 
 export const scenario = lesson({
   id: "message-queue",
+  version: 2,
   ...withWorkers(3),
   variant: ({ workers }) => withWorkers(numberOf(workers)),
   links: (from, to) =>
@@ -102,13 +114,13 @@ export const scenario = lesson({
   parameters,
   lab,
   rules,
-  monitors: [...queueInvariants, jobsAccepted(producer, broker)],
+  monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
   metrics: [queueTally, jobs],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],
   renderers: queueRenderers,
-  legend: queueLegend,
+  legend: [],
   presets: faultPresets,
   recovery: 25 * SECOND,
   counterexamples,

@@ -2,63 +2,51 @@
 import { integerRange, type Parameter, type Rule } from "#sdk";
 import { ACK_AFTER_WORK, BACKPRESSURE, DEAD_LETTER } from "../../protocols/message-queue/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: ACK_AFTER_WORK,
-    label: "ack after work",
-    eli5: "A cook rings the bell when the pizza is baked, and only then Rosa takes the slip down. If she takes it down as she hands it over, and the cook falls asleep, the order has vanished.",
+    label: "Ack after work",
+    eli5: "Rosa keeps an order on her board until the cook rings the bell. Without this, the order vanishes if the cook falls asleep.",
     expert:
-      "A worker acknowledges a job when it has been done. Off: the broker deletes a job as it hands it out; a crash of the worker, a failure or a lost message loses it.",
-    source: "AMQP 0-9-1, basic.ack and no-ack; RabbitMQ, acknowledgement modes",
+      "A worker acknowledges a job after finishing it. With this off, the broker deletes each job on delivery, so a crash, a failure, or a lost message loses the job.",
+    source: "AMQP 0-9-1, basic.ack and no-ack; RabbitMQ, acknowledgment modes",
     realWorld:
-      "Sidekiq’s basic fetch takes a job off Redis with BRPOP: if the process crashes while it works, the job is lost for ever (its wiki, 2018); super_fetch of Sidekiq Pro keeps it there. Celery acknowledges early unless task_acks_late is set.",
+      "Sidekiq’s basic fetch pops a job from Redis with BRPOP, so a crash during the job loses it (Sidekiq wiki, 2018). Sidekiq Pro’s super_fetch keeps it in Redis. Celery acknowledges early unless task_acks_late is set.",
   },
   {
     id: DEAD_LETTER,
-    label: "dead letter",
-    eli5: "A slip that has been tried three times goes into the chef’s box. Without the box, a slip that nobody can read comes round for ever and keeps the cooks busy.",
+    label: "Dead-letter queue",
+    eli5: "After three tries, an order goes in the problem box. Without the box, an order that no one can read keeps the cooks busy forever.",
     expert:
-      "A message that has been received maxReceiveCount times and not acknowledged is moved to a dead-letter queue. Off: it is redelivered without end, ahead of younger ones, and holds a worker each time.",
+      "A message moves to the dead-letter queue after maxReceiveCount unacknowledged deliveries. With this off, it’s redelivered forever, ahead of newer messages.",
     source: "Amazon SQS, redrive policy; RabbitMQ, quorum queues: delivery limit",
     realWorld:
-      "RabbitMQ’s quorum queues have a default limit of 20 deliveries since 4.0 (2024); before, one had to set it. Lambda by default hands a whole batch of SQS messages out again when one of them fails, so that good ones are counted down with the bad one.",
+      "RabbitMQ’s quorum queues have had a default limit of 20 deliveries since version 4.0 (2024). By default, Lambda retries a whole SQS batch when one message fails, so good messages use up their attempts too.",
   },
   {
     id: BACKPRESSURE,
-    label: "backpressure",
-    eli5: "When all clips are full, Rosa says “not now”, and the waiter waits. Without it she squeezes on whatever comes, until the rail falls off the wall.",
+    label: "Backpressure",
+    eli5: "When the board is full, Rosa says, “Not now.” Without this, she keeps pinning up orders until the board falls off the wall.",
     expert:
-      "At its bound the broker refuses with basic.nack, and the producer keeps the job and backs off. Off: it accepts everything, its memory grows with the difference of the two rates, and it falls over, again and again.",
+      "A full broker rejects jobs with basic.nack, and the producer backs off. With this off, it accepts everything and repeatedly runs out of memory under overload.",
     source: "RabbitMQ, queue length limit: reject-publish; memory alarms",
     realWorld:
-      "RabbitMQ blocks connections that publish when memory passes a watermark, in order not to be killed by the system. A RabbitMQ queue with a length limit and no overflow setting drops its oldest messages instead of refusing the newest.",
+      "RabbitMQ blocks publishers when its memory passes a watermark, so that the operating system won’t kill it. A queue with a length limit and no overflow setting drops its oldest messages instead of rejecting new ones.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "visibility",
     label: "Visibility timeout",
-    help: "How long a job that was handed out is kept from others. It counts from the next receive on.",
+    help: "How long a delivered job stays hidden from other workers. A change applies from the next delivery.",
     values: [
-      {
-        value: "3s",
-        label: "3 s",
-        help: "Longer than a job and its two messages take, and than a worker tries at most.",
-      },
-      {
-        value: "1s",
-        label: "1 s",
-        help: "About as long as a job and its two messages take: some acknowledgements come too late.",
-      },
+      { value: "3s", label: "3 s", help: "Long enough for any single job." },
+      { value: "1s", label: "1 s", help: "Barely enough, so some acks arrive too late." },
       {
         value: "6s",
         label: "6 s",
-        help: "Room for a batch of four. What a dead worker held waits twice as long.",
+        help: "Enough for a batch of four, but a crashed worker’s jobs wait longer.",
       },
     ],
     range: { min: "100ms", max: "60s" },
@@ -66,7 +54,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "batch",
     label: "Batch size",
-    help: "How many jobs a worker takes at once. It does them one after the other; their timeout began when it got them.",
+    help: "How many jobs a worker takes per poll. It does them one at a time, but their timeouts all start together.",
     values: [
       { value: "1", label: "1 job" },
       { value: "2", label: "Up to 2 jobs" },
@@ -77,7 +65,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "capacity",
     label: "Queue capacity",
-    help: "How many jobs the queue may hold, ready and in flight. The broker’s memory holds 14.",
+    help: "How many jobs the queue can hold, including those in flight. The broker has enough memory for 14.",
     values: [
       { value: "8", label: "8 jobs" },
       { value: "4", label: "4 jobs" },
@@ -99,10 +87,10 @@ export const parameters: readonly Parameter[] = [
   {
     id: "workload",
     label: "Automatic requests",
-    help: "How often producers think of a job by themselves: about 1.3 a second together, as often as the broker lets them, or never.",
+    help: "How often the producers create jobs. Normal traffic is about 1.3 jobs per second in total.",
     values: [
       { value: "on", label: "Normal" },
-      { value: "rush", label: "Heavy", help: "More than three workers can do." },
+      { value: "rush", label: "Heavy", help: "More than three workers can handle." },
       { value: "off", label: "Off" },
     ],
   },
@@ -116,31 +104,31 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The label and help text of each preset, by ID. */
 export const presetTexts = {
   "crash-worker": {
     label: "Crash a worker",
     key: "K",
-    help: "A worker crashes with a job in its hands, and comes back some seconds later.",
+    help: "A worker crashes in the middle of a job and restarts a few seconds later.",
   },
   "lose-ack": {
     label: "Lost acknowledgment",
     key: "L",
-    help: "A worker does its job, and its acknowledgement does not reach the broker.",
+    help: "A worker finishes its job, but its ack never reaches the broker.",
   },
   "long-pause": {
     label: "Pause a worker",
     key: "W",
-    help: "A worker stands still for five seconds, longer than the visibility timeout as the lesson opens, and goes on where it was.",
+    help: "A worker pauses for five seconds, which is longer than the default visibility timeout.",
   },
   poison: {
     label: "Poison message",
     key: "O",
-    help: "Producer p1 hands over a job that nobody can do.",
+    help: "A producer sends a job that no worker can do.",
   },
   rush: {
     label: "Traffic spike",
     key: "R",
-    help: "Producers think ten times as fast, which is more than three workers can do; once more, and it is calm again.",
+    help: "The producers create jobs faster than three workers can do them. Select this again to end the spike.",
   },
 };

@@ -1,4 +1,4 @@
-/** What the broker hands to workers that are down, and what a job that is not acknowledged comes to. */
+/** Tests how the broker handles crashed workers and unacknowledged jobs. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -19,7 +19,7 @@ function logsNamed(run: Run, eventName: string) {
     .filter((event) => event.type === "log" && event.data.name === eventName);
 }
 
-test("no job is handed to workers that are down, nor dead-lettered without having been tried", () => {
+test("a job isn't delivered or dead-lettered while every worker is down", () => {
   const crashes = ["w1", "w2", "w3"].map((worker) => `at 500ms crash ${worker}`);
   const run = played(9, "seed 1", "set visibility 1s", ...crashes, "at 1s client p1 send job");
   expect(logsNamed(run, "accepted")).toHaveLength(1);
@@ -27,10 +27,10 @@ test("no job is handed to workers that are down, nor dead-lettered without havin
   expect(logsNamed(run, "dead-lettered")).toEqual([]);
 });
 
-test("without acknowledgements a job is done at most once, whatever is lost", () => {
+test("without acks, a job is done at most once, whatever is lost", () => {
   for (let seed = 1; seed <= 40; seed++) {
     const jobs = Array.from({ length: 6 }, (_, i) => `at ${1 + i / 2}s client p1 send job`);
-    // The way from producer to broker stays whole: a lost confirm makes a second copy.
+    // The producer's link is reliable, because a lost confirm would create a second copy.
     const lossy = ["w1", "w2", "w3"].map((worker) => `at 500ms loss ${worker}-broker 40%`);
     const run = played(20, `seed ${seed}`, "rule ack-after-work off", ...lossy, ...jobs);
     const done = logsNamed(run, "done").map(
@@ -52,7 +52,7 @@ test("visibility timeouts do not depend on the wall clock", () => {
   expect(logsNamed(run, "deleted")).toHaveLength(1);
 });
 
-test("a producer that has lost its disk gives no job a name that was given before", () => {
+test("a producer that loses its disk doesn't reuse a job ID", () => {
   const job = "client p1 send job";
   const run = played(
     9,

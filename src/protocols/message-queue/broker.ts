@@ -1,17 +1,17 @@
 /**
- * A queue between those who have work and those who do it. A producer's job is the broker's from the moment at which it is on disk and
- * acknowledged; it stays the broker's until a worker acknowledges that it is done. What is handed out is not taken away: it is invisible to
- * others for the visibility timeout, and a node that has not acknowledged it by then has lost it to the next who asks. So every job is done at
- * least once, and sometimes twice. A job that comes back too often is put aside into a dead-letter queue, and a full queue takes no more.
+ * The broker keeps each job on disk from the time it acknowledges the producer until a worker acknowledges the job. A
+ * delivered job is hidden from other workers for the visibility timeout and is then redelivered, so every job is done
+ * at least once. A job that is delivered too often moves to a dead-letter queue, and a full queue rejects new jobs.
  *
- * This variant receives as Amazon SQS does (long polling, a receipt handle for each receive, `maxReceiveCount`) and is bounded as RabbitMQ
- * is (`max-length` with `reject-publish`). Everything is on disk before it is answered; only the requests that wait are in memory.
+ * Delivery follows Amazon SQS (long polling, receipt handles, and `maxReceiveCount`), and the length limit follows
+ * RabbitMQ (`max-length` with `reject-publish`). Only the workers' pending requests are kept in memory.
  */
-import { listProtocol, type Received, type BootEvent } from "#sdk";
+import { protocol, ruleOn, type Received, type BootEvent } from "#sdk";
 import type {
+  ConnectionClosed,
   ConsumerAck,
   PublisherAck,
-  PublisherNack,
+  ReceiveMessage,
   QueueMessage,
   SendMessage,
 } from "./messages.ts";
@@ -19,19 +19,21 @@ import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
 import { exhausted, firstDue, nextOffer, type BrokerContext, type StoredMessage } from "./state.ts";
 
-const builder = listProtocol<
-  BrokerContext,
-  typeof logEvents,
+const { machine, action } = protocol<
   QueueMessage,
+  typeof logEvents,
+  BrokerContext,
   Exclude<QueueMessage, PublisherAck>
 >()({
+  initialContext: state.initialContext,
+  durable: ["queue", "dead", "next"],
   guards: {
-    "backpressure: full": (broker) =>
-      broker.settings.rules[state.BACKPRESSURE] !== false && state.isFull(broker),
+    "queue is full": (broker) =>
+      ruleOn(broker.settings, state.BACKPRESSURE) && state.isFull(broker),
     "out of memory": ({ queue, config }) => queue.length >= config.memory,
-    "the latest receipt": (broker, ack: ConsumerAck) => state.acknowledged(broker, ack) !== null,
-    "dead-letter: received too often": (broker) => exhausted(broker) !== null,
-    "a job is ready and a worker asks": (broker, input: state.ClockInput) =>
+    "has the latest handle": (broker, ack: ConsumerAck) => state.acknowledged(broker, ack) !== null,
+    "delivered too often": (broker) => exhausted(broker) !== null,
+    "a job and a worker are ready": (broker, input: state.ClockInput) =>
       nextOffer(broker, input) !== null,
     "something is in flight": (broker) => firstDue(broker) !== null,
     "nothing is in flight": (broker) => firstDue(broker) === null,
@@ -42,109 +44,117 @@ const builder = listProtocol<
     recovery: ({ config }) => config.recovery,
   },
 });
-const { assign, log, send } = builder;
-
-const persist = builder.persist(({ queue, dead, next }) => ({ queue, dead, next }));
-
-/** Answers a producer. */
-const reply = (type: "basic.ack" | "basic.nack") =>
-  builder.reply(
-    (_, { body }: Received<SendMessage>) =>
-      ({ type, job: body.id }) as PublisherAck | PublisherNack,
-  );
-
-/** What became of a job that was sent. */
-const logSent = (outcome: "accepted" | "rejected" | "fell-over") =>
-  log(outcome, ({ queue }, { from, body }: Received<SendMessage>) => ({
-    job: body.id,
-    from,
-    depth: queue.length,
-  }));
 
 const sizes = ({ queue, dead }: BrokerContext) => ({ depth: queue.length, dead: dead.length });
 
 const idsOf = (messages: readonly StoredMessage[]) =>
   messages.map(({ body }) => body.id).join(", ");
 
-const moveToDeadLetter = {
-  guard: "dead-letter: received too often",
-  actions: [
-    log("dead-lettered", (broker) => {
-      const { body, receiveCount } = exhausted(broker)!;
-      return { job: body.id, poison: body.poison, receives: receiveCount };
-    }),
-    assign(state.deadLetter),
-    persist,
-  ],
-} as const;
+const sentData = ({ queue }: BrokerContext, { from, body }: Received<SendMessage>) => ({
+  job: body.id,
+  from,
+  depth: queue.length,
+});
 
+// The disk is empty only on the first boot.
+const logRestart = action((node, { input }: BootEvent) => {
+  if (Object.keys(input.disk).length > 0) node.log("woke", sizes(node.context));
+});
+
+const accept = action((node, request: Received<SendMessage>) => {
+  node.assign(state.accept(node.context, request));
+  node.reply({ type: "basic.ack", job: request.body.id });
+  node.log("accepted", sentData(node.context, request));
+});
+
+const reject = action((node, request: Received<SendMessage>) => {
+  node.reply({ type: "basic.nack", job: request.body.id });
+  node.log("rejected", sentData(node.context, request));
+});
+
+const runOutOfMemory = action((node, request: Received<SendMessage>) => {
+  node.log("out-of-memory", sentData(node.context, request));
+  node.assign({ polls: [] });
+});
+
+const logRecovery = action((node) => node.log("woke", sizes(node.context)));
+
+const addPoll = action((node, request: Received<ReceiveMessage>) =>
+  node.assign(state.addPoll(node.context, request)),
+);
+
+const dropPolls = action((node, event: Received<ConnectionClosed>) =>
+  node.assign(state.dropPolls(node.context, event)),
+);
+
+const deleteJob = action((node, ack: Received<ConsumerAck>) => {
+  node.assign(state.remove(node.context, ack));
+  node.log("deleted", { job: ack.job, worker: ack.from, left: node.context.queue.length });
+});
+
+const ignoreAck = action((node, { job, from }: Received<ConsumerAck>) => {
+  const { queue, dead } = node.context;
+  const isThisJob = ({ body }: StoredMessage) => body.id === job;
+  const why = queue.some(isThisJob) ? "again" : dead.some(isThisJob) ? "dead" : "gone";
+  node.log("ack-ignored", { job, worker: from, why });
+});
+
+const deadLetter = action((node) => {
+  const { body, receiveCount } = exhausted(node.context)!;
+  node.log("dead-lettered", { job: body.id, poison: body.poison, receives: receiveCount });
+  node.assign(state.deadLetter(node.context));
+});
+
+const deliver = action((node) => {
+  const { settings } = node.context;
+  const { worker, messages } = nextOffer(node.context, node)!;
+  const deliveries = messages.map((message) => state.deliveryOf(message, settings));
+  node.send(worker, { type: "ReceiveMessageResult", messages: deliveries });
+  node.log("handed-out", {
+    worker,
+    jobs: idsOf(messages),
+    count: messages.length,
+    receives: Math.max(...messages.map(({ receiveCount }) => receiveCount)),
+    again: messages.filter(({ receiveCount }) => receiveCount > 1).length,
+    noAck: !state.waitsForAck(settings),
+  });
+  node.assign(state.deliver(node.context, node));
+});
+
+const requeueExpired = action((node) => {
+  const expired = state.due(node.context, node);
+  if (expired.length === 0) return;
+  const workers = [...new Set(expired.map(({ receiver }) => receiver!))].join(", ");
+  node.log("visible-again", { jobs: idsOf(expired), count: expired.length, workers });
+  node.assign(state.requeueExpired(node.context, node));
+});
+
+const moveToDeadLetter = { guard: "delivered too often", actions: deadLetter } as const;
 const deliverNext = {
-  guard: "a job is ready and a worker asks",
+  guard: "a job and a worker are ready",
   target: "watching",
-  // Message and note are computed from what the queue is before it has been handed out.
-  actions: [
-    send((broker, input: state.ClockInput) => {
-      const { worker, messages } = nextOffer(broker, input)!;
-      const deliveries = messages.map((message) => state.deliveryOf(message, broker.settings));
-      return { to: worker, message: { type: "ReceiveMessageResult", messages: deliveries } };
-    }),
-    log("handed-out", (broker, input: state.ClockInput) => {
-      const { worker, messages } = nextOffer(broker, input)!;
-      return {
-        worker,
-        jobs: idsOf(messages),
-        count: messages.length,
-        receives: Math.max(...messages.map(({ receiveCount }) => receiveCount)),
-        again: messages.filter(({ receiveCount }) => receiveCount > 1).length,
-        noAck: !state.waitsForAck(broker.settings),
-      };
-    }),
-    assign(state.deliver),
-    persist,
-  ],
+  actions: deliver,
 } as const;
 
-/** The broker. `config` of its node is `BrokerConfig`. */
-export const brokerNode = builder.machine({
+/** The broker's behavior. Its node's `config` is a `BrokerConfig`. */
+export const brokerNode = machine({
   id: "broker",
-  context: ({ input }) => state.initialContext(input),
-  // What it has written before tells a restart from the first start.
-  entry: log("woke", (broker, { input }: BootEvent) =>
-    Object.keys(input.disk).length === 0 ? null : sizes(broker),
-  ),
+  entry: logRestart,
   initial: "serving",
   states: {
     serving: {
       initial: "idle",
       on: {
         SendMessage: [
-          { guard: "backpressure: full", actions: [reply("basic.nack"), logSent("rejected")] },
-          { guard: "out of memory", target: "fallen", actions: logSent("fell-over") },
-          { actions: [assign(state.accept), persist, reply("basic.ack"), logSent("accepted")] },
+          { guard: "queue is full", actions: reject },
+          { guard: "out of memory", target: "recovering", actions: runOutOfMemory },
+          { actions: accept },
         ],
-        ReceiveMessage: { actions: assign(state.addPoll) },
-        ConnectionClosed: { actions: assign(state.dropPolls) },
+        ReceiveMessage: { actions: addPoll },
+        ConnectionClosed: { actions: dropPolls },
         "basic.ack": [
-          {
-            guard: "the latest receipt",
-            target: ".idle",
-            actions: [
-              assign(state.remove),
-              persist,
-              log("deleted", ({ queue }, { job, from }) => ({
-                job,
-                worker: from,
-                left: queue.length,
-              })),
-            ],
-          },
-          {
-            actions: log("acked-in-vain", ({ queue, dead }, ack: Received<ConsumerAck>) => {
-              const has = ({ body }: StoredMessage) => body.id === ack.job;
-              const why = queue.some(has) ? "again" : dead.some(has) ? "dead" : "gone";
-              return { job: ack.job, worker: ack.from, why };
-            }),
-          },
+          { guard: "has the latest handle", target: ".idle", actions: deleteJob },
+          { actions: ignoreAck },
         ],
       },
       states: {
@@ -162,28 +172,11 @@ export const brokerNode = builder.machine({
             { guard: "nothing is in flight", target: "idle" },
           ],
           after: {
-            visibilityTimeout: {
-              target: "watching",
-              reenter: true,
-              actions: [
-                log("visible-again", (broker, input: state.ClockInput) => {
-                  const back = state.due(broker, input);
-                  const workers = new Set(back.map(({ receiver }) => receiver!));
-                  return back.length === 0
-                    ? null
-                    : { jobs: idsOf(back), count: back.length, workers: [...workers].join(", ") };
-                }),
-                assign(state.requeueExpired),
-                persist,
-              ],
-            },
+            visibilityTimeout: { target: "watching", reenter: true, actions: requeueExpired },
           },
         },
       },
     },
-    fallen: {
-      entry: assign(() => ({ polls: [] })),
-      after: { recovery: { target: "serving", actions: log("woke", sizes) } },
-    },
+    recovering: { after: { recovery: { target: "serving", actions: logRecovery } } },
   },
 });

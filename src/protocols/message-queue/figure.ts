@@ -1,44 +1,45 @@
-/** Which worker each job was given to, for how long it was hidden from the others, and when it was done. */
+/** A timeline of which worker had each job and when it finished. */
 import { defineChecks, SECOND, type Micros, type NodeId } from "#sdk";
+import { jobName } from "./job-name.ts";
 import type { logEvents } from "./text.ts";
 
-/** The lines get longer by so much at a time. */
+/** The time axis grows in steps of this size. */
 const STEP = 5 * SECOND;
 
-/** The broker hides a job from all others while this worker may have it. */
+/** The period during which the broker reserves a job for one worker. */
 interface Lease {
   readonly job: string;
   readonly worker: NodeId;
   readonly from: Micros;
-  /** Null: it is still hidden. */
+  /** Null while the job is still in flight. */
   readonly to: Micros | null;
 }
 
 interface Leases {
-  readonly turns: readonly Lease[];
+  readonly held: readonly Lease[];
   readonly done: readonly { readonly worker: NodeId; readonly at: Micros }[];
 }
 
 function end(state: Leases, jobs: readonly string[], to: Micros): Leases {
-  const leases = state.turns.map((lease) =>
+  const leases = state.held.map((lease) =>
     lease.to === null && jobs.includes(lease.job) ? { ...lease, to } : lease,
   );
-  return { ...state, turns: leases };
+  return { ...state, held: leases };
 }
 
 export const jobs = defineChecks<typeof logEvents>().defineMetric<Leases>({
   id: "jobs",
-  start: () => ({ turns: [], done: [] }),
+  start: () => ({ held: [], done: [] }),
   on: {
     log: {
-      "handed-out": (state, { jobs: handed, worker, noAck }, { time: from }) =>
+      "handed-out": (state, { jobs: delivered, worker, noAck }, { time: from }) =>
         noAck
           ? state
           : {
               ...state,
-              turns: [
-                ...state.turns,
-                ...handed.split(", ").map((job) => ({ job, worker, from, to: null })),
+              held: [
+                ...state.held,
+                ...delivered.split(", ").map((job) => ({ job, worker, from, to: null })),
               ],
             },
       "visible-again": (state, { jobs: back }, { time }) => end(state, back.split(", "), time),
@@ -50,23 +51,23 @@ export const jobs = defineChecks<typeof logEvents>().defineMetric<Leases>({
     },
   },
   read: () => [],
-  figure({ turns, done }, { time }) {
-    const [first] = turns;
+  figure({ held, done }, { time }) {
+    const [first] = held;
     if (!first) return null;
-    const workers = [...new Set(turns.map(({ worker }) => worker))].toSorted();
+    const workers = [...new Set(held.map(({ worker }) => worker))].toSorted();
     return {
       type: "times",
-      title: "Which worker has which job (✓: done)",
+      title: "Which worker has which job (✓ = email sent)",
       from: first.from,
       to: first.from + STEP * Math.max(1, Math.ceil((time - first.from) / STEP)),
       lines: workers.map((label) => ({
         label,
-        spans: turns
+        spans: held
           .filter(({ worker }) => worker === label)
           .map(({ job, from, to }) => ({
             from,
             to,
-            text: job.slice(job.lastIndexOf(".") + 1),
+            text: jobName(job),
             tone: "follower",
           })),
         marks: done

@@ -1,5 +1,5 @@
-/** What must hold of a work queue: nothing that was accepted is lost, nothing goes round for ever, and there is never too much of it. */
-import { defineChecks, disksSurvive, violated, type EventId } from "#sdk";
+/** The guarantees of a work queue: it loses no accepted job, and it limits both deliveries and its length. */
+import { defineChecks, disksSurvive, violated, type EventId, type NodeId } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { after, isOpen, type Outcomes } from "./outcomes.ts";
 import { capacityOf } from "./state.ts";
@@ -7,10 +7,7 @@ import { brokerIn, deadOf, isStillLive, maxReceiveCountIn, queueOf } from "./sel
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
-/**
- * What the broker has accepted stays its own until it is done or put aside. As safety: at no moment is a job neither, and with nobody
- * who could still do it.
- */
+/** Every accepted job is done, is dead-lettered, or still exists somewhere so that it can be done. */
 const atLeastOnce = defineInvariant<Outcomes>({
   ...invariantInfo.atLeastOnce,
   assumes: [disksSurvive],
@@ -31,7 +28,7 @@ const atLeastOnce = defineInvariant<Outcomes>({
   },
 });
 
-/** No message is handed out more often than `maxReceiveCount`. What is, goes round for ever: that is how poison takes the workers. */
+/** No message is delivered more than `maxReceiveCount` times. */
 const boundedReceives = defineInvariant<null>({
   ...invariantInfo.boundedReceives,
   start: () => null,
@@ -52,7 +49,7 @@ const boundedReceives = defineInvariant<null>({
   },
 });
 
-/** The broker takes no message beyond its bound: what it cannot keep stays with its producer. It remembers by what the queue grew last. */
+/** The broker accepts no message beyond its capacity. The state holds the last few events that grew the queue. */
 const boundedQueue = defineInvariant<readonly EventId[]>({
   ...invariantInfo.boundedQueue,
   start: () => [],
@@ -67,6 +64,38 @@ const boundedQueue = defineInvariant<readonly EventId[]>({
           ...verdicts.overCapacity(capacity, depth),
           nodes: [brokerIn(world)],
           events,
+        });
+      },
+    },
+  },
+});
+
+interface Completion {
+  readonly job: string;
+  readonly worker: NodeId;
+  readonly event: EventId;
+}
+
+/** The number of finished jobs that `noDuplicates` remembers. */
+const MAX_COMPLETIONS = 1_000;
+
+/** No job is done twice. A queue can't guarantee this, so the check only points out when it happens. */
+export const noDuplicates = defineInvariant<readonly Completion[]>({
+  ...invariantInfo.noDuplicates,
+  guaranteed: () => false,
+  start: () => [],
+  missed: (finished) =>
+    finished.length < MAX_COMPLETIONS ? null : "the check no longer remembers the oldest jobs",
+  on: {
+    log: {
+      done(finished, { job }, { node, id }) {
+        const first = finished.find((completion) => completion.job === job);
+        if (!first)
+          return [...finished.slice(1 - MAX_COMPLETIONS), { job, worker: node, event: id }];
+        return violated({
+          ...verdicts.doneTwice(job, node),
+          nodes: [...new Set([first.worker, node])],
+          events: [first.event, id],
         });
       },
     },

@@ -1,17 +1,17 @@
 /**
- * What producers, broker and workers say to each other. Requests bear the names that Amazon SQS has for them; acknowledgements and
- * refusals those of AMQP 0-9-1, where `basic.ack` means the same in both directions: I have taken over, you may forget it.
+ * The messages between producers, the broker, and workers. Requests have their Amazon SQS names, and acks have their
+ * AMQP 0-9-1 names. In both directions, `basic.ack` means that the receiver can forget the job.
  */
 
-/** What is to be done, as its producer wrote it down. */
+/** A unit of work. */
 export interface Job {
-  /** Its producer's name and number: `p1.3`. */
+  /** The producer's ID and a sequence number, such as `p1.3`. */
   readonly id: string;
-  /** It cannot be done: a node that tries works in vain until the time limit. */
+  /** Whether the job always fails, after occupying a worker until its time limit. */
   readonly poison: boolean;
 }
 
-/** A producer hands a job over. Sent again, as the very same message, until it is answered. */
+/** Submits a job. The producer resends it until it gets a response. */
 export interface SendMessage {
   readonly type: "SendMessage";
   readonly body: Job;
@@ -23,26 +23,26 @@ export interface PublisherAck {
   readonly job: string;
 }
 
-/** The queue is full, and the job has not been taken (`x-overflow: reject-publish`). */
+/** The broker rejected the job because the queue is full (`x-overflow: reject-publish`). */
 export interface PublisherNack {
   readonly type: "basic.nack";
   readonly job: string;
 }
 
-/** A worker wants jobs, so many at most. The broker keeps the request until there is something (long polling). */
+/** Asks for a batch of jobs. The broker holds the request until a job is ready (long polling). */
 export interface ReceiveMessage {
   readonly type: "ReceiveMessage";
   readonly maxNumberOfMessages: number;
 }
 
-/** One job as it is handed out. */
+/** One delivery of a job. */
 export interface Delivery {
   readonly body: Job;
-  /** Names this very receive of this message: an acknowledgement bears it. */
+  /** Identifies this delivery. The worker includes it in its ack. */
   readonly receiptHandle: string;
-  /** How often the message has been handed out by now, this time included. */
+  /** The number of deliveries so far, including this one. */
   readonly receiveCount: number;
-  /** The broker has deleted the message as it handed it out, and wants no acknowledgement (AMQP: `no-ack`). */
+  /** Set if the broker has already deleted the message and expects no ack (AMQP's `no-ack`). */
   readonly noAck?: true;
 }
 
@@ -59,7 +59,7 @@ export interface ConsumerAck {
   readonly receiptHandle: string;
 }
 
-/** A worker has crashed, and its connection to the broker with it. */
+/** Tells the broker that a worker crashed and its connection closed. */
 export interface ConnectionClosed {
   readonly type: "ConnectionClosed";
 }

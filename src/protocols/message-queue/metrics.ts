@@ -1,4 +1,4 @@
-/** The queue in numbers: how much waits, how much is in flight, and what at-least-once comes to. */
+/** Measures the queue's length and counts redeliveries and duplicates. */
 import {
   defineChecks,
   errorCount,
@@ -18,16 +18,16 @@ interface Tally {
   readonly queue: readonly StoredMessage[];
   readonly dead: readonly StoredMessage[];
   readonly capacity: number;
-  /** How often a message was handed out that had been handed out before. */
+  /** The number of deliveries after each message's first. */
   readonly redeliveries: number;
-  /** Jobs done; how often one was done that had been done before. */
+  /** The number of distinct jobs finished. `duplicates` counts the repeats. */
   readonly done: number;
   readonly duplicates: number;
-  /** What was last noticed. */
+  /** The latest remark for the canvas. */
   readonly remark: Annotation | null;
 }
 
-/** On the node that the job came from: its name is in the job's. */
+/** Creates a remark about a duplicate, to be shown at the job's producer. */
 function annotateDuplicate(job: string, times: number, worker: NodeId, cause: EventId): Annotation {
   return {
     node: producerOf(job),
@@ -93,7 +93,7 @@ export const queueTally = defineChecks<typeof logEvents>().defineMetric<Tally>({
     ),
     metricValue("done", "done", done),
     metricValue("redeliveries", "redeliveries", redeliveries),
-    errorCount("duplicates", "done again", duplicates),
+    errorCount("duplicates", "duplicates", duplicates),
     metricValue("dead", "dead-lettered", dead.length, { kind: "current" }),
   ],
   annotate: ({ remark }, before) => (remark === before.remark ? null : remark),

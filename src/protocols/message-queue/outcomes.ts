@@ -1,23 +1,23 @@
-/** What became of each job, as an onlooker knows it who sees everybody at once: nobody among them does. */
+/** Tracks what happens to each job by watching every node, which no node can do. */
 import type { EventId } from "#sdk";
 
-/** One job, whatever number of messages there are of it. */
+/** One job, no matter how many copies of it exist. */
 export interface JobOutcome {
-  /** The event by which the broker took it over. */
+  /** The event in which the broker accepted the job. */
   readonly accepted: EventId;
-  /** How often workers have done it. */
+  /** The number of times that a worker finished it. */
   readonly done: number;
-  /** It was put aside. */
+  /** Whether it was dead-lettered. */
   readonly dead: boolean;
 }
 
-/** Jobs that the broker has accepted, by name: all that are open, and the latest of those that are not. */
+/** The accepted jobs, by ID. This includes every open job and the most recent closed ones. */
 export type Outcomes = ReadonlyMap<string, JobOutcome>;
 
 /** Closed jobs are forgotten once there are more jobs than this. */
 const REMEMBERED = 40;
 
-/** Neither done nor put aside. */
+/** Whether the job is neither done nor dead-lettered. */
 export function isOpen({ done, dead }: JobOutcome): boolean {
   return done === 0 && !dead;
 }
@@ -32,10 +32,10 @@ function changed(outcomes: Outcomes, job: string, change: (outcome: JobOutcome) 
   return outcome ? new Map(outcomes).set(job, change(outcome)) : outcomes;
 }
 
-/** The outcomes after each note that changes one. */
+/** The reducers for the log events that change an outcome. */
 export const after = {
   accepted(outcomes: Outcomes, { job }: JobData, { id }: { readonly id: EventId }): Outcomes {
-    // Sent again, because the answer was lost: the same job lies in the queue once more.
+    // A producer whose ack was lost sends the same job again.
     if (outcomes.has(job)) return outcomes;
     return pruned(new Map(outcomes).set(job, { accepted: id, done: 0, dead: false }));
   },

@@ -1,37 +1,36 @@
 /**
- * A producer: has one job after another to be done, and hands each over to the broker. It sends a job until the broker has acknowledged
- * it; only then does it forget it and think of the next. When the queue is full it is told so, waits, and tries again: so the broker's
- * workload comes back to its source.
+ * A producer sends one job at a time and resends it until the broker acknowledges it. If the queue is full, it backs
+ * off and tries again, which is how backpressure reaches the source of the work.
  */
 import {
   between,
   drawAgain,
   happens,
   lastOpNumber,
-  listProtocol,
   MAX_QUEUED_OPERATIONS,
   numberOf,
+  protocol,
   type ManualRequest,
   type Micros,
-  type NodeEvent,
   type NodeId,
   type Operation,
+  type ProtocolNode,
   type Settings,
 } from "#sdk";
 import type { Job, PublisherAck, QueueMessage, ConsumerAck } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-/** A producer's parameters. Times are local µs. */
+/** A producer's configuration. Times are in µs on its clock. */
 export interface ProducerConfig {
   readonly broker: NodeId;
-  /** Pause between two jobs of the workload; in a rush it is much shorter. */
+  /** The shortest pause between two automatic jobs. */
   readonly thinkLow: Micros;
   readonly thinkHigh: Micros;
-  /** By how much shorter. */
+  /** The factor by which heavy traffic shortens the pause. */
   readonly rush: number;
-  /** When it sends a job again of which it has heard nothing. */
+  /** How long the producer waits for an ack before it resends. */
   readonly confirmTimeout: Micros;
-  /** When it tries again after a full queue. */
+  /** How long it waits after the broker rejects a job. */
   readonly backoff: Micros;
 }
 
@@ -39,30 +38,40 @@ export interface ProducerContext {
   readonly id: NodeId;
   readonly config: ProducerConfig;
   readonly settings: Settings;
-  /** The number of its last job; 0 before the first. On disk, so that no name is used twice. */
+  /** The number of the last job, or 0 before the first. It's durable so that no ID is reused. */
   readonly op: number;
-  /** The job that it wants to hand over; null when it has none. */
+  /** The job that the broker hasn't acknowledged yet, if any. */
   readonly job: Job | null;
-  /** How often it has sent it, and how often it has been told that the queue is full. */
+  /** How many times the job has been sent. `refusals` counts how many times it was rejected. */
   readonly attempts: number;
   readonly refusals: number;
-  /** Jobs asked for by hand that wait their turn. */
+  /** Jobs that the user requested while the producer was busy. */
   readonly waiting: readonly Operation[];
 }
 
-/** What the operation `send` may be asked for: an ordinary job, or one that cannot be done. */
+/** The arguments of the `send` operation: an ordinary job, or one that always fails. */
 export const JOB = "job";
 export const POISON = "poison";
 
-const builder = listProtocol<
-  ProducerContext,
-  typeof logEvents,
-  Exclude<QueueMessage, ConsumerAck>
->()({
+type ProducerMessage = Exclude<QueueMessage, ConsumerAck>;
+type Producer = ProtocolNode<ProducerMessage, typeof logEvents, ProducerContext>;
+
+const { machine, action } = protocol<ProducerMessage, typeof logEvents, ProducerContext>()({
+  initialContext: (boot) => ({
+    id: boot.id,
+    config: boot.config as ProducerConfig,
+    settings: boot.settings,
+    op: lastOpNumber(boot),
+    job: null,
+    attempts: 0,
+    refusals: 0,
+    waiting: [],
+  }),
+  durable: ["op"],
   guards: {
     "has something to send": ({ waiting }) => waiting.length > 0,
-    "at work": ({ settings }) => settings.parameters["workload"] !== "off",
-    "about this job": (producer, { job }: Pick<PublisherAck, "job">) => job === producer.job?.id,
+    "workload is on": ({ settings }) => settings.parameters["workload"] !== "off",
+    "is for this job": (producer, { job }: Pick<PublisherAck, "job">) => job === producer.job?.id,
   },
   delays: {
     thinkTime: ({ config, settings }, random) => {
@@ -73,29 +82,20 @@ const builder = listProtocol<
     backoff: ({ config }) => config.backoff,
   },
 });
-const { assign, log } = builder;
 
-const send = builder.send(({ config, job }) => ({
-  to: config.broker,
-  message: { type: "SendMessage", body: job! },
-}));
-const countAttempt = assign(({ attempts }) => ({ attempts: attempts + 1 }));
+function send(node: Producer): void {
+  const { config, job, attempts } = node.context;
+  node.assign({ attempts: attempts + 1 });
+  node.send(config.broker, { type: "SendMessage", body: job! });
+}
 
-/** Begins to hand over a job. */
-const begin = <E extends NodeEvent>(isPoison: (producer: ProducerContext, event: E) => boolean) => [
-  assign((producer, event: E) => {
-    const op = producer.op + 1;
-    const job = { id: `${producer.id}.${op}`, poison: isPoison(producer, event) };
-    return { op, job, attempts: 1, refusals: 0 };
-  }),
-  // Before it is sent: a number that is forgotten might be used for something else.
-  builder.persist(({ op }) => ({ op })),
-  builder.call(({ op, job }) => ({
-    op,
-    operation: { f: "send", key: job!.poison ? POISON : JOB },
-  })),
-  send,
-];
+/** Creates the next job and sends it to the broker. */
+function begin(node: Producer, poison: boolean): void {
+  const op = node.context.op + 1;
+  node.assign({ op, job: { id: `${node.context.id}.${op}`, poison }, attempts: 0, refusals: 0 });
+  node.call(op, { f: "send", key: poison ? POISON : JOB });
+  send(node);
+}
 
 const logData = ({ job, attempts, refusals }: ProducerContext) => ({
   job: job!.id,
@@ -103,87 +103,69 @@ const logData = ({ job, attempts, refusals }: ProducerContext) => ({
   refusals,
 });
 
-/** While it has a job in its hands. */
+const beginQueued = action((node) => {
+  const [next, ...waiting] = node.context.waiting;
+  node.assign({ waiting });
+  begin(node, next!.key === POISON);
+});
+
+const beginManual = action((node, { operation }: ManualRequest) =>
+  begin(node, operation.key === POISON),
+);
+
+const beginRandom = action((node) => {
+  const poisonRate = numberOf(node.context.settings.parameters["poison"]);
+  begin(node, happens(drawAgain(node.random, 1), poisonRate));
+});
+
+const queueRequest = action((node, { operation }: ManualRequest) =>
+  node.assign({ waiting: [...node.context.waiting, operation].slice(0, MAX_QUEUED_OPERATIONS) }),
+);
+
+const finish = action((node) => {
+  node.return({ op: node.context.op, outcome: "ok" });
+  node.assign({ job: null });
+});
+
+const backOff = action((node) => {
+  node.assign({ refusals: node.context.refusals + 1 });
+  node.log("held-back", logData(node.context));
+});
+
+const resend = action(send);
+const logTimeout = action((node) => node.log("sends-again", logData(node.context)));
+
+/** The transitions that apply whenever the producer has an unacknowledged job. */
 const busy = {
-  command: {
-    actions: assign(({ waiting }, { operation }: ManualRequest) => ({
-      waiting: [...waiting, operation].slice(0, MAX_QUEUED_OPERATIONS),
-    })),
-  },
-  // Also while it is held back: a copy may have been taken before the queue was full.
-  "basic.ack": {
-    guard: "about this job",
-    target: "thinking",
-    actions: [builder.return(({ op }) => ({ op, outcome: "ok" })), assign(() => ({ job: null }))],
-  },
+  command: { actions: queueRequest },
+  // An ack can also arrive during backoff, if the broker accepted an earlier copy.
+  "basic.ack": { guard: "is for this job", target: "thinking", actions: finish },
 } as const;
 
-/** A producer. `config` of its node is `ProducerConfig`. */
-export const producerNode = builder.machine({
+/** A producer's behavior. Its node's `config` is a `ProducerConfig`. */
+export const producerNode = machine({
   id: "producer",
-  context: ({ input }) => ({
-    id: input.id,
-    config: input.config as ProducerConfig,
-    settings: input.settings,
-    op: lastOpNumber(input),
-    job: null,
-    attempts: 0,
-    refusals: 0,
-    waiting: [],
-  }),
   initial: "thinking",
   states: {
     thinking: {
-      always: {
-        guard: "has something to send",
-        target: "handing over",
-        actions: [
-          ...begin(({ waiting }) => waiting[0]!.key === POISON),
-          assign(({ waiting }) => ({ waiting: waiting.slice(1) })),
-        ],
-      },
-      on: {
-        command: {
-          target: "handing over",
-          actions: begin((_, { operation }: ManualRequest) => operation.key === POISON),
-        },
-      },
+      always: { guard: "has something to send", target: "sending", actions: beginQueued },
+      on: { command: { target: "sending", actions: beginManual } },
       after: {
         thinkTime: [
-          {
-            guard: "at work",
-            target: "handing over",
-            actions: begin(({ settings }, { random }) =>
-              happens(drawAgain(random, 1), numberOf(settings.parameters["poison"])),
-            ),
-          },
+          { guard: "workload is on", target: "sending", actions: beginRandom },
           { target: "thinking", reenter: true },
         ],
       },
     },
-    "handing over": {
+    sending: {
       on: {
         ...busy,
-        "basic.nack": {
-          guard: "about this job",
-          target: "held back",
-          actions: [
-            assign(({ refusals }) => ({ refusals: refusals + 1 })),
-            log("held-back", logData),
-          ],
-        },
+        "basic.nack": { guard: "is for this job", target: "backing off", actions: backOff },
       },
       after: {
-        confirmTimeout: {
-          target: "handing over",
-          reenter: true,
-          actions: [countAttempt, send, log("sends-again", logData)],
-        },
+        confirmTimeout: { target: "sending", reenter: true, actions: [resend, logTimeout] },
       },
     },
-    "held back": {
-      on: busy,
-      after: { backoff: { target: "handing over", actions: [countAttempt, send] } },
-    },
+    "backing off": { on: busy, after: { backoff: { target: "sending", actions: resend } } },
   },
 });

@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of broker, workers and producers. */
+/** Selectors that give invariants, metrics, and presets access to the nodes. */
 import { nodeSelectors, type NodeId, type World } from "#sdk";
 import type { QueueMessage } from "./messages.ts";
 import type { ProducerContext } from "./producer.ts";
@@ -20,23 +20,23 @@ const diskOf = (world: World) => brokers.one(world).disk as Partial<BrokerDisk>;
 
 export const brokerIn = (world: World): NodeId => brokers.one(world).spec.id;
 
-/** The queue, also while the broker is down: ready and in flight, by age. */
+/** Returns the ready and in-flight messages, oldest first, even while the broker is down. */
 export const queueOf = (world: World) => diskOf(world).queue ?? NOTHING;
 
-/** The dead-letter queue, also while the broker is down. */
+/** Returns the dead-letter queue, even while the broker is down. */
 export const deadOf = (world: World) => diskOf(world).dead ?? NOTHING;
 
-/** How often a message may be handed out at most. */
+/** Returns the maximum number of deliveries per message. */
 export function maxReceiveCountIn(world: World): number {
   return (brokers.one(world).spec.config as BrokerConfig).maxReceiveCount;
 }
 
-/** The workers' requests that wait for a job, the oldest first; none while the broker is down. */
+/** Returns the waiting polls, oldest first. There are none while the broker is down. */
 export function pollsOf(world: World): readonly Poll[] {
   return brokers.getContext(brokers.one(world))?.polls ?? [];
 }
 
-/** Whether anybody could still do it, or hand it over once more: a worker, a producer, or a message that arrives. */
+/** Whether a worker, a producer, or a message in flight still has a copy of the job. */
 export function isStillLive(job: string, world: World): boolean {
   const isThisJob = ({ body }: { readonly body: { readonly id: string } }): boolean =>
     body.id === job;

@@ -23,7 +23,7 @@ import {
 
 const config: BrokerConfig = { maxReceiveCount: 3, memory: 12, waitTime: 1_000, recovery: 1_000 };
 
-/** A visibility timeout of 2 ms: in local time, 2,000. */
+/** Settings with a visibility timeout of 2 ms, or 2,000 µs. */
 function broker(rules: Readonly<Record<string, boolean>> = {}): BrokerContext {
   const settings = { parameters: { visibility: "2ms", capacity: "3", batch: "1" }, rules };
   return initialContext({ disk: {}, config, settings });
@@ -36,7 +36,7 @@ function having(context: BrokerContext, ...jobs: readonly string[]): BrokerConte
   }, context);
 }
 
-/** A step at this moment. */
+/** Returns the input for a step at this time. */
 const at = (monotonic: number) => ({ monotonic, now: monotonic, random: 0 });
 
 function afterPoll(
@@ -49,7 +49,7 @@ function afterPoll(
   return { ...context, ...addPoll(context, { ...request, ...at(now), from: worker }) };
 }
 
-/** What a worker that asks is handed at once, and the broker afterwards. */
+/** Polls the broker, and returns the delivery and the broker's new state. */
 function given(context: BrokerContext, worker: string, most: number, now: number) {
   const waiting = afterPoll(context, worker, most, now);
   const offer = nextOffer(waiting, at(now));
@@ -64,7 +64,7 @@ const names = (messages: readonly { readonly body: { readonly id: string } }[]):
   messages.map(({ body }) => body.id);
 
 describe("handing out", () => {
-  test("the oldest go first, so many at most, and stay in the queue", () => {
+  test("a batch holds the oldest messages, which stay in the queue", () => {
     const { after, handles } = given(having(broker(), "a", "b", "c"), "w1", 2, 0);
     expect(handles).toEqual(["1#1", "2#1"]);
     expect(names(after.queue)).toEqual(["a", "b", "c"]);
@@ -72,13 +72,13 @@ describe("handing out", () => {
     expect(after.polls).toEqual([]);
   });
 
-  test("the worker that has waited longest gets the next; who asks again goes to the end of the line", () => {
+  test("the worker that has waited longest goes first, and a new poll goes to the end of the line", () => {
     const one = afterPoll(afterPoll(broker(), "w1", 1, 0), "w2", 1, 10);
     expect(nextOffer(having(one, "a"), at(20))?.worker).toBe("w1");
     expect(nextOffer(having(afterPoll(one, "w1", 1, 15), "a"), at(20))?.worker).toBe("w2");
   });
 
-  test("a request is answered no more when its time is over", () => {
+  test("an expired poll gets no response", () => {
     const waiting = having(afterPoll(broker(), "w1", 1, 0), "a");
     expect(nextOffer(waiting, at(999))?.worker).toBe("w1");
     expect(nextOffer(waiting, at(1_000))).toBeNull();
@@ -86,7 +86,7 @@ describe("handing out", () => {
 });
 
 describe("visibility", () => {
-  test("what is in flight is handed to nobody else until its timeout, then in its old place", () => {
+  test("an in-flight message is hidden until its timeout and keeps its position", () => {
     const { after } = given(having(broker(), "a", "b"), "w1", 1, 0);
     expect(given(after, "w2", 1, 10).handles).toEqual(["2#1"]);
     expect(firstDue(after)).toBe(2_000);
@@ -96,7 +96,7 @@ describe("visibility", () => {
     expect(given(back, "w2", 1, 2_000).handles).toEqual(["1#2"]);
   });
 
-  test("the latest receipt handle counts, also when the message is ready again; an earlier one does not", () => {
+  test("only the latest handle deletes a message, even after its timeout", () => {
     const first = given(having(broker(), "a"), "w1", 1, 0).after;
     const back = { ...first, ...requeueExpired(first, at(2_000)) };
     expect({ ...back, ...remove(back, { receiptHandle: "1#1" }) }.queue).toEqual([]);
@@ -107,13 +107,13 @@ describe("visibility", () => {
 });
 
 describe("bounds", () => {
-  test("ready and in flight count towards the capacity, dead letters do not", () => {
+  test("ready and in-flight messages count toward the capacity, but dead letters don't", () => {
     const { after } = given(having(broker(), "a", "b", "c"), "w1", 1, 0);
     expect(isFull(after)).toBe(true);
     expect(isFull({ ...after, queue: after.queue.slice(1), dead: after.queue })).toBe(false);
   });
 
-  test("after three receives a message is put aside, unless the rule is off", () => {
+  test("after three deliveries, a message is dead-lettered, unless the rule is off", () => {
     const thrice = (rules: Readonly<Record<string, boolean>>): BrokerContext => {
       let context = having(broker(rules), "a");
       for (const now of [0, 2_000, 4_000]) {
@@ -130,7 +130,7 @@ describe("bounds", () => {
   });
 });
 
-/** What may happen to a broker; numbers pick a receipt handle among those that were ever given. */
+/** Generates the events that a broker can get. A number picks one of the handles issued so far. */
 const happening = fc.oneof(
   fc.record({ does: fc.constant("send" as const) }),
   fc.record({
@@ -143,7 +143,7 @@ const happening = fc.oneof(
   fc.record({ does: fc.constant("crash" as const) }),
 );
 
-test("whatever happens, each job is in one place, in order, within its bounds, and was deleted only by its latest receipt", () => {
+test("each job is in one place, in order, and within its limits, and only its latest handle deletes it", () => {
   fc.assert(
     fc.property(fc.array(happening, { maxLength: 60 }), (all) => {
       let context = broker({ [BACKPRESSURE]: true });

@@ -1,4 +1,4 @@
-/** What the broker knows, and the pure functions that move it. */
+/** The broker's state and the pure functions that update it. */
 import {
   numberOf,
   type Boot,
@@ -10,27 +10,27 @@ import {
 } from "#sdk";
 import type { ConsumerAck, Delivery, Job, ReceiveMessage, SendMessage } from "./messages.ts";
 
-/** The broker's parameters. Times are local µs. */
+/** The broker's configuration. Times are in µs on its clock. */
 export interface BrokerConfig {
-  /** How often a message is handed out at most. */
+  /** The maximum number of deliveries per message. */
   readonly maxReceiveCount: number;
-  /** So many messages fit into its memory. One more, and it falls over. */
+  /** The number of messages that fit in memory. One more crashes the broker. */
   readonly memory: number;
-  /** How long it keeps a worker's request for jobs while there are none. */
+  /** How long the broker holds a worker's poll while the queue is empty. */
   readonly waitTime: Micros;
-  /** How long it takes to come up again after it has fallen over. */
+  /** How long it takes to recover after running out of memory. */
   readonly recovery: Micros;
 }
 
 /** A message in the queue. */
 export interface StoredMessage {
-  /** The broker's own number; smaller is older. */
+  /** The broker's sequence number for the message. */
   readonly id: number;
   readonly body: Job;
   readonly receiveCount: number;
-  /** Who got it last. */
+  /** The worker that received it last. */
   readonly receiver: NodeId | null;
-  /** In flight until this monotonic time, unless it is acknowledged before; null: ready for a node that asks. */
+  /** The monotonic time at which its visibility timeout expires, or null if it's ready for delivery. */
   readonly visibleAt: Micros | null;
 }
 
@@ -38,13 +38,13 @@ export interface StoredMessage {
 export interface Poll {
   readonly worker: NodeId;
   readonly most: number;
-  /** Monotonic time; nobody waits for its answer any more afterwards. */
+  /** The monotonic time at which the poll expires. */
   readonly until: Micros;
 }
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface BrokerDisk {
-  /** By age, whatever has become of a message since: one that comes back is where it was. */
+  /** The messages, oldest first. A redelivered message keeps its position. */
   readonly queue: readonly StoredMessage[];
   /** The dead-letter queue, the oldest first. */
   readonly dead: readonly StoredMessage[];
@@ -55,21 +55,21 @@ export interface BrokerDisk {
 export interface BrokerContext extends BrokerDisk {
   readonly config: BrokerConfig;
   readonly settings: Settings;
-  /** Requests that wait for a job, the oldest first. */
+  /** The polls that are waiting for a job, oldest first. */
   readonly polls: readonly Poll[];
 }
 
-/** What moves it at a moment. Timeouts are on disk, so the monotonic clock tells them: it goes on through a crash. */
+/** The current time. Timeouts are saved on disk and use the monotonic clock, which keeps running through a crash. */
 export type ClockInput = Pick<StepInput, "monotonic">;
 
-/** Off: a job that is never acknowledged is handed out for ever. */
+/** When this rule is off, an unacknowledged job is redelivered forever. */
 export const DEAD_LETTER = "dead-letter";
-/** Off: whatever is sent is taken. */
+/** When this rule is off, the broker accepts every job. */
 export const BACKPRESSURE = "backpressure";
-/** Off: what is handed out is deleted, and nobody acknowledges it. */
+/** When this rule is off, the broker deletes each job as it delivers it. */
 export const ACK_AFTER_WORK = "ack-after-work";
 
-/** The broker as it wakes up with what its disk holds. */
+/** Returns the broker's state after it boots from this disk. */
 export function initialContext({
   disk,
   config,
@@ -80,14 +80,12 @@ export function initialContext({
   return broker satisfies BrokerContext;
 }
 
-// ── Taking jobs in ────────────────────────────────────────────────────────────────────────────────────────────
-
-/** How many messages the queue may hold under these settings. */
+/** Returns the queue's capacity. */
 export function capacityOf({ parameters }: Settings): number {
   return numberOf(parameters["capacity"]);
 }
 
-/** Ready or in flight: what the bound counts. The dead-letter queue is another queue. */
+/** Whether the queue is full. Ready and in-flight messages count, but dead letters don't. */
 export function isFull({ queue, settings }: BrokerContext): boolean {
   return queue.length >= capacityOf(settings);
 }
@@ -97,21 +95,19 @@ export function accept({ queue, next }: BrokerContext, { body }: SendMessage) {
   return { queue: [...queue, message], next: next + 1 };
 }
 
-// ── Handing jobs out ──────────────────────────────────────────────────────────────────────────────────────────
-
-/** A worker's latest request takes the place of an earlier one, at the end of the line. */
+/** Adds a poll to the end of the line, replacing any earlier one from that worker. */
 export function addPoll(broker: BrokerContext, request: Received<ReceiveMessage>) {
   const { from: worker, maxNumberOfMessages: most, monotonic } = request;
   const until = monotonic + broker.config.waitTime;
   return { polls: [...dropPolls(broker, request).polls, { worker, most, until }] };
 }
 
-/** A worker's connection is closed, and its request with it. */
+/** Removes the poll of a worker whose connection closed. */
 export function dropPolls({ polls }: BrokerContext, { from }: { readonly from: NodeId }) {
   return { polls: polls.filter(({ worker }) => worker !== from) };
 }
 
-/** The oldest message that has been handed out as often as is allowed and has come back all the same; null while there is none. */
+/** Returns the oldest ready message that has used up its deliveries, or null. */
 export function exhausted({ queue, config, settings }: BrokerContext): StoredMessage | null {
   if (settings.rules[DEAD_LETTER] === false) return null;
   return (
@@ -130,13 +126,13 @@ export function deadLetter(broker: BrokerContext) {
   };
 }
 
-/** What is handed out next, as it stands in the queue afterwards, and to whom. */
+/** The next delivery: a worker, and its messages as they will be stored afterward. */
 export interface Offer {
   readonly worker: NodeId;
   readonly messages: readonly StoredMessage[];
 }
 
-/** The oldest ready messages for the worker that has waited longest; null while nobody waits, or nothing is ready. */
+/** Matches the oldest ready messages with the worker that has waited longest. Returns null if either is missing. */
 export function nextOffer(
   { queue, polls, settings }: BrokerContext,
   { monotonic }: ClockInput,
@@ -156,18 +152,18 @@ export function nextOffer(
   return messages.length === 0 ? null : { worker: poll.worker, messages };
 }
 
-/** For how long a message is handed to nobody else, in µs. */
+/** Returns the visibility timeout, in µs. */
 export function visibilityOf({ parameters }: Settings): Micros {
   return numberOf(parameters["visibility"] ?? "0");
 }
 
 export function deliver(broker: BrokerContext, input: ClockInput) {
   const { worker, messages } = nextOffer(broker, input)!;
-  const handed = new Map(messages.map((message) => [message.id, message]));
+  const delivered = new Map(messages.map((message) => [message.id, message]));
   return {
     queue: waitsForAck(broker.settings)
-      ? broker.queue.map((message) => handed.get(message.id) ?? message)
-      : broker.queue.filter(({ id }) => !handed.has(id)),
+      ? broker.queue.map((message) => delivered.get(message.id) ?? message)
+      : broker.queue.filter(({ id }) => !delivered.has(id)),
     polls: broker.polls.filter((poll) => poll.worker !== worker && poll.until > input.monotonic),
   };
 }
@@ -187,12 +183,13 @@ function receiptOf({ id, receiveCount }: StoredMessage): string {
   return `${id}#${receiveCount}`;
 }
 
-// ── What becomes of them ──────────────────────────────────────────────────────────────────────────────────────
-
-/** Names the receive of a message. */
+/** Identifies one delivery of a message. */
 type Receipt = Pick<ConsumerAck, "receiptHandle">;
 
-/** The message whose latest receive is named, ready again or not; null for an older receive, and for what is gone. */
+/**
+ * Returns the message whose latest delivery has this handle, even if its timeout has expired. Otherwise returns
+ * null.
+ */
 export function acknowledged({ queue }: BrokerContext, ack: Receipt): StoredMessage | null {
   return queue.find((message) => receiptOf(message) === ack.receiptHandle) ?? null;
 }
@@ -202,22 +199,22 @@ export function remove(broker: BrokerContext, ack: Receipt) {
   return { queue: broker.queue.filter((queued) => queued !== message) };
 }
 
-/** Messages in flight whose visibility timeout is over. */
+/** Returns the in-flight messages whose visibility timeout has expired. */
 export function due({ queue }: BrokerContext, { monotonic }: ClockInput): readonly StoredMessage[] {
   return queue.filter(({ visibleAt }) => visibleAt !== null && visibleAt <= monotonic);
 }
 
-/** Makes ready again what nobody has acknowledged in time. */
+/** Makes every expired message ready for delivery again. */
 export function requeueExpired(broker: BrokerContext, input: ClockInput) {
-  const back = due(broker, input);
+  const expired = due(broker, input);
   return {
     queue: broker.queue.map((message) =>
-      back.includes(message) ? { ...message, visibleAt: null } : message,
+      expired.includes(message) ? { ...message, visibleAt: null } : message,
     ),
   };
 }
 
-/** When the first visibility timeout ends, as monotonic time; null while nothing is in flight. */
+/** Returns the monotonic time at which the next visibility timeout expires, or null if nothing is in flight. */
 export function firstDue({ queue }: BrokerContext): Micros | null {
   const times = queue.flatMap(({ visibleAt }) => visibleAt ?? []);
   return times.length === 0 ? null : Math.min(...times);

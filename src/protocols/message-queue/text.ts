@@ -1,7 +1,6 @@
-/** The text that this protocol shows to learners. */
+/** The text that this protocol shows to learners. In the child's version, Rosa hands pizza orders to cooks. */
 import { formatSeconds, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
-
-// Each note as a sentence: to a child (a pizza kitchen: waiters bring orders, Rosa clips them to a rail, cooks take them from there), and to an expert with the source.
+import { jobName } from "./job-name.ts";
 
 const SQS = "Amazon SQS, visibility timeout";
 const CONFIRMS = "RabbitMQ, publisher confirms";
@@ -9,14 +8,17 @@ const ACKS = "AMQP 0-9-1, basic.ack";
 const DLQ = "Amazon SQS, dead-letter queues";
 const BOUND = "RabbitMQ, queue length limit";
 
-/** A job that was sent, and how many are in the queue. */
+/** A job that reached the broker, and the queue's length. */
 interface Sent {
   readonly job: string;
   readonly from: NodeId;
   readonly depth: number;
 }
 
-/** Jobs for a worker. `receives`: how often one of them has been handed out, at most; `again`: how many not for the first time. */
+/**
+ * A delivery. `receives` is the highest delivery count among its jobs, and `again` is the number of redelivered
+ * jobs.
+ */
 interface HandedOut {
   readonly worker: NodeId;
   readonly jobs: string;
@@ -43,7 +45,7 @@ interface DeadLettered {
   readonly receives: number;
 }
 
-/** What a worker has done or given up, and how many jobs come after it. */
+/** A job that a worker finished or abandoned, and the number of jobs left in its batch. */
 interface Work {
   readonly job: string;
   readonly poison: boolean;
@@ -52,195 +54,187 @@ interface Work {
   readonly rest: number;
 }
 
-/** A job that its producer has not handed over yet. */
+/** A job that the broker hasn't acknowledged yet. */
 interface Offered {
   readonly job: string;
   readonly attempts: number;
   readonly refusals: number;
 }
 
+/** Describes one or more comma-separated job IDs, as in “the jobs for Ann, Ben”. */
+function describe(noun: string, jobs: string): string {
+  const names = jobs.split(", ").map(jobName);
+  return names.length === 1 ? `${names[0]}’s ${noun}` : `the ${noun}s for ${names.join(", ")}`;
+}
+const order = (jobs: string) => describe("order", jobs);
+const task = (jobs: string) => describe("job", jobs);
+const jobCount = (count: number) => plural(count, "{n} job", "{n} jobs");
+
+const IGNORED_BECAUSE = {
+  again: ["she already handed it out again", "it has been redelivered"],
+  dead: ["it’s already in the problem box", "it has been dead-lettered"],
+  gone: ["it’s already off the board", "it has already been deleted"],
+} as const;
+
 export const logEvents = {
   accepted: (_, { job, from, depth }: Sent) => ({
-    eli5: `Rosa clips order ${job} to the rail and nods to waiter ${from}: “Mine now.”`,
-    expert: `Job ${job} is on disk and acknowledged to ${from}: from here on the broker answers for it. ${plural(depth, "{n} message", "{n} messages")} in the queue.`,
+    eli5: `Rosa pins ${order(job)} to her board and nods to ${from}.`,
+    expert: `The broker saves ${task(job)} and acknowledges it to ${from}. The queue holds ${jobCount(depth)}.`,
     source: CONFIRMS,
     weight: "detail",
   }),
   rejected: (_, { job, from, depth }: Sent) => ({
-    eli5: `The rail is full. “Not now”, says Rosa to waiter ${from}, who keeps order ${job} and will try again.`,
-    expert: `The queue is at its bound (${plural(depth, "{n} message", "{n} messages")}): ${from}’s job ${job} is refused with basic.nack, and stays with its producer.`,
+    eli5: `The board is full. “Not now,” says Rosa, so ${from} holds on to ${order(job)}.`,
+    expert: `The queue is full with ${jobCount(depth)}, so the broker rejects ${task(job)} from ${from}.`,
     source: BOUND,
   }),
-  "fell-over": (_, { depth }: Sent) => ({
-    eli5: `${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, and one more comes. The rail tears off the wall! Nothing moves until everything has been picked up again.`,
-    expert: `Out of memory at ${plural(depth, "{n} message", "{n} messages")}: the broker falls over and serves nobody. What it has acknowledged is on disk, so it comes up as full as before.`,
+  "out-of-memory": (_, { depth }: Sent) => ({
+    eli5: "That’s one order too many. Rosa’s board falls off the wall!",
+    expert: `The broker runs out of memory at ${jobCount(depth)} and stops serving. The queue will be just as full when it restarts.`,
     source: "RabbitMQ, memory alarms",
     weight: "turn",
   }),
   woke: (_, { depth, dead }: { readonly depth: number; readonly dead: number }) => ({
-    eli5: `Rosa is back. ${plural(depth, "{n} order hangs", "{n} orders hang")} on the rail, as before; who was waiting for work she has forgotten.`,
-    expert: `The broker comes up with its disk: ${plural(depth, "{n} message", "{n} messages")} in the queue, ${dead} dead-lettered. The workers’ requests were in memory.`,
+    eli5: `Rosa is back. Her board still has ${plural(depth, "{n} order", "{n} orders")}.`,
+    expert: `The broker restarts with ${jobCount(depth)} in the queue and ${dead} dead-lettered. The workers have to poll again.`,
     source: "RabbitMQ, durable queues",
   }),
-  "handed-out": (_, { worker, jobs, count, receives, again, noAck }: HandedOut) => {
+  "handed-out": (_, { worker, jobs, receives, again, noAck }: HandedOut) => {
     if (noAck)
       return {
-        eli5: `Cook ${worker} gets ${jobs}, and Rosa takes that off the rail at once.`,
-        expert: `${jobs} to ${worker}, and deleted at the broker: nobody else will get it, whatever becomes of it.`,
+        eli5: `Rosa takes ${order(jobs)} off her board for ${worker} to bake.`,
+        expert: `The broker delivers ${task(jobs)} to ${worker} and keeps no copy.`,
         source: ACKS,
       };
     if (again > 0)
       return {
-        eli5: `Cook ${worker} gets ${plural(count, `order ${jobs},`, `orders ${jobs}, some of`)} which somebody has had before. Rosa turns the egg timer over once more.`,
-        expert: `Redelivery: ${jobs} to ${worker}, receiveCount up to ${receives}. Whether an earlier receiver did it nobody here knows.`,
+        eli5: `Rosa tries again. She gives ${order(jobs)} to ${worker}.`,
+        expert: `The broker redelivers ${task(jobs)} to ${worker} (delivery ${receives}). It can’t tell whether an earlier worker finished.`,
         source: SQS,
       };
     return {
-      eli5: plural(
-        count,
-        `Cook ${worker} gets order ${jobs}. It stays on the rail, face down, with an egg timer beside it.`,
-        `Cook ${worker} gets orders ${jobs}. They stay on the rail, face down, with an egg timer beside them.`,
-      ),
-      expert: `${jobs} to ${worker}: in flight and invisible to others until the visibility timeout ends or an acknowledgement comes.`,
+      eli5: `Rosa gives ${order(jobs)} to ${worker} and starts her egg timer.`,
+      expert: `The broker delivers ${task(jobs)} to ${worker} and starts the visibility timeout.`,
       source: SQS,
       weight: "detail",
     };
   },
   deleted: (_, { job, worker, left }: Acked & { readonly left: number }) => ({
-    eli5: `Cook ${worker} rings: order ${job} is done. Rosa takes it off the rail.`,
-    expert: `${worker} acknowledged ${job} by its latest receipt handle: deleted, ${plural(left, "{n} message", "{n} messages")} left.`,
+    eli5: `${worker} rings the bell, and Rosa takes ${order(job)} off her board.`,
+    expert: `${worker} acknowledges ${task(job)}, and the broker deletes it. That leaves ${jobCount(left)}.`,
     source: ACKS,
     weight: "detail",
   }),
-  "acked-in-vain": (
+  "ack-ignored": (
     _,
-    { job, worker, why }: Acked & { readonly why: "again" | "dead" | "gone" },
-  ) => {
-    switch (why) {
-      case "again":
-        return {
-          eli5: `Cook ${worker} rings for order ${job}, but it was given to somebody else meanwhile. Rosa leaves it there.`,
-          expert: `${worker} acknowledged ${job} with the receipt handle of an earlier receive: without effect. The worker with the latest one does it once more.`,
-          source: "Amazon SQS, DeleteMessage",
-        };
-      case "dead":
-        return {
-          eli5: `Cook ${worker} rings for order ${job}, but it already lies in the chef’s box.`,
-          expert: `${worker} acknowledged ${job} after it had been dead-lettered: done, and put aside as if it were not.`,
-          source: DLQ,
-        };
-      case "gone":
-        return {
-          eli5: `Cook ${worker} rings for order ${job}, which is off the rail already.`,
-          expert: `${worker} acknowledged ${job}, which has been deleted already: a copy, or somebody else was quicker.`,
-          source: ACKS,
-          weight: "detail",
-        };
-    }
-  },
-  "visible-again": (_, { jobs, count, workers }: VisibleAgain) => ({
-    eli5: plural(
-      count,
-      `The egg timer beside order ${jobs} rings, and nobody has said that it is done. Rosa turns it face up again.`,
-      `The egg timer beside orders ${jobs} rings, and nobody has said that they are done. Rosa turns them face up again.`,
-    ),
-    expert: `Visibility timeout: ${jobs} not acknowledged by ${workers}; ready again, in the order of age. A dead worker, a slow one and a lost acknowledgement look alike.`,
+    { job, worker, why }: Acked & { readonly why: keyof typeof IGNORED_BECAUSE },
+  ) => ({
+    eli5: `Rosa hears ${worker} ring for ${order(job)}, but ${IGNORED_BECAUSE[why][0]}.`,
+    expert: `The broker ignores ${worker}’s ack for ${task(job)}, because ${IGNORED_BECAUSE[why][1]}.`,
+    source: "Amazon SQS, DeleteMessage",
+    weight: why === "gone" ? "detail" : "event",
+  }),
+  "visible-again": (_, { jobs, workers }: VisibleAgain) => ({
+    eli5: `The egg timer rings for ${order(jobs)}, and Rosa hasn’t heard the bell.`,
+    expert: `The visibility timeout expires for ${task(jobs)}, with no ack from ${workers}.`,
     source: SQS,
   }),
   "dead-lettered": (_, { job, receives }: DeadLettered) => ({
-    eli5: `Order ${job} has been tried ${plural(receives, "{n} time", "{n} times")}. Rosa puts it into the chef’s box, for somebody to look at tomorrow.`,
-    expert: `${job} was received ${plural(receives, "{n} time", "{n} times")} and never acknowledged in time: moved to the dead-letter queue.`,
+    eli5: `After ${receives} tries, Rosa puts ${order(job)} in the problem box.`,
+    expert: `After ${receives} deliveries, the broker moves ${task(job)} to the dead-letter queue.`,
     source: DLQ,
     weight: "turn",
   }),
   done: (worker, { job, receive, noAck }: Work) => ({
-    eli5: `Cook ${worker} has baked order ${job}.`,
-    expert: noAck
-      ? `${worker} has done ${job}, which the broker had deleted when it handed it out.`
-      : `${worker} has done ${job} (receive ${receive}) and acknowledges it now.`,
+    eli5: `${worker} finishes baking ${order(job)}.`,
+    expert: `${worker} finishes ${task(job)}${noAck ? ", which needs no ack" : ` (delivery ${receive}) and sends an ack`}.`,
     source: ACKS,
   }),
   failed: (worker, { job, noAck }: Work) => ({
-    eli5: `Cook ${worker} gives up on order ${job}: nobody can read it. No bell rings.`,
-    expert: noAck
-      ? `${worker} failed at ${job} at its time limit. The broker has deleted it, so nobody will try again, or hear of it.`
-      : `${worker} failed at ${job} at its time limit and does not acknowledge it: the visibility timeout will bring it back.`,
+    eli5: `${worker} can’t read ${order(job)} and gives up.`,
+    expert: `${worker} gives up on ${task(job)}. ${noAck ? "The broker already deleted it, so no one will retry it." : "It sends no ack."}`,
     source: "RabbitMQ, poison message handling",
   }),
   "sends-again": (producer, { job, attempts }: Offered) => ({
-    eli5: `Waiter ${producer} has heard nothing and calls order ${job} out again.`,
-    expert: `${producer} sends ${job} again, attempt ${attempts}. If only the confirm was lost, the job will be in the queue twice.`,
+    eli5: `${producer} didn’t see Rosa nod, and calls out ${order(job)} again.`,
+    expert: `${producer} resends ${task(job)} (attempt ${attempts}). If only the ack was lost, the job will be queued twice.`,
     source: CONFIRMS,
   }),
   "held-back": (producer, { job, refusals }: Offered) => ({
-    eli5: `Waiter ${producer} stands in the door with order ${job} and takes no other one meanwhile.`,
-    expert: `${producer} is held back with ${job} (refused ${plural(refusals, "{n} time", "{n} times")}): it backs off and makes nothing new.`,
+    eli5: `${producer} waits with ${order(job)} and doesn’t take any new ones.`,
+    expert: `${producer} backs off after ${plural(refusals, "{n} rejection", "{n} rejections")} of ${task(job)}.`,
     source: BOUND,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   atLeastOnce: {
     id: "at-least-once",
     title: "At least once",
-    eli5: "Every order that was taken is baked at least once, or lies in the chef’s box. None vanishes.",
-    source: "Amazon SQS, at-least-once delivery; RabbitMQ, consumer acknowledgements",
+    eli5: "Every order gets baked or goes in the problem box. None of them disappear.",
+    source: "Amazon SQS, at-least-once delivery; RabbitMQ, consumer acknowledgments",
   },
   boundedReceives: {
     id: "bounded-receives",
-    title: "Bounded receives",
-    eli5: "No order is tried more than three times. What nobody can bake must not come round for ever.",
-    source: "Amazon SQS, maxReceiveCount; RabbitMQ, delivery limit",
+    title: "Limited attempts",
+    eli5: "No order gets more than three tries.",
+    source: `${DLQ}; RabbitMQ, delivery limit`,
   },
   boundedQueue: {
     id: "bounded-queue",
     title: "Bounded queue",
-    eli5: "There are never more orders on the rail than it has clips.",
+    eli5: "Rosa never takes more orders than her board can hold.",
     source: "RabbitMQ, queue length limit with reject-publish",
+  },
+  noDuplicates: {
+    id: "no-duplicates",
+    title: "No job is done twice",
+    eli5: "No one gets two pizzas for one order.",
+    source: "Amazon SQS, at-least-once delivery",
   },
 };
 
 export const verdicts = {
   jobLost: (job: string, time: Micros) => ({
-    eli5: `Order ${job} was taken, and now nobody has it: it is not on the rail, not in the chef’s box, and no cook holds it. It will never be baked.`,
-    expert: `Job ${job} was accepted and is lost since ${formatSeconds(time)}: neither done nor dead-lettered, not in the queue, with no worker, and on no link.`,
+    eli5: `No one has ${order(job)} anymore, so it will never get baked.`,
+    expert: `The broker accepted ${task(job)}, but as of ${formatSeconds(time)}, it isn’t done and no copy of it exists.`,
   }),
-  tooManyReceives: (job: string, most: number, worker: string, receiveCount: number) => ({
-    eli5: `Order ${job} has been tried ${most} times in vain, and ${worker} gets it once more. It will come round for ever, and each time a cook is busy with it.`,
-    expert: `Job ${job} is handed out once more, to ${worker}: receive ${receiveCount}, with a maxReceiveCount of ${most}. Nothing bounds how often it comes back.`,
+  tooManyReceives: (job: string, limit: number, worker: string, receiveCount: number) => ({
+    eli5: `The cooks have tried ${order(job)} ${limit} times, and now ${worker} has to try again.`,
+    expert: `The broker sends ${task(job)} to ${worker} for delivery ${receiveCount}, although the limit is ${limit}.`,
   }),
   overCapacity: (capacity: number, depth: number) => ({
-    eli5: `The rail has ${capacity} clips, and order number ${depth} is squeezed on. Nobody has told the waiters to slow down.`,
-    expert: `The broker accepted a message at depth ${depth - 1} with a capacity of ${capacity}: arrivals beyond the service rate now grow its memory.`,
+    eli5: `The board has room for ${capacity} orders, but Rosa squeezes on number ${depth}.`,
+    expert: `The queue grew to ${depth} jobs, although its capacity is ${capacity}.`,
+  }),
+  doneTwice: (job: string, worker: string) => ({
+    eli5: `${order(job)} was already baked, and ${worker} baked it again.`,
+    expert: `${task(job)} was already done, and ${worker} did it again.`,
   }),
 };
 
-// What the meters point out on the stage.
-
+/** The remarks that the metrics show at a producer. */
 export const annotations = {
   doneTwice: (job: string, worker: string, times: number) => ({
     word: "done twice",
-    eli5: `Order ${job} has been baked before, and now ${worker} has baked it again.`,
-    expert: `Job ${job} has been done ${times} times, the last time by ${worker}: at least once is not once.`,
+    eli5: verdicts.doneTwice(job, worker).eli5,
+    expert: `${task(job)} has been done ${times} times, most recently by ${worker}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, by name. */
 export const help = {
-  ready: "Jobs for the next who asks, the oldest first, and how often each has been handed out.",
+  ready: "The jobs waiting for a worker, oldest first, with their delivery counts.",
   "in flight":
-    "Jobs that a worker has got and has not acknowledged. When their visibility timeout is over they are ready again.",
+    "Jobs that were delivered but not acknowledged. They become ready again when their timeout expires.",
   "dead-lettered":
-    "Jobs that were handed out as often as is allowed and never acknowledged. Somebody should look at them.",
-  asking:
-    "Workers whose request waits for a job, the one who gets the next first. A crash forgets them; they ask again.",
-  jobs: "What it has got and not done yet. A crash forgets it.",
-  done: "Jobs that it has done since it started.",
-  "to hand over": "The job that the broker has not acknowledged yet.",
-  sent: "How often it has sent this job.",
-  waiting: "What was asked of it meanwhile.",
-  "last job": "The number of its last job. It is kept, so that no name is used twice.",
+    "Jobs that used up their deliveries without an ack. A person should look at them.",
+  polling: "The workers waiting for a job, in order. A crash erases this list.",
+  jobs: "The worker’s unfinished jobs. A crash erases them.",
+  done: "The number of jobs finished since the worker started.",
+  unconfirmed: "The job that the broker hasn’t acknowledged yet.",
+  sent: "How many times the producer has sent this job.",
+  waiting: "Jobs that you requested while the producer was busy.",
+  "last job": "The number of the last job. It’s on disk so that no ID is reused.",
 };

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the queue, reviewed as text: the main paths, what is lost and comes back, and each rule off.
- * `npx vitest run src/protocols/message-queue --update` writes them anew.
+ * Golden transcripts of the normal path, of each kind of failure, and of each rule turned off. To update them, run
+ * `npx vitest run src/protocols/message-queue --update`.
  */
 import { expect, test } from "vitest";
 import { lesson, MILLISECOND, SECOND, type NodeSpec } from "#sdk";
@@ -72,15 +72,15 @@ const scenario = lesson({
 const SENDS = "at 1s client p1 send job";
 
 test.each<[string, readonly string[]]>([
-  ["a job is handed over and done", [SENDS]],
+  ["a job is queued and done", [SENDS]],
   ["the confirm is lost and the job is in the queue twice", [SENDS, "at 1.15s drop m4"]],
-  ["a worker crashes with a job in hand", [SENDS, "at 1.4s crash w1"]],
-  ["an acknowledgement is lost", [SENDS, "at 1.3s cut w1>broker"]],
+  ["a worker crashes during a job", [SENDS, "at 1.4s crash w1"]],
+  ["an ack is lost", [SENDS, "at 1.3s cut w1>broker"]],
   [
     "the visibility timeout is shorter than the work",
     ["set visibility 600ms", SENDS, "at 1.1s cut broker>w2"],
   ],
-  ["an acknowledgement that comes too late", ["set visibility 600ms", SENDS]],
+  ["an ack arrives too late", ["set visibility 600ms", SENDS]],
   ["poison is dead-lettered", ["set visibility 600ms", "at 1s client p1 send poison"]],
   [
     "a batch behind poison outlives its visibility timeout",
@@ -94,7 +94,7 @@ test.each<[string, readonly string[]]>([
     ],
   ],
   [
-    "a full queue refuses",
+    "a full queue rejects a job",
     [
       "set capacity 1",
       "at 0.5s crash w1",
@@ -128,7 +128,7 @@ test.each<[string, readonly string[]]>([
     ["rule ack-after-work off", "at 1s client p1 send poison"],
   ],
   [
-    "dead letter off: poison goes round",
+    "dead letter off: poison is redelivered forever",
     ["rule dead-letter off", "set visibility 600ms", "at 1s client p1 send poison"],
   ],
   [

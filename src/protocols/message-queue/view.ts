@@ -1,18 +1,20 @@
-/** How the broker, its workers and producers and what goes between them show. */
+/** Draws the broker with its queue and dead letters, and each producer and worker with its current job. */
 import {
   inMemory,
-  createLegend,
   createMessageRenderer,
   onDisk,
   plural,
   createRenderer,
+  valueColor,
   type Cell,
   type Field,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
+import { jobName } from "./job-name.ts";
 import type { Job, QueueMessage } from "./messages.ts";
 import type { ProducerContext } from "./producer.ts";
 import {
@@ -26,264 +28,236 @@ import {
 import type { WorkerContext } from "./worker.ts";
 import { BROKER, PRODUCER, WORKER } from "./selectors.ts";
 
-const messages: MessageStyles<QueueMessage> = {
+/** Returns a job's name. A `!` marks a poison message, which the nodes themselves can't recognize. */
+const labelOf = ({ id, poison }: Job): string => `${jobName(id)}${poison ? "!" : ""}`;
+
+const messageStyles: MessageStyles<QueueMessage> = {
   SendMessage: {
     glyph: "triangle",
     tone: "client",
-    label: ({ body }) => named(body),
-    legend: "SendMessage",
+    label: ({ body }) => `job ${labelOf(body)}`,
     varies: ({ body }) => ({
-      tone: body.poison ? "traitor" : "client",
-      fields: [{ name: "job", value: named(body) }],
+      value: jobName(body.id),
+      fields: [{ name: "job", value: labelOf(body) }],
     }),
   },
-  "basic.ack": {
-    glyph: "circle",
-    tone: "leader",
-    label: ({ job }) => `ack ${job}`,
-    legend: "basic.ack",
-  },
-  "basic.nack": {
-    glyph: "cross",
-    tone: "candidate",
-    label: ({ job }) => `nack ${job}`,
-    legend: "basic.nack: the queue is full",
-  },
+  "basic.ack": { glyph: "circle", tone: "leader", label: ({ job }) => `ack ${jobName(job)}` },
+  "basic.nack": { glyph: "cross", tone: "candidate", label: ({ job }) => `reject ${jobName(job)}` },
   ConnectionClosed: { glyph: "cross", tone: "crashed", label: "connection closed" },
-  ReceiveMessage: {
-    glyph: "ring",
-    tone: "follower",
-    label: ({ maxNumberOfMessages }) => `≤ ${maxNumberOfMessages}`,
-    legend: "ReceiveMessage: a worker asks",
-  },
+  ReceiveMessage: { glyph: "ring", tone: "plain", label: "poll" },
   ReceiveMessageResult: {
     glyph: "square",
     tone: "follower",
-    label: ({ messages }) => messages.map(({ body }) => body.id).join(" "),
-    legend: "jobs for a worker",
+    label: ({ messages }) => messages.map(({ body }) => labelOf(body)).join(" "),
     varies: ({ messages }) => ({
-      tone: messages.some(({ body }) => body.poison) ? "traitor" : "follower",
+      value: jobName(messages[0]!.body.id),
       fields: messages.map(({ body, receiptHandle, receiveCount }) => ({
-        name: named(body),
+        name: labelOf(body),
         value: `receiptHandle ${receiptHandle}, receiveCount ${receiveCount}`,
       })),
     }),
   },
 };
-const message = createMessageRenderer(messages);
+const message = createMessageRenderer(messageStyles);
 
-// ── Jobs ──────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** There is little room in a cell: the job's number, in the colour of its producer. A `!` marks poison, which only onlookers see. */
-function cellOf({ id, poison }: Job, more: Pick<Cell, "settled" | "title" | "conflict">): Cell {
-  const dot = id.lastIndexOf(".");
-  return {
-    text: poison ? `${id.slice(dot + 1)}!` : id.slice(dot + 1),
-    column: id,
-    epoch: Number(id.slice(0, dot).replace(/\D/g, "")),
-    ...more,
-  };
+function cellOf(job: Job, more: Pick<Cell, "settled" | "title" | "conflict">): Cell {
+  return { text: labelOf(job), column: job.id, epoch: valueColor(jobName(job.id)), ...more };
 }
 
-function named({ id, poison }: Job): string {
-  return poison ? `${id} (poison)` : id;
-}
+const pendingRow = (job: Job) => ({ value: jobName(job.id), text: labelOf(job), pending: true });
 
-// ── The broker ────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** How many of those that were put aside hang beside the queue. */
-const DEAD_SHOWN = 2;
-
-/** The newest on the left, where they come from, the oldest on the right, where they go. What was put aside stands apart on the far left. */
-function cellsOf(queue: readonly StoredMessage[], dead: readonly StoredMessage[]): Cell[] {
-  return [
-    ...dead.slice(-DEAD_SHOWN).map(({ body, receiveCount }) =>
-      cellOf(body, {
-        settled: true,
-        conflict: true,
-        title: `${named(body)}: in the dead-letter queue after ${receiveCount} receives`,
-      }),
-    ),
-    ...queue.toReversed().map((message) =>
-      cellOf(message.body, {
-        settled: message.visibleAt === null,
-        title: describe(message),
-      }),
-    ),
-  ];
-}
+/** The number of jobs in one row of the broker. The queue wraps onto a second row, and dead letters get the third. */
+const ROW = 4;
 
 function describe({ body, receiver, receiveCount, visibleAt }: StoredMessage): string {
   if (visibleAt !== null)
-    return `${named(body)}: in flight, with ${receiver} (receive ${receiveCount})`;
-  return receiveCount === 0
-    ? `${named(body)}: ready`
-    : `${named(body)}: ready again after ${receiveCount} receives`;
+    return `${labelOf(body)}: in flight at ${receiver} (delivery ${receiveCount})`;
+  return `${labelOf(body)}: ${receiveCount === 0 ? "ready" : "ready for redelivery"}`;
+}
+
+const describeDead = ({ body, receiveCount }: StoredMessage): string =>
+  `${labelOf(body)}: dead-lettered after ${receiveCount} deliveries`;
+
+function entryOf(stored: StoredMessage) {
+  const entry = {
+    text: labelOf(stored.body),
+    ink: jobName(stored.body.id),
+    title: describe(stored),
+  };
+  return stored.visibleAt === null ? entry : { ...entry, state: "pending" as const };
+}
+
+/** Returns the parts that show the broker's disk, whether or not it's running. */
+function contentsOf(queue: readonly StoredMessage[], dead: readonly StoredMessage[]) {
+  const entries = queue.slice(0, 2 * ROW).map(entryOf);
+  if (queue.length > entries.length) {
+    const more = queue.length - entries.length + 1;
+    entries[entries.length - 1] = { text: `+${more}`, ink: "more", title: `${more} more jobs` };
+  }
+  const deadEntries = dead.slice(-ROW).map((stored) => ({
+    ...entryOf(stored),
+    state: "conflict" as const,
+    title: describeDead(stored),
+  }));
+  return {
+    tapes: [
+      { label: "1–4", first: 0, entries: entries.slice(0, ROW) },
+      { label: "5–8", first: 0, entries: entries.slice(ROW) },
+      { label: "DLQ", first: 0, entries: deadEntries },
+    ],
+    cells: [
+      ...queue.map((stored) =>
+        cellOf(stored.body, { settled: stored.visibleAt === null, title: describe(stored) }),
+      ),
+      ...dead
+        .slice(-ROW)
+        .map((stored) =>
+          cellOf(stored.body, { settled: true, conflict: true, title: describeDead(stored) }),
+        ),
+    ],
+  };
 }
 
 function queueFields(queue: readonly StoredMessage[], dead: readonly StoredMessage[]): Field[] {
-  const listed = (messages: readonly StoredMessage[]): string =>
-    messages.map(({ body, receiveCount }) => `${body.id} ×${receiveCount}`).join(", ") || "–";
+  const list = (messages: readonly StoredMessage[]): string =>
+    messages
+      .map(
+        ({ body, receiver, receiveCount, visibleAt }) =>
+          `${jobName(body.id)}${visibleAt === null ? "" : ` → ${receiver}`} ×${receiveCount}`,
+      )
+      .join(", ") || "–";
   return onDisk({
-    ready: listed(queue.filter(({ visibleAt }) => visibleAt === null)),
-    "in flight":
-      queue
-        .filter(({ visibleAt }) => visibleAt !== null)
-        .map(({ body, receiver, receiveCount }) => `${body.id} → ${receiver} ×${receiveCount}`)
-        .join(", ") || "–",
-    "dead-lettered": listed(dead),
+    ready: list(queue.filter(({ visibleAt }) => visibleAt === null)),
+    "in flight": list(queue.filter(({ visibleAt }) => visibleAt !== null)),
+    "dead-lettered": list(dead),
   });
 }
 
-const broker = {
-  serving: {
-    role: "queue",
-    tone: "leader",
-    shape: "hexagon",
-    ring: "visibilityTimeout",
-    legend: "broker",
-  },
-  fallen: { role: "queue", tone: "crashed", shape: "hexagon", ring: "recovery" },
-} satisfies Record<string, StateStyle>;
-
-const full: StateStyle = {
-  ...broker.serving,
-  tone: "candidate",
-  legend: "broker with a full queue",
-};
+function brokerStatus(broker: BrokerContext, stateName: string): Partial<NodeView> {
+  if (stateName === "recovering")
+    return { caption: "out of memory", severity: "bad", overloaded: true };
+  const { queue, settings } = broker;
+  const inFlight = queue.filter(({ visibleAt }) => visibleAt !== null).length;
+  return {
+    ringSpan: visibilityOf(settings),
+    caption: `${queue.length - inFlight} ready, ${inFlight} in flight`,
+    severity: isFull(broker) ? "warning" : "plain",
+    overloaded: queue.length > capacityOf(settings),
+  };
+}
 
 const brokerRenderer = createRenderer<BrokerContext, BrokerDisk>({
   body: "broker",
-  stateStyles: broker,
+  room: { tapes: { count: 3, entries: ROW, wide: true } },
+  stateStyles: {
+    serving: { role: "queue", tone: "follower", shape: "hexagon", ring: "visibilityTimeout" },
+    recovering: { role: "queue", tone: "crashed", shape: "hexagon", ring: "recovery" },
+  },
   logEvents,
   help,
   message,
-  view(context, stateName) {
-    const { queue, dead, polls, settings } = context;
-    const hasFailed = stateName === "fallen";
-    const inFlight = queue.filter(({ visibleAt }) => visibleAt !== null).length;
+  view(broker, stateName) {
+    const { queue, dead, polls, settings } = broker;
     const capacity = capacityOf(settings);
     return {
-      ...(hasFailed ? {} : { ringSpan: visibilityOf(settings) }),
-      ...(!hasFailed && isFull(context) ? { tone: full.tone } : {}),
+      ...brokerStatus(broker, stateName),
+      ...contentsOf(queue, dead),
       badge: {
         text: `${queue.length}/${capacity}`,
-        title: `${plural(queue.length, "{n} job", "{n} jobs")} in a queue for ${capacity}`,
+        title: `${plural(queue.length, "{n} job", "{n} jobs")} in a queue with room for ${capacity}`,
       },
-      caption: hasFailed
-        ? "out of memory"
-        : dead.length === 0
-          ? `${queue.length - inFlight} ready, ${inFlight} in flight`
-          : `${inFlight} in flight, ${dead.length} dead`,
-      cells: cellsOf(queue, dead),
       fields: [
         ...queueFields(queue, dead),
-        ...inMemory({ asking: polls.map(({ worker }) => worker).join(", ") || "–" }),
+        ...inMemory({ polling: polls.map(({ worker }) => worker).join(", ") || "–" }),
       ],
     };
   },
   down: ({ queue = [], dead = [] }) => ({
-    cells: cellsOf(queue, dead),
+    ...contentsOf(queue, dead),
     fields: queueFields(queue, dead),
   }),
 });
 
-// ── Workers ───────────────────────────────────────────────────────────────────────────────────────────────────
-
-const waiting = { role: "worker", tone: "plain", shape: "square" } satisfies StateStyle;
-const worker = {
-  choosing: waiting,
-  asking: waiting,
-  working: { ...waiting, tone: "follower", ring: "workTime", legend: "worker" },
-  choking: {
-    ...waiting,
-    tone: "candidate",
-    ring: "timeLimit",
-    legend: "worker on a job that cannot be done",
-  },
-} satisfies Record<string, StateStyle>;
+const idleWorker = { role: "worker", tone: "plain", shape: "square" } satisfies StateStyle;
 
 const workerRenderer = createRenderer<WorkerContext>({
   body: "server",
-  stateStyles: worker,
+  room: { rows: 1 },
+  stateStyles: {
+    choosing: idleWorker,
+    asking: idleWorker,
+    working: { ...idleWorker, tone: "follower", ring: "workTime" },
+    stuck: { ...idleWorker, tone: "candidate", ring: "timeLimit" },
+  },
   logEvents,
   help,
   message,
-  view({ tasks, done }, stateName) {
-    const choking = stateName === "choking";
-    return {
-      tone: choking ? "candidate" : "follower",
-      caption: workerCaption(tasks, choking),
-      cells: tasks.map(({ body, noAck, receiveCount }) =>
-        cellOf(body, {
-          settled: false,
-          title: noAck
-            ? `${named(body)}: deleted at the broker, and in this memory only`
-            : `${named(body)}: receive ${receiveCount}, to be acknowledged when it is done`,
-        }),
-      ),
-      fields: inMemory({ jobs: tasks.map(({ body }) => named(body)).join(", ") || "–", done }),
-    };
-  },
+  view: (worker) => ({
+    ...workerStatus(worker),
+    cells: worker.tasks.map(({ body, receiveCount }) =>
+      cellOf(body, { settled: false, title: `${labelOf(body)}: delivery ${receiveCount}` }),
+    ),
+    fields: inMemory({
+      jobs: worker.tasks.map(({ body }) => labelOf(body)).join(", ") || "–",
+      done: worker.done,
+    }),
+  }),
 });
 
-function workerCaption([task, ...rest]: WorkerContext["tasks"], choking: boolean): string {
-  if (task === undefined) return "waits for a job";
-  if (choking) return `stuck on ${task.body.id}`;
-  return rest.length === 0 ? `does ${task.body.id}` : `does ${task.body.id}, ${rest.length} more`;
+/** Shows the current job, or a check mark for the last one if the worker is idle. */
+function workerStatus({ tasks: [task, ...rest], lastDone }: WorkerContext): Partial<NodeView> {
+  if (task === undefined) {
+    if (lastDone === null) return { caption: "idle" };
+    const name = jobName(lastDone);
+    return { caption: "idle, email sent", rows: [{ value: name, text: `✓ ${name}` }] };
+  }
+  const rows = [pendingRow(task.body)];
+  const name = jobName(task.body.id);
+  if (task.body.poison) return { rows, caption: `stuck on ${name}`, severity: "warning" };
+  return { rows, caption: `emailing ${name}${rest.length === 0 ? "" : ` +${rest.length}`}` };
 }
 
-// ── Producers ─────────────────────────────────────────────────────────────────────────────────────────────────
-
-const thinking = { role: "producer", tone: "plain", shape: "rounded" } satisfies StateStyle;
-const producer = {
-  thinking,
-  "handing over": {
-    ...thinking,
-    tone: "client",
-    ring: "confirmTimeout",
-    legend: "producer (client)",
-  },
-  "held back": { ...thinking, tone: "candidate", ring: "backoff" },
-} satisfies Record<string, StateStyle>;
+const idleProducer = { role: "producer", tone: "plain", shape: "rounded" } satisfies StateStyle;
 
 const producerRenderer = createRenderer<ProducerContext, Pick<ProducerContext, "op">>({
   body: "server",
-  stateStyles: producer,
+  room: {},
+  stateStyles: {
+    thinking: idleProducer,
+    sending: { ...idleProducer, tone: "client", ring: "confirmTimeout" },
+    "backing off": { ...idleProducer, tone: "candidate", ring: "backoff" },
+  },
   logEvents,
   help,
   message,
-  view(context, stateName) {
-    const { op, job, attempts, waiting } = context;
-    const heldBack = stateName === "held back";
+  view(producer, stateName) {
+    const { op, job, attempts, waiting } = producer;
     return {
-      tone: heldBack ? "candidate" : "client",
-      ...(attempts === 0 ? {} : { caption: producerCaption(context, heldBack) }),
+      ...(attempts > 0 && producerStatus(producer, stateName)),
       cells: job
-        ? [cellOf(job, { settled: false, title: `${named(job)}: not handed over yet` })]
+        ? [cellOf(job, { settled: false, title: `${labelOf(job)}: not acknowledged yet` })]
         : [],
       fields: [
-        ...numberField(op),
+        ...onDisk({ "last job": op }),
         ...inMemory({
-          "to hand over": job ? named(job) : "–",
+          unconfirmed: job ? labelOf(job) : "–",
           sent: plural(attempts, "{n} time", "{n} times"),
           waiting: waiting.map(({ key }) => key ?? "").join(", ") || null,
         }),
       ],
     };
   },
-  down: ({ op = 0 }) => ({ fields: numberField(op) }),
+  down: ({ op = 0 }) => ({ fields: onDisk({ "last job": op }) }),
 });
 
-function producerCaption(producing: ProducerContext, heldBack: boolean): string {
-  const { id, op, job, attempts, refusals } = producing;
-  if (job === null) return `handed over ${id}.${op}`;
-  if (heldBack) return `${job.id}: full, ${plural(refusals, "{n} time", "{n} times")}`;
-  return attempts > 1 ? `${job.id}: sent ${attempts}×` : `sends ${job.id}`;
-}
-
-function numberField(op: number): Field[] {
-  return onDisk({ "last job": op });
+function producerStatus(
+  { id, op, job, attempts }: ProducerContext,
+  stateName: string,
+): Partial<NodeView> {
+  const name = jobName(`${id}.${op}`);
+  if (job === null) return { caption: `queued ${name}` };
+  if (stateName === "backing off") return { caption: `${name} must wait`, severity: "warning" };
+  return { caption: `${attempts > 1 ? "resending" : "sending"} ${name}` };
 }
 
 export const queueRenderers: Readonly<Record<string, NodeRenderer>> = {
@@ -291,5 +265,3 @@ export const queueRenderers: Readonly<Record<string, NodeRenderer>> = {
   [PRODUCER]: producerRenderer,
   [WORKER]: workerRenderer,
 };
-
-export const queueLegend = createLegend([broker, { full }, producer, worker], messages);

@@ -1,38 +1,42 @@
 /**
- * A worker: asks the broker for jobs, does what it gets one after the other, and acknowledges each when it is done. What it holds is in
- * memory only; if it crashes nobody hears of it, and the broker's visibility timeout gives the jobs to somebody else. A job that cannot
- * be done keeps it busy until its time limit and is then left unacknowledged.
+ * A worker polls the broker, does its jobs one at a time, and acknowledges each when it's finished. It keeps nothing
+ * on disk. A poison message occupies it until its time limit and is never acknowledged.
  */
-import { between, listProtocol, numberOf, type Micros, type NodeId, type Settings } from "#sdk";
+import { between, numberOf, protocol, type Micros, type NodeId, type Settings } from "#sdk";
 import type { Delivery, QueueMessage, ReceiveMessageResult } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-/** A worker's parameters. Times are local µs. */
+/** A worker's configuration. Times are in µs on its clock. */
 export interface WorkerConfig {
   readonly broker: NodeId;
-  /** How long a job takes. */
+  /** The shortest time that a job takes. */
   readonly workLow: Micros;
   readonly workHigh: Micros;
-  /** When it gives a job up. */
+  /** How long the worker tries a job before giving up. */
   readonly timeLimit: Micros;
-  /** How long it waits for jobs before it asks again. */
+  /** How long it waits for jobs before polling again. */
   readonly waitTime: Micros;
 }
 
 export interface WorkerContext {
   readonly config: WorkerConfig;
   readonly settings: Settings;
-  /** What it has got and not done yet; it is at the first. In memory only. */
+  /** The unfinished jobs, starting with the current one. */
   readonly tasks: readonly Delivery[];
-  /** How many jobs it has done since it started. */
+  /** The number of jobs finished since the last boot. */
   readonly done: number;
+  /** The ID of the last job that the worker finished. */
+  readonly lastDone: string | null;
 }
 
-const { machine, assign, log, send } = listProtocol<
-  WorkerContext,
-  typeof logEvents,
-  QueueMessage
->()({
+const { machine, action } = protocol<QueueMessage, typeof logEvents, WorkerContext>()({
+  initialContext: ({ config, settings }) => ({
+    config: config as WorkerConfig,
+    settings,
+    tasks: [],
+    done: 0,
+    lastDone: null,
+  }),
   guards: {
     "poison comes next": ({ tasks }) => tasks[0]?.body.poison === true,
     "has a job": ({ tasks }) => tasks.length > 0,
@@ -44,76 +48,59 @@ const { machine, assign, log, send } = listProtocol<
   },
 });
 
-/** What became of the job at hand. */
-const logTask = (name: "done" | "failed") =>
-  log(name, ({ tasks }) => {
-    const { body, receiveCount, noAck = false } = tasks[0]!;
-    const { id: job, poison } = body;
-    return { job, poison, receive: receiveCount, noAck, rest: tasks.length - 1 };
-  });
+function taskData({ tasks }: WorkerContext) {
+  const { body, receiveCount, noAck = false } = tasks[0]!;
+  return {
+    job: body.id,
+    poison: body.poison,
+    receive: receiveCount,
+    noAck,
+    rest: tasks.length - 1,
+  };
+}
 
-/** A worker. `config` of its node is `WorkerConfig`. */
+const poll = action((node) => {
+  const { config, settings } = node.context;
+  const maxNumberOfMessages = numberOf(settings.parameters["batch"]);
+  node.send(config.broker, { type: "ReceiveMessage", maxNumberOfMessages });
+});
+
+const takeJobs = action((node, { messages }: ReceiveMessageResult) =>
+  node.assign({ tasks: [...node.context.tasks, ...messages] }),
+);
+
+const finishJob = action((node) => {
+  const { config, tasks, done } = node.context;
+  const { body, receiptHandle, noAck } = tasks[0]!;
+  node.log("done", taskData(node.context));
+  if (!noAck) node.send(config.broker, { type: "basic.ack", job: body.id, receiptHandle });
+  node.assign({ tasks: tasks.slice(1), done: done + 1, lastDone: body.id });
+});
+
+const abandonJob = action((node) => {
+  node.log("failed", taskData(node.context));
+  node.assign({ tasks: node.context.tasks.slice(1) });
+});
+
+/** A worker's behavior. Its node's `config` is a `WorkerConfig`. */
 export const workerNode = machine({
   id: "worker",
-  context: ({ input }) => ({
-    config: input.config as WorkerConfig,
-    settings: input.settings,
-    tasks: [],
-    done: 0,
-  }),
   initial: "asking",
-  on: {
-    ReceiveMessageResult: {
-      actions: assign(({ tasks }, { messages }: ReceiveMessageResult) => ({
-        tasks: [...tasks, ...messages],
-      })),
-    },
-  },
+  on: { ReceiveMessageResult: { actions: takeJobs } },
   states: {
     choosing: {
       always: [
-        { guard: "poison comes next", target: "choking" },
+        { guard: "poison comes next", target: "stuck" },
         { guard: "has a job", target: "working" },
         { target: "asking" },
       ],
     },
     asking: {
-      entry: send(({ config, settings }) => ({
-        to: config.broker,
-        message: {
-          type: "ReceiveMessage",
-          maxNumberOfMessages: numberOf(settings.parameters["batch"]),
-        },
-      })),
+      entry: poll,
       always: { guard: "has a job", target: "choosing" },
       after: { waitTime: { target: "asking", reenter: true } },
     },
-    working: {
-      after: {
-        workTime: {
-          target: "choosing",
-          actions: [
-            logTask("done"),
-            send(({ config, tasks }) => {
-              const { body, receiptHandle, noAck } = tasks[0]!;
-              if (noAck) return null;
-              return {
-                to: config.broker,
-                message: { type: "basic.ack", job: body.id, receiptHandle },
-              };
-            }),
-            assign(({ tasks, done }) => ({ tasks: tasks.slice(1), done: done + 1 })),
-          ],
-        },
-      },
-    },
-    choking: {
-      after: {
-        timeLimit: {
-          target: "choosing",
-          actions: [logTask("failed"), assign(({ tasks }) => ({ tasks: tasks.slice(1) }))],
-        },
-      },
-    },
+    working: { after: { workTime: { target: "choosing", actions: finishJob } } },
+    stuck: { after: { timeLimit: { target: "choosing", actions: abandonJob } } },
   },
 });

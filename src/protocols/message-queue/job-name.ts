@@ -1,0 +1,14 @@
+/** Names each job after the customer whose invoice it sends. Job IDs stay unique, but the names eventually repeat. */
+import { producerOf } from "./outcomes.ts";
+
+const CUSTOMERS = [
+  "Ann Ben Cal Dee Eli Fay Gus Hal Ida Jo Kim Lee Abe Bea Cy Dot".split(" "),
+  "Mia Ned Oli Pam Raj Sue Tom Uma Val Wes Yan Zoe Meg Nia Ray Sam".split(" "),
+];
+
+/** Returns the name that learners see for a job ID such as `p1.3`. */
+export function jobName(id: string): string {
+  const producer = producerOf(id);
+  const names = CUSTOMERS[producer.endsWith("1") ? 0 : 1]!;
+  return names.at((Number(id.slice(producer.length + 1)) - 1) % names.length)!;
+}
