@@ -14,7 +14,7 @@ export const lab: LabGuide = {
   stuckAfter: 1.5 * SECOND,
   metrics: [
     { type: "count", events: ["asks-again"], label: "retries" },
-    { type: "count", events: ["paid twice"], label: "duplicate payments", bad: true },
+    { type: "count", events: ["paid twice"], label: "duplicates", bad: true },
   ],
   explanations: [
     {

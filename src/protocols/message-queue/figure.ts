@@ -60,10 +60,11 @@ export const jobs = defineChecks<typeof logEvents>().defineMetric<Leases>({
       title: "Which worker has which job (✓ = email sent)",
       from: first.from,
       to: first.from + STEP * Math.max(1, Math.ceil((time - first.from) / STEP)),
-      lines: workers.map((label) => ({
-        label,
+      lines: workers.map((id) => ({
+        // A display name such as “Worker 1” is too wide for this label.
+        label: `#${id.slice(1)}`,
         spans: held
-          .filter(({ worker }) => worker === label)
+          .filter(({ worker }) => worker === id)
           .map(({ job, from, to }) => ({
             from,
             to,
@@ -71,7 +72,7 @@ export const jobs = defineChecks<typeof logEvents>().defineMetric<Leases>({
             tone: "follower",
           })),
         marks: done
-          .filter(({ worker }) => worker === label)
+          .filter(({ worker }) => worker === id)
           .map(({ at }) => ({ at, text: "✓", tone: "leader" })),
       })),
     };

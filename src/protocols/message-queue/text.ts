@@ -1,4 +1,4 @@
-/** The text that this protocol shows to learners. In the child's version, Rosa hands pizza orders to cooks. */
+/** The text that this protocol shows to learners. In the child's version, Rosa gives pizza orders to cooks. */
 import { formatSeconds, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { jobName } from "./job-name.ts";
 
