@@ -37,7 +37,7 @@ function broken(run: Run): readonly string[] {
 
 /** What the participants made of the last transaction that all of them know. */
 function outcomes(run: Run): readonly string[] {
-  return run.world.nodes.flatMap((node) => participantIn(node)?.entries.at(-1)?.standing ?? []);
+  return run.world.nodes.flatMap((node) => participantIn(node)?.entries.at(-1)?.status ?? []);
 }
 
 describe.each(SEEDS)("under seed %d", (seed) => {

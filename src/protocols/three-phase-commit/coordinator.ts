@@ -1,18 +1,18 @@
 /**
- * Three-phase commit, the coordinator (Skeen 1981; BHG ch. 7). It collects votes and announces its decision as in two-phase commit.
- * But between the last Yes and the commit it sends a pre-commit and waits for the acknowledgements. So nobody commits while a running
- * participant is still uncertain.
+ * The coordinator of three-phase commit (Skeen 1981; BHG ch. 7). It collects votes and announces its decision as in
+ * two-phase commit. Between the last yes and the commit, it sends a pre-commit and waits for acknowledgments, so no node
+ * commits while a running participant is still uncertain.
  *
- * The participants may finish without it. So once it has sent a pre-commit it may not abort by itself, and after a crash it asks
- * them. It decides one transaction at a time: a client whose request comes meanwhile has to repeat it.
+ * The participants can finish without the coordinator. Once it has sent a pre-commit, it therefore can't abort on its
+ * own, and after a crash it has to ask them. It decides one transaction at a time, and other clients have to retry.
  */
 import {
-  listProtocol,
+  protocol,
   type Boot,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Settings,
-  type StepInput,
 } from "#sdk";
 import * as state from "../two-phase-commit/coordinator-state.ts";
 import * as twoPhase from "../two-phase-commit/coordinator.ts";
@@ -22,9 +22,9 @@ import type { Message, PreAck } from "./messages.ts";
 import { isEnough, needsQuorum } from "./termination.ts";
 
 export interface Coordinator extends state.CoordinatorContext, Pick<Settings, "parameters"> {
-  /** On disk: the last transaction for which it has sent a pre-commit; 0 before the first. */
+  /** The last transaction for which a pre-commit was sent, or 0. */
   readonly preCommitted: Tx;
-  /** Who has acknowledged that. */
+  /** The participants that have acknowledged that pre-commit. */
   readonly acks: readonly NodeId[];
 }
 
@@ -47,85 +47,86 @@ function start(boot: Boot): Coordinator {
   };
 }
 
-const { machine, broadcast, assign, log, restart, sendEach, persist } = listProtocol<
-  Coordinator,
-  typeof logEvents,
-  Message
->()({
+const { machine, action, restartTimer } = protocol<Message, typeof logEvents, Coordinator>()({
+  initialContext: start,
+  durable: [...twoPhase.definition.durable, "preCommitted"],
   guards: {
-    ...twoPhase.parts.guards,
+    ...twoPhase.definition.guards,
     "has sent a pre-commit": ({ transactions }) => transactions.some(state.isCollecting),
-    "is about it": ({ preCommitted }, { tx }: Commit | Abort) => tx === preCommitted,
-    "a new acknowledgement": ({ preCommitted, acks }, { tx, from }: Received<PreAck>) =>
+    "is for this transaction": ({ preCommitted }, { tx }: Commit | Abort) => tx === preCommitted,
+    "a new acknowledgment": ({ preCommitted, acks }, { tx, from }: Received<PreAck>) =>
       tx === preCommitted && !acks.includes(from),
     "all are committable": ({ acks, participants }) => acks.length === participants.length,
-    "enough are committable": (here) => isEnough(here, here.acks.length, here.participants.length),
-    "a majority is committable": (here) =>
-      needsQuorum(here) && isEnough(here, here.acks.length, here.participants.length),
+    "enough are committable": (context) =>
+      isEnough(context, context.acks.length, context.participants.length),
+    "a majority is committable": (context) =>
+      needsQuorum(context) && isEnough(context, context.acks.length, context.participants.length),
   },
   delays: {
-    ...twoPhase.parts.delays,
+    ...twoPhase.definition.delays,
     ackTimeout: ({ config }) => config.voteTimeout,
     askInterval: ({ config }) => config.resend,
   },
 });
 
-const preCommit = [
-  assign(({ last }) => ({ preCommitted: last, acks: [] })),
-  persist(({ preCommitted }) => ({ preCommitted })),
-  broadcast(({ participants, last }) => ({
-    to: participants,
-    message: { type: "PreCommit", tx: last, attempt: 0 },
-  })),
-  log("pre-commit-sent", ({ last }) => ({ tx: last })),
-];
+function decide(
+  node: ProtocolNode<Message, typeof logEvents, Coordinator>,
+  decision: Decision,
+): void {
+  const tx = node.context.preCommitted;
+  node.assign(state.decide(node.context, tx, decision, null, null, node.monotonic));
+  twoPhase.writeLog(node);
+  twoPhase.announce(node, state.transactionOf(node.context, tx)!);
+}
 
-const decide = (decision: Decision) => [
-  assign((here, { monotonic }: StepInput) =>
-    state.decide(here, here.preCommitted, decision, null, null, monotonic),
-  ),
-  twoPhase.persist,
-  sendEach((here) => twoPhase.announced(here, state.transactionOf(here, here.preCommitted)!)),
-];
+const preCommit = action((node) => {
+  const { last: tx, participants } = node.context;
+  node.assign({ preCommitted: tx, acks: [] });
+  node.persist("preCommitted");
+  node.send(participants, { type: "PreCommit", tx, attempt: 0 });
+  node.log("pre-commit-sent", { tx });
+});
 
 const commit = {
   target: "announcing",
-  actions: [
-    log("commit-sent", ({ preCommitted, acks, participants }) => ({
-      tx: preCommitted,
-      silent: participants.filter((participant) => !acks.includes(participant)),
-    })),
-    ...decide("commit"),
-  ],
+  actions: action((node) => {
+    const { preCommitted: tx, acks, participants } = node.context;
+    node.log("commit-sent", { tx, silent: participants.filter((id) => !acks.includes(id)) });
+    decide(node, "commit");
+  }),
 } as const;
 
-const adopt = (decision: Decision) =>
-  ({
-    guard: "is about it",
-    target: "announcing",
-    actions: [
-      log("adopted", (_, { tx, from }: Received<Commit | Abort>) => ({ tx, from, decision })),
-      ...decide(decision),
-    ],
-  }) as const;
-const adopts = { Commit: adopt("commit"), Abort: adopt("abort") };
+/** Accepts a decision that the participants made without the coordinator. */
+const adopt = {
+  guard: "is for this transaction",
+  target: "announcing",
+  actions: action((node, { type, tx, from }: Received<Commit | Abort>) => {
+    const decision = type === "Commit" ? "commit" : "abort";
+    node.log("adopted", { tx, from, decision });
+    decide(node, decision);
+  }),
+} as const;
 
 const countAck = {
-  guard: "a new acknowledgement",
-  actions: assign(({ acks }, { from }: Received<PreAck>) => ({ acks: [...acks, from] })),
+  guard: "a new acknowledgment",
+  actions: action((node, { from }: Received<PreAck>) => {
+    node.assign({ acks: [...node.context.acks, from] });
+  }),
 } as const;
 
-const requestDecision = broadcast(({ participants, preCommitted }) => ({
-  to: participants,
-  message: { type: "DecisionReq", tx: preCommitted },
-}));
+const requestDecision = action((node) => {
+  node.send(node.context.participants, { type: "DecisionReq", tx: node.context.preCommitted });
+});
+
+const logRequest = action((node) =>
+  node.log("coordinator-asks", { tx: node.context.preCommitted }),
+);
 
 const { recovering, idle, busy } = twoPhase.chart.states;
 const { collecting, announcing } = busy.states;
 
 export const coordinator = machine({
   id: "coordinator",
-  context: ({ input }) => start(input),
   initial: "recovering",
   on: twoPhase.chart.on,
   states: {
@@ -136,15 +137,15 @@ export const coordinator = machine({
     idle,
     busy: {
       ...busy,
-      on: { Ack: busy.on.Ack, ClientRequest: twoPhase.begins },
+      on: { Ack: busy.on.Ack, ClientRequest: twoPhase.otherRequests },
       states: {
         collecting: {
           ...collecting,
           on: {
             No: collecting.on.No,
             Yes: [
-              { guard: "all said yes", target: "preCommitting", actions: assign(state.countYes) },
-              { guard: "still collecting", actions: assign(state.countYes) },
+              { guard: "all voted yes", target: "preCommitting", actions: twoPhase.countYes },
+              { guard: "still collecting", actions: twoPhase.countYes },
             ],
           },
         },
@@ -154,22 +155,22 @@ export const coordinator = machine({
           after: {
             ackTimeout: [{ guard: "enough are committable", ...commit }, { target: "asking" }],
           },
-          on: { ...adopts, PreAck: countAck },
+          on: { Commit: adopt, Abort: adopt, PreAck: countAck },
         },
         asking: {
-          entry: [
-            requestDecision,
-            log("coordinator-asks", ({ preCommitted }) => ({ tx: preCommitted })),
-          ],
-          after: { askInterval: { actions: [requestDecision, restart("askInterval")] } },
+          entry: [requestDecision, logRequest],
+          after: { askInterval: { actions: [requestDecision, restartTimer("askInterval")] } },
           // Once a majority has the pre-commit, every later attempt commits too, so late acknowledgments still count.
           always: { guard: "a majority is committable", ...commit },
-          on: { ...adopts, PreAck: countAck },
+          on: { Commit: adopt, Abort: adopt, PreAck: countAck },
         },
         announcing: {
           ...announcing,
           on: {
-            ClientRequest: [...twoPhase.begins, { target: "collecting", actions: twoPhase.begin }],
+            ClientRequest: [
+              ...twoPhase.otherRequests,
+              { target: "collecting", actions: twoPhase.begin },
+            ],
           },
         },
       },

@@ -20,12 +20,12 @@ const { defineMetric } = defineChecks();
 const participants = nodeSelectors<never>(PARTICIPANT);
 
 /** Where each participant that has heard of the latest transaction stands in it, by its disk. */
-function participantStatuses(world: World): readonly ParticipantRecord["standing"][] {
+function participantStatuses(world: World): readonly ParticipantRecord["status"][] {
   const records = participants
     .all(world)
     .flatMap(({ disk }) => (disk["log"] as readonly ParticipantRecord[] | undefined) ?? []);
   const latest = Math.max(...records.map(({ tx }) => tx));
-  return records.filter(({ tx }) => tx === latest).map(({ standing }) => standing);
+  return records.filter(({ tx }) => tx === latest).map(({ status }) => status);
 }
 
 /** It remembers the last write to a disk, because readings are taken anew only when a memory has changed. */

@@ -1,18 +1,26 @@
 /**
- * Three-phase commit, a participant (Skeen 1981; BHG ch. 7). It votes, locks, logs and obeys as in two-phase commit. While it is
- * prepared it is *uncertain* at first, and *committable* once it has a pre-commit.
+ * A participant in three-phase commit (Skeen 1981; BHG ch. 7). It votes, locks, and logs as in two-phase commit. A
+ * prepared participant is *uncertain* at first, and *committable* once it has a pre-commit.
  *
- * If it hears nothing for too long it runs the termination protocol as backup coordinator: it collects the others' states and
- * finishes the transaction by the termination rule. Nobody is elected: p1 is the least patient, then p2, and so on. Attempts are
+ * After a timeout, it runs the termination protocol as backup coordinator: it collects its peers' states and applies
+ * the termination rule. There is no election. Instead, p1 has the shortest timeout, then p2, and so on. Attempts are
  * numbered, and a participant that has answered one ignores earlier ones.
  *
- * With quorums, timeouts only affect speed. A backup coordinator that lacks a majority repeats its attempt and counts late answers,
- * so one that can't hear the others doesn't keep interrupting them. Participants that do interrupt each other back off exponentially,
- * until one attempt has time to finish.
+ * With quorums, timeouts only affect speed. A backup coordinator that lacks a majority repeats its attempt and counts
+ * late answers, so one that can't hear its peers doesn't keep interrupting them. Participants that do interrupt each
+ * other back off exponentially, until one attempt has time to finish.
  *
- * There is one day to book, so a participant is prepared for one transaction at most.
+ * There is only one day to book, so a participant is prepared for at most one transaction.
  */
-import { listProtocol, ruleOn, type Boot, type Micros, type NodeId, type Received } from "#sdk";
+import {
+  protocol,
+  ruleOn,
+  type Boot,
+  type Micros,
+  type NodeId,
+  type ProtocolNode,
+  type Received,
+} from "#sdk";
 import {
   decisionMessage,
   type Abort,
@@ -35,19 +43,22 @@ export interface ParticipantConfig extends state.ParticipantConfig {
   readonly stagger: Micros;
 }
 
-/** On disk: how far it has come with the last transaction that it voted Yes on. `attempt`: the latest that it has answered. */
+/**
+ * The participant's progress on the last transaction that it voted yes on. `attempt` is the latest one that it
+ * answered.
+ */
 export interface Progress extends Attempt, Omit<Report, "restarted"> {}
 
 export interface Participant extends state.ParticipantContext {
   readonly config: ParticipantConfig;
-  /** Its place among the participants, from 0. */
+  /** The index among the participants, starting at 0. */
   readonly rank: number;
   readonly progress: Progress;
-  /** The transaction that it found prepared when it started; 0: none. */
+  /** The transaction that was prepared at boot, or 0. */
   readonly recovered: Tx;
   /** The last attempt that it started since it booted, or null. */
   readonly started: Attempt | null;
-  /** As backup coordinator: the states that it has collected, and who has acknowledged its pre-commit or pre-abort. */
+  /** The states that it collected as backup coordinator. `acks` lists who acknowledged its proposal. */
   readonly reports: Readonly<Record<NodeId, Report>>;
   readonly acks: readonly NodeId[];
 }
@@ -60,7 +71,7 @@ function start(boot: Boot): Participant {
     ...started,
     config: boot.config as ParticipantConfig,
     rank: boot.members["participant"]!.indexOf(boot.id),
-    progress: (boot.disk["progress"] as Progress | undefined) ?? uncertain(0),
+    progress: uncertain(0),
     recovered: preparedOf(started)[0] ?? 0,
     started: null,
     reports: {},
@@ -69,7 +80,8 @@ function start(boot: Boot): Participant {
 }
 
 const sizeOf = ({ peers }: Participant): number => peers.length + 1;
-const stepOf = (here: Participant) => nextStep(here, Object.values(here.reports), sizeOf(here));
+const stepOf = (context: Participant) =>
+  nextStep(context, Object.values(context.reports), sizeOf(context));
 
 function reportOf({ progress: { tx, stance, accepted }, recovered }: Participant): Report {
   return { stance, accepted, restarted: recovered === tx };
@@ -79,30 +91,28 @@ const isCurrent = ({ progress }: Participant, { tx, attempt }: Attempt): boolean
   tx === progress.tx && attempt === progress.attempt;
 
 /** Returns whether it can continue its own attempt, which needs quorums and ends when it answers a later one. */
-const isLeading = (here: Participant): boolean =>
-  needsQuorum(here) && here.started !== null && isCurrent(here, here.started);
+const isLeading = (context: Participant): boolean =>
+  needsQuorum(context) && context.started !== null && isCurrent(context, context.started);
 const hasAccepted = ({ progress }: Participant): boolean => progress.accepted === progress.attempt;
-const isAsking = (here: Participant): boolean => isLeading(here) && !hasAccepted(here);
-const isProposing = (here: Participant): boolean => isLeading(here) && hasAccepted(here);
-const hasEnoughAcks = (here: Participant): boolean =>
-  isEnough(here, here.acks.length, sizeOf(here));
+const isAsking = (context: Participant): boolean => isLeading(context) && !hasAccepted(context);
+const isProposing = (context: Participant): boolean => isLeading(context) && hasAccepted(context);
+const hasEnoughAcks = (context: Participant): boolean =>
+  isEnough(context, context.acks.length, sizeOf(context));
 
 const timeoutOf = ({ config, rank }: Participant): Micros =>
   config.decisionTimeout + rank * config.stagger;
 
 /** With quorums, the timeout doubles with each round of attempts after the first. */
-function backoffOf(here: Participant): number {
-  const round = Math.floor(here.progress.attempt / sizeOf(here));
-  return needsQuorum(here) ? 1 << Math.min(Math.max(0, round - 1), 20) : 1;
+function backoffOf(context: Participant): number {
+  const round = Math.floor(context.progress.attempt / sizeOf(context));
+  return needsQuorum(context) ? 1 << Math.min(Math.max(0, round - 1), 20) : 1;
 }
 
-const { machine, broadcast, assign, log, reply, persist } = listProtocol<
-  Participant,
-  typeof logEvents,
-  Message
->()({
+const { machine, action } = protocol<Message, typeof logEvents, Participant>()({
+  initialContext: start,
+  durable: [...twoPhase.definition.durable, "progress"],
   guards: {
-    ...twoPhase.parts.guards,
+    ...twoPhase.definition.guards,
     "has a pre-commit": ({ progress }) => progress.stance === "committable",
     "has a pre-abort": ({ progress }) => progress.stance === "abortable",
     "a later attempt": ({ progress }, { tx, attempt }: Attempt) =>
@@ -110,39 +120,51 @@ const { machine, broadcast, assign, log, reply, persist } = listProtocol<
     "no earlier attempt": ({ progress }, { tx, attempt }: Attempt) =>
       tx === progress.tx && attempt >= progress.attempt,
     "its own attempt": isCurrent,
-    "a repeated request": (here, request: Attempt) => needsQuorum(here) && isCurrent(here, request),
-    "a repeated proposal": (here, proposal: Attempt) =>
-      needsQuorum(here) && isCurrent(here, proposal) && hasAccepted(here),
-    "a late answer": (here, answer: Attempt) => isAsking(here) && isCurrent(here, answer),
-    "a late acknowledgment": (here, ack: Attempt) => isProposing(here) && isCurrent(here, ack),
-    "a majority has answered": (here) => isAsking(here) && stepOf(here) !== "wait",
-    "a majority has acknowledged": (here) => isProposing(here) && hasEnoughAcks(here),
+    "a repeated request": (context, request: Attempt) =>
+      needsQuorum(context) && isCurrent(context, request),
+    "a repeated proposal": (context, proposal: Attempt) =>
+      needsQuorum(context) && isCurrent(context, proposal) && hasAccepted(context),
+    "a late answer": (context, answer: Attempt) => isAsking(context) && isCurrent(context, answer),
+    "a late acknowledgment": (context, ack: Attempt) =>
+      isProposing(context) && isCurrent(context, ack),
+    "a majority has answered": (context) => isAsking(context) && stepOf(context) !== "wait",
+    "a majority has acknowledged": (context) => isProposing(context) && hasEnoughAcks(context),
     "has an open proposal": isProposing,
-    "all have answered": (here) => Object.keys(here.reports).length === sizeOf(here),
-    "too few have answered": (here) => stepOf(here) === "wait",
-    "all are uncertain": (here) => stepOf(here) === "abort",
+    "all have answered": (context) => Object.keys(context.reports).length === sizeOf(context),
+    "too few have answered": (context) => stepOf(context) === "wait",
+    "all are uncertain": (context) => stepOf(context) === "abort",
     "all have acknowledged": ({ reports, acks }) =>
       Object.keys(reports).every((key) => acks.includes(key)),
     "enough have acknowledged": hasEnoughAcks,
-    "need not ask the others": (here) => !ruleOn(here, "ask-the-others"),
-    "need not ask after a restart": (here) => !ruleOn(here, "ask-after-restart"),
+    "decides without asking": (context) => !ruleOn(context, "ask-the-others"),
+    "recovers without asking": (context) => !ruleOn(context, "ask-after-restart"),
   },
   delays: {
-    decisionTimeout: (here) => timeoutOf(here) * backoffOf(here),
+    decisionTimeout: (context) => timeoutOf(context) * backoffOf(context),
     retryInterval: timeoutOf,
     answerTimeout: ({ config }) => config.answerTimeout,
   },
 });
 
-/** Changes its progress, and writes that to disk. */
-const advance = <E>(how: (here: Participant, cause: E) => Partial<Progress>) => [
-  assign((here, cause: E) => ({ progress: { ...here.progress, ...how(here, cause) } })),
-  persist(({ progress }) => ({ progress })),
-];
+type Node = ProtocolNode<Message, typeof logEvents, Participant>;
+
+/** Updates the participant's progress and forces it to disk. */
+function advance(node: Node, changes: Partial<Progress>): void {
+  node.assign({ progress: { ...node.context.progress, ...changes } });
+  node.persist("progress");
+}
+
+/** The vote is already in the log, and progress that is lost in a crash starts over as uncertain. */
+const resetProgress = action((node) => {
+  const tx = preparedOf(node.context)[0]!;
+  if (tx !== node.context.progress.tx) node.assign({ progress: uncertain(tx) }, { persist: false });
+});
 
 // ── Following a coordinator ───────────────────────────────────────────────────────────────────────────────────
 
-const acknowledge = reply((_, { tx, attempt }: Attempt) => ({ type: "PreAck", tx, attempt }));
+const acknowledge = action((node, { tx, attempt }: Attempt) =>
+  node.reply({ type: "PreAck", tx, attempt }),
+);
 
 /** A repeated message doesn't restart the timeout, because its sender may be unable to hear the answers. */
 const accept = (stance: Stance) =>
@@ -151,120 +173,105 @@ const accept = (stance: Stance) =>
     {
       guard: "no earlier attempt",
       target: ".waiting",
-      actions: [
-        ...advance((_, { attempt }: Attempt) => ({ attempt, accepted: attempt, stance })),
-        acknowledge,
-        log("accepted", (_, { tx, from }: Received<Attempt>) => ({ tx, from, stance })),
-      ],
+      actions: action((node, { tx, attempt, from }: Received<Attempt>) => {
+        advance(node, { attempt, accepted: attempt, stance });
+        node.reply({ type: "PreAck", tx, attempt });
+        node.log("accepted", { tx, from, stance });
+      }),
     },
   ] as const;
 
-const sendState = reply((here, { tx, attempt }: Attempt) => ({
-  type: "State",
-  tx,
-  attempt,
-  ...reportOf(here),
-}));
+const joinAttempt = action((node, { attempt }: Attempt) => advance(node, { attempt }));
 
-const report = [...advance((_, { attempt }: Attempt) => ({ attempt })), sendState];
+const sendState = action((node, { tx, attempt }: Attempt) =>
+  node.reply({ type: "State", tx, attempt, ...reportOf(node.context) }),
+);
 
 // ── Deciding ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What its state points to. */
+/** Returns the decision that the participant's own state leads to. */
 const decisionOf = ({ progress }: Participant): Decision =>
   progress.stance === "committable" ? "commit" : "abort";
 
-const decide = (which: (here: Participant) => Decision) => [
-  assign((here) => state.conclude(here, here.progress.tx, which(here))),
-  twoPhase.persist,
-];
+function decide(node: Node, decision: Decision): void {
+  node.assign(state.conclude(node.context, node.context.progress.tx, decision));
+  twoPhase.writeLog(node);
+}
 
 const decideAlone = {
   target: "#participant.working",
+  actions: action((node) => {
+    const decision = decisionOf(node.context);
+    decide(node, decision);
+    node.log("decided-alone", { tx: node.context.progress.tx, decision });
+  }),
+} as const;
+
+const terminate = (choose: (context: Participant) => Decision) =>
+  ({
+    target: "#participant.working",
+    actions: action((node) => {
+      const { progress, coordinator, peers, reports } = node.context;
+      const decision = choose(node.context);
+      decide(node, decision);
+      node.send([coordinator, ...peers], decisionMessage(progress.tx, decision));
+      node.log("terminated", { tx: progress.tx, decision, among: Object.keys(reports) });
+    }),
+  }) as const;
+
+/** If another node has already decided, the backup coordinator applies that decision and forwards it. */
+const forwardDecision = {
+  guard: "voted yes",
   actions: [
-    ...decide(decisionOf),
-    log("decided-alone", (here) => ({ tx: here.progress.tx, decision: decisionOf(here) })),
+    twoPhase.applyDecision,
+    action((node, { type, tx, from }: Received<Commit | Abort>) => {
+      const others = node.context.peers.filter((peer) => peer !== from);
+      node.send(others, { type, tx });
+    }),
   ],
 } as const;
 
-const announce = (which: (here: Participant) => Decision) =>
-  broadcast((here) => ({
-    to: [here.coordinator, ...here.peers],
-    message: decisionMessage(here.progress.tx, which(here)),
-  }));
-
-const terminate = (which: (here: Participant) => Decision) =>
-  ({
-    target: "#participant.working",
-    actions: [
-      ...decide(which),
-      announce(which),
-      log("terminated", (here) => ({
-        tx: here.progress.tx,
-        decision: which(here),
-        among: Object.keys(here.reports),
-      })),
-    ],
-  }) as const;
-
-/** Somebody has decided already: the backup coordinator passes that on. */
-const passOn = (decision: Decision, noted: "committed" | "aborted") =>
-  ({
-    guard: "voted yes",
-    actions: [
-      ...twoPhase.conclude(decision, noted),
-      broadcast(({ peers }, { tx, from }: Received<Commit | Abort>) => ({
-        to: peers.filter((peer) => peer !== from),
-        message: decisionMessage(tx, decision),
-      })),
-    ],
-  }) as const;
-
 // ── As backup coordinator ─────────────────────────────────────────────────────────────────────────────────────
 
-const takeOver = [
-  ...advance((here) => {
-    if (isLeading(here)) return {};
-    const all = sizeOf(here);
-    return { attempt: all * (Math.floor(here.progress.attempt / all) + 1) + here.rank };
-  }),
-  assign((here) =>
-    isLeading(here)
-      ? {}
-      : { started: here.progress, reports: { [here.id]: reportOf(here) }, acks: [] },
-  ),
-  broadcast(({ peers, progress: { tx, attempt } }) => ({
-    to: peers,
-    message: { type: "StateReq", tx, attempt },
-  })),
-  log("took-over", ({ progress }) => ({ tx: progress.tx })),
-];
+const takeOver = action((node) => {
+  const before = node.context;
+  if (isLeading(before)) node.persist("progress");
+  else {
+    const size = sizeOf(before);
+    advance(node, {
+      attempt: size * (Math.floor(before.progress.attempt / size) + 1) + before.rank,
+    });
+    const reports = { [before.id]: reportOf(before) };
+    node.assign({ started: node.context.progress, reports, acks: [] });
+  }
+  const { tx, attempt } = node.context.progress;
+  node.send(before.peers, { type: "StateReq", tx, attempt });
+  node.log("took-over", { tx });
+});
 
-const collect = assign(({ reports }, { from, stance, accepted, restarted }: Received<State>) => ({
-  reports: { ...reports, [from]: { stance, accepted, restarted } },
-}));
+const collect = action((node, { from, stance, accepted, restarted }: Received<State>) => {
+  node.assign({ reports: { ...node.context.reports, [from]: { stance, accepted, restarted } } });
+});
 
-const propose = [
-  assign((here) => (isProposing(here) ? {} : { acks: [here.id] })),
-  // The reports don't change once it has proposed, so a repeated proposal is the same as the first.
-  ...advance((here) => ({
-    accepted: here.progress.attempt,
-    stance: stepOf(here) === "pre-commit" ? "committable" : "abortable",
-  })),
-  broadcast(({ peers, progress: { tx, attempt, stance } }) => ({
-    to: peers,
-    message: { type: stance === "committable" ? "PreCommit" : "PreAbort", tx, attempt },
-  })),
-  log("proposed", ({ progress: { tx, stance } }) => ({ tx, stance })),
-];
+const propose = action((node) => {
+  const { id, peers, progress } = node.context;
+  const { tx, attempt } = progress;
+  if (!isProposing(node.context)) node.assign({ acks: [id] });
+  // The reports don't change after a proposal, so a repeated proposal is the same as the first.
+  const stance = stepOf(node.context) === "pre-commit" ? "committable" : "abortable";
+  advance(node, { accepted: attempt, stance });
+  node.send(peers, { type: stance === "committable" ? "PreCommit" : "PreAbort", tx, attempt });
+  node.log("proposed", { tx, stance });
+});
 
-const countAck = assign(({ acks }, { from }: Received<PreAck>) => ({
-  acks: acks.includes(from) ? acks : [...acks, from],
-}));
+const countAck = action((node, { from }: Received<PreAck>) => {
+  const { acks } = node.context;
+  if (!acks.includes(from)) node.assign({ acks: [...acks, from] });
+});
 
 const giveUp = {
   target: "#participant.prepared.blocked",
-  actions: log("too-few", ({ progress }) => ({ tx: progress.tx })),
+  actions: action((node) => node.log("too-few", { tx: node.context.progress.tx })),
 } as const;
 
 // ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -273,7 +280,6 @@ const { onDecisionRequest } = twoPhase;
 
 export const participant = machine({
   id: "participant",
-  context: ({ input }) => start(input),
   initial: "recovering",
   on: {
     ...twoPhase.chart.on,
@@ -292,16 +298,13 @@ export const participant = machine({
     working: {},
     prepared: {
       initial: "waiting",
-      entry: assign((here) => {
-        const tx = preparedOf(here)[0]!;
-        return tx === here.progress.tx ? {} : { progress: uncertain(tx) };
-      }),
+      entry: resetProgress,
       always: { guard: "nothing prepared", target: "working" },
       on: {
         PreCommit: accept("committable"),
         PreAbort: accept("abortable"),
         StateReq: [
-          { guard: "a later attempt", target: ".waiting", actions: report },
+          { guard: "a later attempt", target: ".waiting", actions: [joinAttempt, sendState] },
           { guard: "a repeated request", actions: sendState },
         ],
       },
@@ -310,7 +313,7 @@ export const participant = machine({
           initial: "uncertain",
           after: {
             decisionTimeout: [
-              { guard: "need not ask the others", ...decideAlone },
+              { guard: "decides without asking", ...decideAlone },
               { target: "backup" },
             ],
           },
@@ -326,10 +329,7 @@ export const participant = machine({
           },
         },
         restarted: {
-          always: [
-            { guard: "need not ask after a restart", ...decideAlone },
-            { target: "blocked" },
-          ],
+          always: [{ guard: "recovers without asking", ...decideAlone }, { target: "blocked" }],
         },
         blocked: {
           entry: twoPhase.requestDecision,
@@ -350,7 +350,7 @@ export const participant = machine({
         },
         backup: {
           initial: "asking",
-          on: { Commit: passOn("commit", "committed"), Abort: passOn("abort", "aborted") },
+          on: { Commit: forwardDecision, Abort: forwardDecision },
           states: {
             asking: {
               entry: takeOver,

@@ -1,41 +1,41 @@
-/** What a coordinator knows, what of it is on its disk, and the pure functions that move it. */
+/** The coordinator's context and the pure functions that update it. */
 import { ruleOn, type Boot, type ClientRequest, type Micros, type NodeId } from "#sdk";
 import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
-/** A coordinator's parameters, in local µs. All times here are its monotonic clock's. */
+/** A coordinator's configuration. All times in this file are µs on its monotonic clock. */
 export interface CoordinatorConfig {
-  /** A transaction whose votes are not complete after so long is aborted. */
+  /** How long to wait for the votes before aborting. */
   readonly voteTimeout: Micros;
-  /** A node that has not answered is told again after so long. */
+  /** How long to wait for an answer before resending a message. */
   readonly resend: Micros;
 }
 
-/** What the coordinator's log holds of a transaction. */
+/** A transaction's record in the coordinator's log. */
 export interface CoordinatorRecord extends Work {
   readonly tx: Tx;
-  /** Who asked for it, and under which number. */
+  /** The client that requested the transaction. `op` is that request's number. */
   readonly client: NodeId;
   readonly op: number;
-  /** Null: only the start is written. A restarted coordinator that finds nothing else aborts. */
+  /** Null if only the start is logged, in which case a restarted coordinator aborts. */
   readonly decision: Decision | null;
-  readonly why: Why | null;
+  readonly why: AbortReason | null;
   /** Every participant has acknowledged the decision. */
   readonly ended: boolean;
 }
 
 /** Why a transaction was aborted. */
-export type Why = RejectionReason | "no-vote-in-time" | "coordinator-restarted";
+export type AbortReason = RejectionReason | "no-vote-in-time" | "coordinator-restarted";
 
 export interface Transaction extends CoordinatorRecord {
   /** The decision is on disk. */
   readonly logged: boolean;
   readonly yes: readonly NodeId[];
   readonly no: readonly NodeId[];
-  /** Who need not be told any more: it has acknowledged, or aborted by itself. */
-  readonly told: readonly NodeId[];
-  /** When the votes must be complete. */
+  /** The participants that have acknowledged the decision or voted no. */
+  readonly notified: readonly NodeId[];
+  /** When the vote times out. */
   readonly deadline: Micros;
-  /** When those who have not answered were last asked or told. */
+  /** When the vote request or the decision was last sent. */
   readonly asked: Micros;
 }
 
@@ -44,20 +44,22 @@ export interface CoordinatorContext {
   readonly participants: readonly NodeId[];
   readonly config: CoordinatorConfig;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** By number; the oldest that have ended are forgotten. */
+  /** The transactions as they are on disk. */
+  readonly log: readonly CoordinatorRecord[];
+  /** The transactions in order. The oldest ones that have ended are discarded. */
   readonly transactions: readonly Transaction[];
-  /** The highest number given. */
+  /** The number of the newest transaction. */
   readonly last: Tx;
-  /** Each client's latest request, so that an older one that comes late begins nothing. */
+  /** The number of each client's latest request, so that a delayed older one doesn't start a transaction. */
   readonly requested: Readonly<Record<NodeId, number>>;
-  /** What this start found undecided and aborted. */
+  /** The transactions that were aborted at boot because the log had no decision for them. */
   readonly abortedAtStart: readonly Tx[];
 }
 
-/** What a step changes of it. */
+/** An update to the context. */
 type Change = Partial<CoordinatorContext>;
 
-/** So many transactions that have ended are remembered, to answer who asks again. */
+/** How many ended transactions are kept, in order to answer repeated requests. */
 const REMEMBERED = 24;
 
 export function startCoordinator({
@@ -75,6 +77,7 @@ export function startCoordinator({
     participants: members["participant"] ?? [],
     config: config as CoordinatorConfig,
     rules: settings.rules,
+    log: records,
     transactions: records.map((record) => ({
       ...record,
       ...(record.decision === null
@@ -83,12 +86,12 @@ export function startCoordinator({
       logged: true,
       yes: [],
       no: [],
-      told: [],
+      notified: [],
       deadline: monotonic,
       asked: monotonic,
     })),
-    last: (disk["last"] as Tx | undefined) ?? 0,
-    requested: (disk["requested"] as Readonly<Record<NodeId, number>> | undefined) ?? {},
+    last: 0,
+    requested: {},
     abortedAtStart: undecided.map(({ tx }) => tx),
   };
 }
@@ -97,7 +100,7 @@ export function transactionOf({ transactions }: CoordinatorContext, tx: Tx): Tra
   return transactions.find((transaction) => transaction.tx === tx) ?? null;
 }
 
-/** The transaction that a client has asked for by this request; null when it is new. */
+/** Returns the transaction that a client's request started, or null if the request is new. */
 export function begunBy(
   { transactions }: CoordinatorContext,
   client: NodeId,
@@ -117,19 +120,19 @@ export function isOpen({ ended }: Transaction): boolean {
   return !ended;
 }
 
-/** It is decided, and not everybody has acknowledged that. */
+/** Returns whether a transaction is decided but not yet acknowledged by every participant. */
 export function isAnnouncing(transaction: Transaction): boolean {
   return isOpen(transaction) && !isCollecting(transaction);
 }
 
-/** Work that a client may ask for; null when it is something else. */
+/** Returns the work that a request asks for, or null if it isn't a booking or a cancellation. */
 export function workOf({ operation }: Pick<ClientRequest, "operation">): Work | null {
   const { f, key = "" } = operation;
   if (f === "book") return { day: key, change: -1 };
   return f === "cancel" ? { day: key, change: 1 } : null;
 }
 
-/** A new transaction: its start is to be written, then everybody is asked. */
+/** Adds a new transaction. */
 export function begin(
   context: CoordinatorContext,
   client: NodeId,
@@ -149,7 +152,7 @@ export function begin(
     logged: false,
     yes: [],
     no: [],
-    told: [],
+    notified: [],
     deadline: now + context.config.voteTimeout,
     asked: now,
   };
@@ -182,7 +185,7 @@ function withMember(members: readonly NodeId[], one: NodeId): readonly NodeId[] 
   return members.includes(one) ? members : [...members, one];
 }
 
-/** A vote or an acknowledgement: of which transaction, and whose. */
+/** A vote or an acknowledgment. */
 interface Answer {
   readonly tx: Tx;
   readonly from: NodeId;
@@ -192,7 +195,7 @@ export function countYes(context: CoordinatorContext, { tx, from }: Answer): Cha
   return changed(context, tx, ({ yes }) => ({ yes: withMember(yes, from) }));
 }
 
-/** Whether with this Yes nothing is missing. Without unanimity more than half is taken for all. */
+/** Returns whether this yes is the last vote needed to commit. Without unanimity, a majority is enough. */
 export function completes(context: CoordinatorContext, { tx, from }: Answer): boolean {
   const transaction = transactionOf(context, tx);
   if (!transaction || !isCollecting(transaction)) return false;
@@ -205,7 +208,7 @@ export function countNo(context: CoordinatorContext, { tx, from }: Answer): Chan
   return changed(context, tx, ({ no }) => ({ no: withMember(no, from) }));
 }
 
-/** Whether with this No there can be no commit any more. Without unanimity a majority may still be reached. */
+/** Returns whether this no rules out a commit. Without unanimity, a majority may still be possible. */
 export function prevents(context: CoordinatorContext, { tx, from }: Answer): boolean {
   const transaction = transactionOf(context, tx);
   if (!transaction || !isCollecting(transaction)) return false;
@@ -214,16 +217,12 @@ export function prevents(context: CoordinatorContext, { tx, from }: Answer): boo
   return ruleOn(context, "unanimity") || 2 * (all - length) <= all;
 }
 
-/**
- * The decision falls. By the rule it is on disk before anybody hears of it.
- *
- * @param by the participant whose vote it falls by, if it does
- */
+/** Records a decision. `by` is the participant whose vote caused it, if any. */
 export function decide(
   context: CoordinatorContext,
   tx: Tx,
   decision: Decision,
-  why: Why | null,
+  why: AbortReason | null,
   by: NodeId | null,
   now: Micros,
 ): Change {
@@ -236,19 +235,19 @@ export function decide(
       logged: ruleOn(context, "log-before-decide"),
       yes: yeses,
       no: noes,
-      // Who voted No has aborted already.
-      told: decision === "abort" ? noes : [],
+      // A participant that voted no has already aborted.
+      notified: decision === "abort" ? noes : [],
       asked: now,
     };
   });
 }
 
-/** Whether its votes have been waited for too long. */
-export function isLate({ deadline }: Transaction, now: Micros): boolean {
+/** Returns whether a transaction's vote has timed out. */
+function isLate({ deadline }: Transaction, now: Micros): boolean {
   return deadline <= now;
 }
 
-/** The first transaction whose votes are overdue; null when there is none. */
+/** Returns the first undecided transaction whose vote has timed out, or null. */
 export function overdue({ transactions }: CoordinatorContext, now: Micros): Transaction | null {
   return (
     transactions.find((transaction) => isCollecting(transaction) && isLate(transaction, now)) ??
@@ -256,32 +255,32 @@ export function overdue({ transactions }: CoordinatorContext, now: Micros): Tran
   );
 }
 
-/** How long until the next transaction's votes are overdue. */
+/** Returns the time until the next vote times out. */
 export function untilOverdue({ transactions, config }: CoordinatorContext, now: Micros): Micros {
   const deadlines = transactions.filter(isCollecting).map(({ deadline }) => deadline);
   return deadlines.length === 0 ? config.voteTimeout : Math.max(1, Math.min(...deadlines) - now);
 }
 
-/** Whether this acknowledgement is the last that was missing. */
+/** Returns whether this is the last missing acknowledgment. */
 export function endsBy(context: CoordinatorContext, { tx, from }: Answer): boolean {
   const transaction = transactionOf(context, tx);
   return (
     transaction !== null &&
     transaction.decision !== null &&
     isOpen(transaction) &&
-    withMember(transaction.told, from).length === context.participants.length
+    withMember(transaction.notified, from).length === context.participants.length
   );
 }
 
 export function countNotified(context: CoordinatorContext, { tx, from }: Answer): Change {
   return changed(context, tx, (transaction) =>
     endsBy(context, { tx, from })
-      ? { told: withMember(transaction.told, from), ended: true, logged: true }
-      : { told: withMember(transaction.told, from) },
+      ? { notified: withMember(transaction.notified, from), ended: true, logged: true }
+      : { notified: withMember(transaction.notified, from) },
   );
 }
 
-/** Whether it is time to ask or tell again who has not answered. */
+/** Returns whether it's time to resend a transaction's latest message. */
 export function isUnanswered(
   { config }: CoordinatorContext,
   { asked, ended }: Transaction,
@@ -298,15 +297,15 @@ export function markResent(context: CoordinatorContext, now: Micros): Change {
   };
 }
 
-/** Who has yet to hear the decision. */
+/** Returns the participants that haven't acknowledged the decision. */
 export function notYetNotified(
   { participants }: CoordinatorContext,
-  { told }: Transaction,
+  { notified }: Transaction,
 ): readonly NodeId[] {
-  return participants.filter((participant) => !told.includes(participant));
+  return participants.filter((participant) => !notified.includes(participant));
 }
 
-/** Who has yet to vote. */
+/** Returns the participants that haven't voted. */
 export function silent(
   { participants }: CoordinatorContext,
   { yes, no }: Transaction,
@@ -316,23 +315,16 @@ export function silent(
   );
 }
 
-/** What is on disk: each start before the question goes out, each decision before it is told. */
-export function coordinatorDisk({ transactions, last, requested }: CoordinatorContext): {
-  readonly log: readonly CoordinatorRecord[];
-  readonly last: Tx;
-  readonly requested: CoordinatorContext["requested"];
-} {
-  const log = transactions.map(
-    ({ tx, client, op, day, change, decision, why, ended, logged }): CoordinatorRecord => ({
-      tx,
-      client,
-      op,
-      day,
-      change,
-      decision: logged ? decision : null,
-      why: logged ? why : null,
-      ended,
-    }),
-  );
-  return { log, last, requested };
+/** Returns what belongs in the log. It leaves out a decision that is only in memory. */
+export function logRecords({ transactions }: CoordinatorContext): readonly CoordinatorRecord[] {
+  return transactions.map(({ tx, client, op, day, change, decision, why, ended, logged }) => ({
+    tx,
+    client,
+    op,
+    day,
+    change,
+    decision: logged ? decision : null,
+    why: logged ? why : null,
+    ended,
+  }));
 }

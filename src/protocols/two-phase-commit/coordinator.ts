@@ -1,50 +1,49 @@
 /**
- * Two-phase commit, the coordinator (Gray, "Notes on Data Base Operating Systems", 1978; Bernstein, Hadzilacos and
+ * The coordinator of two-phase commit (Gray, "Notes on Data Base Operating Systems", 1978; Bernstein, Hadzilacos, and
  * Goodman, "Concurrency Control and Recovery in Database Systems", 1987, §7.4, cited as BHG).
  *
- * A transaction changes something at several participants, and either all of them make the change or none. First everybody
- * is asked, and a node that answers Yes gives up the right to decide alone. If all have said Yes the coordinator decides to
- * commit, else to abort; it writes the decision down, and from then on nothing can change it. Then everybody is told until
- * everybody has acknowledged.
+ * The coordinator asks every participant to vote. It commits if they all vote yes, and otherwise it aborts. It logs the
+ * decision, which is final from then on, and resends it until every participant has acknowledged it.
  *
- * This variant presumes nothing: start, decision and end are all in the log, and aborts are acknowledged like commits. A
- * coordinator that finds a start without a decision after a crash aborts. Votes that are missing after a timeout count as No;
- * before that, a node that is silent is asked again. Several transactions may be under way; each is numbered. The work travels
- * with the question, as in Sinfonia's minitransactions (Aguilera et al. 2007).
+ * This is the "presumed nothing" variant: the start, the decision, and the end are all logged, and aborts are
+ * acknowledged just like commits. After a crash, a transaction that has no decision in the log is aborted. Several
+ * transactions can run at the same time. The work is part of the vote request, as in Sinfonia's minitransactions
+ * (Aguilera et al. 2007).
  */
 import {
-  listProtocol,
+  protocol,
   type ClientReply,
   type ClientRequest,
-  type NodeEvent,
-  type NodeId,
+  type ProtocolNode,
   type Received,
   type StepInput,
 } from "#sdk";
 import * as state from "./coordinator-state.ts";
-import { decide, type CoordinatorContext, type Transaction } from "./coordinator-state.ts";
+import type { CoordinatorContext, Transaction } from "./coordinator-state.ts";
 import {
   decisionMessage,
   type Ack,
   type CommitMessage,
-  type Decision,
   type DecisionReq,
   type No,
-  type VoteReq,
   type Yes,
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-const define = listProtocol<CoordinatorContext, typeof logEvents, CommitMessage>();
+type Coordinator = ProtocolNode<CommitMessage, typeof logEvents, CoordinatorContext>;
 
-/** Its guards and delays. */
-export const parts = {
+const define = protocol<CommitMessage, typeof logEvents, CoordinatorContext>();
+
+/** The coordinator's definition, which three-phase commit extends. */
+export const definition = {
+  initialContext: state.startCoordinator,
+  durable: ["log", "last", "requested"] as const,
   guards: {
     "nothing to collect": ({ transactions }) => !transactions.some(state.isCollecting),
     "nothing to announce": ({ transactions }) => !transactions.some(state.isOpen),
     "something to announce": ({ transactions }) => transactions.some(state.isOpen),
-    "all said yes": (coordinator, vote: Received<Yes>) => state.completes(coordinator, vote),
-    "rules a commit out": (coordinator, vote: Received<No>) => state.prevents(coordinator, vote),
+    "all voted yes": (coordinator, vote: Received<Yes>) => state.completes(coordinator, vote),
+    "rules out a commit": (coordinator, vote: Received<No>) => state.prevents(coordinator, vote),
     "still collecting": (coordinator, { tx }: Yes | No) =>
       state.transactionOf(coordinator, tx)?.decision === null,
     "a vote is overdue": (coordinator, { monotonic }: StepInput) =>
@@ -54,11 +53,11 @@ export const parts = {
       const transaction = state.transactionOf(coordinator, tx);
       return transaction !== null && transaction.decision !== null && state.isOpen(transaction);
     },
-    "begun before": (coordinator, { from, op }: Received<ClientRequest>) =>
+    "is a repeated request": (coordinator, { from, op }: Received<ClientRequest>) =>
       state.begunBy(coordinator, from, op) !== null,
-    "out of date": ({ requested }, { from, op }: Received<ClientRequest>) =>
+    "is an old request": ({ requested }, { from, op }: Received<ClientRequest>) =>
       op <= (requested[from] ?? 0),
-    "asks for no transaction": (_, request: ClientRequest) => state.workOf(request) === null,
+    "is not a transaction": (_, request: ClientRequest) => state.workOf(request) === null,
   },
   delays: {
     voteTimeout: (coordinator, _, { monotonic }) => state.untilOverdue(coordinator, monotonic),
@@ -66,230 +65,175 @@ export const parts = {
   },
 } satisfies Parameters<typeof define>[0];
 
-const builder = define(parts);
-const { broadcast, assign, log, reply, restart, sendEach } = builder;
+const { machine, action, restartTimer } = define(definition);
 
-/** Writes its log to disk. */
-export const persist = builder.persist((coordinator) => ({
-  ...state.coordinatorDisk(coordinator),
-}));
-
-const voteReq = ({ tx, day, change: by }: Transaction): VoteReq => ({
-  type: "VoteReq",
-  tx,
-  day,
-  change: by,
-});
-
-/** What a transaction still has to ask or announce, and to whom. */
-function unanswered(
-  coordinator: CoordinatorContext,
-  transaction: Transaction,
-): { to: NodeId; message: CommitMessage }[] {
-  const { tx, decision } = transaction;
-  return decision === null
-    ? state.silent(coordinator, transaction).map((to) => ({ to, message: voteReq(transaction) }))
-    : state
-        .notYetNotified(coordinator, transaction)
-        .map((to) => ({ to, message: decisionMessage(tx, decision) }));
+/** Brings the log up to date and forces it to disk. */
+export function writeLog(node: Coordinator): void {
+  node.assign({ log: state.logRecords(node.context) });
+  node.persist(...definition.durable);
 }
 
-/** A decision, to everybody who has to hear it and to the client. */
-export const announced = (coordinator: CoordinatorContext, transaction: Transaction) => [
-  ...unanswered(coordinator, transaction),
-  { to: transaction.client, message: answer(transaction) },
-];
+/** Sends the vote request or the decision to each participant that hasn't answered it. */
+function sendUnanswered(node: Coordinator, transaction: Transaction): void {
+  const { tx, decision, day, change } = transaction;
+  if (decision === null)
+    node.send(state.silent(node.context, transaction), { type: "VoteReq", tx, day, change });
+  else node.send(state.notYetNotified(node.context, transaction), decisionMessage(tx, decision));
+}
 
-function answer({ op, decision, why, tx }: Transaction): ClientReply {
+function resultOf({ op, decision, why, tx }: Transaction): ClientReply {
   return decision === "commit"
     ? { type: "ClientReply", op, ok: true, value: `T${tx}`, leader: null }
     : { type: "ClientReply", op, ok: false, value: null, leader: null, reason: why ?? "aborted" };
 }
 
-/** Writes down, notes and announces what has just been decided. */
-function conclude<S extends NodeEvent>(
-  which: (coordinator: CoordinatorContext, cause: S) => Transaction | null,
-) {
-  const decided = (decision: Decision) => (coordinator: CoordinatorContext, cause: S) => {
-    const transaction = which(coordinator, cause);
-    if (transaction?.decision !== decision) return null;
-    const { tx, why, yes, logged: written } = transaction;
-    return {
-      tx,
-      yes,
-      of: coordinator.participants.length,
-      written,
-      ...(why === null ? {} : { why }),
-      ...(cause.type === "No" ? { by: cause.from! } : {}),
-      silent: state.silent(coordinator, transaction),
-    };
-  };
-  return [
-    persist,
-    log("decided-commit", decided("commit")),
-    log("decided-abort", decided("abort")),
-    sendEach((coordinator, cause: S) => {
-      const transaction = which(coordinator, cause);
-      return transaction && announced(coordinator, transaction);
-    }),
-  ];
+/** Sends a transaction's decision to the participants and the client. */
+export function announce(node: Coordinator, transaction: Transaction): void {
+  sendUnanswered(node, transaction);
+  node.send(transaction.client, resultOf(transaction));
 }
 
-const concludeVote = conclude((coordinator, { tx }: Received<Yes | No>) =>
-  state.transactionOf(coordinator, tx),
-);
+/** Logs and announces the decision that was just made. `veto` is the no vote that caused it, if any. */
+function publishDecision(node: Coordinator, tx: number, veto?: Received<No>): void {
+  writeLog(node);
+  const transaction = state.transactionOf(node.context, tx)!;
+  const { decision, why, yes, logged } = transaction;
+  node.log(decision === "commit" ? "decided-commit" : "decided-abort", {
+    tx,
+    yes,
+    of: node.context.participants.length,
+    written: logged,
+    ...(why !== null && { why }),
+    ...(veto && { by: veto.from }),
+    silent: state.silent(node.context, transaction),
+  });
+  announce(node, transaction);
+}
 
-/** Requests that begin no transaction. */
-export const begins = [
-  {
-    guard: "asks for no transaction",
-    actions: reply((_, { op }: ClientRequest) => ({
-      ...{ type: "ClientReply", op, ok: false, value: null, leader: null },
-      reason: "ask-a-participant",
-    })),
-  },
-  {
-    guard: "begun before",
-    actions: reply((coordinator, { from, op }: Received<ClientRequest>) => {
-      const begun = state.begunBy(coordinator, from, op)!;
-      return begun.decision && answer(begun);
-    }),
-  },
-  { guard: "out of date" },
+const recover = action((node) => {
+  writeLog(node);
+  const { transactions, abortedAtStart: aborted } = node.context;
+  const open = transactions.filter(state.isAnnouncing);
+  if (open.length === 0) return;
+  const known = open.map(({ tx }) => tx).filter((tx) => !aborted.includes(tx));
+  node.log("coordinator-recovered", { aborted, known });
+  for (const transaction of open) announce(node, transaction);
+});
+
+const rejectRequest = action((node, { op }: ClientRequest) => {
+  const reason = "ask-a-participant";
+  node.reply({ type: "ClientReply", op, ok: false, value: null, leader: null, reason });
+});
+
+const repeatResult = action((node, { from, op }: Received<ClientRequest>) => {
+  const transaction = state.begunBy(node.context, from, op)!;
+  if (transaction.decision !== null) node.reply(resultOf(transaction));
+});
+
+/** The transitions for client requests that don't start a transaction. */
+export const otherRequests = [
+  { guard: "is not a transaction", actions: rejectRequest },
+  { guard: "is a repeated request", actions: repeatResult },
+  { guard: "is an old request" },
 ] as const;
 
-/** The transaction that has begun is the newest. */
-export const begin = [
-  assign((coordinator, request: Received<ClientRequest>) =>
-    state.begin(coordinator, request.from, request.op, state.workOf(request)!, request.monotonic),
-  ),
-  persist,
-  broadcast(({ participants, transactions }) => ({
-    to: participants,
-    message: voteReq(transactions.at(-1)!),
-  })),
-  log("transaction-begun", ({ transactions }) => {
-    const { tx, client, day, change: by } = transactions.at(-1)!;
-    return { tx, client, day, change: by };
-  }),
-];
+export const begin = action((node, request: Received<ClientRequest>) => {
+  const work = state.workOf(request)!;
+  node.assign(state.begin(node.context, request.from, request.op, work, node.monotonic));
+  writeLog(node);
+  const { last: tx, participants } = node.context;
+  node.send(participants, { type: "VoteReq", tx, ...work });
+  node.log("transaction-begun", { tx, client: request.from, ...work });
+});
 
-/** The chart by itself, for protocols that add to it. */
+export const countYes = action((node, vote: Received<Yes>) => {
+  node.assign(state.countYes(node.context, vote));
+});
+
+const countNo = action((node, vote: Received<No>) => {
+  node.assign(state.countNo(node.context, vote));
+});
+
+const commit = action((node, { tx, from }: Received<Yes>) => {
+  node.assign(state.decide(node.context, tx, "commit", null, from, node.monotonic));
+  publishDecision(node, tx);
+});
+
+const abortOnVeto = action((node, veto: Received<No>) => {
+  const { tx, from, reason } = veto;
+  node.assign(state.decide(node.context, tx, "abort", reason, from, node.monotonic));
+  publishDecision(node, tx, veto);
+});
+
+const abortOnTimeout = action((node) => {
+  const { tx } = state.overdue(node.context, node.monotonic)!;
+  node.assign(state.decide(node.context, tx, "abort", "no-vote-in-time", null, node.monotonic));
+  publishDecision(node, tx);
+  node.restartTimer("voteTimeout");
+});
+
+const countAck = action((node, ack: Received<Ack>) => {
+  node.assign(state.countNotified(node.context, ack));
+});
+
+const end = action((node, ack: Received<Ack>) => {
+  const { tx } = ack;
+  node.assign(state.countNotified(node.context, ack));
+  writeLog(node);
+  node.log("transaction-ended", { tx, decision: state.transactionOf(node.context, tx)!.decision! });
+});
+
+const resend = action((node) => {
+  for (const transaction of node.context.transactions)
+    if (state.isUnanswered(node.context, transaction, node.monotonic))
+      sendUnanswered(node, transaction);
+  node.assign(state.markResent(node.context, node.monotonic));
+  node.restartTimer("resendInterval");
+});
+
+const answerDecisionRequest = action((node, { tx }: DecisionReq) => {
+  const decision = state.transactionOf(node.context, tx)?.decision;
+  if (decision) node.reply(decisionMessage(tx, decision));
+});
+
+/** The coordinator's chart, which three-phase commit extends. */
 export const chart = {
   id: "coordinator",
-  context: ({ input }) => state.startCoordinator(input),
   initial: "recovering",
-  on: {
-    DecisionReq: {
-      actions: reply((coordinator, { tx }: DecisionReq) => {
-        const decision = state.transactionOf(coordinator, tx)?.decision ?? null;
-        return decision && decisionMessage(tx, decision);
-      }),
-    },
-  },
+  on: { DecisionReq: { actions: answerDecisionRequest } },
   states: {
     recovering: {
-      entry: [
-        persist,
-        log("coordinator-recovered", ({ transactions, abortedAtStart: aborted }) => {
-          const open = transactions.filter(state.isAnnouncing).map(({ tx }) => tx);
-          if (open.length === 0) return null;
-          return { aborted, known: open.filter((tx) => !aborted.includes(tx)) };
-        }),
-        // Clients whose transactions the crash has undone hear of it, too.
-        sendEach((coordinator) =>
-          coordinator.transactions
-            .filter(state.isAnnouncing)
-            .flatMap((transaction) => announced(coordinator, transaction)),
-        ),
-      ],
+      entry: recover,
       always: [{ guard: "something to announce", target: "busy.announcing" }, { target: "idle" }],
     },
-    idle: { on: { ClientRequest: [...begins, { target: "busy", actions: begin }] } },
+    idle: { on: { ClientRequest: [...otherRequests, { target: "busy", actions: begin }] } },
     busy: {
       initial: "collecting",
       on: {
-        ClientRequest: [...begins, { target: ".collecting", actions: begin }],
+        ClientRequest: [...otherRequests, { target: ".collecting", actions: begin }],
         Ack: [
-          {
-            guard: "all have acknowledged",
-            actions: [
-              assign(state.countNotified),
-              persist,
-              log("transaction-ended", (coordinator, { tx }: Ack) => ({
-                tx,
-                decision: state.transactionOf(coordinator, tx)?.decision ?? "abort",
-              })),
-            ],
-          },
-          { guard: "acknowledges a decision", actions: assign(state.countNotified) },
+          { guard: "all have acknowledged", actions: end },
+          { guard: "acknowledges a decision", actions: countAck },
         ],
       },
-      after: {
-        resendInterval: {
-          actions: [
-            sendEach((coordinator, { monotonic }) =>
-              coordinator.transactions
-                .filter((transaction) => state.isUnanswered(coordinator, transaction, monotonic))
-                .flatMap((transaction) => unanswered(coordinator, transaction)),
-            ),
-            assign((coordinator, { monotonic }) => state.markResent(coordinator, monotonic)),
-            restart("resendInterval"),
-          ],
-        },
-      },
+      after: { resendInterval: { actions: resend } },
       states: {
         collecting: {
           always: { guard: "nothing to collect", target: "announcing" },
           after: {
             voteTimeout: [
-              {
-                guard: "a vote is overdue",
-                actions: [
-                  assign((coordinator, { monotonic }) => {
-                    const { tx } = state.overdue(coordinator, monotonic)!;
-                    return decide(coordinator, tx, "abort", "no-vote-in-time", null, monotonic);
-                  }),
-                  // The latest of those whose votes were overdue when the timer rang.
-                  ...conclude(
-                    ({ transactions }, { monotonic }) =>
-                      transactions.findLast(
-                        (transaction) =>
-                          transaction.why === "no-vote-in-time" &&
-                          !transaction.ended &&
-                          state.isLate(transaction, monotonic),
-                      ) ?? null,
-                  ),
-                  restart("voteTimeout"),
-                ],
-              },
-              { actions: restart("voteTimeout") },
+              { guard: "a vote is overdue", actions: abortOnTimeout },
+              { actions: restartTimer("voteTimeout") },
             ],
           },
           on: {
             Yes: [
-              {
-                guard: "all said yes",
-                actions: [
-                  assign((coordinator, { tx, from, monotonic }) =>
-                    decide(coordinator, tx, "commit", null, from, monotonic),
-                  ),
-                  ...concludeVote,
-                ],
-              },
-              { guard: "still collecting", actions: assign(state.countYes) },
+              { guard: "all voted yes", actions: commit },
+              { guard: "still collecting", actions: countYes },
             ],
             No: [
-              {
-                guard: "rules a commit out",
-                actions: [
-                  assign((coordinator, { tx, from, reason, monotonic }) =>
-                    decide(coordinator, tx, "abort", reason, from, monotonic),
-                  ),
-                  ...concludeVote,
-                ],
-              },
-              { guard: "still collecting", actions: assign(state.countNo) },
+              { guard: "rules out a commit", actions: abortOnVeto },
+              { guard: "still collecting", actions: countNo },
             ],
           },
         },
@@ -297,7 +241,7 @@ export const chart = {
       },
     },
   },
-} satisfies Parameters<typeof builder.machine>[0];
+} satisfies Parameters<typeof machine>[0];
 
-/** The coordinator. `config` of its node is {@link state.CoordinatorConfig}. */
-export const coordinator = builder.machine(chart);
+/** The coordinator. Its node's `config` must be a {@link state.CoordinatorConfig}. */
+export const coordinator = machine(chart);

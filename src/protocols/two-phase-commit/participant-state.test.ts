@@ -1,4 +1,4 @@
-/** The pure parts of a participant, whatever it has been asked and told, in whatever order. */
+/** Property tests of a participant's pure functions, over random sequences of transactions. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Boot } from "#sdk";
@@ -10,7 +10,7 @@ import {
   holderOf,
   isForgotten,
   isPrepared,
-  participantDisk,
+  logRecords,
   prepare,
   rejectionReason,
   startParticipant,
@@ -36,6 +36,12 @@ function started(
   });
 }
 
+const participantDisk = (context: ParticipantContext) => ({
+  log: logRecords(context),
+  free: context.free,
+  floor: context.floor,
+});
+
 type TransactionInput = { readonly work: Work; readonly decision: Decision | null };
 
 const transactionInput: fc.Arbitrary<TransactionInput> = fc.record({
@@ -46,7 +52,7 @@ const transactionInput: fc.Arbitrary<TransactionInput> = fc.record({
   decision: fc.constantFrom<Decision | null>("commit", "abort", null),
 });
 
-/** Votes on each in turn and hears a decision, or none, of what it said Yes to. */
+/** Votes on each transaction in order, and applies its decision if there is one. */
 function after(
   history: readonly TransactionInput[],
   rules: Readonly<Record<string, boolean>> = {},
@@ -67,7 +73,7 @@ function after(
 
 const histories = fc.array(transactionInput, { maxLength: 60 });
 
-test("no day is locked twice, and no more is given away than there is", () => {
+test("no day is locked twice, and the stock stays within its capacity", () => {
   fc.assert(
     fc.property(histories, (history) => {
       const { entries, free } = after(history);
@@ -81,13 +87,13 @@ test("no day is locked twice, and no more is given away than there is", () => {
   );
 });
 
-test("a crash changes nothing of what was voted and decided, and locks are held again", () => {
+test("votes, decisions, and locks survive a crash", () => {
   fc.assert(
     fc.property(histories, (history) => {
       const before = after(history);
       const again = started(participantDisk(before));
       const seen = ({ entries, free, floor }: ParticipantContext) => ({
-        entries: entries.map(({ tx, standing, day, change }) => ({ tx, standing, day, change })),
+        entries: entries.map(({ tx, status, day, change }) => ({ tx, status, day, change })),
         free,
         floor,
       });
@@ -99,7 +105,7 @@ test("a crash changes nothing of what was voted and decided, and locks are held 
   );
 });
 
-test("votes that are only remembered are undone by a crash, and nothing else is", () => {
+test("a crash undoes unlogged votes and nothing else", () => {
   fc.assert(
     fc.property(histories, (history) => {
       const before = after(history, { "log-before-vote": false });
@@ -111,7 +117,7 @@ test("votes that are only remembered are undone by a crash, and nothing else is"
   );
 });
 
-test("what is forgotten is decided, and never voted on again", () => {
+test("every transaction is either known or marked as forgotten", () => {
   fc.assert(
     fc.property(histories, (history) => {
       const context = after(history);

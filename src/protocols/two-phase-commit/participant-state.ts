@@ -1,40 +1,40 @@
-/** What a participant knows, what of it is on its disk, and the pure functions that move it. */
+/** A participant's context and the pure functions that update it. */
 import { ruleOn, type Boot, type Micros, type NodeId, type Settings } from "#sdk";
 import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
-/** A participant's parameters. Times are local µs, here and below its monotonic clock's. */
+/** A participant's configuration. All times in this file are µs on its monotonic clock. */
 export interface ParticipantConfig {
-  /** What it has places of, in the plural: `rooms`. */
+  /** What the participant sells, in the plural, such as `rooms`. */
   readonly good: string;
-  /** The places of each day, and how many of them are free at first. */
+  /** The capacity for each day. `free` is how much of it is available at the start. */
   readonly places: Readonly<Record<string, number>>;
   readonly free: Readonly<Record<string, number>>;
-  /** After so long without a decision it asks for one. */
+  /** How long to wait for a decision before asking for it. */
   readonly decisionTimeout: Micros;
-  /** And again after so long. */
+  /** How long to wait before asking again. */
   readonly ask: Micros;
-  /** It asks the other participants, too, where no knob says whom to ask. */
+  /** Turns on cooperative termination, for lessons that have no `termination` parameter. */
   readonly cooperative?: true;
 }
 
 /**
- * What the log says of a transaction. `began`: the work is in the log, but no vote; a crash undoes it. `yes`: it has voted
- * Yes and is prepared until it hears the decision.
+ * A transaction's status at a participant. `began` means that the work is logged without a vote, so a crash undoes
+ * it. `yes` means that the participant is prepared.
  */
 export type TransactionStatus = "began" | "yes" | Decision;
 
-/** What a participant's log holds of a transaction. */
+/** A transaction's record in a participant's log. */
 export interface ParticipantRecord extends Work {
   readonly tx: Tx;
-  readonly standing: TransactionStatus;
-  /** It learned afterwards that others had decided otherwise. */
+  readonly status: TransactionStatus;
+  /** Whether the participant later learned that another node decided differently. */
   readonly damaged: boolean;
 }
 
 export interface Entry extends ParticipantRecord {
-  /** What it stands at is on disk; else the disk still says `began`. */
+  /** Whether the status is on disk. If not, the log still says `began`. */
   readonly logged: boolean;
-  /** Since when. */
+  /** When the entry was created. */
   readonly since: Micros;
 }
 
@@ -44,20 +44,22 @@ export interface ParticipantContext extends Settings {
   /** The other participants. */
   readonly peers: readonly NodeId[];
   readonly config: ParticipantConfig;
-  /** Free places of each day, of committed transactions alone. */
+  /** The stock for each day, counting only committed transactions. */
   readonly free: Readonly<Record<string, number>>;
-  /** By number; the oldest that are decided are forgotten. */
+  /** The entries as they are on disk. */
+  readonly log: readonly ParticipantRecord[];
+  /** The known transactions. The oldest decided ones are discarded. */
   readonly entries: readonly Entry[];
-  /** Whatever is numbered so or lower and not in `entries` is over and forgotten. */
+  /** Any transaction up to this number that isn't in `entries` was decided and discarded. */
   readonly floor: Tx;
-  /** What this start found begun without a vote and undid. */
+  /** The transactions that were rolled back at boot because the log had no vote for them. */
   readonly undone: readonly Tx[];
 }
 
-/** What a step changes of it. */
+/** An update to the context. */
 type Change = Partial<Pick<ParticipantContext, "entries" | "floor" | "free">>;
 
-/** So many decided transactions are remembered. */
+/** How many decided transactions are kept. */
 const REMEMBERED = 24;
 
 export function startParticipant({
@@ -79,15 +81,16 @@ export function startParticipant({
     rules: settings.rules,
     parameters: settings.parameters,
     free: (disk["free"] as ParticipantContext["free"] | undefined) ?? parameters.free,
+    log: records,
     entries: records.map((record) => ({
       ...record,
-      standing: record.standing === "began" ? "abort" : record.standing,
+      status: record.status === "began" ? "abort" : record.status,
       logged: true,
-      // What it is prepared for after a crash has waited long enough.
+      // A recovered transaction counts as overdue right away.
       since: monotonic - parameters.decisionTimeout,
     })),
     floor: (disk["floor"] as Tx | undefined) ?? 0,
-    undone: records.filter(({ standing }) => standing === "began").map(({ tx }) => tx),
+    undone: records.filter(({ status }) => status === "began").map(({ tx }) => tx),
   };
 }
 
@@ -95,17 +98,17 @@ export function entryOf({ entries }: ParticipantContext, tx: Tx): Entry | null {
   return entries.find((entry) => entry.tx === tx) ?? null;
 }
 
-/** It has voted Yes and does not know what was decided. */
-export function isPrepared({ standing }: Pick<Entry, "standing">): boolean {
-  return standing === "yes";
+/** Returns whether the participant voted yes and doesn't know the decision. */
+export function isPrepared({ status }: Pick<Entry, "status">): boolean {
+  return status === "yes";
 }
 
-/** The transaction that holds a day locked; null when it is free. */
+/** Returns the transaction that holds a day's lock, or null. */
 export function holderOf({ entries }: ParticipantContext, day: string): Tx | null {
   return entries.find((entry) => isPrepared(entry) && entry.day === day)?.tx ?? null;
 }
 
-/** Why it cannot say Yes; null when it can. A locked day is not waited for, so there are no deadlocks. */
+/** Returns the reason to vote no, or null. Participants never wait for a lock, so there are no deadlocks. */
 export function rejectionReason(
   context: ParticipantContext,
   { day, change }: Work,
@@ -117,12 +120,12 @@ export function rejectionReason(
   return free + change > (context.config.places[day] ?? 0) ? "nothing-booked" : null;
 }
 
-/** Whether it has never heard of a transaction, or no longer knows. */
+/** Returns whether a transaction is so old that its entry was discarded. */
 export function isForgotten(context: ParticipantContext, tx: Tx): boolean {
   return tx <= context.floor && entryOf(context, tx) === null;
 }
 
-/** It promises: from now on it holds the lock, and the decision is not its own. */
+/** Prepares a transaction, which locks its day. */
 export function prepare(
   context: ParticipantContext,
   tx: Tx,
@@ -130,10 +133,10 @@ export function prepare(
   now: Micros,
 ): Change {
   const logged = ruleOn(context, "log-before-vote");
-  return added(context, { tx, day, change, standing: "yes", damaged: false, logged, since: now });
+  return added(context, { tx, day, change, status: "yes", damaged: false, logged, since: now });
 }
 
-/** It aborts what it has not promised, whatever others do. */
+/** Aborts a transaction that the participant hasn't voted yes on. */
 export function abortAlone(
   context: ParticipantContext,
   tx: Tx,
@@ -142,8 +145,7 @@ export function abortAlone(
   damaged = false,
 ): Change {
   const { day, change } = work ?? { day: "", change: -1 };
-  const status = "abort";
-  return added(context, { tx, day, change, standing: status, damaged, logged: true, since: now });
+  return added(context, { tx, day, change, status: "abort", damaged, logged: true, since: now });
 }
 
 function added(context: ParticipantContext, entry: Entry): Change {
@@ -160,12 +162,12 @@ function forgetting(context: ParticipantContext, entries: readonly Entry[]): Cha
   };
 }
 
-/** What it was prepared for is decided: done or undone, and the lock is free. */
+/** Applies the decision on a prepared transaction, which releases its lock. */
 export function conclude(context: ParticipantContext, tx: Tx, decision: Decision): Change {
   const entry = entryOf(context, tx);
   if (!entry || !isPrepared(entry)) return {};
   const entries = context.entries.map((other) =>
-    other === entry ? { ...other, standing: decision, logged: true } : other,
+    other === entry ? { ...other, status: decision, logged: true } : other,
   );
   const { day, change } = entry;
   return {
@@ -176,7 +178,7 @@ export function conclude(context: ParticipantContext, tx: Tx, decision: Decision
   };
 }
 
-/** It hears a decision that contradicts its own. */
+/** Marks a transaction on which another node decided differently. */
 export function learnDamage(context: ParticipantContext, tx: Tx): Change {
   return {
     entries: context.entries.map((entry) =>
@@ -185,12 +187,12 @@ export function learnDamage(context: ParticipantContext, tx: Tx): Change {
   };
 }
 
-/** Whether it has been prepared for too long. */
+/** Returns whether a prepared transaction has waited too long for its decision. */
 export function isOverdue({ config }: ParticipantContext, entry: Entry, now: Micros): boolean {
   return isPrepared(entry) && entry.since + config.decisionTimeout <= now;
 }
 
-/** How long until it has been prepared for something for too long. */
+/** Returns the time until the next prepared transaction is overdue. */
 export function untilOverdue({ entries, config }: ParticipantContext, now: Micros): Micros {
   const { decisionTimeout } = config;
   const since = entries.filter(isPrepared).map((entry) => entry.since);
@@ -199,34 +201,29 @@ export function untilOverdue({ entries, config }: ParticipantContext, now: Micro
     : Math.max(1, Math.min(...since) + decisionTimeout - now);
 }
 
-/** It aborts by itself what it has been prepared for too long. */
+/** Aborts every overdue transaction without knowing the decision. */
 export function abortOverdue(context: ParticipantContext, now: Micros): Change {
   return {
     entries: context.entries.map((entry) =>
-      isOverdue(context, entry, now) ? { ...entry, standing: "abort", logged: true } : entry,
+      isOverdue(context, entry, now) ? { ...entry, status: "abort", logged: true } : entry,
     ),
   };
 }
 
-/** Whom it asks for a decision. */
+/** Returns the nodes to ask for a decision. */
 export function decisionSources(context: ParticipantContext): readonly NodeId[] {
   const { coordinator, peers, parameters, config } = context;
   const cooperative = config.cooperative ?? parameters["termination"] === "cooperative";
   return cooperative ? [coordinator, ...peers] : [coordinator];
 }
 
-/** What is on disk. A vote that is only remembered is there as work that has begun. */
-export function participantDisk({ entries, free, floor }: ParticipantContext): {
-  readonly log: readonly ParticipantRecord[];
-  readonly free: ParticipantContext["free"];
-  readonly floor: Tx;
-} {
-  const log = entries.map(({ tx, day, change, standing, damaged, logged }): ParticipantRecord => ({
+/** Returns what belongs in the log. A vote that is only in memory appears there as `began`. */
+export function logRecords({ entries }: ParticipantContext): readonly ParticipantRecord[] {
+  return entries.map(({ tx, day, change, status, damaged, logged }) => ({
     tx,
     day,
     change,
-    standing: logged ? standing : "began",
+    status: logged ? status : "began",
     damaged,
   }));
-  return { log, free, floor };
 }

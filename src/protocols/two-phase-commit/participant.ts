@@ -1,17 +1,18 @@
 /**
- * Two-phase commit, a participant (BHG §7.4). Asked for its vote it either aborts at once and says No, or locks what the
- * transaction changes, writes its Yes down and says so. From then on it is *prepared*: it may neither commit nor abort by
- * itself and keeps the lock until it hears the decision, also through a crash. When the decision does not come it asks: the
- * coordinator, or with the cooperative termination protocol (BHG §7.4) the other participants, too. Who has not voted yet
- * may still abort, and does when asked; one that is prepared, too, cannot help.
+ * A participant in two-phase commit (BHG §7.4). It either votes no and aborts, or it locks the data, logs its vote, and
+ * votes yes. After a yes it is *prepared*: it can't commit or abort on its own, and it keeps the lock until it learns
+ * the decision, even across a crash.
  *
- * Locks are not waited for: who finds one votes No.
+ * If the decision is late, the participant asks the coordinator. With cooperative termination, it also asks its peers.
+ * A peer that hasn't voted aborts when asked, and a peer that is prepared can't help.
+ *
+ * A participant never waits for a lock. If the data is locked, it votes no.
  */
 import {
-  listProtocol,
+  protocol,
   ruleOn,
-  type ClientReply,
   type ClientRequest,
+  type ProtocolNode,
   type Received,
   type StepInput,
 } from "#sdk";
@@ -20,7 +21,6 @@ import {
   type Abort,
   type Commit,
   type CommitMessage,
-  type Decision,
   type DecisionReq,
   type VoteReq,
 } from "./messages.ts";
@@ -28,27 +28,30 @@ import type { logEvents } from "./text.ts";
 import * as state from "./participant-state.ts";
 import type { ParticipantContext } from "./participant-state.ts";
 
-/** Whatever is said of a transaction. */
+/** Any message about a transaction. */
 type TransactionRef = Pick<DecisionReq, "tx">;
 
-const define = listProtocol<ParticipantContext, typeof logEvents, CommitMessage>();
+type Participant = ProtocolNode<CommitMessage, typeof logEvents, ParticipantContext>;
 
-/** Its guards and delays. */
-export const parts = {
+const define = protocol<CommitMessage, typeof logEvents, ParticipantContext>();
+
+/** The participant's definition, which three-phase commit extends. */
+export const definition = {
+  initialContext: state.startParticipant,
+  durable: ["log", "free", "floor"] as const,
   guards: {
     "something prepared": ({ entries }) => entries.some(state.isPrepared),
     "nothing prepared": ({ entries }) => !entries.some(state.isPrepared),
-    "over and forgotten": (participant, { tx }: TransactionRef) =>
-      state.isForgotten(participant, tx),
+    "is forgotten": (participant, { tx }: TransactionRef) => state.isForgotten(participant, tx),
     "voted yes": (participant, { tx }: TransactionRef) =>
-      state.entryOf(participant, tx)?.standing === "yes",
+      state.entryOf(participant, tx)?.status === "yes",
     "has aborted": (participant, { tx }: TransactionRef) =>
-      state.entryOf(participant, tx)?.standing === "abort",
+      state.entryOf(participant, tx)?.status === "abort",
     "has committed": (participant, { tx }: TransactionRef) =>
-      state.entryOf(participant, tx)?.standing === "commit",
-    "cannot do it": (participant, work: VoteReq) =>
+      state.entryOf(participant, tx)?.status === "commit",
+    "must vote no": (participant, work: VoteReq) =>
       state.rejectionReason(participant, work) !== null,
-    "still in time": (participant, { monotonic }: StepInput) =>
+    "nothing is overdue": (participant, { monotonic }: StepInput) =>
       !participant.entries.some((entry) => state.isOverdue(participant, entry, monotonic)),
     "may decide alone": (participant) => !ruleOn(participant, "wait-when-prepared"),
   },
@@ -58,214 +61,189 @@ export const parts = {
   },
 } satisfies Parameters<typeof define>[0];
 
-const builder = define(parts);
-const { assign, log, reply, restart, sendEach } = builder;
+const { machine, action, restartTimer } = define(definition);
 
-/** Writes its log and its places to disk. */
-export const persist = builder.persist((participant) => ({
-  ...state.participantDisk(participant),
-}));
-
-// ── Votes ─────────────────────────────────────────────────────────────────────────────────────────────────────
-
-const sendYes = reply((_, { tx }: VoteReq) => ({ type: "Yes", tx }));
-
-const sendNo = reply((participant, request: VoteReq) => ({
-  type: "No",
-  tx: request.tx,
-  reason: state.rejectionReason(participant, request) ?? "aborted-before",
-}));
-
-const voteYes = [
-  assign((participant, request: Received<VoteReq>) =>
-    state.prepare(participant, request.tx, request, request.monotonic),
-  ),
-  persist,
-  sendYes,
-  log("voted-yes", (participant, { tx, day }: VoteReq) => ({
-    tx,
-    day,
-    written: ruleOn(participant, "log-before-vote"),
-  })),
-];
-
-// ── Decisions ─────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** Only the coordinator waits for acknowledgements. */
-const acknowledge = reply(({ coordinator }, { from, tx }: Received<Commit | Abort>) =>
-  from === coordinator ? { type: "Ack", tx } : null,
-);
-
-/** It obeys the decision that it has been sent. */
-export const conclude = (decision: Decision, noted: "committed" | "aborted") => [
-  assign((participant, { tx }: Commit | Abort) => state.conclude(participant, tx, decision)),
-  persist,
-  acknowledge,
-  log(noted, (participant, { tx, from }: Received<Commit | Abort>) => ({
-    tx,
-    from,
-    day: state.entryOf(participant, tx)?.day ?? "",
-    peer: from !== participant.coordinator,
-  })),
-];
-
-const logDamage = (heard: Decision) =>
-  log("mixed-outcome", (_, { tx }: Commit | Abort) => ({ tx, heard }));
-
-/** It hears the contrary of what it has done. */
-const learnDamage = (heard: Decision) => [
-  assign((participant, { tx }: Commit | Abort) => state.learnDamage(participant, tx)),
-  persist,
-  acknowledge,
-  logDamage(heard),
-];
-
-const abortUnheard = assign((participant, { tx, monotonic }: Received<TransactionRef>) =>
-  state.abortAlone(participant, tx, null, monotonic),
-);
-
-/** Noted before the abort, while it still knows what it was prepared for. */
-const decideAlone = [
-  log("heuristic-abort", (participant, { monotonic }: StepInput) => ({
-    txs: participant.entries
-      .filter((entry) => state.isOverdue(participant, entry, monotonic))
-      .map(({ tx }) => tx),
-  })),
-  assign((participant, { monotonic }: StepInput) => state.abortOverdue(participant, monotonic)),
-  persist,
-];
-
-// ── Questions ─────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** Asks what was decided about all that it is prepared for. */
-export const requestDecision = sendEach((participant) =>
-  participant.entries
-    .filter(state.isPrepared)
-    .flatMap(({ tx }) =>
-      state
-        .decisionSources(participant)
-        .map((to) => ({ to, message: { type: "DecisionReq", tx } })),
-    ),
-);
-
-/** It can tell what it has decided or heard, and nothing of what it is only prepared for. */
-const answerDecisionReq = reply((participant, { tx }: TransactionRef) => {
-  const status = state.entryOf(participant, tx)?.standing;
-  return status === "commit" || status === "abort" ? decisionMessage(tx, status) : null;
-});
-
-/** What it does when another process wants to know about a transaction. */
-export const onDecisionRequest = [
-  { guard: "over and forgotten" },
-  { guard: "voted yes" },
-  { guard: "has aborted", actions: answerDecisionReq },
-  { guard: "has committed", actions: answerDecisionReq },
-  {
-    actions: [
-      abortUnheard,
-      persist,
-      answerDecisionReq,
-      log("aborted-when-asked", (_, { tx, from }: Received<TransactionRef>) => ({ tx, from })),
-    ],
-  },
-] as const;
-
-/** What clients want to see may be locked. */
-function answerRead(
-  participant: ParticipantContext,
-  { op, operation }: ClientRequest,
-): ClientReply {
-  const day = operation.key ?? "";
-  const holder = state.holderOf(participant, day);
-  const no = { type: "ClientReply", op, ok: false, value: null } as const;
-  if (operation.f !== "read") return { ...no, leader: participant.coordinator };
-  return holder === null
-    ? { type: "ClientReply", op, ok: true, value: participant.free[day] ?? 0, leader: null }
-    : { ...no, leader: null, reason: `locked-by-T${holder}` };
+/** Brings the log up to date and forces it to disk, along with the stock. */
+export function writeLog(node: Participant): void {
+  node.assign({ log: state.logRecords(node.context) });
+  node.persist(...definition.durable);
 }
 
-// ── The chart ─────────────────────────────────────────────────────────────────────────────────────────────────
+const recover = action((node) => {
+  writeLog(node);
+  const { entries, undone } = node.context;
+  const prepared = entries.filter(state.isPrepared).map(({ tx }) => tx);
+  if (prepared.length > 0 || undone.length > 0)
+    node.log("participant-recovered", { prepared, undone });
+});
 
-/** The chart by itself, for protocols that add to it. */
+// ── Voting ────────────────────────────────────────────────────────────────────────────────────────────────────
+
+const voteYes = action((node, request: VoteReq) => {
+  const { tx, day } = request;
+  node.assign(state.prepare(node.context, tx, request, node.monotonic));
+  writeLog(node);
+  node.reply({ type: "Yes", tx });
+  node.log("voted-yes", { tx, day, written: ruleOn(node.context, "log-before-vote") });
+});
+
+const voteNo = action((node, request: VoteReq) => {
+  const { tx, day } = request;
+  const why = state.rejectionReason(node.context, request)!;
+  node.log("voted-no", { tx, day, why, holder: state.holderOf(node.context, day) ?? 0 });
+  node.assign(state.abortAlone(node.context, tx, request, node.monotonic));
+  writeLog(node);
+  node.reply({ type: "No", tx, reason: why });
+});
+
+const repeatYes = action((node, { tx }: VoteReq) => node.reply({ type: "Yes", tx }));
+
+const repeatNo = action((node, { tx }: VoteReq) =>
+  node.reply({ type: "No", tx, reason: "aborted-before" }),
+);
+
+// ── Applying the decision ─────────────────────────────────────────────────────────────────────────────────────
+
+type DecisionMessage = Received<Commit | Abort>;
+
+/** Acknowledges a decision if it came from the coordinator. Peers don't wait for acknowledgments. */
+function sendAck(node: Participant, { from, tx }: DecisionMessage): void {
+  if (from === node.context.coordinator) node.reply({ type: "Ack", tx });
+}
+
+/** Aborts a transaction that this participant hasn't voted on, so that a late vote request gets a no. */
+function abortUnknown(node: Participant, tx: number, damaged = false): void {
+  node.assign(state.abortAlone(node.context, tx, null, node.monotonic, damaged));
+  writeLog(node);
+}
+
+const acknowledge = action(sendAck);
+
+export const applyDecision = action((node, message: DecisionMessage) => {
+  const { type, tx, from } = message;
+  node.assign(state.conclude(node.context, tx, type === "Commit" ? "commit" : "abort"));
+  writeLog(node);
+  sendAck(node, message);
+  node.log(type === "Commit" ? "committed" : "aborted", {
+    tx,
+    from,
+    day: state.entryOf(node.context, tx)?.day ?? "",
+    peer: from !== node.context.coordinator,
+  });
+});
+
+/** Handles a decision that contradicts what this participant has already done. */
+const reportMixedOutcome = action((node, message: DecisionMessage) => {
+  const { type, tx } = message;
+  node.assign(state.learnDamage(node.context, tx));
+  writeLog(node);
+  sendAck(node, message);
+  node.log("mixed-outcome", { tx, heard: type === "Commit" ? "commit" : "abort" });
+});
+
+const reportUnknownCommit = action((node, message: Received<Commit>) => {
+  abortUnknown(node, message.tx, true);
+  sendAck(node, message);
+  node.log("mixed-outcome", { tx: message.tx, heard: "commit" });
+});
+
+const applyUnknownAbort = action((node, message: Received<Abort>) => {
+  abortUnknown(node, message.tx);
+  sendAck(node, message);
+});
+
+const abortHeuristically = action((node) => {
+  const { context, monotonic } = node;
+  const overdue = context.entries.filter((entry) => state.isOverdue(context, entry, monotonic));
+  node.log("heuristic-abort", { txs: overdue.map(({ tx }) => tx) });
+  node.assign(state.abortOverdue(context, monotonic));
+  writeLog(node);
+});
+
+// ── Termination ───────────────────────────────────────────────────────────────────────────────────────────────
+
+/** Asks for the decision on every prepared transaction. */
+export const requestDecision = action((node) => {
+  for (const { tx } of node.context.entries.filter(state.isPrepared))
+    node.send(state.decisionSources(node.context), { type: "DecisionReq", tx });
+});
+
+const logBlocked = action((node) => {
+  const prepared = node.context.entries.filter(state.isPrepared);
+  node.log("blocked", {
+    txs: prepared.map(({ tx }) => tx),
+    days: prepared.map(({ day }) => day),
+    asks: state.decisionSources(node.context),
+  });
+});
+
+const replyWith = (decision: "commit" | "abort") =>
+  action((node, { tx }: TransactionRef) => node.reply(decisionMessage(tx, decision)));
+
+const abortWhenAsked = action((node, { tx, from }: Received<TransactionRef>) => {
+  abortUnknown(node, tx);
+  node.reply({ type: "Abort", tx });
+  node.log("aborted-when-asked", { tx, from });
+});
+
+/** The transitions for a peer's question about a transaction. A prepared participant has no answer. */
+export const onDecisionRequest = [
+  { guard: "is forgotten" },
+  { guard: "voted yes" },
+  { guard: "has aborted", actions: replyWith("abort") },
+  { guard: "has committed", actions: replyWith("commit") },
+  { actions: abortWhenAsked },
+] as const;
+
+/** Answers a read unless the day is locked. Other requests are redirected to the coordinator. */
+const answerClient = action((node, { from, op, operation }: Received<ClientRequest>) => {
+  const { free, coordinator } = node.context;
+  const day = operation.key ?? "";
+  const tx = state.holderOf(node.context, day);
+  const refusal = { type: "ClientReply", op, ok: false, value: null, leader: null } as const;
+  if (operation.f !== "read") node.reply({ ...refusal, leader: coordinator });
+  else if (tx === null) node.reply({ ...refusal, ok: true, value: free[day] ?? 0 });
+  else {
+    node.reply({ ...refusal, reason: `locked-by-T${tx}` });
+    node.log("read-refused", { client: from, day, tx });
+  }
+});
+
+/** The participant's chart, which three-phase commit extends. */
 export const chart = {
   id: "participant",
-  context: ({ input }) => state.startParticipant(input),
   initial: "recovering",
   on: {
-    ClientRequest: {
-      actions: [
-        reply(answerRead),
-        log("read-refused", (participant, { from, operation }) => {
-          const day = operation.key ?? "";
-          const holder = state.holderOf(participant, day);
-          if (operation.f !== "read" || holder === null) return null;
-          return { client: from, day, tx: holder };
-        }),
-      ],
-    },
+    ClientRequest: { actions: answerClient },
     VoteReq: [
-      { guard: "over and forgotten" },
-      { guard: "voted yes", actions: sendYes },
-      {
-        guard: "has aborted",
-        actions: reply((_, { tx }: VoteReq) => ({ type: "No", tx, reason: "aborted-before" })),
-      },
+      { guard: "is forgotten" },
+      { guard: "voted yes", actions: repeatYes },
+      { guard: "has aborted", actions: repeatNo },
       { guard: "has committed" },
-      {
-        guard: "cannot do it",
-        actions: [
-          log("voted-no", (participant, request: VoteReq) => ({
-            tx: request.tx,
-            day: request.day,
-            why: state.rejectionReason(participant, request) ?? "aborted-before",
-            holder: state.holderOf(participant, request.day) ?? 0,
-          })),
-          assign((participant, request) =>
-            state.abortAlone(participant, request.tx, request, request.monotonic),
-          ),
-          persist,
-          sendNo,
-        ],
-      },
+      { guard: "must vote no", actions: voteNo },
       // A participant that is prepared for another transaction keeps its timer.
       { guard: "something prepared", actions: voteYes },
       { target: ".prepared", actions: voteYes },
     ],
     Commit: [
-      { guard: "over and forgotten", actions: acknowledge },
-      { guard: "voted yes", actions: conclude("commit", "committed") },
+      { guard: "is forgotten", actions: acknowledge },
+      { guard: "voted yes", actions: applyDecision },
       { guard: "has committed", actions: acknowledge },
-      { guard: "has aborted", actions: learnDamage("commit") },
-      {
-        actions: [
-          assign((participant, { tx, monotonic }) =>
-            state.abortAlone(participant, tx, null, monotonic, true),
-          ),
-          persist,
-          acknowledge,
-          logDamage("commit"),
-        ],
-      },
+      { guard: "has aborted", actions: reportMixedOutcome },
+      { actions: reportUnknownCommit },
     ],
     Abort: [
-      { guard: "over and forgotten", actions: acknowledge },
-      { guard: "voted yes", actions: conclude("abort", "aborted") },
+      { guard: "is forgotten", actions: acknowledge },
+      { guard: "voted yes", actions: applyDecision },
       { guard: "has aborted", actions: acknowledge },
-      { guard: "has committed", actions: learnDamage("abort") },
-      // The question may still be on its way: it must not be answered with Yes when it comes.
-      { actions: [abortUnheard, persist, acknowledge] },
+      { guard: "has committed", actions: reportMixedOutcome },
+      { actions: applyUnknownAbort },
     ],
     DecisionReq: onDecisionRequest,
   },
   states: {
     recovering: {
-      entry: [
-        persist,
-        log("participant-recovered", ({ entries, undone }) => {
-          const prepared = entries.filter(state.isPrepared).map(({ tx }) => tx);
-          return prepared.length === 0 && undone.length === 0 ? null : { prepared, undone };
-        }),
-      ],
+      entry: recover,
       always: [{ guard: "something prepared", target: "prepared.blocked" }, { target: "working" }],
     },
     working: {},
@@ -276,38 +254,31 @@ export const chart = {
         waiting: {
           after: {
             decisionTimeout: [
-              { guard: "still in time", actions: restart("decisionTimeout") },
+              { guard: "nothing is overdue", actions: restartTimer("decisionTimeout") },
               {
                 guard: "may decide alone",
-                actions: [...decideAlone, restart("decisionTimeout")],
+                actions: [abortHeuristically, restartTimer("decisionTimeout")],
               },
               { target: "blocked" },
             ],
           },
         },
         blocked: {
-          entry: [
-            requestDecision,
-            log("blocked", (participant) => {
-              const prepared = participant.entries.filter(state.isPrepared);
-              return {
-                txs: prepared.map(({ tx }) => tx),
-                days: prepared.map(({ day }) => day),
-                asks: state.decisionSources(participant),
-              };
-            }),
-          ],
+          entry: [requestDecision, logBlocked],
           after: {
             askInterval: [
-              { guard: "may decide alone", actions: [...decideAlone, restart("askInterval")] },
-              { actions: [requestDecision, restart("askInterval")] },
+              {
+                guard: "may decide alone",
+                actions: [abortHeuristically, restartTimer("askInterval")],
+              },
+              { actions: [requestDecision, restartTimer("askInterval")] },
             ],
           },
         },
       },
     },
   },
-} satisfies Parameters<typeof builder.machine>[0];
+} satisfies Parameters<typeof machine>[0];
 
-/** A participant. `config` of its node is {@link state.ParticipantConfig}. */
-export const participant = builder.machine(chart);
+/** A participant. Its node's `config` must be a {@link state.ParticipantConfig}. */
+export const participant = machine(chart);

@@ -40,9 +40,9 @@ function positions(
   if (!found) {
     found =
       coordinator?.transactions.map(({ tx, decision }) => ({ tx, decision })) ??
-      participant!.entries.map(({ tx, standing }) => ({
+      participant!.entries.map(({ tx, status }) => ({
         tx,
-        decision: standing === "commit" || standing === "abort" ? standing : null,
+        decision: status === "commit" || status === "abort" ? status : null,
       }));
     known.set(list, found);
   }

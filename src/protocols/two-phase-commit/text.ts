@@ -1,6 +1,6 @@
 /** The text that this protocol shows to learners. */
 import { formatSeconds, type LogEvents, type Micros, type NodeId } from "#sdk";
-import type { Why } from "./coordinator-state.ts";
+import type { AbortReason } from "./coordinator-state.ts";
 import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
 // Each note of two-phase commit as a sentence: to a child (a party, promises, a key in the pocket), and to an expert with the book's section.
@@ -14,7 +14,7 @@ interface Decided {
   /** How many have a vote. */
   readonly of: number;
   readonly written: boolean;
-  readonly why?: Why;
+  readonly why?: AbortReason;
   /** Whose No decided it. */
   readonly by?: NodeId;
   readonly silent: readonly NodeId[];

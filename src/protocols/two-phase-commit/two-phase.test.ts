@@ -122,9 +122,9 @@ function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): 
       const changed = new Map<Tx, Abstract>();
       const of = (tx: Tx): Abstract => changed.get(tx) ?? monitorState.states.get(tx) ?? INIT;
       const at = RM.indexOf(step.node?.spec.id ?? "");
-      for (const { tx, standing } of participantIn(step.node)?.entries ?? []) {
+      for (const { tx, status } of participantIn(step.node)?.entries ?? []) {
         const manager =
-          standing === "commit" ? "committed" : standing === "abort" ? "aborted" : "prepared";
+          status === "commit" ? "committed" : status === "abort" ? "aborted" : "prepared";
         if (of(tx).rm[at] !== manager)
           changed.set(tx, { ...of(tx), rm: put(of(tx).rm, at, manager) });
       }

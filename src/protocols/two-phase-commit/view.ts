@@ -102,9 +102,9 @@ function coordinatorCell({
   };
 }
 
-function captionOf({ tx, decision, yes, told }: Transaction, participants: number): string {
+function captionOf({ tx, decision, yes, notified }: Transaction, participants: number): string {
   if (decision === null) return `T${tx}: ${yes.length} of ${participants} yes`;
-  return `T${tx} ${decision}, ${told.length} of ${participants} noted`;
+  return `T${tx} ${decision}, ${notified.length} of ${participants} noted`;
 }
 
 function formatRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision">[]): string {
@@ -157,7 +157,8 @@ export const coordinatorStyle: NodeStyle<
             open
               .filter(({ decision }) => decision !== null)
               .map(
-                (transaction) => `T${transaction.tx}: ${joinOr(transaction.told, "nobody", " ")}`,
+                (transaction) =>
+                  `T${transaction.tx}: ${joinOr(transaction.notified, "nobody", " ")}`,
               ),
             "all",
             ", ",
@@ -201,7 +202,7 @@ const participantStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-/** How each standing is written in a cell, and told. */
+/** How each status is written in a cell, and told. */
 const STATUS_STYLES = {
   began: { text: "…", settled: false, description: "begun, no vote written" },
   yes: { text: "Y", settled: false, description: "voted Yes, prepared" },
@@ -209,8 +210,8 @@ const STATUS_STYLES = {
   abort: { text: "A", settled: true, description: "aborted" },
 };
 
-function participantCell({ tx, standing, damaged, ...work }: ParticipantRecord): Cell {
-  const { text, settled, description } = STATUS_STYLES[standing];
+function participantCell({ tx, status, damaged, ...work }: ParticipantRecord): Cell {
+  const { text, settled, description } = STATUS_STYLES[status];
   return {
     column: `T${tx}`,
     epoch: tx,
@@ -239,7 +240,7 @@ function durableFields(
   return onDisk({
     free: availability.join(", "),
     log: joinOr(
-      records.map(({ tx, standing }) => `T${tx} ${standing}`),
+      records.map(({ tx, status }) => `T${tx} ${status}`),
       "empty",
     ),
   });
