@@ -133,6 +133,8 @@ export interface Parts {
   /** A padlock, which is open if it has no holder. */
   readonly lock?: {
     readonly holder: NodeId | null;
+    /** What is locked, such as `Monday`. A closed padlock shows this in place of its holder. */
+    readonly label?: string;
     readonly token?: number;
     readonly lease?: Countdown;
   };

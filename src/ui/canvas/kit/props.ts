@@ -36,7 +36,7 @@ export function drawLock(
   nameOf: (id: string) => string,
 ): void {
   const { edge, warning, terms, surface, ink2 } = pen.palette;
-  const { holder, token, lease } = lock;
+  const { holder, label, token, lease } = lock;
   const at = { x: centerOf(slot).x, y: slot.y + 48 };
   pen.at(at, 1, () => {
     const shackle =
@@ -50,7 +50,7 @@ export function drawLock(
   if (token !== undefined) pen.text(String(token), at.x, at.y, { weight: 700, max: 26 });
   if (lease !== undefined)
     pen.dials.push({ ...at, r: 16.5, color: warning, shows: { countdown: lease } });
-  pen.text(holder === null ? "free" : nameOf(holder), at.x, at.y + 33, {
+  pen.text(holder === null ? "free" : (label ?? nameOf(holder)), at.x, at.y + 33, {
     color: ink2,
     max: slot.width + 10,
     plate: true,
@@ -60,11 +60,11 @@ export function drawLock(
 }
 
 export function describeLock(
-  { holder, token }: Part<"lock">,
+  { holder, label, token }: Part<"lock">,
   nameOf: (id: string) => string,
 ): string {
   if (holder === null) return "lock free";
-  return `lock held by ${nameOf(holder)}${token === undefined ? "" : ` with token ${token}`}`;
+  return `lock${label === undefined ? "" : ` on ${label}`} held by ${nameOf(holder)}${token === undefined ? "" : ` with token ${token}`}`;
 }
 
 /** Returns the time on a node's clock at a simulated time, both in µs. */
