@@ -17,14 +17,15 @@ import {
 } from "../../protocols/two-phase-commit/client.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
-import { locks } from "../../protocols/two-phase-commit/figure.ts";
 import {
   bookingOperations,
-  commitRenderers,
+  childNames,
   GOODS,
+  names,
   participantArc,
-} from "../../protocols/two-phase-commit/lesson.ts";
-import { messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+} from "../../protocols/two-phase-commit/topology.ts";
+import { commitRenderers } from "../../protocols/two-phase-commit/view.ts";
+import { locks, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -125,6 +126,14 @@ export const scenario = lesson({
   version: 2,
   ...variant({}),
   variant,
+  names,
+  childNames: {
+    ...childNames,
+    uncertain: "promised",
+    committable: "get ready",
+    "pre-commit": "get ready",
+    abortable: "hold on",
+  },
   links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
   parameters,
   rules,

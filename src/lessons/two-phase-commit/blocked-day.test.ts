@@ -6,7 +6,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-test.each([0, 1, 4])("everybody is blocked after %i bookings, and Monday is locked", (bookings) => {
+test.each([0, 1, 4])("everyone is blocked after %i bookings, and Monday is locked", (bookings) => {
   const before = Array.from({ length: bookings }, (_, i) => `at ${1 + i}s client c1 book mon`);
   const text = ["scenario two-phase-commit", "seed 1", "set workload off", ...before].join("\n");
   const words = scriptSchemaOf(scenario);

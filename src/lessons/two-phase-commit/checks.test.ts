@@ -32,7 +32,7 @@ test("nine participants take 4n messages, and the figure shows all their locks",
   const run = play(scenario, "set participants 9; set workload off; at 1s client c1 book mon", 3);
   expect(metricValueOf(run, "messages-per-commit").value).toBe(36);
   expect(figureOf(run, "locks")).toMatchObject({
-    lines: Array.from({ length: 9 }, () => ({ spans: [{ text: "mon" }] })),
+    lines: Array.from({ length: 9 }, () => ({ spans: [{ text: "Monday" }] })),
   });
 });
 

@@ -1,4 +1,4 @@
-/** What rests on disks: what the protocol promises, and the numbers of its clients’ requests. */
+/** Tests what happens to the guarantees and to request numbers when a disk is wiped. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -18,7 +18,7 @@ function result(run: Run, id: string) {
   return run.world.results[scenario.monitors.findIndex((monitor) => monitor.id === id)]!;
 }
 
-test("half a transaction after a disk was lost breaks no promise, and the judge says why", () => {
+test("a mixed outcome after a disk is wiped is reported as outside the model", () => {
   const run = played(
     `at 1s client c1 book mon
     at 1.295s crash p2
@@ -31,7 +31,7 @@ test("half a transaction after a disk was lost breaks no promise, and the judge 
   expect(expert).toMatch(/nothing was guaranteed/i);
 });
 
-test("the lost disk of one who had no part in it excuses nothing", () => {
+test("wiping an uninvolved node's disk doesn't excuse a violation", () => {
   const run = played(
     `rule unanimity off
     set unwilling p2
@@ -43,7 +43,7 @@ test("the lost disk of one who had no part in it excuses nothing", () => {
   expect(result(run, "ac1").verdict).toBe("violated");
 });
 
-test("what was broken before a disk was lost stays broken", () => {
+test("a violation that happened before the wipe still counts", () => {
   const run = played(
     `rule unanimity off
     set unwilling p2
@@ -55,12 +55,12 @@ test("what was broken before a disk was lost stays broken", () => {
   expect(result(run, "ac1").verdict).toBe("violated");
 });
 
-test("a rule is known by its earlier id, too: old links keep working", () => {
+test("old links can still use a rule's earlier ID", () => {
   const run = played("rule wait-when-uncertain off", 1);
   expect(run.world.settings.rules["wait-when-prepared"]).toBe(false);
 });
 
-test("a client that has lost its disk is not answered with what it asked for before", () => {
+test("a wiped client doesn't get the result of an earlier request", () => {
   const run = played(
     `at 1s client c1 book mon
     at 3s crash c1

@@ -1,4 +1,4 @@
-/** The words of transactions that only this lesson's texts use, in English. */
+/** The glossary terms that this lesson introduces. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Transactions";
@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     id: "transaction",
     term: "transaction",
     about: TOPIC,
-    eli5: "Several small things that belong together, such as a room, a cake and a band.",
+    eli5: "Things that only make sense together, like a room, a cake, and a band.",
     expert:
-      "A unit of work that takes effect as a whole or not at all. A distributed transaction changes data at several participants.",
+      "A unit of work that takes effect completely or not at all. A distributed transaction changes data at several participants.",
     related: ["atomic-commitment", "lock"],
   },
   {
@@ -18,9 +18,9 @@ export const terms: readonly Term[] = [
     term: "atomic commitment",
     also: ["atomic commit"],
     about: TOPIC,
-    eli5: "Either everybody does it or nobody does.",
+    eli5: "Either everyone does their part, or no one does.",
     expert:
-      "The problem of reaching one decision, commit or abort, at every participant, where each has a veto. Defined by AC1 to AC5 (Bernstein, Hadzilacos and Goodman 1987).",
+      "The problem of getting every participant to reach the same decision, commit or abort, when each has a veto. It’s defined by AC1 to AC5 (Bernstein, Hadzilacos, and Goodman 1987).",
     related: ["consensus", "two-phase-commit"],
   },
   {
@@ -28,9 +28,9 @@ export const terms: readonly Term[] = [
     term: "two-phase commit",
     also: ["2PC"],
     about: TOPIC,
-    eli5: "First ask everybody for a promise, then tell everybody what happens.",
+    eli5: "First ask everyone to promise. Then tell everyone whether it’s on.",
     expert:
-      "The oldest protocol for atomic commitment: votes in phase one, the decision in phase two (Gray 1978; Lampson and Sturgis 1976). It may block.",
+      "The classic atomic commit protocol, with votes in phase 1 and the decision in phase 2 (Gray 1978; Lampson and Sturgis 1976). It can block.",
     related: ["coordinator", "participant"],
   },
   {
@@ -38,9 +38,9 @@ export const terms: readonly Term[] = [
     term: "coordinator",
     also: ["transaction manager"],
     about: TOPIC,
-    eli5: "The planner, who asks everybody and says what happens.",
+    eli5: "The planner, who calls every shop and decides.",
     expert:
-      "The process that collects the votes and decides. What it has forced to its log is the decision.",
+      "The process that collects the votes and decides. The decision is final once it’s in the coordinator’s log.",
     related: ["participant"],
   },
   {
@@ -48,9 +48,9 @@ export const terms: readonly Term[] = [
     term: "participant",
     also: ["resource manager"],
     about: TOPIC,
-    eli5: "A shop that is asked whether it can.",
+    eli5: "A shop that has a part in the party.",
     expert:
-      "A process that holds data which the transaction changes; it votes, and obeys the decision.",
+      "A process that stores data that the transaction changes. It votes and then applies the decision.",
     related: ["prepared"],
   },
   {
@@ -58,9 +58,9 @@ export const terms: readonly Term[] = [
     term: "prepared",
     also: ["in doubt", "uncertain"],
     about: TOPIC,
-    eli5: "Having promised, and not knowing yet what happens.",
+    eli5: "You promised, and now you’re waiting to hear whether it’s on.",
     expert:
-      "The state of a participant from its Yes until it learns the decision. The transaction is then called prepared, or in doubt.",
+      "A participant’s state from its yes vote until it learns the decision. The transaction is also said to be in doubt.",
     related: ["blocking"],
   },
   {
@@ -68,18 +68,17 @@ export const terms: readonly Term[] = [
     term: "blocking",
     also: ["blocked"],
     about: TOPIC,
-    eli5: "Standing there with a key in the hand because nobody says what to do.",
-    expert:
-      "Having to wait for another process’s recovery before one can decide, and holding one’s locks meanwhile.",
+    eli5: "Being stuck until someone tells you what to do.",
+    expert: "Being unable to decide until another process recovers, while still holding locks.",
     related: ["lock", "cooperative-termination", "heuristic-decision"],
   },
   {
     id: "lock",
     term: "lock",
     about: TOPIC,
-    eli5: "A key: as long as one has it, nobody else gets at the thing.",
+    eli5: "A “Saved” sign that keeps everyone else away.",
     expert:
-      "A participant’s exclusive hold on the data that a transaction changes. Once it has voted Yes it keeps the lock until it knows the decision.",
+      "Exclusive access to the data that a transaction changes. After voting yes, a participant holds its locks until it learns the decision.",
     related: ["prepared"],
   },
   {
@@ -87,17 +86,17 @@ export const terms: readonly Term[] = [
     term: "write-ahead log",
     also: ["WAL"],
     about: TOPIC,
-    eli5: "The book: first write it down, then say it.",
+    eli5: "A notebook. You write things down before you say them.",
     expert:
-      "A durable sequence of records, forced to disk before the action or the message that depends on it.",
+      "A durable sequence of records. Each one is forced to disk before the action or message that depends on it.",
     related: ["persistent-state", "crash-and-restart"],
   },
   {
     id: "unilateral-abort",
     term: "unilateral abort",
     about: TOPIC,
-    eli5: "Calling it off alone, which one may do as long as one has not promised.",
-    expert: "A participant’s right to abort by itself, which it gives up with its Yes.",
+    eli5: "Saying no all by yourself. That’s allowed until you promise.",
+    expert: "A participant’s right to abort on its own, which it gives up by voting yes.",
     related: ["participant", "prepared"],
   },
   {
@@ -105,27 +104,27 @@ export const terms: readonly Term[] = [
     term: "cooperative termination",
     also: ["cooperative termination protocol"],
     about: TOPIC,
-    eli5: "Asking each other when the planner sleeps.",
+    eli5: "Asking the other shops when the planner is asleep.",
     expert:
-      "A prepared participant asks the others: one that knows the decision tells it, one that has not voted aborts, one that is prepared, too, cannot help.",
+      "A prepared participant asks its peers for the decision. A peer that knows it replies, a peer that hasn’t voted aborts, and a prepared peer can’t help.",
     related: ["unilateral-abort"],
   },
   {
     id: "heuristic-decision",
     term: "heuristic decision",
     about: TOPIC,
-    eli5: "Deciding alone although one had promised to wait.",
+    eli5: "Guessing what to do, even though you promised to wait.",
     expert:
-      "A decision that a participant takes while it is prepared, by itself or by an operator’s hand, to free its locks. The outcome may be mixed.",
+      "A commit or abort that a prepared participant or an operator forces in order to release locks. It can cause a mixed outcome.",
     related: ["prepared"],
   },
   {
     id: "presumed-abort",
     term: "presumed abort",
     about: TOPIC,
-    eli5: "What does not stand in the book is off.",
+    eli5: "If the notebook doesn’t say it’s on, it’s off.",
     expert:
-      "A variant in which a coordinator that knows nothing of a transaction answers abort, so that aborts need no acknowledgement and no forced record (Mohan, Lindsay and Obermarck 1986).",
+      "A variant in which the coordinator answers “abort” for any transaction that it has no record of. Aborts then need no forced write or acknowledgment (Mohan, Lindsay, and Obermarck 1986).",
     related: ["coordinator", "write-ahead-log"],
   },
 ];

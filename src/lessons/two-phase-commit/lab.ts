@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your party needs a room, a cake, and a band from three different shops. Your planner asks each shop to promise, and then tells them all whether the party is on.",
+    five: "Mia’s party needs a room, a cake, and a band from three different shops. Penny the planner asks each shop to promise, and then tells them all whether the party is on.",
     student:
-      "A booking has to commit in three databases or in none. The [coordinator](term:coordinator), tm, collects a vote from each [participant](term:participant) and then tells them all the decision.",
+      "A booking has to commit in three databases or in none. The [coordinator](term:coordinator) collects a vote from each [participant](term:participant) and then tells them all the decision.",
   },
   mainSetting: { rule: "wait-when-prepared" },
   traffic: workloadTraffic,
@@ -23,31 +23,39 @@ export const lab: LabGuide = {
         five: "A shop that gets tired of waiting cancels by itself. If the party was on after all, you could have a room but no cake.",
         student:
           "A prepared participant that times out aborts on its own and releases its lock. This [heuristic decision](term:heuristic-decision) avoids blocking, but the others may have committed.",
+        expert:
+          "Prepared participants make a [heuristic decision](term:heuristic-decision) after 1 s. That bounds the lock time but gives up AC1, and the protocol can’t repair a mixed outcome.",
       },
     },
     {
       down: "coordinator",
       text: {
-        five: "No party can be booked while the planner sleeps. A shop that already promised has to save your day until it hears what was decided.",
+        five: "No party can be booked while Penny sleeps. A shop that already promised has to save your day until it hears what was decided.",
         student:
           "No transaction can start without the coordinator. A participant that already voted yes is [blocked](term:blocking): it keeps its lock until it learns the decision.",
+        expert:
+          "Prepared participants are in doubt, because the coordinator may have logged either decision. [Cooperative termination](term:cooperative-termination) helps only if a peer knows the decision or hasn’t voted.",
       },
     },
     {
       settings: { unanimity: "on" },
       down: "participant",
       text: {
-        five: "The party needs a promise from all three shops. If one doesn’t pick up, the planner calls it off.",
+        five: "The party needs a promise from all three shops. If one doesn’t pick up, Penny calls it off.",
         student:
           "A commit needs a yes from every participant. If a vote doesn’t arrive in time, the coordinator aborts, so one crashed participant stops all bookings.",
+        expert:
+          "Every participant has a veto, so availability is the product of theirs. The running participants hold their locks until the vote times out.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "If the planner doesn’t get enough promises, the party is off. A shop that promised but can’t hear the answer has to keep waiting.",
+        five: "If Penny doesn’t get enough promises, the party is off. A shop that promised but can’t hear the answer has to keep waiting.",
         student:
           "The coordinator aborts if the votes that it needs don’t arrive in time. A participant that voted yes keeps its lock until the decision gets through.",
+        expert:
+          "Safety doesn’t depend on timing. A lost vote causes an abort, and a lost decision blocks that participant until a retransmission arrives.",
       },
     },
     {
@@ -55,6 +63,8 @@ export const lab: LabGuide = {
         five: "A shop says no if your day is full or if it’s saving that day for someone else. So a party can be called off even when nothing is broken.",
         student:
           "A participant votes no if it can’t make the change or if another transaction has locked that day. Some requests therefore fail even without a fault.",
+        expert:
+          "Participants vote no instead of waiting for a lock. That rules out distributed deadlock, but two conflicting transactions can both abort.",
       },
     },
   ],
@@ -62,22 +72,23 @@ export const lab: LabGuide = {
     {
       done: "crash tm",
       text: {
-        five: "Click the planner, tm, right after the shops promise. What can the shops do now?",
-        student: "Click tm to crash it while the participants hold locks. Can they release them?",
+        five: "Click Penny to put her to sleep right after the shops promise. What can the shops do now?",
+        student: "Crash the coordinator while the participants hold locks. Can they release them?",
       },
     },
     {
       done: "restart",
       text: {
-        five: "Click the planner again. How do the shops find out what was decided?",
-        student: "Click tm again to restart it. How do the participants learn the decision?",
+        five: "Click Penny again to wake her up. How do the shops find out what was decided?",
+        student: "Restart the coordinator. How do the participants learn the decision?",
       },
     },
     {
       done: "cut",
       text: {
-        five: "Click the line between the planner and one shop. Can you still book a party?",
-        student: "Click the link between tm and one participant to cut it. Can any booking commit?",
+        five: "Click the line between Penny and one shop. Can you still book a party?",
+        student:
+          "Cut the link between the coordinator and one participant. Can any booking commit?",
       },
     },
     {

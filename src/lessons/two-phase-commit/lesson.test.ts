@@ -11,7 +11,7 @@ import { scenario } from "./scenario.ts";
 testLesson(scenario, {
   settings: (seed) => ({ termination: seed % 2 === 0 ? "coordinator" : "cooperative" }),
   quietFrom: FAULT_DURATION,
-  /** Nobody is in doubt, and everything has happened everywhere or nowhere. */
+  /** No participant is in doubt, and every transaction took effect everywhere or nowhere. */
   recovered(run, seed) {
     const free = run.world.nodes.flatMap((node) => {
       const participant = participantIn(node);

@@ -1,4 +1,4 @@
-/** What the presets are for, and what the texts say of them, under many seeds and from the midst of a busy run. */
+/** Tests that each preset does what its text says, under many seeds and in the middle of a busy run. */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { testSize } from "../../../tools/vite/test-tiers.ts";
@@ -12,13 +12,13 @@ import { scenario } from "./scenario.ts";
 const SEEDS = Array.from({ length: testSize(3, 20) }, (_, i) => i + 1);
 const schema = scriptSchemaOf(scenario);
 
-/** A run that has gone on for 12 s, then a preset, then 9 s more. */
+/** Runs for 12 s, applies a preset, and runs for 9 s more. */
 function after(preset: string, seed: number, ...settings: readonly string[]): Run {
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...settings].join("\n");
   const run = new Run(scenario, parseScript(text, schema));
   run.seek(12 * SECOND);
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
-  if ("opens" in chosen) throw new Error("a trouble, not a set-up");
+  if ("opens" in chosen) throw new Error("expected a preset that applies to the current run");
   const lines = chosen.script(run.world).join("\n");
   for (const action of parseActions(lines, schema, run.time)) run.intervene(action);
   run.seek(21 * SECOND);
@@ -35,7 +35,7 @@ function broken(run: Run): readonly string[] {
     .map(({ id }) => id);
 }
 
-/** What the participants made of the last transaction that all of them know. */
+/** Returns each participant's status for its last transaction. */
 function outcomes(run: Run): readonly string[] {
   return run.world.nodes.flatMap((node) => participantIn(node)?.entries.at(-1)?.status ?? []);
 }
@@ -50,7 +50,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     },
   );
 
-  test("one that knows frees the others, if they may ask it", () => {
+  test("with cooperative termination, a peer that knows the decision unblocks the rest", () => {
     const alone = after("one-is-told", seed);
     expect(stateNames(alone)).toEqual(["working", "prepared.blocked", "prepared.blocked"]);
     const together = after("one-is-told", seed, "set termination cooperative");
@@ -58,7 +58,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     expect([...broken(alone), ...broken(together)]).toEqual([]);
   });
 
-  test("naps harm nobody who writes things down", () => {
+  test("restarts are safe when votes and decisions are logged", () => {
     for (const preset of ["nap-after-voting", "nap-after-deciding"]) {
       const run = after(preset, seed);
       expect(outcomes(run)).toEqual(["commit", "commit", "commit"]);
@@ -66,7 +66,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     }
   });
 
-  test("a promise or a decision that was only remembered makes two outcomes of one transaction", () => {
+  test("an unlogged vote or decision causes a mixed outcome", () => {
     const vote = after("nap-after-voting", seed, "rule log-before-vote off");
     expect(outcomes(vote)).toEqual(["commit", "abort", "commit"]);
     expect(broken(vote)).toEqual(["ac1"]);
@@ -75,7 +75,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
     expect(broken(decision)).toEqual(["ac1", "ac2"]);
   });
 
-  test("who is tired of waiting is not blocked, and may be wrong", () => {
+  test("a heuristic abort avoids blocking but can be wrong", () => {
     const free = after("block-everyone", seed, "rule wait-when-prepared off");
     expect(stateNames(free)).toEqual(["working", "working", "working"]);
     expect(broken(free)).toEqual([]);
@@ -85,7 +85,7 @@ describe.each(SEEDS)("under seed %d", (seed) => {
   });
 });
 
-test("trouble does not keep parties from being booked", () => {
+test("bookings still commit under random faults", () => {
   let commits = 0;
   for (let seed = 1; seed <= 10; seed++) {
     const run = runWithFaults(scenario, seed);

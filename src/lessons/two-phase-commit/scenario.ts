@@ -1,6 +1,6 @@
 /**
- * Two-phase commit: a party needs a room, a cake and a band of the same day, from three participants that know nothing of
- * each other; a coordinator that asks and decides; two clients. A lock shows itself to a node that wants the same day.
+ * A party needs a room, a cake, and a band on the same day, and each is in a different database. A second client
+ * shows what the locks do to other requests.
  */
 import {
   availability,
@@ -25,31 +25,26 @@ import {
 } from "../../protocols/two-phase-commit/client.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
-import { locks } from "../../protocols/two-phase-commit/figure.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
 import {
   bookingOperations,
-  commitRenderers,
+  childNames,
   GOODS,
+  names,
   participantArc,
-} from "../../protocols/two-phase-commit/lesson.ts";
-import { blocking, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+} from "../../protocols/two-phase-commit/topology.ts";
+import { blocking, locks, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
 import type { ParticipantConfig } from "../../protocols/two-phase-commit/participant-state.ts";
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
-import { commitLegend } from "../../protocols/two-phase-commit/view.ts";
+import { commitLegend, commitRenderers } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { bookingFrom, PREPARED, type Booking } from "./preset-scripts.ts";
+import { bookingFrom, PREPARED, type Booking } from "./presets.ts";
 import { lab } from "./lab.ts";
 
 const DAYS = ["mon", "tue", "wed"];
-
-const coordinatorConfig: CoordinatorConfig = {
-  voteTimeout: 1_500 * MILLISECOND,
-  resend: 600 * MILLISECOND,
-};
 
 function participantConfig(good: string): ParticipantConfig {
   return {
@@ -74,12 +69,25 @@ const client: BookingClientConfig = {
 };
 
 const THREE: Readonly<Record<NodeId, Position>> = {
-  p1: { x: 0.2, y: 0.48 },
-  p2: { x: 0.5, y: 0.65 },
-  p3: { x: 0.8, y: 0.48 },
+  p1: { x: 0.14, y: 0.72 },
+  p2: { x: 0.48, y: 0.84 },
+  p3: { x: 0.82, y: 0.72 },
 };
 
-function variant({ participants = "3" }: Choices) {
+const PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0.12, y: 0.1 },
+  tm: { x: 0.2, y: 0.5 },
+  c2: { x: 0.12, y: 0.9 },
+  p1: { x: 0.78, y: 0.12 },
+  p2: { x: 0.78, y: 0.5 },
+  p3: { x: 0.78, y: 0.88 },
+};
+
+function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choices) {
+  const coordinatorConfig: CoordinatorConfig = {
+    voteTimeout: numberOf(timeout) * MILLISECOND,
+    resend: 600 * MILLISECOND,
+  };
   const count = numberOf(participants);
   const layout = {
     tm: { x: 0.5, y: 0.17 },
@@ -99,11 +107,12 @@ function variant({ participants = "3" }: Choices) {
       ...nodeGroup(["c1", "c2"], { kind: "client", behavior: bookingClient, config: client }),
     ],
     layout,
+    portrait: count === 3 ? PORTRAIT : layout,
     metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
   } satisfies LessonVariant;
 }
 
-/** Strikes at moments of a booking of its own. */
+/** Creates a preset that starts a booking and injects faults at fixed points during it. */
 function duringBooking(
   faults: (at: Booking["at"], world: World) => readonly string[],
 ): (world: World) => readonly string[] {
@@ -113,7 +122,7 @@ function duringBooking(
   };
 }
 
-/** The coordinator's decision reaches p1 alone, then the coordinator crashes. */
+/** Lets the decision reach only p1, and then crashes the coordinator. */
 function notifyOnlyOne(at: Booking["at"], world: World): readonly string[] {
   const others = participantsOf(world).slice(1);
   return [
@@ -141,6 +150,8 @@ export const scenario = lesson({
   id: "two-phase-commit",
   ...variant({}),
   variant,
+  names,
+  childNames,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
   parameters,
   rules,

@@ -7,7 +7,7 @@ import {
   type Parameter,
   type Rule,
 } from "#sdk";
-import { participantsParameter } from "../two-phase-commit/lesson.ts";
+import { participantsParameter } from "../two-phase-commit/topology.ts";
 import { logEvents as twoPhase } from "../two-phase-commit/text.ts";
 import type { Decision, Tx } from "../two-phase-commit/messages.ts";
 import type { Stance } from "./messages.ts";

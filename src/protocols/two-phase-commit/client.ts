@@ -1,12 +1,12 @@
 /**
- * A client of two-phase commit: has the coordinator book or cancel a day at all participants at once, and looks at one
- * participant's free places by itself. A request is repeated under its number, by which the coordinator knows it.
+ * A client of two-phase commit. It sends bookings and cancellations to the coordinator, and reads to a single
+ * participant. A retry has the same request number, so the coordinator can recognize it.
  */
 import { defineClient, drawAgain, happens, pick, type ClientConfig } from "#sdk";
 
 export interface BookingClientConfig extends ClientConfig {
   readonly days: readonly string[];
-  /** Share of looks, and of bookings among what is left, 0 to 1. */
+  /** The fraction of requests that are reads. `bookings` is the fraction of the rest that are bookings. */
   readonly reads: number;
   readonly bookings: number;
 }
@@ -15,7 +15,7 @@ interface ClientState {
   readonly participants: readonly string[];
 }
 
-/** A client. `config` of its node is {@link BookingClientConfig}. */
+/** A client. Its node's `config` must be a {@link BookingClientConfig}. */
 export const bookingClient = defineClient<BookingClientConfig, ClientState>({
   initialState: ({ members }) => ({ participants: members["participant"] ?? [] }),
   nextOperation({ config: { days, reads, bookings } }, random) {

@@ -48,7 +48,8 @@ export const definition = {
       state.transactionOf(coordinator, tx)?.decision === null,
     "a vote is overdue": (coordinator, { monotonic }: StepInput) =>
       state.overdue(coordinator, monotonic) !== null,
-    "all have acknowledged": (coordinator, ack: Received<Ack>) => state.endsBy(coordinator, ack),
+    "is the last acknowledgment": (coordinator, ack: Received<Ack>) =>
+      state.endsBy(coordinator, ack),
     "acknowledges a decision": (coordinator, { tx }: Ack) => {
       const transaction = state.transactionOf(coordinator, tx);
       return transaction !== null && transaction.decision !== null && state.isOpen(transaction);
@@ -212,7 +213,7 @@ export const chart = {
       on: {
         ClientRequest: [...otherRequests, { target: ".collecting", actions: begin }],
         Ack: [
-          { guard: "all have acknowledged", actions: end },
+          { guard: "is the last acknowledgment", actions: end },
           { guard: "acknowledges a decision", actions: countAck },
         ],
       },

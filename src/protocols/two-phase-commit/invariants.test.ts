@@ -1,6 +1,6 @@
 /**
- * AC4 and AC5 hold whichever rule is off, so they are shown to be alive by programs that are deaf to a message: a coordinator
- * that misses a vote, a participant that misses the decision.
+ * No rule violates AC4 or AC5 when it's off, so these tests trigger them with nodes that ignore a message: a
+ * coordinator that misses a vote, and a participant that misses the decision.
  */
 import { expect, test } from "vitest";
 import { SECOND, type Behavior, type LessonScenario } from "#sdk";
@@ -19,7 +19,7 @@ function play(scenario: LessonScenario, lines: readonly string[]): Run {
 
 const BOOK = "at 1s client c1 book mon";
 
-/** A program that never takes in messages of this kind from this node. */
+/** Wraps a behavior so that it ignores one type of message from one node. */
 function deafTo(type: string, from: string, behavior: Behavior): Behavior {
   return {
     ...behavior,
@@ -40,20 +40,20 @@ function withDeaf(id: string, type: string, from: string): LessonScenario {
   };
 }
 
-test("AC4: a transaction to which all said yes is aborted, and nothing had failed", () => {
+test("AC4 is violated by an abort after unanimous yes votes and no fault", () => {
   const deaf = withDeaf("tm", "Yes", "p3");
   expect(violatedInvariant(play(deaf, [BOOK]), 6 * SECOND)).toBe("ac4");
-  // With a failure there is no such promise.
+  // AC4 doesn't apply after a fault.
   const cut = ["at 0.5s cut tm-c2", BOOK];
   expect(violatedInvariant(play(deaf, cut), 6 * SECOND)).toBe(null);
 });
 
-test("AC5: a participant that hears no decision though nothing is wrong", () => {
+test("AC5 is violated if a participant never decides in a healthy system", () => {
   expect(violatedInvariant(play(commitCluster(), [BOOK]), 20 * SECOND)).toBe(null);
   expect(violatedInvariant(play(withDeaf("p3", "Commit", "tm"), [BOOK]), 20 * SECOND)).toBe("ac5");
 });
 
-test("AC5 asks for repair first: a participant that is blocked while the coordinator is down breaks nothing", () => {
+test("blocking while the coordinator is down doesn't violate AC5", () => {
   const run = play(commitCluster(), [BOOK, "at 1.025s crash tm", "at 30s restart tm"]);
   expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
 });

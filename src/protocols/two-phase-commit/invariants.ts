@@ -1,7 +1,6 @@
 /**
- * What atomic commitment is (BHG §7.3, AC1 to AC5), each condition folded incrementally over the run. A process is the
- * coordinator or a participant; it reaches a decision when it commits or aborts a transaction, in its log or, where a rule
- * is off, in its memory.
+ * Checks the five conditions of atomic commitment (BHG §7.3, AC1 to AC5). A process is the coordinator or a
+ * participant. It reaches a decision when it commits or aborts a transaction, even if only in memory.
  */
 import {
   assuming,
@@ -42,17 +41,17 @@ import {
 
 const { defineInvariant, defineMonitor } = defineChecks<LogEvents, CommitMessage>();
 
-/** So many transactions are remembered: far more than are ever open at once. */
+/** How many transactions the checks keep, which is far more than are ever open at the same time. */
 const REMEMBERED = 96;
 
-/** A decision, where and when. */
+/** A decision, with the process and the event that made it. */
 interface Reached {
   readonly process: NodeId;
   readonly decision: Decision;
   readonly event: EventId;
 }
 
-/** What a step reaches: every decision that a process has taken, as it stands after the step. */
+/** Returns every decision that the step's process has made so far. */
 function reached(step: StepView): readonly (Reached & { readonly tx: Tx })[] {
   const process = step.node?.spec.id ?? "";
   return positionsOf(step).flatMap(({ tx, decision }) =>
@@ -67,7 +66,7 @@ function formatDecision(decision: Decision): string {
 interface Decisions {
   /** The decisions on each transaction, including both decisions of a process that reversed its own. */
   readonly byTx: ReadonlyMap<Tx, readonly Reached[]>;
-  /** Where each process stood when it last ran. */
+  /** Each process's positions after its last step. */
   readonly positions: Readonly<Record<NodeId, readonly Position[]>>;
 }
 
@@ -90,7 +89,7 @@ export const sameDecision = defineInvariant<Decisions>({
       const before = next.get(tx) ?? [];
       if (before.some((one) => one.process === process && one.decision === decision)) continue;
       next = new Map(next).set(tx, [...before, entry]);
-      // A process that contradicts itself breaks AC2.
+      // A process that contradicts itself violates AC2 instead.
       const other = before.find((one) => one.process !== process && one.decision !== decision);
       if (!other) continue;
       const [did, didNot] = decision === "commit" ? [entry, other] : [other, entry];
@@ -134,7 +133,7 @@ const decisionStands = defineInvariant<ReadonlyMap<NodeId, ReadonlyMap<Tx, Reach
   },
 });
 
-/** Who has ever sent Yes. */
+/** The participants that have sent a yes vote for each transaction. */
 type Votes = ReadonlyMap<Tx, readonly NodeId[]>;
 
 function withVote(votes: Votes, { tx }: Yes, { node }: { readonly node: NodeId }): Votes {
@@ -150,7 +149,7 @@ const commitNeedsAll = defineInvariant<Votes>({
   step(votes, step, world) {
     for (const { tx, process, decision, event } of reached(step)) {
       const voters = votes.get(tx);
-      // What is no longer remembered has been looked at long ago.
+      // A transaction that was discarded has already been checked.
       if (decision !== "commit" || (voters === undefined && votes.size >= REMEMBERED)) continue;
       const missing = participantsOf(world).filter((participant) => !voters?.includes(participant));
       if (missing.length > 0)
@@ -166,14 +165,14 @@ const commitNeedsAll = defineInvariant<Votes>({
 
 interface Reasons {
   readonly votes: Votes;
-  /** Transactions that are under way, and whether nothing has failed since they began. */
-  readonly calm: ReadonlyMap<Tx, boolean>;
+  /** For each open transaction, whether it has run without any fault. */
+  readonly healthy: ReadonlyMap<Tx, boolean>;
 }
 
 /** If there are no failures and all processes voted Yes, then the decision will be to Commit. */
 const noNeedlessAbort = defineInvariant<Reasons>({
   ...invariantInfo.noNeedlessAbort,
-  start: () => ({ votes: new Map(), calm: new Map() }),
+  start: () => ({ votes: new Map(), healthy: new Map() }),
   on: {
     send: {
       Yes: (state, yes, event) => ({ ...state, votes: withVote(state.votes, yes, event) }),
@@ -181,29 +180,29 @@ const noNeedlessAbort = defineInvariant<Reasons>({
   },
   step(state, step, world) {
     const { votes } = state;
-    let { calm } = state;
-    if ([...calm.values()].some(Boolean) && (isFault(step) || timingFault(world) !== null))
-      calm = new Map([...calm.keys()].map((tx) => [tx, false]));
+    let { healthy } = state;
+    if ([...healthy.values()].some(Boolean) && (isFault(step) || timingFault(world) !== null))
+      healthy = new Map([...healthy.keys()].map((tx) => [tx, false]));
     for (const { tx, decision } of coordinatorIn(step.node) ? positionsOf(step) : []) {
-      const wasCalm = calm.get(tx);
+      const wasHealthy = healthy.get(tx);
       if (decision === null) {
-        if (wasCalm === undefined)
-          calm = new Map(calm).set(tx, timingFault(world) === null && !isFault(step));
+        if (wasHealthy === undefined)
+          healthy = new Map(healthy).set(tx, timingFault(world) === null && !isFault(step));
         continue;
       }
-      if (wasCalm === undefined) continue;
-      calm = new Map([...calm].filter(([key]) => key !== tx));
+      if (wasHealthy === undefined) continue;
+      healthy = new Map([...healthy].filter(([key]) => key !== tx));
       const all = participantsOf(world).every((participant) =>
         votes.get(tx)?.includes(participant),
       );
-      if (decision === "abort" && wasCalm && all)
+      if (decision === "abort" && wasHealthy && all)
         return violated({
           ...verdicts.needlessAbort(tx),
           nodes: [step.node!.spec.id],
           events: [firstEventId(step)],
         });
     }
-    return calm === state.calm ? state : { votes, calm };
+    return healthy === state.healthy ? state : { votes, healthy };
   },
 });
 

@@ -1,40 +1,40 @@
 /**
- * The messages of two-phase commit by the names of Bernstein, Hadzilacos and Goodman (1987, §7.4), with the acknowledgement
- * by which Gray's coordinator (1978) knows that it may forget.
+ * The messages of two-phase commit, named as in Bernstein, Hadzilacos, and Goodman (1987, §7.4). `Ack` is from Gray
+ * (1978).
  */
 import type { ClientReply, ClientRequest } from "#sdk";
 
-/** A transaction's number, given by the coordinator: `T3` where people read it. */
+/** A transaction's number, assigned by the coordinator and displayed as `T3`. */
 export type Tx = number;
 
 export type Decision = "commit" | "abort";
 
-/** What a transaction does at every participant: it takes a place of that day, or gives one back. */
+/** What a transaction does at every participant: it books one item for a day (-1) or returns one (1). */
 export interface Work {
   readonly day: string;
   readonly change: -1 | 1;
 }
 
-/** Phase one: “Will you?” The work itself travels with the question. */
+/** Phase 1: asks for a vote, and includes the work. It's also called "prepare." */
 export interface VoteReq extends Work {
   readonly type: "VoteReq";
   readonly tx: Tx;
 }
 
-/** “I can, and whatever you decide I will do.” */
+/** The participant is prepared and will follow the coordinator's decision. */
 export interface Yes {
   readonly type: "Yes";
   readonly tx: Tx;
 }
 
-/** “I cannot, and I have aborted.” */
+/** The participant can't do the work and has already aborted. */
 export interface No {
   readonly type: "No";
   readonly tx: Tx;
   readonly reason: RejectionReason;
 }
 
-/** Why a participant votes No. */
+/** Why a participant votes no. */
 export type RejectionReason =
   | "locked"
   | "sold-out"
@@ -42,7 +42,7 @@ export type RejectionReason =
   | "unwilling"
   | "aborted-before";
 
-/** Phase two: the decision. A participant that knows it may send it, too, to one that asks. */
+/** Phase 2: the decision. A participant that knows it can also send it to a peer that asks. */
 export interface Commit {
   readonly type: "Commit";
   readonly tx: Tx;
@@ -53,13 +53,13 @@ export interface Abort {
   readonly tx: Tx;
 }
 
-/** “I voted Yes and have heard nothing. What was decided?” */
+/** A prepared participant asks for the decision. */
 export interface DecisionReq {
   readonly type: "DecisionReq";
   readonly tx: Tx;
 }
 
-/** “I have the decision on disk; you need not keep it for me.” */
+/** The participant has logged the decision, so the coordinator doesn't have to keep it. */
 export interface Ack {
   readonly type: "Ack";
   readonly tx: Tx;

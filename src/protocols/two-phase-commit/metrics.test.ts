@@ -1,4 +1,4 @@
-/** What is published of the protocol's cost, beside what is measured. */
+/** Compares the protocol's measured cost with the published numbers. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -15,14 +15,14 @@ function play(...lines: string[]): Run {
   );
 }
 
-function reading(run: Run, id: string): number | null | undefined {
+function measured(run: Run, id: string): number | null | undefined {
   const metricValues = run.world.metrics.flatMap((state, i) =>
     cluster.metrics[i]!.read(state, run.world),
   );
   return metricValues.find((metric) => metric.id === id)?.value;
 }
 
-test("without failures: three rounds and 3n messages (BHG §7.4), n more with acknowledgements", () => {
+test("without failures: three rounds and 3n messages (BHG §7.4), n more with acknowledgments", () => {
   const run = play("at 1s client c1 book mon");
   run.seek(3 * SECOND);
   const n = 3;
@@ -31,23 +31,23 @@ test("without failures: three rounds and 3n messages (BHG §7.4), n more with ac
     .flatMap((event) => (event.type === "send" ? [event.data.message.type] : []));
   const count = (...types: readonly string[]) => sent.filter((type) => types.includes(type)).length;
   expect(count("VoteReq", "Yes", "No", "Commit", "Abort")).toBe(3 * n);
-  expect(reading(run, "messages-per-commit")).toBe(4 * n);
-  // The client's request, three rounds of 10 ms, and nothing else until the last participant has committed.
+  expect(measured(run, "messages-per-commit")).toBe(4 * n);
+  // The client's request and three rounds take 10 ms each.
   const committed = run
     .events(1, run.trace.last)
     .filter((event) => event.type === "log" && event.data.name === "committed");
   expect(committed.map(({ time }) => time)).toEqual([1.04 * SECOND, 1.04 * SECOND, 1.04 * SECOND]);
 });
 
-test("the blocking meter counts locks and their age, also of who is down", () => {
+test("the blocking metric counts locks and their age, including at crashed nodes", () => {
   const run = play("at 1s client c1 book mon", "at 1.025s crash tm", "at 3s crash p2");
   run.seek(1.025 * SECOND);
-  expect(reading(run, "locks-held")).toBe(3);
+  expect(measured(run, "locks-held")).toBe(3);
   run.seek(4.5 * SECOND);
-  expect(reading(run, "locks-held")).toBe(3);
-  expect(reading(run, "oldest-lock")).toBeGreaterThan(3_000);
+  expect(measured(run, "locks-held")).toBe(3);
+  expect(measured(run, "oldest-lock")).toBeGreaterThan(3_000);
   const freed = play("at 1s client c1 book mon", "at 1.025s crash tm", "at 3s restart tm");
   freed.seek(4 * SECOND);
-  expect(reading(freed, "locks-held")).toBe(0);
-  expect(reading(freed, "oldest-lock")).toBe(null);
+  expect(measured(freed, "locks-held")).toBe(0);
+  expect(measured(freed, "oldest-lock")).toBe(null);
 });

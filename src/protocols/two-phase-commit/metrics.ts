@@ -1,20 +1,31 @@
-/** What blocking costs: how many locks are held and for how long; and what a transaction costs in messages. */
-import { defineChecks, metricValue, SECOND, durationValue, type Micros, type NodeId } from "#sdk";
+/** Measures how many locks are held, for how long, and how many messages a transaction takes. */
+import {
+  defineChecks,
+  metricValue,
+  SECOND,
+  durationValue,
+  type Micros,
+  type NodeId,
+  type Timeline,
+  type VisualMetric,
+} from "#sdk";
 import type { Tx } from "./messages.ts";
-import { coordinatorIn, participantIn, preparedOf } from "./selectors.ts";
+import { isPrepared, type ParticipantConfig } from "./participant-state.ts";
+import { coordinatorIn, participantIn, participantsOf, preparedOf } from "./selectors.ts";
+import { withDayNames } from "./text.ts";
 
 const { defineMetric } = defineChecks();
 
 // ── Locks ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Locks {
-  /** Each participant's locks, by transaction, and since when they are held. Who is down keeps what it held. */
+  /** When each participant acquired each transaction's lock. A crashed participant keeps its locks. */
   readonly held: ReadonlyMap<NodeId, ReadonlyMap<Tx, Micros>>;
-  /** Kept here, so that the memory changes while a lock grows older, and the page sees that. */
+  /** The current time. It changes the state as a lock ages, so that the page updates. */
   readonly now: Micros;
 }
 
-/** A lock that is held for longer than this is bad news: a transaction without failures takes less. */
+/** A lock that is held longer than this is marked as bad. Transactions without faults take less time. */
 const LONG: Micros = SECOND;
 
 /** How many locks are held, and how old the oldest is. */
@@ -52,12 +63,75 @@ export const blocking = defineMetric<Locks>({
   },
 });
 
+interface Lock {
+  readonly node: NodeId;
+  readonly tx: Tx;
+  readonly day: string;
+  readonly from: Micros;
+  /** Null while it is held. */
+  readonly to: Micros | null;
+}
+
+/** The figure shows this many locks per participant, plus any older ones that are still held. */
+const SHOWN = 2;
+/** The shortest time span that the figure shows. */
+const SHORTEST = 1.5 * SECOND;
+
+/** Draws a bar for each lock, from the yes vote to the decision. A crash doesn't end it, because the vote is logged. */
+export const locks: VisualMetric<readonly Lock[]> = {
+  id: "locks",
+  start: () => [],
+  observe(state, { node }, world) {
+    const { time } = world;
+    const participant = participantIn(node);
+    if (!participant) return state;
+    const { id, entries } = participant;
+    const isHeld = (tx: Tx): boolean =>
+      entries.some((entry) => entry.tx === tx && isPrepared(entry));
+    const isKnown = (tx: Tx): boolean => state.some((lock) => lock.node === id && lock.tx === tx);
+    const ended = state.some((lock) => lock.node === id && lock.to === null && !isHeld(lock.tx));
+    const begun = entries.filter((entry) => isPrepared(entry) && !isKnown(entry.tx));
+    if (!ended && begun.length === 0) return state;
+    const shown = SHOWN * participantsOf(world).length;
+    return [
+      ...state.map((lock) =>
+        lock.node === id && lock.to === null && !isHeld(lock.tx) ? { ...lock, to: time } : lock,
+      ),
+      ...begun.map(({ tx, day }) => ({ node: id, tx, day, from: time, to: null })),
+    ].filter((lock, i, all) => lock.to === null || i >= all.length - shown);
+  },
+  read: () => [],
+  figure(state, world) {
+    if (state.length === 0) return null;
+    const from = Math.min(...state.map((lock) => lock.from));
+    const longest = Math.max(...state.map((lock) => (lock.to ?? world.time) - lock.from));
+    return {
+      type: "times",
+      title: "How long the day is locked",
+      from,
+      to: Math.max(world.time, from + SHORTEST),
+      lines: participantsOf(world).map((id): Timeline => ({
+        label: (world.node(id).spec.config as ParticipantConfig).good,
+        spans: state
+          .filter(({ node }) => node === id)
+          .map((lock) => ({
+            from: lock.from,
+            to: lock.to,
+            text: withDayNames(lock.day),
+            tone: "candidate",
+          })),
+      })),
+      below: `Longest lock: ${(longest / SECOND).toFixed(2).replace(/0$/, "")} s`,
+    };
+  },
+};
+
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Cost {
-  /** Messages between coordinator and participants so far, by transaction. */
+  /** The number of messages sent so far for each transaction. */
   readonly sent: ReadonlyMap<Tx, number>;
-  /** The last transaction that committed and has ended, and what it took. */
+  /** The last transaction that committed and ended, with its message count. */
   readonly last: { readonly tx: Tx; readonly messages: number; readonly at: Micros } | null;
 }
 
@@ -65,8 +139,8 @@ interface Cost {
 const WINDOW = 32;
 
 /**
- * Messages of the last transaction that was committed: a question, a vote and a decision for each of n participants are
- * 3n, acknowledged 4n, when nothing fails (BHG §7.4; Mohan, Lindsay & Obermarck 1986).
+ * Counts the messages of the last committed transaction. Without faults, n participants take 3n messages, or 4n with
+ * acknowledgments (BHG §7.4; Mohan, Lindsay, and Obermarck 1986).
  */
 export const messagesPerCommit = defineMetric<Cost>({
   id: "messages",
@@ -89,6 +163,6 @@ export const messagesPerCommit = defineMetric<Cost>({
   },
   measuredAt: ({ last }) => last?.at ?? null,
   read: ({ last }) => [
-    metricValue("messages-per-commit", "messages, last commit", last?.messages ?? null),
+    metricValue("messages-per-commit", "messages in last commit", last?.messages ?? null),
   ],
 });

@@ -1,4 +1,4 @@
-/** Two-phase commit as an onlooker sees it: for what is checked and measured of it, and for set-ups that begin at a present state. */
+/** Reads the state of two-phase commit from the world, for invariants, metrics, and presets. */
 import { nodeSelectors, anyFault, type StepView, type Micros, type World } from "#sdk";
 import type { CoordinatorConfig, CoordinatorContext } from "./coordinator-state.ts";
 import type { Decision, Tx } from "./messages.ts";
@@ -13,29 +13,29 @@ const participants = nodeSelectors<ParticipantContext>(PARTICIPANT);
 export const coordinatorIn = coordinators.getContext;
 export const { getContext: participantIn, names: participantsOf } = participants;
 
-/** Where a process stands in a transaction. */
+/** A node's decision on a transaction, or null if it has none yet. */
 export interface Position {
   readonly tx: Tx;
   readonly decision: Decision | null;
 }
 
-/** Where a process stands after a step, in each transaction that it knows; nothing when the step has left it there. */
+/** Returns a node's position on each transaction that it knows, or nothing if the step didn't change them. */
 export function positionsOf(step: StepView): readonly Position[] {
   const now = positions(coordinatorIn(step.node), participantIn(step.node));
   const was = positions(coordinators.contextBefore(step), participants.contextBefore(step));
   return now === was ? [] : now;
 }
 
-const NOWHERE: readonly Position[] = [];
+const NO_POSITIONS: readonly Position[] = [];
 const known = new WeakMap<object, readonly Position[]>();
 
-/** States are immutable, and so each list of transactions is looked at once. */
+/** Contexts are immutable, so the result is cached for each list of transactions. */
 function positions(
   coordinator: CoordinatorContext | null,
   participant: ParticipantContext | null,
 ): readonly Position[] {
   const list = coordinator?.transactions ?? participant?.entries;
-  if (!list) return NOWHERE;
+  if (!list) return NO_POSITIONS;
   let found = known.get(list);
   if (!found) {
     found =
@@ -49,14 +49,14 @@ function positions(
   return found;
 }
 
-/** The transactions that a participant holds locks for. */
+/** Returns the transactions for which a participant holds locks. */
 export function preparedOf(context: ParticipantContext): readonly Tx[] {
   return context.entries.filter(isPrepared).map(({ tx }) => tx);
 }
 
-// ── Whether anything is wrong ─────────────────────────────────────────────────────────────────────────────────
+// ── Faults ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether a step is a failure, or a hand's that may be one. */
+/** Returns whether a step is a fault, or an intervention that might be one. */
 export function isFault(step: StepView): boolean {
   return step.events.some(
     ({ type, data }) =>

@@ -1,65 +1,88 @@
-/** How the coordinator, the participants and what they send show: their logs as cells, one column for each transaction. */
+/** Describes how the coordinator, the participants, their logs and locks, and the clients are drawn. */
 import {
+  clientRenderer,
   inMemory,
   createLegend,
   createMessageRenderer,
   onDisk,
   createRenderer,
-  type Badge,
   type Cell,
   type Field,
   type Glyph,
   type MessageStyle,
   type MessageStyles,
+  type NodeRenderer,
   type NodeStyle,
+  type NodeView,
+  type StoredRow,
   type StateStyle,
   type Tone,
 } from "#sdk";
 import type { CoordinatorContext, CoordinatorRecord, Transaction } from "./coordinator-state.ts";
-import { help, logEvents, participantHelp } from "./text.ts";
+import { help, logEvents, participantHelp, withDayNames } from "./text.ts";
 import type { CommitMessage, Tx, Work } from "./messages.ts";
 import {
-  holderOf,
   isPrepared,
   type Entry,
   type ParticipantContext,
   type ParticipantRecord,
 } from "./participant-state.ts";
 
+/** The values that color a transaction's stages. Consecutive integers always get different colors. */
+export const INKS = { abort: "0", preCommit: "1", undecided: "2", preAbort: "4", commit: "5" };
+
 export const messages: MessageStyles<CommitMessage> = {
-  VoteReq: style("square", "leader", "your vote?"),
+  VoteReq: style("square", "leader", "prepare"),
   Yes: style("circle", "follower", "yes"),
   No: style("cross", "follower", "no"),
-  Commit: style("star", "leader", "commit"),
-  Abort: style("cross", "leader", "abort"),
-  DecisionReq: style("ring", "candidate", "what is decided?"),
-  Ack: style("bar", "follower", "noted"),
+  Commit: style("star", "leader", "commit", INKS.commit),
+  Abort: style("cross", "leader", "abort", INKS.abort),
+  DecisionReq: style("ring", "candidate", "decision?"),
+  Ack: style("bar", "follower", "ack"),
 };
 
-/** A message about a transaction, labelled `T3: commit`. */
-export function style(glyph: Glyph, tone: Tone, legend: string): MessageStyle<{ readonly tx: Tx }> {
-  return { glyph, tone, label: ({ tx }) => `T${tx}: ${legend}`, legend };
+/** Returns the style of a message about a transaction, with a label such as `T3: commit`. */
+export function style(
+  glyph: Glyph,
+  tone: Tone,
+  legend: string,
+  value?: string,
+): MessageStyle<{ readonly tx: Tx }> {
+  return {
+    glyph,
+    tone,
+    label: ({ tx }) => `T${tx}: ${legend}`,
+    legend,
+    ...(value !== undefined && { varies: () => ({ value }) }),
+  };
 }
 
-export const message = createMessageRenderer(messages);
+/** Creates a message renderer that spells out the day in a client's request. */
+export function messageRenderer<M extends { readonly type: string }>(
+  styles: MessageStyles<M>,
+): NodeRenderer["message"] {
+  const render = createMessageRenderer(styles);
+  return (sent) => {
+    const view = render(sent);
+    return { ...view, label: withDayNames(view.label) };
+  };
+}
 
-/** How many cells are shown. */
+const message = messageRenderer<CommitMessage>(messages);
+
+/** How many log records the inspector and the state table show. */
 const SHOWN = 12;
 
 function lastOf<T>(list: readonly T[]): readonly T[] {
   return list.slice(-SHOWN);
 }
 
-function badgeOf(tx: Tx, title: string): Badge {
-  return { text: `T${tx}`, epoch: tx, title };
-}
-
 function describeWork({ day, change }: Work): string {
-  if (day === "") return "unheard of";
-  return change < 0 ? `book ${day}` : `cancel ${day}`;
+  if (day === "") return "unknown work";
+  return change < 0 ? `book ${withDayNames(day)}` : `cancel ${withDayNames(day)}`;
 }
 
-/** One after the other, or what to say when there are none. */
+/** Joins the parts, or returns `none` if there aren't any. */
 const joinOr = (parts: readonly string[], none: string, between = "  "): string =>
   parts.join(between) || none;
 
@@ -80,7 +103,7 @@ const coordinatorStyles = {
   "busy.announcing": busy,
 };
 
-/** Settled once the decision is on disk, as everything is that a crash has left. */
+/** Returns a transaction's cell, which is settled once the decision is on disk. */
 function coordinatorCell({
   tx,
   decision,
@@ -102,9 +125,22 @@ function coordinatorCell({
   };
 }
 
+/** Returns the log records of the oldest open transaction, or of the last one if all have ended. */
+function coordinatorRows(
+  records: readonly (CoordinatorRecord & Partial<Pick<Transaction, "logged">>)[],
+): StoredRow[] {
+  const record = records.find(({ ended }) => !ended) ?? records.at(-1);
+  if (!record) return [];
+  const { tx, decision, logged = true } = record;
+  const title = `T${tx}, ${describeWork(record)}`;
+  const start = { value: INKS.undecided, text: "started", title };
+  if (decision === null) return [start];
+  return [start, { value: INKS[decision], text: decision, pending: !logged, title }];
+}
+
 function captionOf({ tx, decision, yes, notified }: Transaction, participants: number): string {
   if (decision === null) return `T${tx}: ${yes.length} of ${participants} yes`;
-  return `T${tx} ${decision}, ${notified.length} of ${participants} noted`;
+  return `T${tx}: ${notified.length} of ${participants} acks`;
 }
 
 function formatRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision">[]): string {
@@ -120,6 +156,7 @@ export const coordinatorStyle: NodeStyle<
   { readonly log: readonly CoordinatorRecord[] }
 > = {
   body: "server",
+  room: { rows: 2 },
   stateStyles: coordinatorStyles,
   logEvents,
   help,
@@ -129,10 +166,8 @@ export const coordinatorStyle: NodeStyle<
     const oldest = open[0];
     return {
       tone: "leader",
-      ...(oldest && {
-        badge: badgeOf(oldest.tx, `T${oldest.tx} is the oldest transaction under way`),
-        caption: captionOf(oldest, participants.length),
-      }),
+      ...(oldest && { caption: captionOf(oldest, participants.length) }),
+      rows: coordinatorRows(transactions),
       cells: lastOf(transactions).map(coordinatorCell),
       fields: [
         ...onDisk({
@@ -140,7 +175,7 @@ export const coordinatorStyle: NodeStyle<
           "last number": `T${last}`,
         }),
         ...inMemory({
-          "only remembered": joinOr(
+          "not logged": joinOr(
             transactions
               .filter(({ decision, logged }) => decision !== null && !logged)
               .map(({ tx, decision }) => `T${tx} ${decision}`),
@@ -150,15 +185,14 @@ export const coordinatorStyle: NodeStyle<
             open
               .filter(({ decision }) => decision === null)
               .map(({ tx, yes }) => `T${tx}: ${joinOr(yes, "none", " ")}`),
-            "none awaited",
+            "none pending",
             ", ",
           ),
           acknowledged: joinOr(
             open
               .filter(({ decision }) => decision !== null)
               .map(
-                (transaction) =>
-                  `T${transaction.tx}: ${joinOr(transaction.notified, "nobody", " ")}`,
+                (transaction) => `T${transaction.tx}: ${joinOr(transaction.notified, "none", " ")}`,
               ),
             "all",
             ", ",
@@ -168,12 +202,11 @@ export const coordinatorStyle: NodeStyle<
     };
   },
   down: ({ log = [] }) => ({
+    rows: coordinatorRows(log),
     cells: lastOf(log).map(coordinatorCell),
     fields: onDisk({ log: formatRecords(log) }),
   }),
 };
-
-export const coordinatorRenderer = createRenderer(coordinatorStyle);
 
 // ── A participant ─────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -202,10 +235,10 @@ const participantStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-/** How each status is written in a cell, and told. */
+/** The cell for each status. */
 const STATUS_STYLES = {
-  began: { text: "…", settled: false, description: "begun, no vote written" },
-  yes: { text: "Y", settled: false, description: "voted Yes, prepared" },
+  began: { text: "…", settled: false, description: "started, no vote logged" },
+  yes: { text: "Y", settled: false, description: "voted yes, prepared" },
   commit: { text: "C", settled: true, description: "committed" },
   abort: { text: "A", settled: true, description: "aborted" },
 };
@@ -222,13 +255,36 @@ function participantCell({ tx, status, damaged, ...work }: ParticipantRecord): C
   };
 }
 
-/** What is left of the day that the latest transaction is about: `mon: 4 rooms, locked`. */
-function formatDay(context: ParticipantContext): string {
-  const { entries, free, config } = context;
+const STATUS_ROWS = {
+  began: { value: INKS.undecided, text: "no vote", pending: true },
+  yes: { value: INKS.undecided, text: "prepared", pending: true },
+  commit: { value: INKS.commit, text: "committed" },
+  abort: { value: INKS.abort, text: "aborted" },
+};
+
+/** Returns the oldest prepared transaction and its lock, or else the outcome of the last transaction. */
+function participantParts(records: readonly ParticipantRecord[]): Pick<NodeView, "rows" | "lock"> {
+  const record = records.find(isPrepared) ?? records.at(-1);
+  if (!record) return { rows: [], lock: { holder: null } };
+  const { tx, status, day, damaged } = record;
+  // Wednesday is too long to fit under a padlock.
+  const label = withDayNames(day).replace("Wednesday", "Wed");
+  return {
+    rows: [{ ...STATUS_ROWS[status], conflict: damaged, title: participantCell(record).title }],
+    lock: isPrepared(record) ? { holder: `T${tx}`, label } : { holder: null },
+  };
+}
+
+/** Returns a warning, or else the stock for the latest transaction's day, such as `Mon: 4 rooms left`. */
+function participantStatus(
+  { entries, free, config }: ParticipantContext,
+  stateName: string,
+): Pick<NodeView, "caption" | "severity"> {
+  if (stateName === "prepared.blocked") return { caption: "blocked", severity: "warning" };
+  if (entries.at(-1)?.damaged) return { caption: "mixed outcome", severity: "bad" };
   const day = entries.findLast((entry) => entry.day !== "")?.day ?? Object.keys(free)[0]!;
-  const suffix = holderOf(context, day) === null ? " free" : ", locked";
   const good = free[day] === 1 ? config.good.replace(/s$/, "") : config.good;
-  return `${day}: ${free[day]} ${good}${suffix}`;
+  return { caption: `${withDayNames(day).slice(0, 3)}: ${free[day]} ${good} left` };
 }
 
 function durableFields(
@@ -254,22 +310,22 @@ export const participantStyle: NodeStyle<
   }
 > = {
   body: "database",
+  room: { rows: 1, lock: true },
   stateStyles: participantStyles,
   logEvents,
   help: participantHelp,
   message,
-  view(participant) {
+  view(participant, stateName) {
     const { entries, free } = participant;
     const prepared = entries.filter(isPrepared);
-    const oldest = prepared[0];
     return {
-      ...(oldest && { badge: badgeOf(oldest.tx, `holds a lock for T${oldest.tx}`) }),
-      caption: formatDay(participant),
+      ...participantParts(entries),
+      ...participantStatus(participant, stateName),
       cells: lastOf(entries).map(participantCell),
       fields: [
         ...durableFields(free, entries),
         ...inMemory({
-          "only remembered": joinOr(
+          "not logged": joinOr(
             prepared.filter(({ logged }) => !logged).map(({ tx }) => `T${tx} yes`),
             "nothing",
           ),
@@ -283,12 +339,38 @@ export const participantStyle: NodeStyle<
     };
   },
   down: ({ log = [], free = {} }) => ({
+    ...participantParts(log),
     cells: lastOf(log).map(participantCell),
     fields: durableFields(free, log),
   }),
 };
 
-export const participantRenderer = createRenderer(participantStyle);
+/** Creates the renderer for a client, who says what happened to the booking. */
+export function bookingClientRenderer(renderMessage: NodeRenderer["message"]): NodeRenderer {
+  const base = clientRenderer(renderMessage);
+  return {
+    ...base,
+    view(...args) {
+      const view = base.view(...args);
+      return view.caption === undefined ? view : { ...view, caption: withDayNames(view.caption) };
+    },
+    answer({ operation: { f, key = "" }, outcome, value, data }) {
+      const day = withDayNames(key);
+      if (outcome === "ok") {
+        const text = f === "read" ? `${String(value)} left` : f === "book" ? "Booked" : "Canceled";
+        return { text, note: day };
+      }
+      const isLocked = String(data?.["reason"]).startsWith("locked");
+      return { note: isLocked ? `${day} is locked` : `${f} ${day}` };
+    },
+  };
+}
+
+export const commitRenderers: Readonly<Record<string, NodeRenderer>> = {
+  coordinator: createRenderer(coordinatorStyle),
+  participant: createRenderer(participantStyle),
+  client: bookingClientRenderer(message),
+};
 
 export const commitLegend = createLegend([coordinatorStyles, participantStyles], {
   ...messages,

@@ -1,14 +1,15 @@
-/** A coordinator, three participants and two clients that ask by hand, for the tests of this protocol. */
+/** A test cluster with a coordinator, three participants, and two idle clients. */
 import { lesson, MILLISECOND, SECOND, type LessonScenario, type LinkConditions } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { bookingClient, type BookingClientConfig } from "../client.ts";
 import type { CoordinatorConfig } from "../coordinator-state.ts";
 import { coordinator } from "../coordinator.ts";
 import { atomicCommitment } from "../invariants.ts";
-import { bookingOperations, commitRenderers } from "../lesson.ts";
 import { blocking, messagesPerCommit } from "../metrics.ts";
 import type { ParticipantConfig } from "../participant-state.ts";
 import { participant } from "../participant.ts";
+import { bookingOperations } from "../topology.ts";
+import { commitRenderers } from "../view.ts";
 
 const coordinatorDefaults: CoordinatorConfig = { voteTimeout: 1.5 * SECOND, resend: 0.6 * SECOND };
 
@@ -32,7 +33,7 @@ const idleClientConfig: BookingClientConfig = {
   retry: 0.2 * SECOND,
 };
 
-/** @param latency of every link; 10 ms where it is left out */
+/** Creates the cluster. Every link has the given latency, which defaults to 10 ms. */
 export function commitCluster(
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
   clientConfig: Partial<BookingClientConfig> = {},

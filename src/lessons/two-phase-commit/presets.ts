@@ -1,24 +1,24 @@
-/** The moments of a booking that set-ups strike at. */
+/** Starts a booking whose timing is predictable, so that presets can inject faults during it. */
 import { formatDuration, MILLISECOND, SECOND, type World } from "#sdk";
 import { coordinatorIn, participantIn } from "../../protocols/two-phase-commit/selectors.ts";
 
 /**
- * So many ms after a client asks, under the latencies of this lesson, every participant has been asked (by 90 + 200 ms) and
- * no last vote has arrived (not before 60 + 120 + 120 ms): if all say yes, all are prepared.
+ * The time after a request, in ms, at which every participant is prepared. The vote requests arrive within 90 + 200
+ * ms, and no vote arrives before 60 + 120 + 120 ms.
  */
 export const PREPARED = 295;
 
-/** Whatever is under way is over by then. */
+/** How long to wait for open transactions to finish. */
 const PAUSE = 3 * SECOND;
 
 export interface Booking {
-  /** Lines that let c1 ask for something that all can do, when nothing else is under way. */
+  /** Script lines that stop the traffic and send a request that every participant can accept. */
   readonly lines: readonly string[];
-  /** So many ms after c1 has asked, as scripts write it. */
+  /** Returns the script prefix for a time in ms after that request. */
   readonly at: (ms: number) => string;
 }
 
-/** A booking from now on; null while somebody is down, paused, or cut off. */
+/** Plans a booking. Returns null if a node is down or paused, or if the network is partitioned. */
 export function bookingFrom(world: World): Booking | null {
   if (world.network.partition !== null || world.nodes.some(({ status }) => status !== "up"))
     return null;
@@ -40,14 +40,14 @@ export function bookingFrom(world: World): Booking | null {
   };
 }
 
-/** The day of which the texts speak: set-ups book no other, so that a participant that reads it finds it locked. */
+/** The day that the lesson's text mentions. Presets always use it, so that a read finds it locked. */
 const DAY = "mon";
 
-/** As many may still be booked, or given back, by what is under way: one by each client. */
-const UNDER_WAY = 2;
+/** How many bookings can still be in progress: one for each client. */
+const IN_PROGRESS = 2;
 
-/** What no participant has to refuse: to book the day, or to cancel a booking when little is left. */
+/** Returns a request that no participant has to refuse: a booking, or a cancellation if the stock is low. */
 function feasibleOperation({ nodes }: World): string {
   const left = nodes.flatMap((node) => participantIn(node)?.free[DAY] ?? []);
-  return `${Math.min(...left) > UNDER_WAY ? "book" : "cancel"} ${DAY}`;
+  return `${Math.min(...left) > IN_PROGRESS ? "book" : "cancel"} ${DAY}`;
 }

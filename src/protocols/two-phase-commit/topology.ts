@@ -1,25 +1,10 @@
-/** What lessons on two-phase commit share: their nodes' looks, and what clients may be asked by hand. */
-import {
-  clientRenderer,
-  integerRange,
-  type NodeRenderer,
-  type OperationSpec,
-  type NodeId,
-  type Parameter,
-  type Position,
-} from "#sdk";
-import { coordinatorRenderer, message, participantRenderer } from "./view.ts";
-
-export const commitRenderers: Readonly<Record<string, NodeRenderer>> = {
-  coordinator: coordinatorRenderer,
-  participant: participantRenderer,
-  client: clientRenderer(message),
-};
+/** The setup that the commit lessons share: the participants, their names and positions, and the client's operations. */
+import { integerRange, type NodeId, type OperationSpec, type Parameter, type Position } from "#sdk";
 
 export const bookingOperations: readonly OperationSpec[] = [
   { f: "book", label: "book", arguments: ["key"] },
   { f: "cancel", label: "cancel", arguments: ["key"] },
-  { f: "read", label: "look at one participant", arguments: ["key"] },
+  { f: "read", label: "read one participant’s stock", arguments: ["key"] },
 ];
 
 /** What each participant sells. A lesson can have as many participants as there are goods. */
@@ -35,6 +20,28 @@ export const GOODS = [
   "boats",
 ];
 
+const SELLERS = ["Hall", "Bakery", "Band", "Tents", "Clowns", "Buses", "Games", "Cooks", "Boats"];
+
+export const names: Readonly<Record<NodeId, string>> = {
+  tm: "Coordinator",
+  c1: "Alice",
+  c2: "Bob",
+  ...Object.fromEntries(SELLERS.map((name, i) => [`p${i + 1}`, name])),
+};
+
+export const childNames = {
+  tm: "Penny",
+  c1: "Mia",
+  c2: "Ben",
+  started: "asking",
+  prepared: "promised",
+  commit: "it’s on",
+  abort: "it’s off",
+  committed: "booked",
+  aborted: "canceled",
+  partition: "phones broken",
+};
+
 export const participantsParameter: Parameter = {
   id: "participants",
   label: "Participants",
@@ -46,7 +53,7 @@ export const participantsParameter: Parameter = {
 
 /** Places p1, p2, and so on from left to right, on an arc below the coordinator. */
 export function participantArc(count: number): Readonly<Record<NodeId, Position>> {
-  const round = (share: number): number => Math.round(1_000 * share) / 1_000;
+  const round = (value: number): number => Math.round(1_000 * value) / 1_000;
   const width = Math.min(0.42, 0.11 * count);
   return Object.fromEntries(
     Array.from({ length: count }, (_, i) => {

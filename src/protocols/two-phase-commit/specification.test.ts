@@ -1,8 +1,8 @@
 /**
- * Every run is a behaviour of the published specifications (Gray & Lamport, "Consensus on Transaction Commit", 2006): seen
- * through what each process has decided and sent, each step of each transaction under random trouble is a few steps of
- * TwoPhase, or none; with cooperative termination, which TwoPhase lacks, of TCommit. The specifications are transcribed
- * here, and their published numbers of states check the transcription.
+ * Checks that runs refine the published specifications (Gray and Lamport, "Consensus on Transaction Commit", 2006).
+ * Under random faults, each step of a transaction must equal at most two steps of TwoPhase. TwoPhase has no
+ * cooperative termination, so those runs are checked against TCommit. The published state counts verify that the
+ * specifications are transcribed correctly.
  */
 import { expect, test } from "vitest";
 import { HOLDS, SECOND, type CheckResult, type Monitor } from "#sdk";
@@ -16,7 +16,7 @@ const SEEDS = Math.min(200, seedCount(200));
 
 type Manager = "working" | "prepared" | "committed" | "aborted";
 
-/** A state of TwoPhase: `rmState`, `tmState`, `tmPrepared`, and what of `msgs` has been sent. */
+/** A state of TwoPhase: `rmState`, `tmState`, `tmPrepared`, and the contents of `msgs`. */
 interface Abstract {
   readonly rm: readonly Manager[];
   readonly tm: "init" | "committed" | "aborted";
@@ -63,7 +63,7 @@ function twoPhase(s: Abstract): Abstract[] {
   return next;
 }
 
-/** The next-state relation of TCommit, of which `rm` alone counts. */
+/** The next-state relation of TCommit, which uses only `rm`. */
 function transactionCommit(s: Abstract): Abstract[] {
   const mayCommit = s.rm.every((manager) => manager === "prepared" || manager === "committed");
   const notCommitted = s.rm.every((manager) => manager !== "committed");
@@ -79,7 +79,7 @@ function transactionCommit(s: Abstract): Abstract[] {
 
 type Relation = (state: Abstract) => Abstract[];
 
-/** Everything within so many steps. */
+/** Returns every state that is reachable within the given number of steps. */
 function within(steps: number, relation: Relation, from: Abstract): ReadonlySet<string> {
   const seen = new Set([JSON.stringify(from)]);
   let frontier = [from];
@@ -92,7 +92,7 @@ function within(steps: number, relation: Relation, from: Abstract): ReadonlySet<
   return seen;
 }
 
-/** The same, looked up where it has been asked before. */
+/** Returns a cached function that finds the states within two steps. */
 function remembering(relation: Relation): (from: Abstract) => ReadonlySet<string> {
   const known = new Map<string, ReadonlySet<string>>();
   return (from) => {
@@ -108,13 +108,13 @@ interface Shadow {
   readonly result: CheckResult;
 }
 
-/** Whether every step of a run is at most two steps of a relation: one node takes a message in and acts on it. */
+/** Checks that each step of a run is at most two steps of a relation: receiving a message and acting on it. */
 function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): Monitor<Shadow> {
   const reachable = remembering(relation);
   const checked = (s: Abstract): Abstract => (managersOnly ? { ...INIT, rm: s.rm } : s);
   return {
     id: "refines",
-    title: "A behaviour of the specification",
+    title: "A behavior of the specification",
     eli5: "Each step is one that the specification allows.",
     source: "Gray & Lamport 2006",
     start: () => ({ states: new Map(), result: HOLDS }),
@@ -132,7 +132,7 @@ function refines(relation: Relation, seen: Set<string>, managersOnly: boolean): 
         const tm = decision === null ? "init" : decision === "commit" ? "committed" : "aborted";
         const old = of(tx);
         if (old.tm === tm && yes.every((id) => old.tmPrepared[RM.indexOf(id)])) continue;
-        // A restarted coordinator forgets the votes; that it once had them is history.
+        // A restarted coordinator forgets the votes, but the specification keeps them.
         const tmPrepared = RM.map((id, i) => old.tmPrepared[i]! || yes.includes(id));
         changed.set(tx, { ...old, tm, tmPrepared });
       }
@@ -168,7 +168,7 @@ test("the transcriptions have as many states as the specifications", () => {
 test.each([
   ["TwoPhase", twoPhase, "coordinator", 288],
   ["TCommit", transactionCommit, "cooperative", 34],
-] as const)("runs are behaviours of %s", (name, relation, termination, published) => {
+] as const)("runs are behaviors of %s", (name, relation, termination, published) => {
   const seen = new Set<string>();
   const cluster = {
     ...commitCluster(
