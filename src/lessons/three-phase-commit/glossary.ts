@@ -1,4 +1,4 @@
-/** The words of three-phase commit that only this lesson's texts use, in English. */
+/** The glossary terms that this lesson introduces. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Transactions";
@@ -9,9 +9,9 @@ export const terms: readonly Term[] = [
     term: "three-phase commit",
     also: ["3PC"],
     about: TOPIC,
-    eli5: "Ask everybody for a promise, tell them that all have promised, and only then start.",
+    eli5: "Three calls: “Can you promise?” “Get ready!” “It’s on!”",
     expert:
-      "Two-phase commit with a pre-commit between the votes and the commit (Skeen 1981). It does not block when some nodes crash, but a partition can split its decision.",
+      "Two-phase commit with a pre-commit round between the votes and the commit (Skeen 1981). It doesn’t block when some nodes crash, but a partition can split its decision.",
     related: ["two-phase-commit", "pre-commit", "termination-protocol"],
   },
   {
@@ -19,9 +19,9 @@ export const terms: readonly Term[] = [
     term: "pre-commit",
     also: ["committable"],
     about: TOPIC,
-    eli5: "“All have promised. But don’t start yet!”",
+    eli5: "“Everyone promised, so get ready. But don’t start yet!”",
     expert:
-      "The message that tells a participant that all have voted Yes. The participant is then committable. It is not the decision: the transaction may still abort.",
+      "The message that tells a participant that every vote was yes, which makes it committable. It isn’t the decision, and the transaction can still abort.",
     related: ["three-phase-commit", "prepared"],
   },
   {
@@ -29,9 +29,9 @@ export const terms: readonly Term[] = [
     term: "termination protocol",
     also: ["backup coordinator"],
     about: TOPIC,
-    eli5: "How the shops finish the job when the planner sleeps.",
+    eli5: "How the shops finish the job when the planner is asleep.",
     expert:
-      "What prepared participants do when the coordinator is silent. In three-phase commit one of them collects the others’ states and decides in its place.",
+      "What prepared participants do when the coordinator doesn’t respond. In three-phase commit, one of them collects its peers’ states and decides.",
     related: ["cooperative-termination", "blocking"],
   },
 ];

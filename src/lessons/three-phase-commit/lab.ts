@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your party needs something from every shop, and your planner calls them all to set it up. What should the shops do if the planner stops calling?",
+    five: "Mia’s party needs something from every shop, and Penny the planner calls them all. What should the shops do if Penny falls asleep?",
     student:
-      "A booking has to commit in every database or in none. [Three-phase commit](term:three-phase-commit) adds a [pre-commit](term:pre-commit) step to two-phase commit so that the participants can finish without the coordinator, tm.",
+      "A booking has to commit in every database or in none. [Three-phase commit](term:three-phase-commit) adds a [pre-commit](term:pre-commit) step to two-phase commit so that the participants can finish without the coordinator.",
   },
   mainSetting: { parameter: "protocol" },
   traffic: workloadTraffic,
@@ -20,9 +20,11 @@ export const lab: LabGuide = {
     {
       settings: { protocol: "2PC" },
       text: {
-        five: "Every party needs the planner and all the shops. A shop that promised has to wait until someone can tell it what was decided.",
+        five: "Every party needs Penny and all the shops. A shop that promised has to wait until someone can tell it what was decided.",
         student:
           "In 2PC, a commit needs the coordinator and every vote. A participant that voted yes is [blocked](term:blocking) until it reaches a node that knows the decision.",
+        expert:
+          "2PC with cooperative termination is safe under any timing, but it blocks whenever every reachable participant is in doubt.",
       },
     },
     {
@@ -31,14 +33,18 @@ export const lab: LabGuide = {
         five: "A shop that gets tired of waiting decides without asking the others. Two shops can end up doing different things.",
         student:
           "A participant that times out decides alone: it commits if it has a pre-commit and aborts otherwise. If the pre-commit reached only some participants, they disagree.",
+        expert:
+          "Uncertain and committable participants can coexist, so a timeout transition that depends only on local state violates AC1.",
       },
     },
     {
       settings: { protocol: "E3PC" },
       text: {
-        five: "The shops can finish without the planner, but only if more than half of them can talk. A new party still needs everyone.",
+        five: "The shops can finish without Penny, but only if more than half of them can talk. A new party still needs everyone.",
         student:
           "In E3PC, only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote within 0.4 s.",
+        expert:
+          "E3PC numbers its attempts and adopts the latest state in a majority, as Paxos does. It’s safe under any timing, and a connected majority always decides.",
       },
     },
     {
@@ -47,21 +53,27 @@ export const lab: LabGuide = {
         five: "The shops think that anyone who doesn’t pick up is asleep. If the phones break at the wrong moment, one group starts the party while the other calls it off.",
         student:
           "3PC assumes that a silent node has crashed. If a partition lets the pre-commit reach only one side, that side commits while the other aborts. A missing vote aborts the booking.",
+        expert:
+          "This fault is outside the [synchronous model](term:synchronous-model) that 3PC assumes. Each side runs to a decision on its own, so AC1 isn’t guaranteed.",
       },
     },
     {
       down: "coordinator",
       text: {
-        five: "The shops finish without the planner. If one heard “Everyone promised,” the party is on, and if none did, it’s off. A new party has to wait for the planner.",
+        five: "The shops finish without Penny. If one heard “Get ready,” the party is on, and if none did, it’s off. A new party has to wait for Penny.",
         student:
           "The participants finish an open transaction with the [termination protocol](term:termination-protocol). They commit if one of them has a pre-commit and abort otherwise. New bookings have to wait for the coordinator.",
+        expert:
+          "The first participant to time out runs the [termination protocol](term:termination-protocol). It repeats the pre-commit round before committing, so it can safely crash too.",
       },
     },
     {
       text: {
-        five: "The planner calls three times: “Can you promise?” “Everyone promised!” “It’s on!” If a shop says no or doesn’t answer the first call, the party is off.",
+        five: "Penny calls three times: “Can you promise?” “Get ready!” “It’s on!” If a shop says no or doesn’t answer the first call, the party is off.",
         student:
           "The coordinator collects the votes, sends a pre-commit, and then commits. It aborts if a vote is missing or if a participant votes no, for example because the day is sold out.",
+        expert:
+          "A commit takes 6n messages, and each lock is held for four message delays. In return, no node commits while a running participant is uncertain.",
       },
     },
   ],
@@ -69,25 +81,25 @@ export const lab: LabGuide = {
     {
       done: "crash tm",
       text: {
-        five: "Click the planner, tm, right after the shops promise. Can the shops finish by themselves?",
+        five: "Click Penny to put her to sleep right after the shops promise. Can the shops finish by themselves?",
         student:
-          "Click tm to crash it just after the participants vote. Can they finish without it?",
+          "Crash the coordinator just after the participants vote. Can they finish without it?",
       },
     },
     {
       done: "partition",
       text: {
-        five: "Use “Heal all.” Draw a line between the shops during the planner’s second call. Do they all do the same thing?",
+        five: "Use “Heal all.” Draw a line between the shops during Penny’s second call. Do they all do the same thing?",
         student:
-          "Use “Heal all,” then separate p2 and p3 from the rest while the pre-commits are in flight. Do both sides agree?",
+          "Use “Heal all,” then separate the bakery and the band from the rest while the pre-commits are in flight. Do both sides agree?",
       },
     },
     {
       done: "set protocol 2PC",
       text: {
-        five: "Pick 2PC, and put the planner to sleep right after the shops promise. How long do they wait?",
+        five: "Pick 2PC, and put Penny to sleep right after the shops promise. How long do they wait?",
         student:
-          "Switch to 2PC, and crash tm just after the participants vote. How long do they wait?",
+          "Switch to 2PC, and crash the coordinator just after the participants vote. How long do they wait?",
       },
     },
   ],

@@ -13,7 +13,7 @@ testLesson(scenario, {
     protocol: ["3PC", "E3PC", "3PC", "E3PC", "2PC"][seed % 5]!,
     participants: seed % 4 === 0 ? "5" : "3",
   }),
-  /** Nobody is in doubt, and where that is promised, everything has happened everywhere or nowhere. */
+  /** No participant is in doubt. Except in 3PC, every transaction also took effect everywhere or nowhere. */
   recovered({ world }, seed) {
     const all = world.nodes.flatMap((node) => participantIn(node) ?? []);
     expect(all.flatMap(preparedOf), `seed ${seed}: in doubt`).toEqual([]);

@@ -1,4 +1,4 @@
-/** What the lesson says of three phases, counted in runs of the protocol. */
+/** Checks the lesson's numbers and claims against runs of the protocol. */
 import { expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
@@ -16,7 +16,7 @@ const booking = (settings: string, faults: string, seconds: number): Run<LessonS
     seconds,
   );
 
-/** How many participants have committed, have aborted, and wait. */
+/** Returns how many participants have committed, have aborted, and are waiting. */
 const counted = ({ world }: Run<LessonScenario>) =>
   outcome.read(0, world).map(({ value }) => value);
 
@@ -47,12 +47,12 @@ test.each([
   expect(counted(booking(`set participants 5; ${settings}`, split, 9))).toEqual(ends);
 });
 
-test("late messages split the decision, too", () => {
+test("late messages also split the decision", () => {
   const late = "at 1.25s latency all 3s; at 1.25s latency tm-p1 100ms";
   expect(counted(booking("seed 1", late, 3.5))).toEqual([1, 2, 0]);
 });
 
-test("a stall splits the decision, but breaks no promise: silence did not mean a crash", () => {
+test("a stall splits the decision, which is reported as outside the model", () => {
   const run = booking("seed 1", "at 1.32s stall tm p1 c1 | p2 p3", 3.5);
   expect(counted(run)).toEqual([1, 2, 0]);
   const underCrashes = scenario.monitors.findIndex(({ id }) => id === "ac1-under-crashes");
@@ -62,14 +62,14 @@ test("a stall splits the decision, but breaks no promise: silence did not mean a
   });
 });
 
-test("after a total failure the participants wait until all are back", () => {
+test("after a total failure the participants wait until all have restarted", () => {
   const crashes = ["tm", "p1", "p2", "p3"].map((node) => `at 1.45s crash ${node}`).join("; ");
   const faults = `${crashes}; at 2s restart p1; at 2s restart p2; at 6s restart p3`;
   expect(counted(booking("seed 1", faults, 6))).toEqual([0, 0, 3]);
   expect(counted(booking("seed 1", faults, 9))).toEqual([3, 0, 0]);
 });
 
-test("if nodes only crash, all decide the same, however many are down", () => {
+test("if nodes only crash, they agree no matter how many are down", () => {
   const none = { cut: false, partition: false, pause: false, loss: 0, drift: 0 };
   const crashing = { ...scenario, faults: { ...scenario.faults, ...none } };
   for (let seed = 1; seed <= 60; seed++) {

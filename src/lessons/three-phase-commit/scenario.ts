@@ -1,4 +1,4 @@
-/** The party of two-phase commit, on one day and with one client, decided in three phases or, for comparison, in two. */
+/** The party from the two-phase commit lesson, with one day and one client. A setting selects 2PC, 3PC, or E3PC. */
 import {
   lesson,
   MILLISECOND,
@@ -48,7 +48,7 @@ import { lab } from "./lab.ts";
 
 const DAY = "mon";
 
-/** More than a question and its answer take. */
+/** Longer than a round trip. */
 const TIMEOUT = 400 * MILLISECOND;
 
 const coordinatorConfig: CoordinatorConfig = { voteTimeout: TIMEOUT, resend: 600 * MILLISECOND };
@@ -57,7 +57,7 @@ const participantConfig = (good: string): ParticipantConfig => ({
   good,
   places: { [DAY]: 6 },
   free: { [DAY]: 4 },
-  // A coordinator that runs has told its decision by then: after two timeouts and one message.
+  // A running coordinator's decision arrives by then, after at most two timeouts and one message.
   decisionTimeout: SECOND,
   ask: 800 * MILLISECOND,
   cooperative: true,
@@ -87,27 +87,37 @@ function variant({ protocol = PROTOCOLS.three, participants = "3" }: Choices) {
   }));
   const tm = two ? twoPhaseCoordinator : coordinator;
   const positions = [THREE, FIVE].find(({ length }) => length === shops.length);
+  const layout = {
+    tm: { x: 0.42, y: 0.2 },
+    c1: { x: 0.12, y: 0.2 },
+    ...(positions
+      ? Object.fromEntries(positions.map(([x, y], i) => [`p${i + 1}`, { x, y }]))
+      : participantArc(shops.length)),
+  };
   return {
     nodes: [
       { id: "tm", kind: "coordinator", behavior: tm, config: coordinatorConfig },
       ...shops,
       { id: "c1", kind: "client", behavior: bookingClient, config: client },
     ],
-    layout: {
-      tm: { x: 0.42, y: 0.2 },
-      c1: { x: 0.12, y: 0.2 },
-      ...(positions
-        ? Object.fromEntries(positions.map(([x, y], i) => [`p${i + 1}`, { x, y }]))
-        : participantArc(shops.length)),
-    },
+    layout,
+    portrait: shops.length === 3 ? PORTRAIT : layout,
     renderers: two ? commitRenderers : renderers,
   } satisfies LessonVariant;
 }
 
+const PORTRAIT = {
+  c1: { x: 0.12, y: 0.12 },
+  tm: { x: 0.2, y: 0.55 },
+  p1: { x: 0.78, y: 0.12 },
+  p2: { x: 0.78, y: 0.5 },
+  p3: { x: 0.78, y: 0.88 },
+};
+
 type Positions = readonly (readonly [x: number, y: number])[];
 const THREE: Positions = [
-  [0.2, 0.66],
-  [0.62, 0.68],
+  [0.16, 0.78],
+  [0.62, 0.8],
   [0.8, 0.3],
 ];
 const FIVE: Positions = [
@@ -130,7 +140,6 @@ export const scenario = lesson({
   childNames: {
     ...childNames,
     uncertain: "promised",
-    committable: "get ready",
     "pre-commit": "get ready",
     abortable: "hold on",
   },
@@ -139,7 +148,7 @@ export const scenario = lesson({
   rules,
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
   metrics: [outcome, messagesPerCommit, cost, locks],
-  // All may be down at once.
+  // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,
   keys: [DAY],

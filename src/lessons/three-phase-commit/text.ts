@@ -1,18 +1,18 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of this lesson's presets, by ID. */
 export const presetTexts = {
   "coordinator-crashes": {
     label: "Crash the coordinator",
     key: "K",
-    help: "A new run of three-phase commit: all vote yes, and tm crashes before the votes arrive.",
+    help: "Starts a 3PC run in which the coordinator crashes before the yes votes arrive.",
   },
   split: {
     label: "Partition during pre-commit",
     key: "S",
-    help: "A new run of three-phase commit: the network splits when only p1 gets the pre-commit.",
+    help: "Starts a 3PC run in which a partition lets the pre-commit reach only the hall.",
   },
   "total-failure": {
     label: "Crash every node",
     key: "T",
-    help: "A new run of three-phase commit: all crash. p1 and p2 restart, and have to wait for p3.",
+    help: "Starts a 3PC run in which every node crashes. The hall and the bakery restart and have to wait for the band.",
   },
 };

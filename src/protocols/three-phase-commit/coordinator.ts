@@ -56,7 +56,7 @@ const { machine, action, restartTimer } = protocol<Message, typeof logEvents, Co
     "is for this transaction": ({ preCommitted }, { tx }: Commit | Abort) => tx === preCommitted,
     "a new acknowledgment": ({ preCommitted, acks }, { tx, from }: Received<PreAck>) =>
       tx === preCommitted && !acks.includes(from),
-    "all are committable": ({ acks, participants }) => acks.length === participants.length,
+    "everyone is committable": ({ acks, participants }) => acks.length === participants.length,
     "enough are committable": (context) =>
       isEnough(context, context.acks.length, context.participants.length),
     "a majority is committable": (context) =>
@@ -151,7 +151,7 @@ export const coordinator = machine({
         },
         preCommitting: {
           entry: preCommit,
-          always: { guard: "all are committable", ...commit },
+          always: { guard: "everyone is committable", ...commit },
           after: {
             ackTimeout: [{ guard: "enough are committable", ...commit }, { target: "asking" }],
           },

@@ -1,4 +1,6 @@
-/** The five conditions of atomic commitment. Without quorums, three-phase commit promises the first only while silence means a crash. */
+/**
+ * Checks the five conditions of atomic commitment. Without quorums, AC1 is guaranteed only in the synchronous model.
+ */
 import {
   assuming,
   clocksAgree,
@@ -20,10 +22,10 @@ import { participantsOf, timingFault } from "../two-phase-commit/selectors.ts";
 import { assumptionViolations, onlyCrashes, SYNCHRONY } from "./text.ts";
 import { PROTOCOLS } from "./termination.ts";
 
-/** All timeouts are made for messages that take no longer, in simulated µs. */
+/** The longest message delay that the timeouts allow for, in simulated µs. */
 export const SLOWEST = 120 * MILLISECOND;
 
-/** How an intervention lets a running node seem silent; undefined when it does not. */
+/** Describes how an intervention can make a running node look crashed, or returns undefined if it can't. */
 function violationBy(what: Intervention): string | undefined {
   if (what.type === "latency" && maxLatency(what.latency) <= SLOWEST) return undefined;
   if ((what.type === "loss" && what.share === 0) || (what.type === "slow" && what.by === 0))

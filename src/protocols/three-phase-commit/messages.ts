@@ -1,31 +1,31 @@
 /**
- * What three-phase commit adds to the messages of two-phase commit (BHG ch. 7). Its canCommit is their `VoteReq`, its doCommit
- * their `Commit`.
+ * The messages that three-phase commit adds (BHG ch. 7). Its canCommit and doCommit are two-phase commit's `VoteReq`
+ * and `Commit`.
  */
 import type { CommitMessage, Tx } from "../two-phase-commit/messages.ts";
 
-/** The coordinator makes attempt 0. Each backup coordinator takes a higher number, which nobody else can take. */
+/** The coordinator makes attempt 0. Each backup coordinator uses a higher number that is unique to it. */
 export interface Attempt {
   readonly tx: Tx;
   readonly attempt: number;
 }
 
-/** “All have voted Yes.” It is not the decision yet. */
+/** Says that every participant voted yes. It isn't the decision yet. */
 export interface PreCommit extends Attempt {
   readonly type: "PreCommit";
 }
 
-/** With quorums, an abort is announced beforehand, too. */
+/** With quorums, this comes before an abort, just as a pre-commit comes before a commit. */
 export interface PreAbort extends Attempt {
   readonly type: "PreAbort";
 }
 
-/** “Your pre-commit, or pre-abort, is on my disk.” */
+/** The participant has logged the pre-commit or pre-abort. */
 export interface PreAck extends Attempt {
   readonly type: "PreAck";
 }
 
-/** A backup coordinator takes over: “What is your state?” */
+/** A backup coordinator takes over and asks for each participant's state. */
 export interface StateReq extends Attempt {
   readonly type: "StateReq";
 }
@@ -37,7 +37,7 @@ export interface Report {
   readonly stance: Stance;
   /** The attempt that gave it this state; -1 while it is uncertain. */
   readonly accepted: number;
-  /** It has crashed since it voted, and may have missed something. */
+  /** Whether the participant has crashed since it voted, in which case it may have missed messages. */
   readonly restarted: boolean;
 }
 

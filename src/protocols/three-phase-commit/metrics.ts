@@ -1,4 +1,4 @@
-/** What has become of the latest transaction, and what it has cost in messages. */
+/** Measures the outcome of the latest transaction and the number of messages that it took. */
 import {
   defineChecks,
   metricValue,
@@ -19,7 +19,7 @@ import { PROTOCOLS } from "./termination.ts";
 const { defineMetric } = defineChecks();
 const participants = nodeSelectors<never>(PARTICIPANT);
 
-/** Where each participant that has heard of the latest transaction stands in it, by its disk. */
+/** Returns the logged status of the latest transaction at each participant that knows about it. */
 function participantStatuses(world: World): readonly ParticipantRecord["status"][] {
   const records = participants
     .all(world)
@@ -28,7 +28,9 @@ function participantStatuses(world: World): readonly ParticipantRecord["status"]
   return records.filter(({ tx }) => tx === latest).map(({ status }) => status);
 }
 
-/** It remembers the last write to a disk, because readings are taken anew only when a memory has changed. */
+/**
+ * Counts the outcomes. Its state is the last disk write, because a metric is read again only when its state changes.
+ */
 export const outcome: VisualMetric<number> = defineMetric<number>({
   id: "outcome",
   start: () => 0,
@@ -75,7 +77,7 @@ function formulaFault({ tx, counts }: Sent, { events }: StepView, world: World):
     : null;
 }
 
-/** The messages of the latest transaction by phase, beside 2 × phases × participants. */
+/** Counts the latest transaction's messages by phase, and compares the total with 2 × phases × participants. */
 export const cost = defineMetric<Sent>({
   id: "cost",
   start: () => ({ tx: 0, counts: {}, at: null, fault: null }),
@@ -104,8 +106,8 @@ export const cost = defineMetric<Sent>({
     const total = Object.values(counts).reduce((sum: number, count = 0) => sum + count, 0);
     return {
       type: "table",
-      title: `Messages of T${tx}`,
-      columns: ["out", "back"],
+      title: `Messages for T${tx}`,
+      columns: ["sent", "replies"],
       rows: phases.map(([label, out, back]) => ({
         label,
         cells: [

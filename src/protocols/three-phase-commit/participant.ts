@@ -130,10 +130,10 @@ const { machine, action } = protocol<Message, typeof logEvents, Participant>()({
     "a majority has answered": (context) => isAsking(context) && stepOf(context) !== "wait",
     "a majority has acknowledged": (context) => isProposing(context) && hasEnoughAcks(context),
     "has an open proposal": isProposing,
-    "all have answered": (context) => Object.keys(context.reports).length === sizeOf(context),
+    "everyone answered": (context) => Object.keys(context.reports).length === sizeOf(context),
     "too few have answered": (context) => stepOf(context) === "wait",
-    "all are uncertain": (context) => stepOf(context) === "abort",
-    "all have acknowledged": ({ reports, acks }) =>
+    "everyone is uncertain": (context) => stepOf(context) === "abort",
+    "everyone acknowledged": ({ reports, acks }) =>
       Object.keys(reports).every((key) => acks.includes(key)),
     "enough have acknowledged": hasEnoughAcks,
     "decides without asking": (context) => !ruleOn(context, "ask-the-others"),
@@ -354,20 +354,20 @@ export const participant = machine({
           states: {
             asking: {
               entry: takeOver,
-              always: { guard: "all have answered", target: "choosing" },
+              always: { guard: "everyone answered", target: "choosing" },
               after: { answerTimeout: "choosing" },
               on: { State: { guard: "its own attempt", actions: collect } },
             },
             choosing: {
               always: [
                 { guard: "too few have answered", ...giveUp },
-                { guard: "all are uncertain", ...terminate(() => "abort") },
+                { guard: "everyone is uncertain", ...terminate(() => "abort") },
                 { target: "proposing" },
               ],
             },
             proposing: {
               entry: propose,
-              always: { guard: "all have acknowledged", ...terminate(decisionOf) },
+              always: { guard: "everyone acknowledged", ...terminate(decisionOf) },
               after: {
                 answerTimeout: [
                   { guard: "enough have acknowledged", ...terminate(decisionOf) },

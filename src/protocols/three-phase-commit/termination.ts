@@ -1,17 +1,20 @@
 /**
- * The termination rule: what a backup coordinator concludes from the states that it has collected. Without quorums it is the one of
- * BHG ch. 7, with them that of Keidar and Dolev's E3PC (1995).
+ * The termination rule, which tells a backup coordinator what to do with the states that it has collected. The
+ * version without quorums is from BHG ch. 7, and the version with quorums is Keidar and Dolev's E3PC (1995).
  */
 import type { Settings } from "#sdk";
 import type { Report } from "./messages.ts";
 
-/** The values of the knob `protocol`. */
+/** The values of the `protocol` parameter. */
 export const PROTOCOLS = { three: "3PC", two: "2PC", quorums: "E3PC" } as const;
 
 export const needsQuorum = ({ parameters }: Pick<Settings, "parameters">): boolean =>
   parameters["protocol"] === PROTOCOLS.quorums;
 
-/** Whether so many of all participants may go on alone. Without quorums one is enough: a silent node counts as crashed. */
+/**
+ * Returns whether `some` of `all` participants can proceed. Without quorums, one is enough, because silent nodes are
+ * presumed to have crashed.
+ */
 export function isEnough(
   settings: Pick<Settings, "parameters">,
   some: number,
@@ -22,7 +25,7 @@ export function isEnough(
 
 export type Step = "wait" | "abort" | "pre-commit" | "pre-abort";
 
-/** @param reports of the participants that have answered, its own among them. None of them has decided. */
+/** Returns the next step, given the reports of the undecided participants that answered, including the backup's own. */
 export function nextStep(
   settings: Pick<Settings, "parameters">,
   reports: readonly Report[],
@@ -34,7 +37,7 @@ export function nextStep(
     return latest.stance === "committable" ? "pre-commit" : "pre-abort";
   }
   const survivors = reports.filter(({ restarted }) => !restarted);
-  // A total failure: one of those that are still down may have decided.
+  // After a total failure, a participant that is still down may have decided.
   if (survivors.length === 0 && reports.length < all) return "wait";
   const counted = survivors.length > 0 ? survivors : reports;
   return counted.some(({ stance }) => stance === "committable") ? "pre-commit" : "abort";

@@ -13,8 +13,6 @@ import type { Decision, Tx } from "../two-phase-commit/messages.ts";
 import type { Stance } from "./messages.ts";
 import { PROTOCOLS } from "./termination.ts";
 
-// What three-phase commit tells beside the notes of two-phase commit. To a child it is the same party, with one more phone call.
-
 interface TransactionData {
   readonly tx: Tx;
 }
@@ -29,90 +27,88 @@ const BHG = "BHG 1987, ch. 7";
 const TERMINATION = `${BHG}, termination protocol`;
 const E3PC = "Keidar and Dolev 1995";
 
-const happens = (decision: Decision): string => (decision === "commit" ? "happens" : "is off");
+const onOrOff = (decision: Decision): string => (decision === "commit" ? "on" : "off");
 
 export const logEvents = {
   ...twoPhase,
   "pre-commit-sent": (n, { tx }: TransactionData) => ({
-    eli5: `${n} tells every shop: “All have promised T${tx}.”`,
-    expert: `${n} has every Yes on T${tx} and sends a pre-commit. It has not decided yet.`,
+    eli5: `${n} tells every shop, “Everyone promised, so get ready!”`,
+    expert: `${n} has every yes vote for T${tx} and sends a pre-commit. It hasn’t decided yet.`,
     source: BHG,
   }),
   "commit-sent": (n, { tx, silent }: TransactionData & { readonly silent: readonly NodeId[] }) => ({
-    eli5: `${n} writes “T${tx} happens” into its book and tells everybody.`,
+    eli5: `${n} writes “It’s on” in the notebook and tells every shop.`,
     expert:
       silent.length === 0
-        ? `${n} commits T${tx}: every participant has acknowledged the pre-commit.`
-        : `${n} has no acknowledgement of the pre-commit from ${silent.join(", ")} in time, and commits T${tx} anyway.`,
+        ? `${n} commits T${tx} because every participant acknowledged the pre-commit.`
+        : `${n} commits T${tx} without an acknowledgment from ${silent.join(", ")}.`,
     source: BHG,
     weight: "turn",
   }),
   "coordinator-asks": (n, { tx }: TransactionData) => ({
-    eli5: `${n} does not know what has become of T${tx}, and asks the shops.`,
-    expert: `${n} has sent a pre-commit for T${tx}, but cannot finish. The participants may have decided, so it asks them.`,
+    eli5: `${n} asks the shops, “Did you finish without me?”`,
+    expert: `${n} sent a pre-commit for T${tx} but can’t finish. It asks the participants whether they’ve decided.`,
     source: BHG,
   }),
   adopted: (n, { tx, from, decision }: Decided & { readonly from: NodeId }) => ({
-    eli5: `${n} hears from ${from} that T${tx} ${happens(decision)}, and writes it down.`,
-    expert: `${n} learns the ${decision} of T${tx} from ${from}, and tells the client.`,
+    eli5: `${n} hears from ${from} that the party is ${onOrOff(decision)}, and writes that down.`,
+    expert: `${n} learns from ${from} that the decision on T${tx} is ${decision}, and tells the client.`,
     source: BHG,
   }),
   accepted: (n, { tx, from, stance }: Proposed & { readonly from: NodeId }) => ({
-    eli5: `${n} hears from ${from} that T${tx} will probably ${stance === "committable" ? "happen" : "be off"}.`,
-    expert: `${n} is ${stance} for T${tx}: it has written that to disk and acknowledges to ${from}.`,
+    eli5: `${n} hears from ${from} that the party is probably ${stance === "committable" ? "on" : "off"}.`,
+    expert: `${n} logs that it’s ${stance} for T${tx} and sends an acknowledgment to ${from}.`,
     source: stance === "committable" ? BHG : E3PC,
   }),
   "took-over": (n, { tx }: TransactionData) => ({
-    eli5: `${n} has waited long enough. It asks the other shops what they know about T${tx}.`,
-    expert: `${n} has timed out on T${tx}. As backup coordinator it asks the other participants for their states.`,
+    eli5: `${n} takes charge and asks the other shops what they’ve heard.`,
+    expert: `${n} times out on T${tx}, becomes the backup coordinator, and asks its peers for their states.`,
     source: TERMINATION,
     weight: "turn",
   }),
   proposed: (n, { tx, stance }: Proposed) =>
     stance === "committable"
       ? {
-          eli5: `One shop knows that all have promised T${tx}. ${n} passes that on.`,
-          expert: `${n} has found a committable participant, and sends a pre-commit for T${tx} to all.`,
+          eli5: `One shop heard “Get ready,” so ${n} tells the rest.`,
+          expert: `${n} found a committable participant, so it sends a pre-commit for T${tx}.`,
           source: TERMINATION,
         }
       : {
-          eli5: `${n} tells the other shops that it is going to call T${tx} off.`,
-          expert: `${n} has a majority whose latest state is not committable, and sends a pre-abort for T${tx}.`,
+          eli5: `${n} warns the other shops, “I’m about to call the party off.”`,
+          expert: `${n} sends a pre-abort for T${tx} because the latest state in its majority isn’t committable.`,
           source: E3PC,
         },
   terminated: (n, { tx, decision, among }: Decided & { readonly among: readonly NodeId[] }) => ({
-    eli5: `${n} says in the planner’s place that T${tx} ${happens(decision)}.`,
-    expert: `${n} ${decision}s T${tx} as backup coordinator, from the states of ${among.join(", ")}.`,
+    eli5: `${n} fills in for the planner and says, “It’s ${onOrOff(decision)}.”`,
+    expert: `${n} ${decision}s T${tx} as backup coordinator, based on the states of ${among.join(", ")}.`,
     source: TERMINATION,
     weight: "turn",
   }),
   "too-few": (n, { tx }: TransactionData) => ({
-    eli5: `Too few shops answer ${n}. It keeps waiting for news of T${tx}.`,
-    expert: `${n} is blocked on T${tx}: those that answer cannot rule out that the others have decided.`,
+    eli5: `${n} can’t reach enough shops, so it keeps waiting.`,
+    expert: `${n} is blocked on T${tx} because the participants that didn’t answer may have decided.`,
     source: TERMINATION,
     weight: "turn",
   }),
   "decided-alone": (n, { tx, decision }: Decided) => ({
-    eli5: `${n} asks nobody, and guesses that T${tx} ${happens(decision)}.`,
-    expert: `${n} ${decision}s T${tx} by its own state, without asking anybody.`,
+    eli5: `${n} doesn’t ask anyone and guesses that the party is ${onOrOff(decision)}.`,
+    expert: `${n} ${decision}s T${tx} based only on its own state.`,
     source: TERMINATION,
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-// What this lesson's own promise is called, and what it takes for granted.
-
 export const onlyCrashes = {
   id: "ac1-under-crashes",
   title: "AC1, as long as nodes only crash",
-  eli5: "Either everybody does it, or nobody does, as long as the phones work.",
+  eli5: "As long as the phones work, you get the whole party or none of it.",
   source: "BHG 1987, ch. 7",
 };
 
 export const SYNCHRONY = "this holds only while every running node answers in time";
 
 export const assumptionViolations: Partial<Record<Intervention["type"], string>> = {
-  partition: "the network was split",
+  partition: "the network was partitioned",
   cut: "a link was cut",
   stall: "a link was stalled",
   loss: "a link began to lose messages",
@@ -126,54 +122,50 @@ export const assumptionViolations: Partial<Record<Intervention["type"], string>>
   fire: "a timer was fired early",
 };
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "ask-the-others",
     label: "ask the others",
-    eli5: "If the planner is silent, ask the other shops before you do anything. One of them may know more than you.",
+    eli5: "If the planner stops calling, check with the other shops first. One of them might know more than you do.",
     expert:
-      "With three phases, a participant that times out runs the termination protocol. Off: it commits if it has a pre-commit and aborts if not. A pre-commit that reaches only some then splits the decision.",
+      "In 3PC, a participant that times out runs the termination protocol. When this is off, it commits if it has a pre-commit and aborts otherwise, so one lost pre-commit can split the decision.",
     source: "BHG 1987, ch. 7",
     realWorld:
-      "Keidar and Dolev’s E3PC (1995) keeps it, and asks for more: a majority must answer before anybody decides.",
+      "Keidar and Dolev’s E3PC (1995) goes further and requires answers from a majority before any node decides.",
   },
   {
     id: "ask-after-restart",
     label: "ask after a restart",
-    eli5: "After a nap, ask what has happened. The others have not waited for you.",
+    eli5: "After a nap, ask what you missed. The other shops didn’t wait for you.",
     expert:
-      "With three phases, a participant that restarts prepared asks for the decision. Off: it commits if its log holds a pre-commit and aborts if not, although the others may have decided otherwise meanwhile.",
+      "In 3PC, a prepared participant asks for the decision after a restart. When this is off, it commits if it logged a pre-commit and aborts otherwise, even though its peers may have decided differently.",
     source: "BHG 1987, ch. 7",
     realWorld:
-      "Skeen and Stonebraker (1983) studied recovery without asking anybody. They call it independent recovery, and prove that it works for a limited class of failures only.",
+      "Skeen and Stonebraker (1983) call recovering without asking “independent recovery.” They proved that it works for only a limited class of failures.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "protocol",
     label: "Protocol",
-    help: "How the transaction is decided. Turning it begins a new run.",
+    help: "The commit protocol to use. Changing it starts a new run.",
     atStart: true,
     values: [
       {
         value: PROTOCOLS.three,
         label: "3PC",
-        help: "Three phases. The participants that answer in time finish without the others.",
+        help: "Three-phase commit. Any participants that can reach each other finish on their own.",
       },
       {
         value: PROTOCOLS.two,
         label: "2PC",
-        help: "Two phases. Prepared participants ask each other, and wait if nobody knows the decision.",
+        help: "Two-phase commit. Prepared participants ask each other, and wait if none knows the decision.",
       },
       {
         value: PROTOCOLS.quorums,
         label: "E3PC",
-        help: "Three phases with quorums. Only a majority of the participants may finish without the others.",
+        help: "Three-phase commit with quorums. Only a majority of the participants can finish on their own.",
       },
     ],
   },

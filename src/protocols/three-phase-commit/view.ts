@@ -1,14 +1,14 @@
-/** The nodes of two-phase commit, with the states and messages that the third phase adds. */
+/** Draws the nodes of two-phase commit, plus the states and messages that the third phase adds. */
 import {
-  clientRenderer,
   createLegend,
-  createMessageRenderer,
   onDisk,
   createRenderer,
   type Cell,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import * as twoPhase from "../two-phase-commit/view.ts";
 import type { Coordinator } from "./coordinator.ts";
@@ -16,16 +16,16 @@ import { logEvents } from "./text.ts";
 import type { Message } from "./messages.ts";
 import type { Participant, Progress } from "./participant.ts";
 
-const { style, coordinatorStyle, participantStyle } = twoPhase;
+const { INKS, style, coordinatorStyle, participantStyle } = twoPhase;
 
 const messages: MessageStyles<Message> = {
   ...twoPhase.messages,
-  PreCommit: style("triangle", "leader", "pre-commit"),
-  PreAbort: style("triangle", "candidate", "pre-abort"),
-  PreAck: style("triangle", "follower", "ack"),
-  StateReq: style("square", "candidate", "your state?"),
+  PreCommit: style("triangle", "leader", "pre-commit", INKS.preCommit),
+  PreAbort: style("triangle", "candidate", "pre-abort", INKS.preAbort),
+  PreAck: style("triangle", "follower", "pre-ack"),
+  StateReq: style("square", "candidate", "state?"),
   State: {
-    ...style("circle", "candidate", "its state"),
+    ...style("circle", "candidate", "state"),
     label: ({ tx, stance }) => `T${tx}: ${stance}`,
   },
 };
@@ -35,17 +35,17 @@ const MARKS: Partial<Record<string, string>> = {
   PreCommit: "2",
   PreAck: "ack",
   Commit: "3",
-  Ack: "noted",
+  Ack: "ack",
 };
-const labeled = createMessageRenderer(messages);
+const labeled = twoPhase.messageRenderer<Message>(messages);
 
-/** A space–time diagram numbers a phase once, where it is sent: labels on all its arrows would overlap. */
+/** Adds short marks for the space-time diagram, where full labels would overlap. */
 const message: typeof labeled = (sent) => {
   const view = labeled(sent);
   return { ...view, mark: MARKS[sent.type] ?? "" };
 };
 
-/** The open cell of a transaction shows its pre-commit or pre-abort. */
+/** Marks an undecided transaction's cell with its pre-commit or pre-abort. */
 function marked(
   cells: readonly Cell[] = [],
   { tx, stance }: Pick<Progress, "tx" | "stance"> = { tx: 0, stance: "uncertain" },
@@ -57,6 +57,42 @@ function marked(
   );
 }
 
+const PRE_COMMIT: StoredRow = { value: INKS.preCommit, text: "pre-commit" };
+
+/** Shows the pre-commit in the coordinator's log, in place of the start record once there is a decision. */
+function coordinatorRows(
+  { rows = [] }: Partial<NodeView>,
+  preCommitted: number,
+  shown: number | undefined,
+): readonly StoredRow[] {
+  if (shown !== preCommitted) return rows;
+  const [start, decision] = rows;
+  return decision ? [PRE_COMMIT, decision] : [start!, PRE_COMMIT];
+}
+
+const STANCE_INKS = {
+  uncertain: INKS.undecided,
+  committable: INKS.preCommit,
+  abortable: INKS.preAbort,
+};
+
+/** Replaces a participant's `prepared` row with its state in the three-phase protocol. */
+function participantRows(
+  { rows = [], lock }: Partial<NodeView>,
+  progress?: Progress,
+): readonly StoredRow[] {
+  if (!lock?.holder) return rows;
+  const stance = progress && lock.holder === `T${progress.tx}` ? progress.stance : "uncertain";
+  return [
+    {
+      ...rows[0],
+      value: STANCE_INKS[stance],
+      text: stance === "committable" ? "pre-commit" : stance,
+      pending: stance === "uncertain",
+    },
+  ];
+}
+
 const busy = coordinatorStyle.stateStyles["busy.collecting"]!;
 const coordinatorStyles = {
   ...coordinatorStyle.stateStyles,
@@ -64,36 +100,43 @@ const coordinatorStyles = {
   "busy.asking": { ...busy, ring: "askInterval" },
 };
 
-const coordinator = createRenderer<Coordinator, Pick<Coordinator, "preCommitted">>({
+const coordinator = createRenderer<Coordinator, Pick<Coordinator, "preCommitted" | "log">>({
   body: "server",
+  room: { rows: 2 },
   stateStyles: coordinatorStyles,
   logEvents,
   message,
   help: {
     ...coordinatorStyle.help,
-    log: "The decisions that it has written down.",
-    "last pre-commit": "If it finds this transaction undecided after a crash, it has to ask.",
+    log: "The decisions on disk.",
+    "last pre-commit":
+      "If this transaction is undecided after a crash, the coordinator has to ask the participants.",
   },
-  view(here, stateName) {
-    const { preCommitted: tx, acks, participants } = here;
-    const view = coordinatorStyle.view(here, stateName);
+  view(context, stateName) {
+    const { preCommitted: tx, acks, participants } = context;
+    const view = coordinatorStyle.view(context, stateName);
     return {
       ...view,
+      rows: coordinatorRows(view, tx, twoPhase.shownRecord(context.transactions)?.tx),
       cells: marked(view.cells, { tx, stance: "committable" }),
       fields: [...onDisk({ "last pre-commit": tx === 0 ? null : `T${tx}` }), ...view.fields!],
       ...(stateName === "busy.preCommitting" && {
         caption: `T${tx}: ${acks.length} of ${participants.length} acks`,
       }),
-      ...(stateName === "busy.asking" && { caption: `T${tx}: asks for the decision` }),
+      ...(stateName === "busy.asking" && { caption: `T${tx}: waiting` }),
     };
   },
   down({ preCommitted: tx = 0, ...disk }) {
     const view = coordinatorStyle.down!(disk);
-    return { ...view, cells: marked(view.cells, { tx, stance: "committable" }) };
+    return {
+      ...view,
+      rows: coordinatorRows(view, tx, twoPhase.shownRecord(disk.log ?? [])?.tx),
+      cells: marked(view.cells, { tx, stance: "committable" }),
+    };
   },
 });
 
-const waits = (role: string, shape: StateStyle["shape"]): StateStyle => ({
+const waitingStyle = (role: string, shape: StateStyle["shape"]): StateStyle => ({
   role,
   tone: "candidate",
   shape,
@@ -102,12 +145,13 @@ const waits = (role: string, shape: StateStyle["shape"]): StateStyle => ({
 });
 const participantStyles: Readonly<Record<string, StateStyle>> = {
   ...participantStyle.stateStyles,
-  "prepared.waiting": waits("uncertain", "dashed"),
-  "prepared.waiting.committable": waits("committable", "circle"),
-  "prepared.waiting.abortable": waits("abortable", "square"),
-  "prepared.blocked": waits("blocked", "diamond"),
+  "prepared.waiting": waitingStyle("uncertain", "dashed"),
+  "prepared.waiting.committable": waitingStyle("committable", "circle"),
+  "prepared.waiting.abortable": waitingStyle("abortable", "square"),
+  "prepared.blocked": waitingStyle("blocked", "diamond"),
   "prepared.backup": {
     role: "backup",
+    isLeader: true,
     tone: "leader",
     shape: "dashed",
     ring: "answerTimeout",
@@ -117,31 +161,38 @@ const participantStyles: Readonly<Record<string, StateStyle>> = {
 
 const participant = createRenderer<Participant, Pick<Participant, "progress">>({
   body: "database",
+  room: { rows: 1, lock: true },
   stateStyles: participantStyles,
   logEvents,
   message,
   help: {
     ...participantStyle.help,
-    state: "What it answers when a backup coordinator asks.",
+    state: "The state that this participant reports to a backup coordinator.",
     attempt:
-      "The latest attempt to finish the transaction that it has answered. 0 is the coordinator’s.",
+      "The latest termination attempt that this participant answered. The coordinator’s is attempt 0.",
   },
-  view(here, stateName) {
-    const { stance, attempt } = here.progress;
-    const view = participantStyle.view(here, stateName);
+  view(context, stateName) {
+    const { stance, attempt } = context.progress;
+    const view = participantStyle.view(context, stateName);
     const own = stateName.startsWith("prepared") ? onDisk({ state: stance, attempt }) : [];
-    return { ...view, cells: marked(view.cells, here.progress), fields: [...own, ...view.fields!] };
+    return {
+      ...view,
+      ...(stateName.startsWith("prepared.backup") && { caption: "backup" }),
+      rows: participantRows(view, context.progress),
+      cells: marked(view.cells, context.progress),
+      fields: [...own, ...view.fields!],
+    };
   },
   down({ progress, ...disk }) {
     const view = participantStyle.down!(disk);
-    return { ...view, cells: marked(view.cells, progress) };
+    return { ...view, rows: participantRows(view, progress), cells: marked(view.cells, progress) };
   },
 });
 
 export const renderers: Readonly<Record<string, NodeRenderer>> = {
   coordinator,
   participant,
-  client: clientRenderer(message),
+  client: twoPhase.bookingClientRenderer(message),
 };
 
 export const legend = createLegend([coordinatorStyles, participantStyles], {

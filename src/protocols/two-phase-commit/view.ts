@@ -125,11 +125,15 @@ function coordinatorCell({
   };
 }
 
-/** Returns the log records of the oldest open transaction, or of the last one if all have ended. */
+/** Returns the transaction that the coordinator shows: the oldest open one, or else the last one. */
+export function shownRecord<R extends CoordinatorRecord>(records: readonly R[]): R | undefined {
+  return records.find(({ ended }) => !ended) ?? records.at(-1);
+}
+
 function coordinatorRows(
   records: readonly (CoordinatorRecord & Partial<Pick<Transaction, "logged">>)[],
 ): StoredRow[] {
-  const record = records.find(({ ended }) => !ended) ?? records.at(-1);
+  const record = shownRecord(records);
   if (!record) return [];
   const { tx, decision, logged = true } = record;
   const title = `T${tx}, ${describeWork(record)}`;
