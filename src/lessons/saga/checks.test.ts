@@ -19,7 +19,7 @@ test.each([
 
 test("the formula applies to any number of steps and any failure rate", () => {
   expect(figureOf(play(scenario, "set steps 9; set failures 2.5%", 10), "tally")).toMatchObject({
-    rows: [{}, { cells: [{ text: "20.4 %" }, { text: "17.9 %" }] }],
+    rows: [{}, { cells: [{ text: "20.4%" }, { text: "17.9%" }] }],
   });
 });
 

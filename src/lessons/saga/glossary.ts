@@ -1,4 +1,4 @@
-/** The words of sagas that only this lesson's texts use, in English. */
+/** The glossary terms that this lesson introduces. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Transactions";
@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     id: "saga",
     term: "saga",
     about: TOPIC,
-    eli5: "Booking one thing after another, and cancelling them if one cannot be had.",
+    eli5: "Booking one thing at a time, and canceling them all if one is sold out.",
     expert:
-      "A sequence of local transactions, each of which commits at once. Either all complete, or those that have are compensated (Garcia-Molina and Salem 1987). It gives no isolation.",
+      "A sequence of local transactions that each commit immediately. Either all of them complete, or the completed ones are compensated (Garcia-Molina and Salem 1987). A saga provides no isolation.",
     related: ["compensating-transaction", "orchestrator", "two-phase-commit"],
   },
   {
@@ -18,18 +18,18 @@ export const terms: readonly Term[] = [
     term: "compensating transaction",
     also: ["compensation"],
     about: TOPIC,
-    eli5: "Phoning again to cancel what you have booked.",
+    eli5: "Calling back to cancel what you booked.",
     expert:
-      "A new transaction that amends the effect of a committed one. It does not restore the old state: others may have seen or changed the data meanwhile.",
+      "A new transaction that reverses the effect of a committed one. It doesn’t restore the old state, because other transactions may have read or changed the data in the meantime.",
     related: ["saga", "idempotent"],
   },
   {
     id: "orchestrator",
     term: "orchestrator",
     about: TOPIC,
-    eli5: "The travel agent, who phones everybody in turn.",
+    eli5: "The travel agent, who calls each company in turn.",
     expert:
-      "The process that sends the steps and compensations of a saga, and logs where it stands. In a choreography there is none: each service reacts to the events of the others.",
+      "The process that sends a saga’s steps and compensations and logs its progress. With choreography, there’s no orchestrator, and each service reacts to other services’ events.",
     related: ["saga", "coordinator"],
   },
 ];

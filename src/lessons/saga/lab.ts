@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your travel agent books your trip one call at a time: a flight, a hotel, a car. If one says no, what happens to the others?",
+    five: "Tess the travel agent books Mia’s trip one call at a time: a flight, a hotel, a car. If one says no, what happens to the others?",
     student:
       "An orchestrator books each trip as a [saga](term:saga), where every step commits separately at a different service. If a step fails, [compensating transactions](term:compensating-transaction) can cancel the earlier bookings.",
   },
@@ -20,17 +20,21 @@ export const lab: LabGuide = {
       settings: { "durable-orchestrator": "on" },
       down: "orchestrator",
       text: {
-        five: "Your travel agent writes every call in a notebook. After a nap, the agent picks up in the same place. Your neighbor has a different agent.",
+        five: "Tess and Theo write every call in a notebook. After a nap, they pick up right where they left off.",
         student:
           "Each client depends on its own orchestrator. The orchestrator logs every step to disk, so it resumes an unfinished saga when it comes back.",
+        expert:
+          "Services hold no locks during the outage, but the open saga stays partly committed. Recovery resends the last logged message, which is safe if steps are idempotent.",
       },
     },
     {
       down: "orchestrator",
       text: {
-        five: "Your travel agent isn’t taking notes. An agent who forgets a trip never finishes it or cancels it.",
+        five: "The travel agents aren’t taking notes. An agent who forgets a trip never finishes it or cancels it.",
         student:
-          "This orchestrator doesn’t log its progress. A crash makes it forget the current saga, so nobody completes or cancels those bookings.",
+          "This orchestrator doesn’t log its progress. A crash makes it forget the current saga, so its bookings are never completed or canceled.",
+        expert:
+          "Without a saga log, committed steps are orphaned. The client’s retry starts a new saga with a new ID, so the services can’t deduplicate it.",
       },
     },
     {
@@ -39,6 +43,8 @@ export const lab: LabGuide = {
         five: "When a trip falls through, the agent doesn’t cancel anything. Your seat stays booked for a trip you’ll never take.",
         student:
           "Without compensation, the orchestrator just reports a failed step. The earlier steps have already committed, so their bookings stay in place.",
+        expert:
+          "Without backward recovery, a saga that fails at step j leaves its first j − 1 local transactions committed.",
       },
     },
     {
@@ -47,6 +53,8 @@ export const lab: LabGuide = {
         five: "If nobody picks up after three calls, the agent calls the trip off. The agent keeps calling until everyone has agreed to cancel.",
         student:
           "After three unanswered attempts, the orchestrator starts canceling, beginning with the silent service. It retries each cancellation until it’s confirmed and takes no new trips until then.",
+        expert:
+          "A timed-out step has an unknown outcome, so it’s compensated too. Compensations can’t fail, so this orchestrator retries indefinitely.",
       },
     },
     {
@@ -55,6 +63,8 @@ export const lab: LabGuide = {
         five: "The agent can’t tell whether a call got through. To be safe, the agent cancels that booking too and keeps calling until someone answers.",
         student:
           "A service that’s cut off may have made the booking anyway. After three attempts, the orchestrator cancels that step too, retrying until the service confirms.",
+        expert:
+          "A compensation can overtake its step. The service has to record the cancellation so that it can ignore the late step.",
       },
     },
     {
@@ -62,6 +72,8 @@ export const lab: LabGuide = {
         five: "Sometimes a company says, “Sorry, sold out.” Then the agent calls the others back and cancels, starting with the last one.",
         student:
           "A service can refuse a booking without any fault. The orchestrator then cancels the earlier steps in reverse order and reports that the trip failed.",
+        expert:
+          "A refusal triggers backward recovery. There’s no isolation, so other sagas can observe the steps before they’re compensated.",
       },
     },
   ],
@@ -69,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "crash car",
       text: {
-        five: "Click car to close the car rental. What do the travel agents do?",
+        five: "Click Car to close the car rental. What do the travel agents do?",
         student: "Crash the car service. What do the orchestrators keep sending it?",
       },
     },
@@ -84,8 +96,8 @@ export const lab: LabGuide = {
     {
       done: "crash o1",
       text: {
-        five: "Put agent o1 to sleep in the middle of a trip, then wake it up. Does it remember?",
-        student: "Crash o1 in the middle of a trip, then restart it. Where does it pick up?",
+        five: "Put Tess to sleep in the middle of a trip, then wake her up. Does she remember?",
+        student: "Crash Agent A in the middle of a trip, then restart it. Where does it pick up?",
       },
     },
     {

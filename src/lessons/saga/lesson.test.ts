@@ -13,7 +13,7 @@ testLesson(scenario, {
     seats: seed % 5 === 0 ? "1" : "plenty",
     "sold-out": seed % 7 === 0 ? "car" : "nobody",
   }),
-  /** Every saga has ended, and every service holds the same number of places. */
+  /** Every saga has ended, and every service has the same number of bookings. */
   recovered({ world }, seed) {
     expect([world.node("o1").stateName, world.node("o2").stateName], `seed ${seed}`).toEqual([
       "idle",

@@ -1,11 +1,11 @@
-/** Trips as they run here, counted against the formula and against what the lesson says of them. */
+/** Checks simulated trips against the formula and the lesson's numbers. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { outcomeProbabilities, tally, type Tally } from "../../protocols/saga/metrics.ts";
 import { scenario } from "./scenario.ts";
 
-/** So many trips of five steps, or a few more. */
+/** Runs five-step sagas until at least `trips` have been counted. */
 function counted(failures: number, trips: number): Tally {
   const bare = { ...scenario, monitors: [], metrics: [tally] };
   const run = play(bare, `seed 1; set steps 5; set failures ${failures}`, 0);
@@ -17,7 +17,7 @@ function counted(failures: number, trips: number): Tally {
 /** The tolerances are those of 50,000 trips, four standard deviations, widened for a smaller sample. */
 const widened = (tolerance: number, { trips }: Tally) => tolerance * Math.sqrt(50_000 / trips);
 
-test("five steps at 99 %: 4.9 % of trips fail, 3.9 % with something to take back", () => {
+test("five steps at 99%: 4.9% of trips fail, and 3.9% need compensation", () => {
   expect(outcomeProbabilities(0.99, 5).failed).toBeCloseTo(0.04901, 5);
   expect(outcomeProbabilities(0.99, 5).compensated).toBeCloseTo(0.03901, 5);
   const count = counted(1, 12_500);
@@ -28,7 +28,7 @@ test("five steps at 99 %: 4.9 % of trips fail, 3.9 % with something to take back
   expect(Math.abs((1_000 * steps) / trips - 97.0348)).toBeLessThan(widened(10, count));
 });
 
-test("five steps at 90 %: 31 % of trips have something to take back", () => {
+test("five steps at 90%: 31% of trips need compensation", () => {
   const count = counted(10, 4_000);
   console.log(`of ${count.trips} trips ${count.compensated} compensated`);
   expect(Math.abs(count.compensated / count.trips - 0.30951)).toBeLessThan(widened(0.0083, count));
@@ -37,7 +37,7 @@ test("five steps at 90 %: 31 % of trips have something to take back", () => {
 test("the caption says what was counted", () => {
   expect(figureOf(play(scenario, "4-many-trips.txt", 2_000), "tally")).toMatchObject({
     title: "2,055 trips",
-    rows: [{ cells: [{ text: "4.9 %" }, { text: "3.7 %" }] }, {}],
+    rows: [{ cells: [{ text: "4.9%" }, { text: "3.7%" }] }, {}],
   });
 });
 

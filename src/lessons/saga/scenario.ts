@@ -1,4 +1,4 @@
-/** Two travellers, each with an orchestrator, and several services that know nothing of each other. */
+/** Two travelers, each with an orchestrator, book trips at several independent services. */
 import {
   defineClient,
   lesson,
@@ -63,17 +63,31 @@ function variant({ steps = "3", seats = "plenty" }: Choices) {
       { id: `c${i + 1}`, kind: "client", behavior: traveler, config: { ...travelerConfig, own } },
     ];
   });
+  // A phone has room for three services in a row.
+  const rows = Math.ceil(ids.length / 3);
   return {
     nodes: [...travelers, ...services],
-    layout: {
-      c1: { x: 0.07, y: 0.38 },
-      o1: { x: 0.36, y: 0.2 },
-      o2: { x: 0.64, y: 0.2 },
-      c2: { x: 0.93, y: 0.38 },
+    portrait: {
+      c1: { x: 0.1, y: 0.08 },
+      c2: { x: 0.62, y: 0.08 },
+      o1: { x: 0.25, y: 0.38 },
+      o2: { x: 0.75, y: 0.38 },
       ...Object.fromEntries(
         ids.map((id, i) => [
           id,
-          { x: (i + 0.5) / ids.length, y: ids.length > 5 ? 0.6 + 0.2 * (i % 2) : 0.68 },
+          { x: 0.16 + 0.34 * (i % 3), y: 0.9 - 0.17 * (rows - 1 - Math.floor(i / 3)) },
+        ]),
+      ),
+    },
+    layout: {
+      c1: { x: 0.07, y: 0.26 },
+      o1: { x: 0.36, y: 0.2 },
+      o2: { x: 0.64, y: 0.2 },
+      c2: { x: 0.93, y: 0.26 },
+      ...Object.fromEntries(
+        ids.map((id, i) => [
+          id,
+          { x: (i + 0.5) / ids.length, y: ids.length > 5 ? 0.6 + 0.2 * (i % 2) : 0.76 },
         ]),
       ),
     },
@@ -104,6 +118,23 @@ export const scenario = lesson({
   id: "saga",
   ...variant({}),
   variant,
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    o1: "Agent A",
+    o2: "Agent B",
+    ...Object.fromEntries(SERVICES.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
+  },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    o1: "Tess",
+    o2: "Theo",
+    A1: "Mia",
+    B1: "Ben",
+    completed: "all set",
+    failed: "no trip",
+  },
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
   parameters,
   lab,

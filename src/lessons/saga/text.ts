@@ -1,18 +1,18 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of this lesson's presets, by ID. */
 export const presetTexts = {
   "no-cars": {
     label: "No cars left",
     key: "N",
-    help: "From now on every trip fails at its third step, and two bookings must be cancelled.",
+    help: "Makes every trip fail at its third step, so two bookings have to be canceled.",
   },
   "last-seat": {
     label: "Race for the last seat",
     key: "L",
-    help: "A new run: c1 holds the last seat for a trip that will fail, and c2 wants it, too.",
+    help: "Starts a run in which Alice takes the last seat for a trip that will fail, just before Bob asks for it.",
   },
   "five-steps": {
     label: "Five steps at 99%",
     key: "V",
-    help: "A new run with five services. Each refuses one booking in a hundred.",
+    help: "Starts a run with five services that each refuse 1% of bookings.",
   },
 };

@@ -1,4 +1,7 @@
-/** What a saga promises, and what it does not: isolation. Bookings are counted from what the services do. */
+/**
+ * Checks a saga's guarantees, as well as isolation, which it doesn't guarantee. The checks use the services' log
+ * events.
+ */
 import {
   firstEventId,
   defineChecks,
@@ -29,26 +32,27 @@ interface Booking {
 type Bookings = readonly Booking[];
 type TripData = Pick<Booking, "trip">;
 
-const plus = (all: Bookings, { trip }: TripData, { node, id }: ObservedEvent<"log">): Bookings => [
-  ...all,
-  { trip, node, event: id },
-];
+const withBooking = (
+  all: Bookings,
+  { trip }: TripData,
+  { node, id }: ObservedEvent<"log">,
+): Bookings => [...all, { trip, node, event: id }];
 
-/** Whether a trip's orchestrator runs and will do no more about it. */
+/** Returns whether a trip's orchestrator is running and has stopped working on it. */
 function isOver(trip: string, world: World): boolean {
   const own = orchestrators.all(world).find(({ spec }) => trip.startsWith(spec.config as string))!;
-  const here = orchestrators.getContext(own);
-  return here !== null && (own.stateName === "idle" || nameOf(here.trip) !== trip);
+  const context = orchestrators.getContext(own);
+  return context !== null && (own.stateName === "idle" || nameOf(context.trip) !== trip);
 }
 
-/** It remembers the bookings of trips that have not completed. */
+/** Its state is the bookings of the trips that haven't completed. */
 const allOrCompensated = defineInvariant<Bookings>({
   ...invariantInfo.allOrCompensated,
   assumes: [disksSurvive],
   start: () => [],
   on: {
     log: {
-      booked: plus,
+      booked: withBooking,
       cancelled(open, { trip }, { node }) {
         const booking = open.find((entry) => entry.trip === trip && entry.node === node);
         return open.filter((entry) => entry !== booking);
@@ -112,7 +116,7 @@ const atMostOnce = defineInvariant<Booked>({
           const missed = `${node} booked ${data.trip} so late that the check had discarded that trip`;
           return { ...state, missed };
         }
-        const sorted = plus(own, data, event).toSorted((a, b) => numberIn(a) - numberIn(b));
+        const sorted = withBooking(own, data, event).toSorted((a, b) => numberIn(a) - numberIn(b));
         return { ...state, recent: new Map(state.recent).set(key, sorted.slice(-REMEMBERED)) };
       },
     },
@@ -134,7 +138,7 @@ const isolation = defineInvariant<readonly Held[]>({
         // A service ignores the cancellation of an orchestrator's earlier trip, so those bookings no longer matter.
         const isSuperseded = ({ node, trip }: Held) =>
           node === event.node && letterOf(trip) === letterOf(data.trip) && trip !== data.trip;
-        return plus(
+        return withBooking(
           held.filter((one) => !isSuperseded(one)),
           data,
           event,

@@ -1,13 +1,13 @@
-/** What an orchestrator and the services say to each other. */
+/** The messages between an orchestrator and the services. */
 import type { ClientReply } from "#sdk";
 
-/** One saga. Each orchestrator has a letter, and counts its trips up. */
+/** Identifies a saga. Each orchestrator has a letter and numbers its trips in order. */
 export interface Trip {
   readonly letter: string;
   readonly number: number;
 }
 
-/** `A3`. */
+/** Returns a trip's name, such as `A3`. */
 export const nameOf = ({ letter, number }: Trip): string => `${letter}${number}`;
 
 interface TripMessage<T extends string> {

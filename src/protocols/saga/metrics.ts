@@ -1,4 +1,4 @@
-/** The latest trips step by step, as the paper writes them, and all trips counted beside the formula. */
+/** Shows the steps of the latest trips in the paper's notation, and compares the failure counts with the formula. */
 import {
   defineChecks,
   metricValue,
@@ -89,10 +89,10 @@ export interface Tally {
   /** Sagas that have ended, and those of them that canceled a booking. */
   readonly ended: number;
   readonly compensated: number;
-  /** Bookings that were cancelled. */
+  /** The number of canceled bookings. */
   readonly steps: number;
-  /** The trips under way that have cancelled something. */
-  readonly cancelling: readonly string[];
+  /** The trips in progress that have canceled a booking. */
+  readonly canceling: readonly string[];
   /** The number of each client's latest request that was counted. */
   readonly counted: Readonly<Record<NodeId, number>>;
   /** When a trip was last counted, and when a saga last ended. */
@@ -134,8 +134,8 @@ function afterSaga(
   return {
     ...withTrip(count, client, op, phase === "failed", time),
     ended: count.ended + 1,
-    compensated: count.compensated + Number(count.cancelling.includes(trip)),
-    cancelling: count.cancelling.filter((id) => id !== trip),
+    compensated: count.compensated + Number(count.canceling.includes(trip)),
+    canceling: count.canceling.filter((id) => id !== trip),
     endedAt: time,
   };
 }
@@ -152,17 +152,20 @@ function formulaFault({ events }: StepView, world: World): string | null {
   return fault ?? (events.some(({ type }) => type === "drop") ? "a message is lost" : null);
 }
 
-/** The shares of trips that fail, and that fail after their first step, if each of n steps succeeds with probability p. */
+/**
+ * Returns the fractions of trips that fail and that need compensation, if each of n steps succeeds with probability
+ * p.
+ */
 export function outcomeProbabilities(p: number, n: number) {
   return { failed: 1 - p ** n, compensated: p - p ** n };
 }
 
-const percent = (share: number): number => Math.round(1_000 * share) / 10;
-const cell = (share: number): TableCell => ({ text: `${percent(share).toFixed(1)} %` });
+const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
+const cell = (fraction: number): TableCell => ({ text: `${percent(fraction).toFixed(1)}%` });
 
 export const tally = defineMetric<Tally>({
   id: "tally",
-  start: () => ({ ...NONE, cancelling: [], counted: {} }),
+  start: () => ({ ...NONE, canceling: [], counted: {} }),
   on: {
     intervention: (count, { data: { what } }) =>
       what.type === "set" && what.parameter === "failures" ? { ...count, ...NONE } : count,
@@ -172,7 +175,7 @@ export const tally = defineMetric<Tally>({
       cancelled: (count, { trip }) => ({
         ...count,
         steps: count.steps + 1,
-        cancelling: [...count.cancelling, trip],
+        canceling: [...count.canceling, trip],
       }),
       completed: afterSaga,
       failed: afterSaga,
@@ -184,11 +187,11 @@ export const tally = defineMetric<Tally>({
   },
   measuredAt: ({ countedAt }) => countedAt,
   read({ trips, failed, ended, compensated, endedAt }) {
-    const share = (part: number, all: number) => (all === 0 ? null : percent(part / all));
+    const fraction = (part: number, all: number) => (all === 0 ? null : percent(part / all));
     return [
       metricValue("trips", "trips", trips),
-      metricValue("failed", "failed", share(failed, trips), { unit: "%" }),
-      metricValue("compensated", "compensated", share(compensated, ended), {
+      metricValue("failed", "failed", fraction(failed, trips), { unit: "%" }),
+      metricValue("compensated", "compensated", fraction(compensated, ended), {
         unit: "%",
         measuredAt: endedAt,
       }),
@@ -199,8 +202,8 @@ export const tally = defineMetric<Tally>({
     const p = 1 - numberOf(world.settings.parameters["failures"]) / 100;
     const n = services.all(world).length;
     const probabilities = outcomeProbabilities(p, n);
-    const cells = [failed / trips, compensated / ended].map((share): TableCell | null =>
-      Number.isNaN(share) ? null : { ...cell(share), tone: "leader" },
+    const cells = [failed / trips, compensated / ended].map((fraction): TableCell | null =>
+      Number.isNaN(fraction) ? null : { ...cell(fraction), tone: "leader" },
     );
     const table = {
       type: "table",
@@ -216,7 +219,7 @@ export const tally = defineMetric<Tally>({
         ...table.rows,
         { label: "computed", cells: [cell(probabilities.failed), cell(probabilities.compensated)] },
       ],
-      below: `Computed for ${n} steps at ${percent(p)} % each, and no other fault.`,
+      below: `Computed for ${n} steps at ${percent(p)}% each, with no other faults.`,
     };
   },
 });

@@ -1,16 +1,18 @@
 /**
- * The orchestrator of a saga (Garcia-Molina and Salem 1987), with backward recovery. It has the services book one after another. If
- * one refuses, it has those before it cancel, the last one first. If one stays silent, nobody knows whether it has booked: then that
- * one cancels, too. A step is tried a few times, a compensation until it is confirmed.
+ * The orchestrator of a saga with backward recovery (Garcia-Molina and Salem 1987). It asks the services to book, one
+ * after another. If one refuses, it cancels the earlier steps in reverse order. If one doesn't answer, that step may
+ * have committed, so it's canceled too. A step is tried three times, and a compensation is retried until it's
+ * confirmed.
  *
- * Before each message it writes down where the saga stands, and after a crash it goes on from there. It runs one saga at a time.
+ * The orchestrator logs its progress before each new message and resumes from the log after a crash. It runs one saga
+ * at a time.
  */
 import {
-  listProtocol,
+  protocol,
   MILLISECOND,
   ruleOn,
   type Boot,
-  type ClientReply,
+  type ProtocolNode,
   type ClientRequest,
   type NodeId,
   type Received,
@@ -19,25 +21,28 @@ import {
 import type { logEvents } from "./text.ts";
 import { nameOf, SERVICE, type Answer, type SagaMessage, type Trip } from "./messages.ts";
 
-/** The saga log: where the latest saga stands. */
+/** The progress of a saga. */
 export interface Saga {
   readonly client: NodeId;
   readonly op: number;
   readonly phase: "booking" | "compensating" | "completed" | "failed";
-  /** The service that it is waiting for, from 0. */
+  /** The index of the service that the orchestrator is waiting for. */
   readonly step: number;
 }
 
 export interface Orchestrator extends Pick<Settings, "rules"> {
   readonly services: readonly NodeId[];
-  /** The latest trip. Its number is always on disk, so that none is used twice. */
+  /** The latest trip. */
   readonly trip: Trip;
   readonly saga: Saga | null;
-  /** How often it has sent the present step. */
+  /** What is on disk. The trip number is always saved, so that none is reused. */
+  readonly lastTrip: number;
+  readonly log: Saga | null;
+  /** How many times the current message has been sent. */
   readonly attempts: number;
 }
 
-/** How long it waits for an answer, in local µs. */
+/** How long to wait for a reply, in µs on the orchestrator's clock. */
 const TIMEOUT = 400 * MILLISECOND;
 const ATTEMPTS = 3;
 
@@ -45,116 +50,150 @@ function start({ members, config, settings, disk }: Boot): Orchestrator {
   return {
     rules: settings.rules,
     services: members[SERVICE]!,
-    trip: { letter: config as string, number: (disk["number"] as number | undefined) ?? 0 },
-    saga: (disk["saga"] as Saga | undefined) ?? null,
+    trip: { letter: config as string, number: (disk["lastTrip"] as number | undefined) ?? 0 },
+    saga: (disk["log"] as Saga | undefined) ?? null,
+    lastTrip: 0,
+    log: null,
     attempts: 0,
   };
 }
 
 const serviceOf = ({ services, saga }: Orchestrator): NodeId => services[saga!.step]!;
 
-const { machine, assign, log, restart, send, persist } = listProtocol<
-  Orchestrator,
-  typeof logEvents,
+const { machine, action, restartTimer } = protocol<
   SagaMessage,
+  typeof logEvents,
+  Orchestrator,
   Answer | ClientRequest
 >()({
+  initialContext: start,
+  durable: ["lastTrip", "log"],
   guards: {
     "was booking": ({ saga }) => saga?.phase === "booking",
     "was compensating": ({ saga }) => saga?.phase === "compensating",
-    "asked before": ({ saga }, { op }: ClientRequest) => saga !== null && op <= saga.op,
-    "is awaited": (here, { trip, from }: Received<Answer>) =>
-      trip.number === here.trip.number && from === serviceOf(here),
-    "all are booked": ({ saga, services }) => saga!.step === services.length,
-    "may try again": ({ attempts }) => attempts < ATTEMPTS,
-    "nothing to compensate": (here) => here.saga!.step < 0 || !ruleOn(here, "compensate"),
+    "is a repeated request": ({ saga }, { op }: ClientRequest) => saga !== null && op <= saga.op,
+    "is the expected reply": (context, { trip, from }: Received<Answer>) =>
+      trip.number === context.trip.number && from === serviceOf(context),
+    "every step committed": ({ saga, services }) => saga!.step === services.length,
+    "can retry": ({ attempts }) => attempts < ATTEMPTS,
+    "nothing to compensate": (context) => context.saga!.step < 0 || !ruleOn(context, "compensate"),
   },
-  delays: { patience: () => TIMEOUT },
+  delays: { timeout: () => TIMEOUT },
 });
 
-const write = persist((here) => ({
-  number: here.trip.number,
-  saga: ruleOn(here, "durable-orchestrator") ? here.saga : null,
-}));
+type Node = ProtocolNode<SagaMessage, typeof logEvents, Orchestrator>;
 
-const move = (phase: Saga["phase"], by: number) =>
-  assign(({ saga }) => ({ saga: { ...saga!, phase, step: saga!.step + by }, attempts: 0 }));
+/** Forces the trip number to disk, along with the saga's state if the orchestrator is durable. */
+function writeLog(node: Node): void {
+  const { trip, saga } = node.context;
+  node.assign({
+    lastTrip: trip.number,
+    log: ruleOn(node.context, "durable-orchestrator") ? saga : null,
+  });
+  node.persist();
+}
 
-const tripData = ({ trip }: Orchestrator) => ({ trip: nameOf(trip) });
-const stepData = (here: Orchestrator) => ({ ...tripData(here), service: serviceOf(here) });
+function move(node: Node, phase: Saga["phase"], steps: number): void {
+  const saga = node.context.saga!;
+  node.assign({ saga: { ...saga, phase, step: saga.step + steps }, attempts: 0 });
+}
 
-const sendRequest = (type: "Book" | "Cancel") => [
-  assign(({ attempts }) => ({ attempts: attempts + 1 })),
-  send((here) => ({ to: serviceOf(here), message: { type, trip: here.trip } })),
-];
-
-function answerTo({ op, phase }: Saga): ClientReply {
+function sendResult(node: Node): void {
+  const { client, op, phase } = node.context.saga!;
   const ok = phase === "completed";
-  return {
+  node.send(client, {
     type: "ClientReply",
     op,
     ok,
     value: null,
     leader: null,
     ...(!ok && { reason: "no-trip" }),
-  };
+  });
 }
-const answer = send(({ saga }) => ({ to: saga!.client, message: answerTo(saga!) }));
+
+const stepData = (context: Orchestrator) => ({
+  trip: nameOf(context.trip),
+  service: serviceOf(context),
+});
+
+const begin = action((node, { from, op }: Received<ClientRequest>) => {
+  const trip = { ...node.context.trip, number: node.context.trip.number + 1 };
+  node.assign({ trip, saga: { client: from, op, phase: "booking", step: 0 }, attempts: 0 });
+  node.log("begun", { trip: nameOf(trip) });
+});
+
+const sendRequest = (type: "Book" | "Cancel") =>
+  action((node) => {
+    node.assign({ attempts: node.context.attempts + 1 });
+    node.send(serviceOf(node.context), { type, trip: node.context.trip });
+  });
+
+const saveProgress = action(writeLog);
+const repeatResult = action(sendResult);
+const stepForward = action((node) => move(node, "booking", 1));
+const stepBack = action((node) => move(node, "compensating", -1));
+const logResume = action((node) => node.log("resumed", stepData(node.context)));
+
+/** The step that timed out may have committed, so compensation starts with that step. */
+const giveUp = action((node) => {
+  node.log("gave-up", stepData(node.context));
+  move(node, "compensating", 0);
+});
 
 const end = (phase: "completed" | "failed") =>
-  ({ target: "idle", actions: [move(phase, 0), write, log(phase, tripData), answer] }) as const;
-
-const begin = [
-  assign(({ trip }, { from, op }: Received<ClientRequest>) => ({
-    trip: { ...trip, number: trip.number + 1 },
-    saga: { client: from, op, phase: "booking", step: 0 },
-    attempts: 0,
-  })),
-  log("begun", tripData),
-];
+  ({
+    target: "idle",
+    actions: action((node) => {
+      move(node, phase, 0);
+      writeLog(node);
+      node.log(phase, { trip: nameOf(node.context.trip) });
+      sendResult(node);
+    }),
+  }) as const;
 
 export const orchestrator = machine({
   id: "orchestrator",
-  context: ({ input }) => start(input),
   initial: "recovering",
   states: {
     recovering: {
       always: [
-        { guard: "was booking", target: "booking", actions: log("resumed", stepData) },
-        { guard: "was compensating", target: "compensating", actions: log("resumed", stepData) },
+        { guard: "was booking", target: "booking", actions: logResume },
+        { guard: "was compensating", target: "compensating", actions: logResume },
         { target: "idle" },
       ],
     },
     idle: {
       on: {
         ClientRequest: [
-          { guard: "asked before", actions: answer },
+          { guard: "is a repeated request", actions: repeatResult },
           { target: "booking", actions: begin },
         ],
       },
     },
-    forward: { always: [{ guard: "all are booked", ...end("completed") }, { target: "booking" }] },
+    forward: {
+      always: [{ guard: "every step committed", ...end("completed") }, { target: "booking" }],
+    },
     booking: {
-      entry: [write, ...sendRequest("Book")],
+      entry: [saveProgress, sendRequest("Book")],
       after: {
-        patience: [
-          { guard: "may try again", actions: [...sendRequest("Book"), restart("patience")] },
-          { target: "backward", actions: [log("gave-up", stepData), move("compensating", 0)] },
+        timeout: [
+          { guard: "can retry", actions: [sendRequest("Book"), restartTimer("timeout")] },
+          { target: "backward", actions: giveUp },
         ],
       },
       on: {
-        Booked: { guard: "is awaited", target: "forward", actions: move("booking", 1) },
-        Refused: { guard: "is awaited", target: "backward", actions: move("compensating", -1) },
+        Booked: { guard: "is the expected reply", target: "forward", actions: stepForward },
+        Refused: { guard: "is the expected reply", target: "backward", actions: stepBack },
       },
     },
     backward: {
       always: [{ guard: "nothing to compensate", ...end("failed") }, { target: "compensating" }],
     },
     compensating: {
-      entry: [write, ...sendRequest("Cancel")],
-      after: { patience: { actions: [...sendRequest("Cancel"), restart("patience")] } },
+      entry: [saveProgress, sendRequest("Cancel")],
+      after: { timeout: { actions: [sendRequest("Cancel"), restartTimer("timeout")] } },
       on: {
-        Cancelled: { guard: "is awaited", target: "backward", actions: move("compensating", -1) },
+        Cancelled: { guard: "is the expected reply", target: "backward", actions: stepBack },
       },
     },
   },

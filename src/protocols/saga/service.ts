@@ -1,11 +1,12 @@
 /**
- * A service that takes part in sagas. Each booking and each cancellation is a local transaction, which commits at once. In the same
- * write it remembers what it has done for the trip: so it recognises a repeated message, and a booking that comes after its
- * cancellation. An orchestrator runs one saga at a time, so its latest trip is all that has to be remembered.
+ * A service that takes part in sagas. Each booking or cancellation is a local transaction that commits immediately.
+ * The same write records the answer, so the service can recognize a repeated message, or a booking that arrives after
+ * its cancellation. An orchestrator runs one saga at a time, so only its latest trip has to be recorded.
  */
 import {
   happens,
-  listProtocol,
+  protocol,
+  type ProtocolNode,
   ruleOn,
   numberOf,
   type Boot,
@@ -17,28 +18,28 @@ import type { logEvents } from "./text.ts";
 import { nameOf, type Answer, type Book, type Cancel, type SagaMessage } from "./messages.ts";
 
 export interface ServiceConfig {
-  /** Its place in a saga, from 1. */
+  /** The service's position in the saga, starting at 1. */
   readonly step: number;
-  /** How many places it has; null: enough for everybody. */
+  /** The capacity, or null if it's unlimited. */
   readonly places: number | null;
 }
 
-/** What it has done for a trip. */
-export interface Done {
+/** What the service did for one trip. */
+export interface TripRecord {
   readonly number: number;
   readonly answer: Answer["type"];
-  /** How many places the trip holds: more than one only where steps are not idempotent. */
+  /** How many bookings the trip has. It can exceed 1 only if steps aren't idempotent. */
   readonly held: number;
 }
 
 /** What is on disk. */
 export interface Stored {
-  /** Places that all trips hold together. */
+  /** The total number of bookings. */
   readonly booked: number;
-  /** The trip that has booked last. */
+  /** The trip that booked most recently. */
   readonly latest: string | null;
-  /** By the orchestrator's letter. */
-  readonly trips: Readonly<Record<string, Done>>;
+  /** The latest trip of each orchestrator, by its letter. */
+  readonly trips: Readonly<Record<string, TripRecord>>;
 }
 
 export interface Service extends Settings, Stored, ServiceConfig {
@@ -47,7 +48,7 @@ export interface Service extends Settings, Stored, ServiceConfig {
 
 type Request = Book | Cancel;
 
-function start({ id, config, settings, disk }: Boot): Service {
+function start({ id, config, settings }: Boot): Service {
   return {
     id,
     ...settings,
@@ -55,92 +56,111 @@ function start({ id, config, settings, disk }: Boot): Service {
     booked: 0,
     latest: null,
     trips: {},
-    ...disk,
   };
 }
 
-function doneFor({ trips }: Service, { trip }: Request): Done | null {
-  const done = trips[trip.letter];
-  return done?.number === trip.number ? done : null;
+function recordOf({ trips }: Service, { trip }: Request): TripRecord | null {
+  const record = trips[trip.letter];
+  return record?.number === trip.number ? record : null;
 }
 
 const isFull = ({ booked, places }: Service): boolean => places !== null && booked >= places;
 const isClosed = ({ parameters, id }: Service): boolean => parameters["sold-out"] === id;
-const isSoldOut = (here: Service): boolean => isFull(here) || isClosed(here);
+const isSoldOut = (context: Service): boolean => isFull(context) || isClosed(context);
 
-const { machine, assign, log, persist, reply } = listProtocol<
-  Service,
-  typeof logEvents,
-  SagaMessage
->()({
+const { machine, action } = protocol<SagaMessage, typeof logEvents, Service>()({
+  initialContext: start,
+  durable: ["booked", "latest", "trips"],
   guards: {
-    "of an earlier trip": ({ trips }, { trip }: Request) =>
+    "is for an old trip": ({ trips }, { trip }: Request) =>
       trip.number < (trips[trip.letter]?.number ?? 0),
-    "was cancelled": (here, book: Book) =>
-      ruleOn(here, "remember-cancel") && doneFor(here, book)?.answer === "Cancelled",
-    "answered before": (here, book: Book) =>
-      ruleOn(here, "idempotent-steps") &&
-      (doneFor(here, book)?.answer ?? "Cancelled") !== "Cancelled",
-    "cannot do it": (here, { random }: Received<Book>) =>
-      isSoldOut(here) || happens(random, numberOf(here.parameters["failures"]) / 100),
-    "holds a place": (here, cancel: Cancel) => (doneFor(here, cancel)?.held ?? 0) > 0,
+    "was canceled": (context, book: Book) =>
+      ruleOn(context, "remember-cancel") && recordOf(context, book)?.answer === "Cancelled",
+    "answered before": (context, book: Book) =>
+      ruleOn(context, "idempotent-steps") &&
+      (recordOf(context, book)?.answer ?? "Cancelled") !== "Cancelled",
+    "must refuse": (context, { random }: Received<Book>) =>
+      isSoldOut(context) || happens(random, numberOf(context.parameters["failures"]) / 100),
+    "has a booking": (context, cancel: Cancel) => (recordOf(context, cancel)?.held ?? 0) > 0,
     "is sold out": isSoldOut,
-    "has places": (here) => !isSoldOut(here),
+    "has capacity": (context) => !isSoldOut(context),
   },
-  delays: {},
 });
 
-const tripData = (_: Service, { trip }: Request) => ({ trip: nameOf(trip) });
-const answer = reply((here, request: Request) => ({
-  type: doneFor(here, request)!.answer,
-  trip: request.trip,
-}));
-
-/** One local transaction: so many places are taken, and the answer is remembered. */
-const commit = (type: Answer["type"], places: -1 | 0 | 1) => [
-  assign((here, request: Request) => {
-    const { letter, number } = request.trip;
-    const held = (doneFor(here, request)?.held ?? 0) + places;
-    return {
-      booked: here.booked + places,
-      latest: places > 0 ? nameOf(request.trip) : here.latest,
-      trips: { ...here.trips, [letter]: { number, answer: type, held } },
-    };
-  }),
-  persist(({ booked, latest, trips }) => ({ booked, latest, trips })),
-  answer,
-];
-
-/** The other trip whose booking is the only reason to refuse this one, if there is one. */
-function holderAgainst(here: Service, { trip }: Book): string | null {
-  return isFull(here) && !isClosed(here) && here.latest !== nameOf(trip) ? here.latest : null;
+/** Runs one local transaction, which changes the number of bookings and records the answer, and then replies. */
+function commit(
+  node: ProtocolNode<SagaMessage, typeof logEvents, Service>,
+  request: Request,
+  answer: Answer["type"],
+  change: -1 | 0 | 1,
+): void {
+  const { booked, latest, trips } = node.context;
+  const { trip } = request;
+  const held = (recordOf(node.context, request)?.held ?? 0) + change;
+  node.assign({
+    booked: booked + change,
+    latest: change > 0 ? nameOf(trip) : latest,
+    trips: { ...trips, [trip.letter]: { number: trip.number, answer, held } },
+  });
+  node.persist();
+  node.reply({ type: answer, trip });
 }
 
-const refused = log("refused", (here, book: Book) => ({
-  ...tripData(here, book),
-  holder: holderAgainst(here, book),
-}));
+/** Returns the other trip whose booking is the only reason to refuse this one, or null. */
+function holderAgainst(context: Service, { trip }: Book): string | null {
+  return isFull(context) && !isClosed(context) && context.latest !== nameOf(trip)
+    ? context.latest
+    : null;
+}
+
+const book = action((node, request: Book) => {
+  commit(node, request, "Booked", 1);
+  node.log("booked", { trip: nameOf(request.trip) });
+});
+
+const refuse = action((node, request: Book) => {
+  node.log("refused", { trip: nameOf(request.trip), holder: holderAgainst(node.context, request) });
+  commit(node, request, "Refused", 0);
+});
+
+const repeatAnswer = action((node, request: Book) => {
+  node.log("repeated", { trip: nameOf(request.trip) });
+  node.reply({ type: recordOf(node.context, request)!.answer, trip: request.trip });
+});
+
+const ignoreLateStep = action((node, { trip }: Book) =>
+  node.log("too-late", { trip: nameOf(trip) }),
+);
+
+const cancel = action((node, request: Cancel) => {
+  commit(node, request, "Cancelled", -1);
+  node.log("cancelled", { trip: nameOf(request.trip) });
+});
+
+const recordCancellation = action((node, request: Cancel) => {
+  commit(node, request, "Cancelled", 0);
+  node.log("nothing-to-cancel", { trip: nameOf(request.trip) });
+});
 
 export const service = machine({
   id: "service",
-  context: ({ input }) => start(input),
   initial: "open",
   on: {
     Book: [
-      { guard: "of an earlier trip" },
-      { guard: "was cancelled", actions: log("too-late", tripData) },
-      { guard: "answered before", actions: [log("repeated", tripData), answer] },
-      { guard: "cannot do it", actions: [refused, ...commit("Refused", 0)] },
-      { actions: [...commit("Booked", 1), log("booked", tripData)] },
+      { guard: "is for an old trip" },
+      { guard: "was canceled", actions: ignoreLateStep },
+      { guard: "answered before", actions: repeatAnswer },
+      { guard: "must refuse", actions: refuse },
+      { actions: book },
     ],
     Cancel: [
-      { guard: "of an earlier trip" },
-      { guard: "holds a place", actions: [...commit("Cancelled", -1), log("cancelled", tripData)] },
-      { actions: [...commit("Cancelled", 0), log("nothing-to-cancel", tripData)] },
+      { guard: "is for an old trip" },
+      { guard: "has a booking", actions: cancel },
+      { actions: recordCancellation },
     ],
   },
   states: {
     open: { always: { guard: "is sold out", target: "soldOut" } },
-    soldOut: { always: { guard: "has places", target: "open" } },
+    soldOut: { always: { guard: "has capacity", target: "open" } },
   },
 });

@@ -8,8 +8,6 @@ import {
   type Rule,
 } from "#sdk";
 
-// What orchestrators and services tell. To a child, a travel agent phones around and keeps a notebook.
-
 interface TripData {
   readonly trip: string;
 }
@@ -22,156 +20,149 @@ const SEATA = "Seata, service design for sagas";
 
 export const logEvents = {
   begun: (n, { trip }: TripData) => ({
-    eli5: `${n} starts to phone around for trip ${trip}.`,
+    eli5: `${n} starts making calls for a new trip.`,
     expert: `${n} begins saga ${trip} and sends its first step.`,
     source: SAGAS,
   }),
   completed: (n, { trip }: TripData) => ({
-    eli5: `${n} has everything for trip ${trip}. Have a good journey!`,
-    expert: `${n} ends saga ${trip}: all its steps have committed.`,
+    eli5: `${n} says, “Everything is booked. Have a great trip!”`,
+    expert: `${n} completes saga ${trip} because every step committed.`,
     source: SAGAS,
   }),
   failed: (n, { trip }: TripData) => ({
-    eli5: `${n} says: “Sorry, trip ${trip} is off.”`,
-    expert: `${n} ends saga ${trip} as failed, and tells the client.`,
+    eli5: `${n} says, “Sorry, the trip is off.”`,
+    expert: `${n} tells the client that saga ${trip} failed.`,
     source: SAGAS,
     weight: "turn",
   }),
   "gave-up": (n, { trip, service }: StepData) => ({
-    eli5: `${service} does not answer. ${n} gives up trip ${trip}.`,
-    expert: `${n} gives up saga ${trip}: ${service} is silent. Whether it has booked is unknown.`,
+    eli5: `${service} isn’t answering, so ${n} calls the trip off.`,
+    expert: `${n} gives up on saga ${trip} because ${service} didn’t reply. That step may still have committed.`,
     source: SAGAS,
     weight: "turn",
   }),
   resumed: (n, { trip, service }: StepData) => ({
-    eli5: `${n} wakes up and reads its notebook: it was phoning ${service} about trip ${trip}.`,
-    expert: `${n} finds saga ${trip} in its log, and repeats its last message to ${service}.`,
+    eli5: `${n} wakes up, checks the notebook, and calls ${service} again.`,
+    expert: `${n} finds saga ${trip} in its log and resends its last message to ${service}.`,
     source: SAGAS,
     weight: "turn",
   }),
   booked: (n, { trip }: TripData) => ({
-    eli5: `${n} books a place for trip ${trip}.`,
-    expert: `${n} commits its step of ${trip}. Everybody can see the booking from now on.`,
+    eli5: `${n} says, “You’re booked!”`,
+    expert: `${n} commits its step of ${trip}. The booking is now visible to other sagas.`,
     source: SAGAS,
   }),
   refused: (n, { trip, holder }: TripData & { readonly holder: string | null }) => ({
-    eli5: `${n} has no place for trip ${trip}.`,
-    expert: `${n} refuses its step of ${trip}${holder === null ? "" : `: ${holder} holds the last place`}.`,
+    eli5: `${n} says, “Sorry, we’re full.”`,
+    expert: `${n} refuses its step of ${trip}${holder === null ? "" : ` because ${holder} has the last seat`}.`,
     source: SAGAS,
     weight: "turn",
   }),
   cancelled: (n, { trip }: TripData) => ({
-    eli5: `${n} gives the place of trip ${trip} back.`,
+    eli5: `${n} says, “Okay, that’s canceled.”`,
     expert: `${n} commits the compensating transaction for ${trip}.`,
     source: SAGAS,
   }),
   "nothing-to-cancel": (n, { trip }: TripData) => ({
-    eli5: `${n} has no place booked for trip ${trip}. It notes that the trip is off.`,
-    expert: `${n} holds nothing for ${trip}. It records the cancellation and confirms it.`,
+    eli5: `${n} has nothing to cancel, but writes down that the trip is off.`,
+    expert: `${n} has no booking for ${trip}. It records the cancellation and confirms it.`,
     source: SEATA,
   }),
   repeated: (n, { trip }: TripData) => ({
-    eli5: `${n} has been asked about trip ${trip} before, and says the same again.`,
-    expert: `${n} recognises the step of ${trip}, and only repeats its answer.`,
+    eli5: `${n} has heard this question before and gives the same answer.`,
+    expert: `${n} recognizes a duplicate step of ${trip} and repeats its answer.`,
     source: SEATA,
   }),
   "too-late": (n, { trip }: TripData) => ({
-    eli5: `${n} is asked to book trip ${trip}. But it knows that the trip is off.`,
-    expert: `${n} ignores the step of ${trip}: its compensation came first.`,
+    eli5: `${n} gets an old message asking for a booking, but knows that the trip is off.`,
+    expert: `${n} ignores the step of ${trip} because its compensation arrived first.`,
     source: SEATA,
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-/** What each promise is called, and what is said when it is broken. */
-const source = "Garcia-Molina and Salem 1987";
-
 export const invariantInfo = {
   allOrCompensated: {
     id: "all-or-compensated",
-    title: "A saga completes, or all its steps are compensated",
-    eli5: "In the end you have the whole trip, or nothing of it.",
-    source,
+    title: "All or compensated",
+    eli5: "You end up with the whole trip or none of it.",
+    source: SAGAS,
   },
   atMostOnce: {
     id: "at-most-once",
     title: "No step takes effect twice",
     eli5: "You never get two hotel rooms for one trip.",
-    source,
+    source: SAGAS,
   },
   isolation: {
     id: "isolation",
-    title: "Isolation: no trip is refused because of one that is then compensated",
-    eli5: "Nobody is turned away because of a trip that never happens.",
-    source,
+    title: "Isolation",
+    eli5: "No one is turned away because of a trip that never happens.",
+    source: SAGAS,
   },
 };
 
 export const verdicts = {
   leftBooked: (trip: string, services: readonly string[]) => ({
-    eli5: `Nobody looks after trip ${trip} any more, but a place is still booked at ${services.join(", ")}.`,
-    expert: `Saga ${trip} is over, and leaves a booking at ${services.join(", ")} that nobody will use or cancel.`,
+    eli5: `The trip is off, but it’s still booked at ${services.join(", ")}.`,
+    expert: `Saga ${trip} ended with a booking at ${services.join(", ")} that will never be used or canceled.`,
   }),
   incomplete: (trip: string, services: readonly string[]) => ({
-    eli5: `Trip ${trip} is said to be ready, but nothing is booked at ${services.join(", ")}.`,
-    expert: `Saga ${trip} has completed without a booking at ${services.join(", ")}.`,
+    eli5: `The agent says that the trip is ready, but nothing is booked at ${services.join(", ")}.`,
+    expert: `Saga ${trip} completed without a booking at ${services.join(", ")}.`,
   }),
   twice: (trip: string, service: string) => ({
-    eli5: `${service} has booked two places for trip ${trip}.`,
-    expert: `${service} has carried out its step of ${trip} twice.`,
+    eli5: `${service} booked the same trip twice.`,
+    expert: `${service} ran its step of ${trip} twice.`,
   }),
   seen: (refused: string, holder: string, service: string) => ({
-    eli5: `Trip ${refused} was turned away because of trip ${holder}, which is now off.`,
-    expert: `${service} refused ${refused} because of a booking of ${holder}, which has now been compensated.`,
+    eli5: `One traveler was turned away because of a trip that never happened.`,
+    expert: `${service} refused ${refused} because of a booking for ${holder} that was later compensated.`,
   }),
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: "compensate",
     label: "compensate",
-    eli5: "If the trip is off, cancel everything that you have booked for it.",
+    eli5: "If the trip is off, cancel everything that you booked for it.",
     expert:
-      "When a step fails, the orchestrator runs the compensations of the earlier steps, in reverse order. Off: it only reports the failure, and the earlier bookings stay.",
+      "When a step fails, the orchestrator runs the compensations of the earlier steps, in reverse order. When this is off, it only reports the failure, and the earlier bookings stay.",
     source: SAGAS,
     realWorld:
-      "It is the guarantee of the 1987 paper: either all transactions of a saga complete, or compensating transactions amend the partial execution.",
+      "This is the guarantee in the 1987 paper: either all transactions of a saga complete, or compensating transactions amend the partial execution.",
   },
   {
     id: "durable-orchestrator",
     label: "durable orchestrator",
-    eli5: "Write down whom you are phoning, so that you can go on after a nap.",
+    eli5: "Write down who you’re calling, so you can pick up there after a nap.",
     expert:
-      "The orchestrator writes the saga’s state to disk before each message. Off: a crash makes it forget the saga, and nobody completes or compensates it.",
+      "The orchestrator writes the saga’s state to disk before each message. When this is off, a crash makes it forget the saga, which is never completed or compensated.",
     source: SAGAS,
     realWorld:
-      "Workflow engines such as Temporal are built around it: they persist the result of each step, and resume the workflow from there.",
+      "Workflow engines such as Temporal are built on this idea. They persist the result of each step and resume the workflow from there.",
   },
   {
     id: "idempotent-steps",
     label: "idempotent steps",
-    eli5: "If you are asked twice about the same trip, do not book twice.",
+    eli5: "If someone asks twice about the same trip, don’t book it twice.",
     expert:
-      "A service remembers its answer for each trip, and repeats it. Off: a step that is sent again, after a lost answer or a restart, books again.",
+      "A service remembers its answer for each trip and repeats it. When this is off, a step that’s resent after a lost reply or a restart books again.",
     source: SEATA,
     realWorld:
-      "Temporal’s documentation recommends it, because the engine retries the steps of a workflow.",
+      "Temporal’s documentation recommends idempotent steps because the engine retries them.",
   },
   {
     id: "remember-cancel",
     label: "remember cancellations",
-    eli5: "If you hear that a trip is off, do not book it later, even if a late call asks you to.",
+    eli5: "If you hear that a trip is off, don’t book it later, even if a late call asks you to.",
     expert:
-      "A service ignores a step whose compensation it has seen. Off: a step that is overtaken by its compensation books a place that nobody cancels.",
+      "A service ignores a step whose compensation it has seen. When this is off, a step that arrives after its compensation makes a booking that’s never canceled.",
     source: SEATA,
     realWorld:
-      "Apache ServiceComb Saga had such a report (issue 346): a slow hotel booking timed out, its compensation ran first, and the booking stayed confirmed.",
+      "Apache ServiceComb Saga had this bug (issue 346): a slow hotel booking timed out, its compensation ran first, and the booking stayed confirmed.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 /** The services, in the order in which a trip books them. */
 export const SERVICES = [
@@ -192,7 +183,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "failures",
     label: "Step failure rate",
-    help: "How often a service refuses a booking, each by its own chance.",
+    help: "How often a service refuses a booking, independently of the other services.",
     values: ["10", "1", "0"].map((value) => ({ value, label: `${value}%` })),
     range: { min: "0", max: "100", unit: "%" },
   },
@@ -213,7 +204,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "seats",
     label: "Seats on the flight",
-    help: "With one seat, a trip that holds it keeps all others out.",
+    help: "With one seat, a trip that books it causes other trips to be refused.",
     atStart: true,
     values: [
       { value: "plenty", label: "Plenty" },

@@ -1,4 +1,4 @@
-/** How orchestrators, services and their messages show. */
+/** Describes how the orchestrators, the services, and their messages are drawn. */
 import {
   clientRenderer,
   clientStyle,
@@ -13,6 +13,7 @@ import {
   type MessageStyles,
   type NodeRenderer,
   type StateStyle,
+  type StoredRow,
   type Tone,
 } from "#sdk";
 import { logEvents } from "./text.ts";
@@ -20,23 +21,28 @@ import { nameOf, ORCHESTRATOR, SERVICE, type SagaMessage, type Trip } from "./me
 import type { Orchestrator, Saga } from "./orchestrator.ts";
 import type { Service, Stored } from "./service.ts";
 
+/** The values that color each answer. Consecutive integers always get different colors. */
+const INKS = { Cancelled: "0", Refused: "1", pending: "2", Booked: "5" };
+
 const style = (
   glyph: Glyph,
   tone: Tone,
   legend: string,
+  value?: string,
 ): MessageStyle<{ readonly trip: Trip }> => ({
   glyph,
   tone,
   legend,
   label: ({ trip }) => `${nameOf(trip)}: ${legend}`,
+  ...(value !== undefined && { varies: () => ({ value }) }),
 });
 
 const messages: MessageStyles<SagaMessage> = {
   Book: style("square", "leader", "book"),
-  Booked: style("circle", "follower", "booked"),
-  Refused: style("cross", "follower", "refused"),
-  Cancel: style("triangle", "candidate", "cancel"),
-  Cancelled: style("ring", "candidate", "cancelled"),
+  Booked: style("circle", "follower", "booked", INKS.Booked),
+  Refused: style("cross", "follower", "refused", INKS.Refused),
+  Cancel: style("triangle", "candidate", "cancel", INKS.Cancelled),
+  Cancelled: style("ring", "candidate", "canceled", INKS.Cancelled),
 };
 const message = createMessageRenderer(messages);
 
@@ -46,12 +52,12 @@ const orchestratorStyles = {
   forward: idle,
   backward: idle,
   idle,
-  booking: { ...idle, role: "books", ring: "patience" },
+  booking: { ...idle, role: "booking", ring: "timeout" },
   compensating: {
-    role: "cancels",
+    role: "compensating",
     tone: "candidate",
     shape: "square",
-    ring: "patience",
+    ring: "timeout",
     legend: "compensating",
   },
 } satisfies Record<string, StateStyle>;
@@ -60,24 +66,37 @@ const isOpen = ({ phase }: Saga): boolean => phase === "booking" || phase === "c
 const describeSaga = (saga: Saga): string =>
   isOpen(saga) ? `${saga.phase} step ${saga.step + 1}` : saga.phase;
 
-const orchestrator = createRenderer<Orchestrator, Pick<Orchestrator, "saga">>({
+function sagaRow({ phase, step }: Saga): StoredRow {
+  if (phase === "completed") return { value: INKS.Booked, text: phase };
+  if (phase === "failed") return { value: INKS.Refused, text: phase };
+  return phase === "booking"
+    ? { value: INKS.pending, text: `step ${step + 1}` }
+    : { value: INKS.Cancelled, text: `undo ${step + 1}` };
+}
+
+const orchestrator = createRenderer<Orchestrator, Pick<Orchestrator, "log">>({
   body: "server",
+  room: { rows: 1 },
   stateStyles: orchestratorStyles,
   logEvents,
   message,
   help: {
-    "saga log": "Where the latest saga stands. After a crash it goes on from here.",
-    attempts: "How often it has sent the message that it is waiting on.",
+    "saga log":
+      "The progress of the latest saga. After a crash, the orchestrator resumes from this point.",
+    attempts: "How many times the current message has been sent.",
   },
   view({ trip, saga, attempts, rules }) {
     if (!saga) return {};
-    const storage = rules["durable-orchestrator"] === false ? inMemory : onDisk;
+    const isDurable = rules["durable-orchestrator"] !== false;
+    const storage = isDurable ? onDisk : inMemory;
     return {
-      caption: `${nameOf(trip)}: ${describeSaga(saga)}`,
+      caption: `trip ${nameOf(trip)}${attempts > 1 ? `, try ${attempts}` : ""}`,
+      rows: [{ ...sagaRow(saga), pending: !isDurable }],
       fields: [...storage({ "saga log": describeSaga(saga) }), ...inMemory({ attempts })],
     };
   },
-  down: ({ saga }) => ({
+  down: ({ log: saga }) => ({
+    rows: saga ? [sagaRow(saga)] : [],
     cells:
       saga && isOpen(saga)
         ? [{ text: `step ${saga.step + 1}`, settled: false, title: describeSaga(saga) }]
@@ -91,19 +110,26 @@ const serviceStyles = {
   soldOut: { role: "sold out", tone: "follower", shape: "dashed", legend: "sold out" },
 } satisfies Record<string, StateStyle>;
 
-/** A cell for each place that one of the latest trips holds. */
+const ANSWERS = { Booked: "booked", Refused: "refused", Cancelled: "canceled" };
+
+/** Shows what the service did for each orchestrator's latest trip. */
 function stored({ booked = 0, trips = {} }: Partial<Stored>) {
   const latest = Object.entries(trips).map(([letter, done]) => ({
     ...done,
     name: nameOf({ letter, number: done.number }),
   }));
-  const remembers = latest.map(({ name, answer }) => `${name} ${answer.toLowerCase()}`).join(", ");
+  const remembers = latest.map(({ name, answer }) => `${name} ${ANSWERS[answer]}`).join(", ");
   return {
+    rows: latest.map(({ name, answer, held }): StoredRow => ({
+      value: INKS[answer],
+      text: held > 1 ? `${name} × ${held}` : `${name} ${ANSWERS[answer]}`,
+      conflict: held > 1,
+    })),
     cells: latest.flatMap(({ name, held }) =>
       Array.from({ length: held }, (): Cell => ({
         text: name,
         settled: true,
-        title: `a place for trip ${name}`,
+        title: `a booking for trip ${name}`,
         ...(held > 1 && { conflict: true }),
       })),
     ),
@@ -113,19 +139,24 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>) {
 
 const service = createRenderer<Service, Stored>({
   body: "database",
+  room: { rows: 2 },
   stateStyles: serviceStyles,
   logEvents,
   message,
   help: {
-    booked: "Places that all trips hold together.",
-    remembers: "What it has done for each orchestrator’s latest trip.",
+    booked: "The total number of bookings.",
+    remembers: "What the service did for each orchestrator’s latest trip.",
   },
-  view(here) {
-    const { booked, places, step } = here;
+  view(context, stateName) {
+    const { booked, places, step } = context;
     return {
-      ...stored(here),
+      ...stored(context),
       badge: { text: String(step), title: `step ${step}` },
       caption: places === null ? `${booked} booked` : `${booked} of ${places} booked`,
+      ...(stateName === "soldOut" && {
+        severity: "warning",
+        ...(places === null && { caption: "sold out" }),
+      }),
     };
   },
   down: stored,
@@ -134,10 +165,16 @@ const service = createRenderer<Service, Stored>({
 export const renderers: Readonly<Record<string, NodeRenderer>> = {
   [ORCHESTRATOR]: orchestrator,
   [SERVICE]: service,
-  client: clientRenderer(message),
+  client: {
+    ...clientRenderer(message),
+    answer: ({ outcome }) => ({
+      ...(outcome !== "unknown" && { text: outcome === "ok" ? "Trip booked" : "No trip" }),
+      note: undefined,
+    }),
+  },
 };
 
 export const legend = createLegend(
-  [orchestratorStyles, serviceStyles, { clientLook: clientStyle }],
+  [orchestratorStyles, serviceStyles, { client: clientStyle }],
   messages,
 );
