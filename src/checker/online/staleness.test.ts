@@ -67,6 +67,15 @@ test("a read isn't stale unless the newer value was acknowledged before it began
   ).toBe(0);
 });
 
+test("a read that begins as the same client's write returns must see that write", () => {
+  const writes: Row[] = [
+    ["c1", write(1), 1, 2],
+    ["c1", write(2), 3, 4],
+  ];
+  expect(watch(...writes, ["c1", read, 4, 6, 1]).count).toBe(1);
+  expect(watch(...writes, ["c2", read, 4, 6, 1]).count).toBe(0);
+});
+
 test("writing an old value again doesn't make its earlier acknowledgment newer", () => {
   const seen = watch(
     ["c1", write("Zoo"), 1, 2],

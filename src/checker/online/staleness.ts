@@ -158,9 +158,12 @@ function recordReturn(state: Staleness, op: Return): Staleness {
     written,
   });
   if (op.f !== "read") return next;
+  // A client can begin a queued read at the instant that its previous operation returns.
+  const isEarlier = ({ at, client }: Observation) =>
+    at < op.began || (at === op.began && client === op.client);
   const newer = history.observed.findLast(
     (candidate) =>
-      candidate.at < op.began && observed.every((one) => isNewer(candidate, one, history)),
+      isEarlier(candidate) && observed.every((one) => isNewer(candidate, one, history)),
   );
   if (newer === undefined) return next;
   const stale: Stale = {
