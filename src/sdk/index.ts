@@ -118,6 +118,7 @@ export {
   writeThenRead,
   type DataWorkload,
 } from "./clients/workload.ts";
+export { placeAt, withPlace } from "./clients/places.ts";
 export {
   retryStyle,
   queueDecorations,

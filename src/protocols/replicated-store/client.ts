@@ -18,6 +18,7 @@ import {
   timeoutOutcome,
   type Behavior,
   type ClosedLoop,
+  placeAt,
   type CompletedOperation,
   type ManualRequest,
   type Micros,
@@ -32,7 +33,6 @@ import {
   type Received,
 } from "#sdk";
 import type { ClientMessage, Reply } from "./messages.ts";
-import { placeAt } from "./places.ts";
 import type { logEvents } from "./text.ts";
 
 export interface StoreClientConfig extends ThinkTime {

@@ -1,3 +1,5 @@
+import type { NodeId, Operation } from "../../sim/behavior.ts";
+
 /** The values that clients write by themselves. They're short enough to fit inside a replica on a phone. */
 const PLACES = `Park Zoo Lake Cafe Gym Pier Mall Farm Pool Rink Hill Barn Cave Dock Fair Pond
   Camp Deli Inn Bay Dam Fort Mill Yard Spa Club Bank Cove Port Hall Lawn Shop
@@ -8,4 +10,14 @@ const PLACES = `Park Zoo Lake Cafe Gym Pier Mall Farm Pool Rink Hill Barn Cave D
 export function placeAt(index: number): string {
   const round = Math.floor(index / PLACES.length);
   return `${PLACES[index % PLACES.length]}${round === 0 ? "" : round + 1}`;
+}
+
+/**
+ * Gives a write a place as its value, and returns any other operation unchanged. The place is unique for each operation
+ * `number` of the clients c1, c2, and c3. The first ones are cities that the lessons' scripts don't use.
+ */
+export function withPlace(operation: Operation, number: number, client: NodeId): Operation {
+  if (operation.f !== "write") return operation;
+  const offset = PLACES.indexOf("Bern") + Number(client.slice(1)) - 1;
+  return { ...operation, value: placeAt(offset + 3 * (number - 1)) };
 }
