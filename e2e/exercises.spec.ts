@@ -9,7 +9,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.2");
-  await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
+  await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
   await page.keyboard.press("Space");
   await reader.button("Try it").click();
   await expect(reader.button("Play")).toBeVisible();
@@ -17,7 +17,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await lab.goTo(1.25);
   await page.evaluate(() => window.netsplit.do("cut n1-n2"));
   await lab.goTo(60);
-  await expect(reader.caption).toContainText("Oslo had already reached n2.");
+  await expect(reader.caption).toContainText("Oslo had already reached B.");
 
   await reader.button("Rewind").click();
   await expect.poll(async () => (await lab.state()).time).toBe(1_150_000);
@@ -116,7 +116,7 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
 test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum?scene=2.3");
-  await reader.waitForBeat("n1 and n2 confirmed Oslo. n3 and n2 answered the read.");
+  await reader.waitForBeat("A and B stored the write. B and C answered the read.");
   await page.keyboard.press("t");
   await expect(page.getByRole("group", { name: "Tools" })).toBeFocused();
   for (const key of ["ArrowRight", "Space"]) await page.keyboard.press(key);

@@ -99,7 +99,7 @@ test("the steps in the teaching notes play in order to the end of the lesson", a
   await page.goto("./#/quorum/sheet");
   await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
   await page.getByRole("link", { name: "Present these steps" }).click();
-  await reader.waitForBeat("n1 stores Oslo and sends it to n2 and n3.");
+  await reader.waitForBeat("Replica A stores Oslo and sends it to B and C.");
   await page.goto(`${page.url()}&scene=5.3&caption.7.1=Look+at+n4`);
   await expect(page).toHaveURL(/\?scene=5\.3&present=1/);
   await page.keyboard.press("F5");
@@ -137,6 +137,8 @@ test("clicks that are still queued when the presentation ends don't affect the n
   await present(new Lab(page), "quorum");
   for (let clicks = 0; clicks < 9; clicks++) await page.keyboard.press("PageDown");
   await page.goto("./#/quorum?scene=2.2");
-  const { time } = await reader.waitForBeat("n2 answers Oslo, which is newer. So c2 gets Oslo.");
+  const { time } = await reader.waitForBeat(
+    "B responds with Oslo, which is newer, so Bob gets Oslo.",
+  );
   expect(time).toBe(1_900_000);
 });

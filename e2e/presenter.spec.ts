@@ -200,7 +200,7 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=1.2");
-  await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
+  await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
   const before = (await reader.caption.boundingBox())!;
   await page.keyboard.press("f");
   await expect(page.getByRole("banner")).toHaveCount(0);
@@ -218,7 +218,7 @@ test("when presenting a lesson, a clicker advances it, questions are large, and 
   await page.keyboard.press("PageDown");
   await expect(black).toHaveCount(0);
   await page.keyboard.press("PageDown");
-  await reader.waitForBeat("c2 asks n3, the only replica that still has Rome.");
+  await reader.waitForBeat("Bob reads from C, the only replica that still has Rome.");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("banner")).toHaveCount(0);
   await page.keyboard.press("f");

@@ -16,7 +16,7 @@ for (const size of [
     await page.setViewportSize(size);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("./#/quorum?scene=1.2");
-    await reader.waitForBeat("c1 is told “done”. n3 does not have Oslo yet.");
+    await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(wide).toBeLessThanOrEqual(0);
     const next = (await reader.button("Next").boundingBox())!;
@@ -30,7 +30,7 @@ for (const size of [
     await reader.button("Next").tap();
     await reader.button("Show answer").tap();
     await reader.button("Try it").tap();
-    await expect(reader.text).toContainText("Another two");
+    await expect(reader.text).toContainText("Cut one link so that Alice’s write succeeds");
     await lab.link("n1", "n2").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();

@@ -1,4 +1,4 @@
-/** What a client was told is kept is kept: on W disks, once, whatever crashes. */
+/** Tests that an acknowledged write is on W disks and is applied only once, even with crashes. */
 import { expect, test } from "vitest";
 import { SECOND, type Tag, type World } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -22,7 +22,7 @@ function answers(run: Run): unknown[] {
     .flatMap(({ type, data }) => (type === "return" ? [data.value ?? data.outcome] : []));
 }
 
-/** On how many disks a write of x is, or something newer; what is kept for another node counts in a sloppy quorum alone. */
+/** Counts the disks that hold this write of x or a newer one. Hints count only in a sloppy quorum. */
 function disksWith(world: World, { tag, strict }: { tag: Tag; strict: boolean }): number {
   return replicasOf(world).filter(({ disk }) => {
     const { copies = {}, hints = {} } = disk as DynamoDisk;
@@ -51,15 +51,15 @@ test("a write that its coordinator stores late is on W disks before it is acknow
   expect(run.world.results[0]).toEqual({ verdict: "holds" });
 });
 
-test("an acknowledged write that a fast clock’s older one replaces is missed, and nobody had promised that it stays", () => {
+test("a write that's lost to a fast clock is reported as outside the model", () => {
   const { opens } = scenario.presets.find(({ id }) => id === "fast-clock") as SetupPreset;
   const run = played(8, ...opens);
-  expect(answers(run)).toEqual(["A", "B", "A"]);
+  expect(answers(run)).toEqual(["Oslo", "Lima", "Oslo"]);
   const [overlap, stays] = run.world.results;
   expect(overlap).toEqual({ verdict: "holds" });
   expect(stays).toMatchObject({
     verdict: "unknown",
-    expert: expect.stringContaining("missed B"),
+    expert: expect.stringContaining("missed Lima"),
     eli5: expect.stringContaining("n2’s clock was set wrong at"),
   });
 });
@@ -70,7 +70,7 @@ test.each([
   "set asks few; set n 5; set w 3",
   "set asks few; rule strict-quorum off",
   "set w 3; rule strict-quorum off",
-])("whichever nodes are asked or silent, W disks have it: %s", (settings) => {
+])("an acknowledged write is on W disks, whichever replicas respond: %s", (settings) => {
   for (let seed = 1; seed <= 30; seed++) {
     const run = played(
       0.9,
@@ -88,7 +88,7 @@ test.each([
   }
 });
 
-test("a copy of a request that comes after its coordinator has crashed is not done a second time", () => {
+test("a duplicate request that arrives after its coordinator restarts isn't executed again", () => {
   const run = played(
     9,
     "seed 4",

@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "partial quorum",
     also: ["N, R, W", "partial quorums"],
     about: TOPIC,
-    eli5: "So few are asked, and so few must write, that the ones may have nobody in common with the others.",
+    eli5: "You tell so few friends, and ask so few, that nobody you ask might have heard the news.",
     expert:
-      "Read and write quorums of sizes R and W out of N with R + W ≤ N: they need not intersect, and a read may miss the last write. How often can be worked out (Bailis et al. 2012).",
+      "Read and write quorums with R + W ≤ N. They might not overlap, so a read can miss the last write, with a probability that can be calculated (Bailis et al. 2012).",
     related: ["quorum-intersection", "sloppy-quorum", "pbs"],
   },
   {
@@ -18,27 +18,27 @@ export const terms: readonly Term[] = [
     term: "quorum intersection",
     also: ["R + W > N"],
     about: TOPIC,
-    eli5: "If many have written and many are asked, somebody is among both, and knows.",
+    eli5: "If you tell enough friends and ask enough friends, someone you ask has heard the news.",
     expert:
-      "Any set of R and any set of W out of the same N share a member when R + W > N (Gifford 1979, with votes). A read then meets every write that was acknowledged before it began. That it also returns the last of them takes versions in the right order: with timestamps, clocks that agree.",
+      "If R + W > N, any R replicas and any W of the same N have one in common (Gifford 1979), so a read reaches a replica that got each earlier acknowledged write. Returning the last write also requires correctly ordered versions, which for timestamps means synchronized clocks.",
     related: ["partial-quorum", "regular-register"],
   },
   {
     id: "sloppy-quorum",
     term: "sloppy quorum",
     about: TOPIC,
-    eli5: "If the right friend is not in, the neighbour counts, too.",
+    eli5: "If your friend isn’t home, you leave the message with a neighbor.",
     expert:
-      "The first N healthy nodes of the preference list count, instead of its first N (DeCandia 2007 §4.6). More operations succeed; quorums no longer come from the same N nodes, so they may miss each other whatever R and W are.",
+      "A quorum taken from the first N healthy nodes of the preference list, even if they aren’t the key’s replicas (DeCandia 2007 §4.6). More operations succeed, but R + W > N no longer guarantees an overlap.",
     related: ["hinted-handoff", "quorum-intersection", "preference-list"],
   },
   {
     id: "read-repair",
     term: "read repair",
     about: TOPIC,
-    eli5: "A friend who showed an old page gets the new one.",
+    eli5: "When a friend tells you old news, you tell them the new news.",
     expert:
-      "A coordinator that gets different versions sends the newest to the replicas that answered with an older one. After the client’s answer (Dynamo), or before it (Cassandra’s blocking read repair, which makes quorum reads monotonic).",
+      "When replicas respond with different versions, the coordinator sends the newest to the stale ones. Dynamo does this after it responds to the client. Cassandra does it first, which makes quorum reads monotonic.",
     related: ["hinted-handoff", "regular-register", "write-back"],
   },
   {
@@ -46,18 +46,18 @@ export const terms: readonly Term[] = [
     term: "preference list",
     also: ["coordinator of a key"],
     about: TOPIC,
-    eli5: "The order of doors at which one knocks for a thing.",
+    eli5: "The list of who to call first, second, and third.",
     expert:
-      "The nodes met by walking the ring from a key’s hash. The first N keep the key, and any of them may coordinate an operation on it (DeCandia 2007 §4.3, §4.5).",
+      "The nodes in ring order, starting from a key’s hash. The first N store the key, and any of them can coordinate a request for it (DeCandia 2007 §4.3, §4.5).",
     related: ["sloppy-quorum"],
   },
   {
     id: "regular-register",
     term: "regular register",
     about: TOPIC,
-    eli5: "While somebody is writing, one may be told the new and the next the old. After that everybody is told the new.",
+    eli5: "While a note is being changed, you might hear the new words or the old ones. Afterward, everyone hears the new ones.",
     expert:
-      "A read returns the last write that had ended before it began, or one that overlaps it (Lamport 1986). Two reads during one write may go backwards, which an atomic (linearizable) register forbids.",
+      "A register in which a read returns the last completed write or a concurrent one (Lamport 1986). During a write, one read can return the new value and a later read the old one, which an atomic (linearizable) register forbids.",
     related: ["quorum-intersection", "new-old-inversion", "linearizability"],
   },
   {
@@ -65,9 +65,9 @@ export const terms: readonly Term[] = [
     term: "probabilistically bounded staleness",
     also: ["PBS", "WARS"],
     about: TOPIC,
-    eli5: "Working out how likely an old answer is, and how old.",
+    eli5: "Figuring out how often you’ll get an old answer, and how old it will be.",
     expert:
-      "Bounds on the staleness of partial quorums in expectation: k-staleness, by versions, in closed form; t-visibility, by time, from the latencies of write, acknowledgement, read and response (WARS) by Monte Carlo (Bailis et al. 2012).",
+      "Probabilistic bounds on how stale a partial quorum’s reads are. Staleness in versions (k-staleness) has a closed form. Staleness in time (t-visibility) is simulated from the write, acknowledgment, read, and response (WARS) latencies (Bailis et al. 2012).",
     related: ["partial-quorum", "stale-read"],
   },
 ];

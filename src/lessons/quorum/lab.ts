@@ -1,14 +1,18 @@
-import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You tell a few friends where you live, and your aunt asks a few of them. If she asks enough friends, one of them has your new address.",
+    five: "The animals keep addresses on notes. You tell a few animals when you move, and your friends ask a few. If they ask enough, one will have your new address.",
     student:
       "Each key is stored on N of the nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
   },
   mainSetting: { parameter: "r" },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x Oslo", "read x", "write x Paris", "read x"],
+    c2: ["write x Lima", "read x", "write x Cairo", "read x"],
+    c3: ["write x Rome", "read x", "write x Tokyo", "read x"],
+  },
   window: 3 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -19,40 +23,50 @@ export const lab: LabGuide = {
     {
       settings: { "strict-quorum": "off" },
       text: {
-        five: "If the usual friends don’t pick up, their neighbors take the message. Your aunt might ask friends who never heard it.",
+        five: "If the usual animals don’t pick up, their neighbors take a message. Ben might ask animals who never heard it.",
         student:
           "With a [sloppy quorum](term:sloppy-quorum), other nodes stand in for unreachable replicas. More requests can succeed, but a read and a write no longer have to share a node.",
+        expert:
+          "A [sloppy quorum](term:sloppy-quorum) takes stand-ins from the preference list after 0.6 s. An acknowledged write is on W disks, but a read can miss it until [hinted handoff](term:hinted-handoff) finishes.",
       },
     },
     {
       down: "replica",
       text: {
-        five: "You don’t need every friend, just enough of them. If you call one who’s asleep, that call goes unanswered.",
+        five: "The kids don’t need every animal, just enough of them. But if they call one who’s asleep, nobody picks up.",
         student:
           "A read needs R of the key’s N replicas, and a write needs W. A request also fails if it’s sent to a crashed node, because clients don’t retry.",
+        expert:
+          "Reads tolerate N − R crashed replicas, and writes tolerate N − W. Coordinators keep hints for a crashed replica. Clients don’t retry, because a repeated write would get a new timestamp.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "The friend you call has to reach enough other friends. If too many phone lines are cut, that friend gives up.",
+        five: "The animal you call has to reach enough other animals. If too many phone lines are down, that animal gives up.",
         student:
           "The node that coordinates a request must reach R of the key’s replicas for a read, or W for a write. Otherwise the request times out.",
+        expert:
+          "A coordinator gives up after 1.5 s without a quorum. A write that times out isn’t rolled back, so [read repair](term:read-repair) or a hint can still spread it.",
       },
     },
     {
       settings: { r: "1" },
       text: {
-        five: "Your aunt believes the first friend who answers. That’s quick, but that friend might have your old address.",
+        five: "The kids believe the first animal who answers. That’s quick, but that animal might have an old address.",
         student:
           "With R = 1, a read returns the first response. Unless W = N, that replica might have missed the latest write, which causes a [stale read](term:stale-read).",
+        expert:
+          "With R = 1, a coordinator that’s a replica can respond from its own disk. Unless W = N, that’s a [partial quorum](term:partial-quorum), and staleness has only a probabilistic bound.",
       },
     },
     {
       text: {
-        five: "Your aunt waits for several friends and believes the newest note. Asking more friends is safer, but it takes longer.",
+        five: "The kids wait for a few animals and believe the newest note. Asking more animals is safer, but it takes longer.",
         student:
           "A read waits for R responses and returns the newest value. A larger R makes stale reads less likely, but the read has to wait for slower replicas.",
+        expert:
+          "A read returns the highest timestamp among the first R responses. R + W > N guarantees an overlap with every acknowledged write, but not [linearizability](term:linearizability).",
       },
     },
   ],
@@ -60,14 +74,14 @@ export const lab: LabGuide = {
     {
       done: "crash n3",
       text: {
-        five: "Click n3 to put that friend to sleep. Are there still enough friends?",
+        five: "Click n3 to start a nap. Are enough animals still awake?",
         student: "Click n3 to crash it. Can the remaining replicas still form quorums?",
       },
     },
     {
       done: "set r 3",
       text: {
-        five: "Set the read quorum to 3 while n3 sleeps. Does your aunt get an answer?",
+        five: "Set the read quorum to 3 while n3 sleeps. Does Ben get an answer?",
         student: "With n3 down, set R to 3. Which requests fail now?",
       },
     },

@@ -5,7 +5,7 @@ import { scenario } from "./scenario.ts";
 
 const FAULT_DURATION = 4 * SECOND;
 
-/** N, R, W and whom coordinators ask; every second one promises that quorums meet. */
+/** The settings that the seeds cycle through, with both overlapping and partial quorums. */
 const QUORUMS: readonly Settings["parameters"][] = [
   { n: "3", r: "2", w: "2" },
   { n: "3", r: "1", w: "1" },

@@ -1,6 +1,6 @@
 /**
- * What the lesson measures beside what PBS publishes (Bailis et al. 2012): staleness by versions against the closed form of §3.1, which holds where
- * quorums do not expand and is a bound where they do, and by time against the WARS model of §4, for the lesson's own latencies.
+ * Compares measured staleness with PBS (Bailis et al. 2012). The closed form of §3.1 is exact if quorums don't expand,
+ * and an upper bound otherwise. The WARS model of §4 uses this lesson's latencies.
  */
 import { describe, expect, test } from "vitest";
 import { kStaleness, SECOND, type Plot, type Settings } from "#sdk";
@@ -18,7 +18,7 @@ interface Measured {
   readonly plots: readonly Plot[];
 }
 
-/** Several undisturbed runs, counted together. */
+/** Adds up the measurements of several runs without faults. */
 function measure(parameters: Settings["parameters"], rules: Settings["rules"] = {}): Measured {
   const index = scenario.metrics.findIndex(({ id }) => id === staleness.id);
   const add = (a: Staleness["delays"], b: Staleness["delays"]) =>
@@ -37,7 +37,7 @@ function measure(parameters: Settings["parameters"], rules: Settings["rules"] = 
   return sum!;
 }
 
-/** So far may a share of so many lie from its expectation: four standard errors, and the prediction's own. */
+/** Returns the tolerance for a ratio of `of` samples: four standard errors, plus the prediction's own error. */
 function margin(expected: number, of: number): number {
   return 4 * Math.sqrt((expected * (1 - expected)) / of) + 0.02;
 }
@@ -47,7 +47,7 @@ describe("by versions", () => {
     ["1", "1"],
     ["2", "1"],
     ["1", "2"],
-  ])("R = %s, W = %s drawn at random, and nobody repairs: the closed form", (r, w) => {
+  ])("R = %s, W = %s with random quorums and no repair matches the closed form", (r, w) => {
     const { versions } = measure(
       { n: "3", r, w, asks: "few" },
       { "read-repair": false, "hinted-handoff": false },
@@ -61,7 +61,7 @@ describe("by versions", () => {
   test.each([
     ["1", "1"],
     ["2", "2"],
-  ])("R = %s, W = %s where all N are asked: no more than the closed form", (r, w) => {
+  ])("R = %s, W = %s with all N contacted stays below the closed form", (r, w) => {
     const { versions } = measure({ n: "3", r, w });
     for (const [i, { hits, of }] of versions.entries()) {
       const bound = kStaleness({ n: 3, r: Number(r), w: Number(w) }, i + 1);
@@ -70,7 +70,7 @@ describe("by versions", () => {
   });
 });
 
-describe("by time, where all N are asked", () => {
+describe("by time, with all N contacted", () => {
   test.each([
     ["1", "1"],
     ["1", "2"],
@@ -80,7 +80,7 @@ describe("by time, where all N are asked", () => {
     const predicted = new Map(
       plots[0]!.series.find(({ id }) => id === "wars")!.points.map(([x, y]) => [x, y / 100]),
     );
-    // Where fewer were counted, a share says nothing.
+    // Bins with few samples are too noisy to compare.
     const counted = [...delays.entries()].filter(([, { of }]) => of >= 20);
     expect(counted.length).toBeGreaterThan(5);
     for (const [i, { hits, of }] of counted) {

@@ -1,6 +1,6 @@
 /**
- * Quorums: nodes on a ring, of which N keep each key, and three clients. R and W are turned while the run goes on, and what a read misses is
- * measured beside what PBS predicts.
+ * Three clients use a ring of servers that stores each key on N of them. R and W can change during a run, and the
+ * metrics compare stale reads with the predictions of PBS.
  */
 import {
   assuming,
@@ -37,12 +37,12 @@ import {
 } from "#sdk";
 import { dynamoClient, type DynamoClientConfig } from "../../protocols/dynamo/client.ts";
 import { dynamoInvariants } from "../../protocols/dynamo/invariants.ts";
-import { dynamoRenderers, validateQuorums } from "../../protocols/dynamo/lesson.ts";
+import { validateQuorums } from "../../protocols/dynamo/settings.ts";
 import { dynamoNode } from "../../protocols/dynamo/machine.ts";
 import { quorums } from "../../protocols/dynamo/figure.ts";
 import { staleness } from "../../protocols/dynamo/metrics.ts";
 import { quorumsOf, STRICT_QUORUM, type DynamoConfig } from "../../protocols/dynamo/state.ts";
-import { dynamoLegend } from "../../protocols/dynamo/view.ts";
+import { dynamoLegend, dynamoRenderers } from "../../protocols/dynamo/view.ts";
 import {
   homeIn,
   REPLICA,
@@ -55,7 +55,7 @@ import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 import { isolatedWrite, isolatedWriteThenRead, bothWrite, split, threeWrites } from "./presets.ts";
 
-/** So long after the last fault and the last write copies are the same. */
+/** The time that replicas have to converge after the last fault and the last write. */
 const CONVERGED_WITHIN = 6 * SECOND;
 
 const KEYS = ["x", "y"];
@@ -72,7 +72,7 @@ const client: Omit<DynamoClientConfig, "ring"> = {
   reads: 0.6,
   thinkLow: 150 * MILLISECOND,
   thinkHigh: 700 * MILLISECOND,
-  // It never asks twice.
+  // This is longer than the timeout, so the client never retries.
   attempt: 60 * SECOND,
   timeout: 2_200 * MILLISECOND,
   retry: 200 * MILLISECOND,
@@ -88,6 +88,21 @@ const LAYOUT_OF_FIVE: Readonly<Record<NodeId, Position>> = {
   c2: { x: 0.9, y: 0.14 },
   c3: { x: 0.91, y: 0.8 },
 };
+
+const PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0, y: 0 },
+  c2: { x: 1, y: 0 },
+  n1: { x: 0.5, y: 0.25 },
+  n5: { x: 0, y: 0.45 },
+  n2: { x: 1, y: 0.45 },
+  n4: { x: 0.2, y: 0.78 },
+  n3: { x: 0.8, y: 0.78 },
+  c3: { x: 0.5, y: 1 },
+};
+
+/** Assigns a space-separated list of names to n1, n2, and so on. */
+const serverNames = (names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`n${i + 1}`, name]));
 
 function variantOf({ servers = "5" }: Choices) {
   const count = numberOf(servers);
@@ -159,18 +174,30 @@ const presets = definePresets(presetTexts, {
     "set workload off",
     "at 500ms clock n2 +3s",
     "at 900ms cut n2-n3",
-    "at 1s client c1 write x A",
+    "at 1s client c1 write x Oslo",
     "at 2s heal",
-    "at 2s client c2 write x B",
+    "at 2s client c2 write x Lima",
     "at 4s client c3 read x",
   ],
 });
 
 export const scenario = lesson({
   id: "quorum",
-  version: 2,
+  version: 3,
   ...variantOf({}),
   variant: variantOf,
+  names: { c1: "Alice", c2: "Bob", c3: "Carol", ...serverNames("A B C D E F G H I") },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    c3: "Zoe",
+    ...serverNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
+    partition: "storm",
+    write: "tell",
+    read: "ask",
+    quorum: "group",
+  },
+  portrait: PORTRAIT,
   links: serviceLinks([30 * MILLISECOND, 240 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
   parameters,
   validateSettings: validateQuorums,
@@ -189,7 +216,7 @@ export const scenario = lesson({
       timersFire(CONVERGED_WITHIN),
     ),
     linearizable({
-      // Overlapping quorums alone do not give it: a read during a write may be newer than the next one.
+      // Overlapping quorums don't guarantee this: during a write, one read can return a newer value than the next.
       invariant: () => null,
       present: valuesPresent,
     }),

@@ -2,42 +2,38 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { HINTED_HANDOFF, READ_REPAIR, STRICT_QUORUM } from "../../protocols/dynamo/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: READ_REPAIR,
     label: "read repair",
-    eli5: "A friend who showed somebody an old page is given the new one. Without it the old page stays in the notebook until somebody brings the slip.",
+    eli5: "An animal who reads out an old address is told the new one. Without this, the old note stays until someone delivers the missed message.",
     expert:
-      "A coordinator sends the version that a read returns to every node of the key’s home that answered it with an older one, also to those who answer late. Off: a stale replica stays stale although a read has seen that it is.",
+      "The coordinator sends a read’s result to every replica that responded with an older version, even if it responded late. Off: a read leaves stale replicas as they are.",
     source: "DeCandia 2007 §5",
     realWorld:
-      "Cassandra waits for this repair before it answers, so that two quorum reads in a row do not go back; since 4.0 a table may turn it off (CASSANDRA-14635). Here, as in Dynamo, the client is answered first.",
+      "Cassandra finishes the repair before it responds, which makes quorum reads monotonic. Since 4.0, a table can turn that off (CASSANDRA-14635). This lab responds first, as Dynamo does.",
   },
   {
     id: HINTED_HANDOFF,
     label: "hinted handoff",
-    eli5: "What a friend has missed is kept in a pocket and brought over later. Without it the slip stays in the pocket for ever.",
+    eli5: "If an animal misses a call, someone takes a message and passes it along later. Without this, the message is never delivered.",
     expert:
-      "A version that a node of the key’s home has not acknowledged is kept for it on disk and sent to it every 1.5 s until it is. Off: hints stay where they are, and replicas that nobody reads from do not converge.",
+      "A write that a replica hasn’t acknowledged is saved as a hint and resent every 1.5 s. Off: hints are never delivered, so a key that nobody reads might not converge.",
     source: "DeCandia 2007 §4.6",
     realWorld:
-      "Cassandra’s documentation calls its hints best effort and no substitute for repair: for a node that is away longer than three hours, by default, no more are written.",
+      "Cassandra’s documentation says that hints are best effort and don’t replace repair. By default, it stops saving them once a node has been down for three hours.",
   },
   {
     id: STRICT_QUORUM,
     label: "strict quorum",
-    eli5: "Only the friends to whom a thing belongs count. Without it the neighbours count, too: more slips are kept, and the friends may not know of them.",
+    eli5: "Only the animals in charge of an address count. Without this, neighbors count too, so the news is easier to leave but harder to find.",
     expert:
-      "Only the first N of the preference list count towards R and W. Off, the quorum is sloppy: others stand in for those that are silent, so operations succeed on both sides of a partition, and R + W > N no longer makes a read and a write share a node.",
+      "Only the first N nodes of the preference list count toward R and W. Off: the quorum is sloppy, so other nodes stand in for unreachable replicas. Both sides of a partition can succeed, and R + W > N no longer guarantees an overlap.",
     source: "Gifford 1979; DeCandia 2007 §4.6",
     realWorld:
-      "Dynamo (2007) is sloppy on purpose: a cart that takes no item is worse than a stale one. In Riak a request may ask for strictness, by counting primary nodes alone (PR and PW); Cassandra counts the key’s own replicas and refuses without enough of them.",
+      "Dynamo (2007) is sloppy on purpose, because a cart that rejects an item is worse than a stale one. In Riak, a request can count only primary replicas (PR and PW). Cassandra counts only the key’s own replicas and fails without enough of them.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 function count(
   id: string,
@@ -64,38 +60,38 @@ export const parameters: readonly Parameter[] = [
   count(
     "r",
     "Read quorum (R)",
-    "How many answers a read waits for, from 1 to N. The newest of them is returned.",
-    [["2"], ["1", "The first to answer is believed."], ["3"], ["4"], ["5"]],
+    "How many responses a read waits for, from 1 to N. It returns the newest one.",
+    [["2"], ["1", "A read returns the first response."], ["3"], ["4"], ["5"]],
     false,
   ),
   count(
     "w",
     "Write quorum (W)",
-    "How many must have a write on disk before its client is told, from 1 to N. All N are sent it.",
-    [["2"], ["1", "The first to have it suffices."], ["3"], ["4"], ["5"]],
+    "How many replicas must store a write before it’s acknowledged, from 1 to N.",
+    [["2"], ["1", "One copy is enough."], ["3"], ["4"], ["5"]],
     false,
   ),
   count(
     "n",
     "Replicas (N)",
-    "How many nodes keep a key: the first of its preference list. No fewer than R and W, and no more than there are servers.",
-    [["3"], ["2"], ["1", "No copies: turn R and W down to 1 first."], ["4"], ["5"]],
+    "How many servers store each key. N must be at least R and W, and at most the number of servers.",
+    [["3"], ["2"], ["1", "A single copy. Set R and W to 1 first."], ["4"], ["5"]],
     true,
   ),
   {
     id: "asks",
     label: "Send requests to",
-    help: "To whom a read or a write is sent at first. If one of them is silent for 0.6 s, the coordinator asks all.",
+    help: "Which replicas get a request first. After 0.6 s without a quorum, the coordinator contacts the rest.",
     values: [
       {
         value: "all",
         label: "All N replicas",
-        help: "As Dynamo does: the others catch up by themselves, and R and W say only how many are waited for.",
+        help: "As in Dynamo, R and W only set how many responses the coordinator waits for.",
       },
       {
         value: "few",
         label: "Only R or W replicas",
-        help: "As many as have to answer, drawn at random: the quorums of PBS’s closed form. The rest hear of a write by repair or hint.",
+        help: "The replicas are chosen at random, as the PBS formula assumes. The rest get a write through read repair or a hint.",
       },
     ],
   },
@@ -110,36 +106,36 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, by preset ID. */
 export const presetTexts = {
   apart: {
     label: "Make n3 miss a write",
     key: "O",
-    help: "n1 and n2 do not hear n3 for two and a half seconds while x is written; another node keeps the write for those that missed it.",
+    help: "n3 is cut off from n1 and n2 for 2.5 s while x is written. The coordinator keeps a hint for each replica that it can’t reach.",
   },
   "apart-and-read": {
     label: "Read from a stale replica",
     key: "R",
-    help: "n3 misses a write of x, and all three clients ask for x before a hint can come home.",
+    help: "n3 misses a write, and all three clients read x before the hint is delivered.",
   },
   split: {
     label: "Partition x’s replicas",
     key: "S",
-    help: "n1 and c1 stay with the remaining nodes, and n2, n3, c2 and c3 are cut off: one of x’s home here, two there.",
+    help: "Cuts off n2, n3, c2, and c3 from the rest, which leaves one replica of x on c1’s side and two on the other.",
   },
   "split-and-write": {
     label: "Partition with a sloppy quorum",
     key: "N",
-    help: "The same split under a sloppy quorum: c1 writes x three times, and other nodes keep it for n2 and n3.",
+    help: "With the same partition and a sloppy quorum, c1 writes x three times. Other nodes hold hints for n2 and n3.",
   },
   "both-write": {
     label: "Concurrent writes",
     key: "W",
-    help: "c1 and c2 write x at the same moment; the later stamp stays.",
+    help: "c1 and c2 write x at the same time, and the later timestamp wins.",
   },
   "fast-clock": {
     label: "A fast clock",
     key: "K",
-    help: "n2’s clock is 3 s fast. It stamps c1’s write A; a second later c2 writes B, is told that it is kept, and B is gone for good.",
+    help: "n2’s clock is 3 s fast when it timestamps Oslo. A second later, c2 writes Lima, which is acknowledged and then lost.",
   },
 };

@@ -1,13 +1,14 @@
 /**
- * A client of the store: asks one of the nodes that a key belongs to, drawn at random, as behind a load balancer (DeCandia 2007 §4.5). It avoids
- * for a few operations a node that has not answered it or has found no quorum; when nobody of a key's home is left, it asks any other node. It never repeats a
- * request: another coordinator would do a write a second time, as something newer.
+ * A client sends each request to a random home replica of the key, as a load balancer would (DeCandia 2007 §4.5).
+ * After a coordinator fails, the client avoids it for a few operations, and uses any other node if no home replica is
+ * left. It never retries a request, because another coordinator would apply a write again with a newer timestamp.
  */
 import {
   defineClient,
   drawAgain,
   nextDataOperation,
   pick,
+  withPlace,
   type ClientConfig,
   type ClientContext,
   type NodeId,
@@ -19,12 +20,12 @@ import { homeOf } from "./ring.ts";
 export interface DynamoClientConfig extends ClientConfig {
   readonly ring: readonly NodeId[];
   readonly keys: readonly string[];
-  /** Share of reads in the workload, 0 to 1. */
+  /** The fraction of operations that are reads, from 0 to 1. */
   readonly reads: number;
 }
 
 interface ClientState {
-  /** Nodes that timed out or found no quorum, with the operation of which they heard last. */
+  /** For each node that timed out or missed its quorum, the number of the operation that failed. */
   readonly silent: Readonly<Record<NodeId, number>>;
 }
 
@@ -38,9 +39,9 @@ function choose(
 ): NodeId {
   const home = homeOf(key, config.ring, Number(parameters["n"]));
   const avoided = Math.max(AVOIDED, home.length);
-  const fit = (nodes: readonly NodeId[]) =>
+  const usable = (nodes: readonly NodeId[]) =>
     nodes.filter((node) => op - (silent[node] ?? -avoided) >= avoided);
-  const nodes = [fit(home), fit(config.ring), home].find((nodes) => nodes.length > 0)!;
+  const nodes = [usable(home), usable(config.ring), home].find((nodes) => nodes.length > 0)!;
   return pick(drawAgain(random, 5), nodes);
 }
 
@@ -48,11 +49,11 @@ const avoidTarget = ({ silent, target, op }: ClientContext & ClientState) => ({
   silent: { ...silent, [target]: op },
 });
 
-/** A client of the store. `config` of its node is {@link DynamoClientConfig}. */
+/** A client of the store. Its `config` is a {@link DynamoClientConfig}. */
 export const dynamoClient = defineClient<DynamoClientConfig, ClientState>({
   initialState: () => ({ silent: {} }),
   nextOperation: ({ id, op, config: { keys, reads } }, random) =>
-    nextDataOperation({ type: "data", keys, reads }, random, op + 1, id),
+    withPlace(nextDataOperation({ type: "data", keys, reads }, random, op + 1, id), op + 1, id),
   firstTarget: choose,
   onRejection: avoidTarget,
   onTimeout: avoidTarget,

@@ -1,4 +1,4 @@
-/** A coordinator’s operations, one at a time: whom it asks, who has answered, and whom it asks further. */
+/** The coordinator's bookkeeping for one operation: which nodes to contact, and which have responded. */
 import {
   between,
   drawAgain,
@@ -7,17 +7,16 @@ import {
   type Micros,
   type NodeEvent,
   type NodeId,
-  type TypedEffectParams,
   type RandomValue,
 } from "#sdk";
 import type {
   ReadRequest,
   ReadResponse,
-  Ticket,
+  OperationId,
   Version,
   WriteAck,
   WriteRequest,
-  DynamoMessage,
+  Outgoing,
 } from "./messages.ts";
 import { homeOf, preferenceList } from "./ring.ts";
 import * as state from "./state.ts";
@@ -32,7 +31,7 @@ import type {
 } from "./state.ts";
 import { withHint } from "./hints.ts";
 
-/** The coordinator's clocks: the wall clock stamps writes, the monotonic one measures how long things take. */
+/** The coordinator's clocks. The wall clock timestamps writes, and the monotonic clock measures durations. */
 type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 
 export function requestOf({ from, op, operation }: ClientRequest & { from?: NodeId }): Request {
@@ -40,8 +39,8 @@ export function requestOf({ from, op, operation }: ClientRequest & { from?: Node
   return { client: from!, op, f: f === "write" ? "write" : "read", key, value };
 }
 
-/** A copy of a request is not taken again: a write would be done twice, the second time as something newer. */
-export function isCopy({ asked }: DynamoContext, { client, op }: Request): boolean {
+/** Detects a duplicate request. Executing it would apply a write twice, the second time with a newer timestamp. */
+export function isDuplicate({ asked }: DynamoContext, { client, op }: Request): boolean {
   return (asked[client] ?? 0) >= op;
 }
 
@@ -52,7 +51,7 @@ export function enqueue(context: DynamoContext, request: Request): Change {
   };
 }
 
-/** So many of them, drawn at random, in their own order. */
+/** Returns `count` randomly chosen nodes, in their original order. */
 function draw(random: RandomValue, nodes: readonly NodeId[], count: number): readonly NodeId[] {
   const left = [...nodes];
   const drawn = new Set<NodeId>();
@@ -68,7 +67,7 @@ function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): 
   const request = queue[0]!;
   const home = homeOf(request.key, config.ring, quorums.n);
   const need = request.f === "read" ? quorums.r : quorums.w;
-  // One event may begin two operations, one after the other.
+  // One event can begin two operations, so each needs its own random value.
   const targets =
     quorums.asks === "all" ? home : draw(drawAgain(random, 100 + request.op), home, need);
   return {
@@ -84,7 +83,7 @@ function begin(context: DynamoContext, monotonic: Micros, random: RandomValue): 
   };
 }
 
-/** The coordinator's own part of what it asks of the nodes of a batch. */
+/** If the coordinator is one of the batch's targets, handles that request locally and removes it from the batch. */
 function handleLocally(context: DynamoContext, current: Operation): Change {
   const own = current.batch.find(({ to }) => to === context.id);
   if (!own) return { current };
@@ -93,14 +92,14 @@ function handleLocally(context: DynamoContext, current: Operation): Change {
   if (current.f === "read") {
     const held =
       own.hint === null ? state.copyOf(context, key) : state.newestIncludingHints(context, key);
-    return { current: { ...withFound(current, context.id, held), batch } };
+    return { current: { ...withResponse(current, context.id, held), batch } };
   }
   const answered = {
     ...current,
     batch,
     answers: { ...current.answers, [context.id]: version!.tag },
   };
-  // What it stands in for it keeps as a hint already.
+  // A coordinator that acts as a stand-in already holds the write as a hint.
   if (own.hint !== null) return { current: answered };
   return { current: answered, ...state.store(context, key, version!) };
 }
@@ -115,8 +114,8 @@ export function beginRead(
 }
 
 /**
- * The write gets its tag, and any other node that it belongs to a hint, before anybody hears of it: so a coordinator that crashes in the middle still
- * knows whom to tell.
+ * Timestamps the next write and creates a hint for each other replica. The hints exist before any message is sent, so
+ * a coordinator that crashes midway still knows which replicas need the write.
  */
 export function beginWrite(
   context: DynamoContext,
@@ -152,8 +151,8 @@ export function readRequest({ client, op, key }: Operation, standIn: boolean): R
   return { type: "ReadRequest", client, op, key, standIn };
 }
 
-/** The requests of the present batch. */
-export function requests({ current }: DynamoContext): TypedEffectParams<DynamoMessage>["sendEach"] {
+/** Returns the requests for the current batch. */
+export function requests({ current }: DynamoContext): Outgoing[] {
   return current!.batch.map(({ to, hint }) => ({
     to,
     message:
@@ -173,11 +172,14 @@ export function readResponse(
   return { type: "ReadResponse", client, op, key, version, standIn };
 }
 
-export function isForCurrentOperation({ current }: DynamoContext, { client, op }: Ticket): boolean {
+export function isForCurrentOperation(
+  { current }: DynamoContext,
+  { client, op }: OperationId,
+): boolean {
   return current?.client === client && current.op === op;
 }
 
-function withFound(current: Operation, node: NodeId, version: Version | null): Operation {
+function withResponse(current: Operation, node: NodeId, version: Version | null): Operation {
   return {
     ...current,
     version: state.newer(version, current.version),
@@ -185,7 +187,7 @@ function withFound(current: Operation, node: NodeId, version: Version | null): O
   };
 }
 
-/** An answer to the present operation; late ones change nothing here. */
+/** Counts an acknowledgment toward the current write. Acknowledgments of earlier writes are ignored. */
 export function recordAck(
   context: DynamoContext,
   { from, ...ack }: WriteAck & { from: NodeId },
@@ -195,26 +197,26 @@ export function recordAck(
   return { current: { ...current, answers: { ...current.answers, [from]: ack.tag } } };
 }
 
-export function recordFound(
+export function recordResponse(
   context: DynamoContext,
   { from, ...response }: ReadResponse & { from: NodeId },
 ): Change {
-  return { current: withFound(context.current!, from, response.version) };
+  return { current: withResponse(context.current!, from, response.version) };
 }
 
 export function hasQuorum({ current }: DynamoContext, f: Request["f"]): boolean {
   return current?.f === f && Object.keys(current.answers).length >= current.need;
 }
 
-/** Which of its home nodes have not answered, nor anybody in their place. */
-export function silentOf({ home, answers, standIns }: Operation): readonly NodeId[] {
+/** Returns the home replicas for which neither the replica nor a stand-in has responded. */
+export function silentReplicas({ home, answers, standIns }: Operation): readonly NodeId[] {
   return home.filter(
     (node) =>
       !(node in answers) && !standIns.some(({ to, hint }) => hint === node && to in answers),
   );
 }
 
-/** Of which nodes a write has reached nobody so far who counts: they are kept for from now on. */
+/** Marks the current write's hints as overdue for every home replica that hasn't acknowledged it. */
 export function overdueHints({ hints, current }: DynamoContext): Hints {
   const { key, home, answers, version } = current!;
   return state.mapHints(hints, (hint, node, of) =>
@@ -228,12 +230,12 @@ export function overdueHints({ hints, current }: DynamoContext): Hints {
 }
 
 /**
- * Somebody is silent. They are asked again; a sloppy quorum also asks, for each of them, the next node on the preference list that has not been
- * asked yet (§4.6).
+ * Prepares a batch that retries the silent replicas. A sloppy quorum also adds a stand-in for each one: the next
+ * unused node on the preference list (§4.6).
  */
 export function contactStandIns(context: DynamoContext): Change {
   const current = context.current!;
-  const silent = silentOf(current);
+  const silent = silentReplicas(current);
   const again = silent.map((to): RequestTarget => ({ to, hint: null }));
   const list = preferenceList(current.key, context.config.ring);
   const free = current.strict

@@ -1,4 +1,4 @@
-/** The two quorums of the last write and the last read, as they grow. */
+/** A figure that outlines the quorums of the latest write and the latest read as they form. */
 import { logEventMatcher, type NodeId, type Outline, type Snapshot, type VisualMetric } from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { DynamoContext, Operation, Request } from "./state.ts";
@@ -17,7 +17,7 @@ const ENDS = {
   write: ["write-done", "write-failed"],
 } as const;
 
-/** Who has confirmed the last write, and who has answered the last read. */
+/** Tracks which nodes acknowledged the latest write and which responded to the latest read. */
 export const quorums: VisualMetric<Quorums> = {
   id: "quorums",
   start: () => ({ read: null, write: null }),
@@ -38,25 +38,17 @@ export const quorums: VisualMetric<Quorums> = {
     if (nodes.length === before?.nodes.length && nodes.every((id) => before.nodes.includes(id)))
       return monitorState;
     const now = { ...monitorState, [current.f]: { nodes, need: current.need } };
-    // What was read of the value before is history.
+    // A new write makes the previous read's quorum irrelevant.
     return current.f === "write" ? { ...now, read: null } : now;
   },
   read: () => [],
   figure: ({ read, write }) => ({
     type: "outlines",
-    outlines: [
-      ...outline(write, "write", "confirmed the write", "W"),
-      ...outline(read, "read", "answered the read", "R"),
-    ],
+    outlines: [...outline(write, "write", "write quorum"), ...outline(read, "read", "read quorum")],
   }),
 };
 
-function outline(
-  group: Group | null,
-  tone: Outline["tone"],
-  whole: string,
-  letter: string,
-): readonly Outline[] {
+function outline(group: Group | null, tone: Outline["tone"], name: string): readonly Outline[] {
   if (!group || group.nodes.length === 0) return [];
   const { nodes, need } = group;
   const incomplete = nodes.length < need;
@@ -65,7 +57,7 @@ function outline(
       nodes,
       tone,
       incomplete,
-      label: incomplete ? `${whole}: ${nodes.length} of ${letter} = ${need}` : whole,
+      label: incomplete ? `${name}: ${nodes.length} of ${need}` : name,
     },
   ];
 }

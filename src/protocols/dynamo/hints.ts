@@ -1,6 +1,6 @@
-/** Hinted handoff (§4.6): what a node keeps for others that have not acknowledged it. */
-import type { Micros, NodeId, TypedEffectParams, Tag } from "#sdk";
-import type { Handoff, HandoffAck, WriteRequest, DynamoMessage } from "./messages.ts";
+/** Hinted handoff (§4.6). A hint is a write that a node holds for a replica that hasn't acknowledged it. */
+import type { Micros, NodeId, Tag } from "#sdk";
+import type { Handoff, HandoffAck, WriteRequest, Outgoing } from "./messages.ts";
 import {
   isNewer,
   mapHints,
@@ -17,7 +17,7 @@ export function withHint(hints: Hints, node: NodeId, key: string, hint: Hint): H
   return { ...hints, [node]: { ...hints[node], [key]: hint } };
 }
 
-/** Whether something is kept for that node of this key, no newer than the tag. */
+/** Returns whether acknowledging `tag` makes the hint for this node and key unnecessary. */
 export function settlesHint(
   { hints }: DynamoContext,
   node: NodeId,
@@ -28,7 +28,7 @@ export function settlesHint(
   return hint !== undefined && !isNewer(hint.tag, tag);
 }
 
-/** What a node has is no longer kept for it. */
+/** Deletes the hint for this node and key, unless it is newer than the acknowledged `tag`. */
 export function dropHint(context: DynamoContext, node: NodeId, key: string, tag: Tag): Change {
   if (!settlesHint(context, node, key, tag)) return {};
   const { [node]: kept = {}, ...others } = context.hints;
@@ -36,11 +36,11 @@ export function dropHint(context: DynamoContext, node: NodeId, key: string, tag:
   return { hints: Object.keys(rest).length === 0 ? others : { ...others, [node]: rest } };
 }
 
-export function keepsHints({ hints }: DynamoContext): boolean {
+export function hasHints({ hints }: DynamoContext): boolean {
   return Object.keys(hints).length > 0;
 }
 
-/** Keeps for another node what that does not answer to. */
+/** Stores a write as a stand-in for the replica that `hint` names. */
 export function takeHint(
   context: DynamoContext,
   { key, version, hint }: WriteRequest,
@@ -50,7 +50,7 @@ export function takeHint(
   return { hints: withHint(context.hints, hint!, key, kept) };
 }
 
-/** Those whose node has had time enough to answer are overdue; what is kept for oneself is stored. */
+/** Marks hints as overdue once their replica has had time to respond, and applies any hints for this node itself. */
 export function markOverdueHints(context: DynamoContext, monotonic: Micros): Change {
   const { [context.id]: own = {}, ...others } = context.hints;
   const stored = Object.entries(own).reduce<DynamoContext>(
@@ -65,8 +65,8 @@ export function markOverdueHints(context: DynamoContext, monotonic: Micros): Cha
   return { copies: stored.copies, hints };
 }
 
-/** Everything overdue goes to those for whom it is kept. */
-export function handoffs({ hints }: DynamoContext): TypedEffectParams<DynamoMessage>["sendEach"] {
+/** Returns a `Handoff` message for each overdue hint. */
+export function handoffs({ hints }: DynamoContext): Outgoing[] {
   return Object.entries(hints).flatMap(([to, kept]) =>
     Object.entries(kept)
       .filter(([, hint]) => hint.overdue)

@@ -1,4 +1,4 @@
-/** What a Dynamo-style store promises, as monitors. Convergence is judged by the judge that all stores share. */
+/** The guarantees of a Dynamo-style store. The scenario adds the shared convergence check. */
 import {
   assuming,
   clocksAgree,
@@ -32,7 +32,7 @@ const { defineInvariant } = defineChecks<LogEvents, DynamoMessage>();
 
 // ── What a read must not miss ─────────────────────────────────────────────────────────────────────────────────
 
-/** A write that its client has been told is kept. */
+/** A write that was acknowledged to its client. */
 interface Acknowledged {
   readonly tag: Tag;
   readonly w: number;
@@ -43,12 +43,12 @@ interface Acknowledged {
   readonly event: EventId;
 }
 
-/** By key, in the order of acknowledgement. */
+/** Each key's writes, in the order of acknowledgment. */
 type Writes = Readonly<Record<string, readonly Acknowledged[]>>;
 
 interface Reads {
   readonly writes: Writes;
-  /** By client: what had been acknowledged when its read under way was called. */
+  /** For each client, the writes that had been acknowledged when its current read began. */
   readonly reads: Readonly<Record<NodeId, Writes>>;
 }
 
@@ -58,32 +58,32 @@ interface Answered {
   readonly n: number;
 }
 
-/** What a read has returned: its tag, and the acknowledged write that it is, if it is one. */
+/** A read's result: its tag and, if that version was acknowledged, the write that created it. */
 interface Returned {
   readonly tag: Tag | null;
   readonly write: Acknowledged | undefined;
 }
 
-/** So many acknowledged writes of a key are remembered. */
-const REMEMBERED = 40;
+/** The number of acknowledged writes to remember for each key. */
+const MAX_WRITES = 40;
 
-function logWrite(state: Reads, event: ObservedEvent<"return">): Reads {
+function recordWrite(state: Reads, event: ObservedEvent<"return">): Reads {
   const { tag, need: w } = event.data.data as unknown as Answered;
   const { key = "", value } = event.data.operation;
   const { began } = event.data;
   const acknowledgment = { client: event.node, began, at: event.time, event: event.id };
   const writes = [...(state.writes[key] ?? []), { tag: tag!, w, value, ...acknowledgment }];
-  return { ...state, writes: { ...state.writes, [key]: writes.slice(-REMEMBERED) } };
+  return { ...state, writes: { ...state.writes, [key]: writes.slice(-MAX_WRITES) } };
 }
 
 /**
- * A promise about every read where R + W > N, for the R of the read and the W of the write: it misses none of the writes that had
- * been acknowledged when it was called. Where R + W ≤ N nothing is promised.
+ * Defines an invariant that a read misses no write that was acknowledged before the read began. It applies only if the
+ * read's R and the write's W add up to more than N.
  */
 function missesNone(
   info: InvariantInfo,
   misses: (returned: Returned, write: Acknowledged) => boolean,
-  /** Why that should not be. */
+  /** The end of the violation's message, which says why the read shouldn't have missed the write. */
   reason: Required<Pick<CheckResult, "eli5" | "expert">>,
 ) {
   const checkRead = (state: Reads, event: ObservedEvent<"return">): Reads | Violation => {
@@ -113,13 +113,15 @@ function missesNone(
           : state,
       return(state, event) {
         if (event.data.outcome !== "ok") return state;
-        return event.data.operation.f === "read" ? checkRead(state, event) : logWrite(state, event);
+        return event.data.operation.f === "read"
+          ? checkRead(state, event)
+          : recordWrite(state, event);
       },
     },
   });
 }
 
-/** A read returns no version with a lower timestamp than a write that had been acknowledged (Gifford 1979). No clock is asked. */
+/** A read never returns a lower tag than an acknowledged write's (Gifford 1979). This doesn't depend on clocks. */
 export const quorumIntersection = missesNone(
   invariantInfo.quorumIntersection,
   ({ tag }, write) => isNewer(write.tag, tag),
@@ -127,8 +129,8 @@ export const quorumIntersection = missesNone(
 );
 
 /**
- * A read returns the last write that had been acknowledged, or a newer one: a regular register (Lamport 1986). The timestamps of two
- * writes say which came last only while clocks agree.
+ * A read returns the last acknowledged write or a newer one, as in a regular register (Lamport 1986). Timestamps
+ * identify the last write only if clocks agree.
  */
 export const lastWriteStays = assuming(
   missesNone(
@@ -143,42 +145,42 @@ export const lastWriteStays = assuming(
 
 // ── Read repair ───────────────────────────────────────────────────────────────────────────────────────────────
 
-/** So long after a read nobody who showed it an old copy has that copy still. Longer than a message between nodes takes. */
+/** The time allowed for a read repair. It's longer than a message between two servers takes. */
 const REPAIRED_WITHIN: Micros = 500 * MILLISECOND;
-const IN_TIME: Micros = 400 * MILLISECOND;
+const MAX_DELAY: Micros = 400 * MILLISECOND;
 
-/** A copy that a read has found old. */
-interface Due {
+/** A stale copy that a read found, and the deadline for repairing it. */
+interface ExpectedRepair {
   readonly node: NodeId;
   readonly key: string;
   readonly tag: Tag;
   readonly value: unknown;
   readonly by: Micros;
-  /** The read's return. */
+  /** The event in which the read returned. */
   readonly event: EventId;
   readonly client: NodeId;
 }
 
 interface Repairs {
-  /** By `client op`: what each node has shown to a read under way. */
+  /** The tags that replicas have reported to each read in progress, keyed by `client op`. */
   readonly shown: Readonly<Record<string, Readonly<Record<NodeId, Tag | null>>>>;
-  readonly due: readonly Due[];
+  readonly due: readonly ExpectedRepair[];
 }
 
-const repairFault = (world: World) => anyFault(world, { maxDelay: IN_TIME });
+const repairFault = (world: World) => anyFault(world, { maxDelay: MAX_DELAY });
 
 function undisturbed(world: World): boolean {
   return repairFault(world) === null && world.nodes.every((node) => node.busyUntil <= world.time);
 }
 
-function found(state: Repairs, event: ObservedEvent<"return">): Repairs {
+function expectRepairs(state: Repairs, event: ObservedEvent<"return">): Repairs {
   const name = `${event.node} ${event.data.op}`;
   const { [name]: copies = {}, ...shown } = state.shown;
   if (event.data.outcome !== "ok") return { ...state, shown };
   const { tag } = event.data.data as unknown as Answered;
   const due = Object.entries(copies)
     .filter(([, held]) => isNewer(tag, held))
-    .map(([node]): Due => ({
+    .map(([node]): ExpectedRepair => ({
       node,
       key: event.data.operation.key ?? "",
       tag: tag!,
@@ -190,18 +192,18 @@ function found(state: Repairs, event: ObservedEvent<"return">): Repairs {
   return { ...state, shown, due: [...state.due, ...due] };
 }
 
-function isOld(world: World, { node, key, tag }: Due): boolean {
+function isStale(world: World, { node, key, tag }: ExpectedRepair): boolean {
   return isNewer(tag, tagAt(world.node(node), key));
 }
 
-/** A node that has shown an old copy to a read has a new one soon after, as long as nothing is wrong meanwhile. */
+/** If there are no faults, a replica that responds to a read with a stale copy is repaired soon afterward. */
 export const readRepaired = defineInvariant<Repairs>({
   ...invariantInfo.readRepaired,
   start: () => ({ shown: {}, due: [] }),
   on: {
     deliver: {
       ReadResponse(state, { client, op, version, standIn }, { peer }, world) {
-        // Who answers after the client has its answer is not judged.
+        // Responses that arrive after the client has its result aren't checked.
         const waits = world.node(client).calls.some((call) => call.op === op);
         if (standIn || !waits) return state;
         const name = `${client} ${op}`;
@@ -209,7 +211,8 @@ export const readRepaired = defineInvariant<Repairs>({
         return { ...state, shown: { ...state.shown, [name]: copies } };
       },
     },
-    return: (state, event) => (event.data.operation.f === "read" ? found(state, event) : state),
+    return: (state, event) =>
+      event.data.operation.f === "read" ? expectRepairs(state, event) : state,
   },
   step(state, step, world) {
     const { shown, due } = state;
@@ -218,7 +221,7 @@ export const readRepaired = defineInvariant<Repairs>({
       return { shown: {}, due: [] };
     const left = due.filter(({ by }) => by > world.time);
     if (left.length === due.length) return state;
-    const late = due.find((entry) => entry.by <= world.time && isOld(world, entry));
+    const late = due.find((entry) => entry.by <= world.time && isStale(world, entry));
     if (!late) return { shown, due: left };
     const span = formatSpan(REPAIRED_WITHIN);
     return violated({

@@ -1,216 +1,277 @@
 /**
- * A node of a Dynamo-style store (DeCandia et al., “Dynamo: Amazon’s Highly Available Key-value Store”, SOSP 2007). Every key belongs to the
- * first N nodes of its preference list. Whichever node a client asks coordinates: it sends a read or a write to all N and answers as soon as R or
- * W of them have answered. A node that is left behind catches up: a read sends what it returns to those that showed something older (read repair),
- * and what a node did not acknowledge is kept for it and brought to it later (hinted handoff).
+ * A node of a Dynamo-style store (DeCandia et al., “Dynamo: Amazon’s Highly Available Key-value Store,” SOSP 2007).
  *
- * The quorum is strict as long as only the N of a key’s home count. Where it is sloppy, other nodes stand in for those that are silent: §4.6 takes
- * the first N healthy ones. Healthy means here: it answers within a while, and the next on the list is asked in its place when it does not.
+ * Each key is stored on the first N nodes of its preference list, which are its home replicas. The node that a client
+ * contacts is the coordinator. It sends the request to all N replicas and replies once R or W of them have responded.
+ * Read repair and hinted handoff bring stale replicas up to date.
  *
- * This variant settles conflicts by timestamp, the last write wins (§6), so that versions have one order, as PBS assumes (Bailis et al. 2012);
- * Dynamo’s vector clocks are another lesson. A tag is the coordinator’s clock, but beyond everything that it has seen. The coordinator keeps its
- * hints itself and writes them to disk before it sends anything, where Dynamo leaves a write that its coordinator did not survive to
- * Merkle trees. It coordinates one operation at a time, so that the chart shows which; it acknowledges others meanwhile.
+ * A strict quorum counts only home replicas. A sloppy quorum (§4.6) replaces each replica that doesn't respond in time
+ * with a stand-in, which is the next node on the preference list.
+ *
+ * This variant resolves conflicts by timestamp (last write wins, §6), so versions have the total order that PBS assumes
+ * (Bailis et al. 2012). The coordinator saves its hints before it sends a write, so replicas converge even if it
+ * crashes midway; Dynamo relies on Merkle trees for that. A node coordinates one operation at a time, so that the
+ * statechart can show it, but it keeps responding to other coordinators.
  */
 import {
-  listProtocol,
+  protocol,
   ruleOn,
+  type BootEvent,
   type ClientRequest,
   type CommonEvent,
-  type NodeEvent,
+  type ProtocolNode,
   type Received,
-  type BootEvent,
 } from "#sdk";
-import * as answering from "./answers.ts";
 import * as coordination from "./coordination.ts";
-import { hasQuorum, isForCurrentOperation, requestOf, requests, writeAck } from "./coordination.ts";
+import { hasQuorum, isForCurrentOperation, requestOf, writeAck } from "./coordination.ts";
 import * as hinting from "./hints.ts";
 import type {
+  DynamoMessage,
   Handoff,
   HandoffAck,
+  Outgoing,
   ReadRepair,
+  ReadRequest,
+  ReadResponse,
   WriteAck,
   WriteRequest,
-  DynamoMessage,
 } from "./messages.ts";
-import type { logEvents } from "./text.ts";
+import * as replies from "./replies.ts";
 import * as state from "./state.ts";
 import type { DynamoContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
 
+type Node = ProtocolNode<DynamoMessage, typeof logEvents, DynamoContext>;
 type SettingsEvent = Extract<CommonEvent, { type: "settings" }>;
-type Copy = Received<WriteRequest | ReadRepair | Handoff>;
+/** A message that carries a version for the receiver to store. */
+type Update = Received<WriteRequest | ReadRepair | Handoff>;
 
-const { machine, assign, log, persist, reply, restart, send, sendEach, applySettings } =
-  listProtocol<DynamoContext, typeof logEvents, DynamoMessage>()({
-    guards: {
-      "asked before": (node, message: Received<ClientRequest>) =>
-        coordination.isCopy(node, requestOf(message)),
-      "read waits": ({ queue }) => queue[0]?.f === "read",
-      "write waits": ({ queue }) => queue[0]?.f === "write",
-      "R have answered": (node) => hasQuorum(node, "read"),
-      "R have answered, and the own copy is old": (node) =>
-        hasQuorum(node, "read") && answering.repairsOwn(node),
-      "W have acknowledged": (node) => hasQuorum(node, "write"),
-      "about this read": isForCurrentOperation,
-      "kept for another": (_, { hint }: WriteRequest) => hint !== null,
-      "brings news": (node, { key, version }: Copy) => state.bringsNews(node, key, version),
-      "settles a hint": (node, { from, key, tag, hint }: Received<WriteAck>) =>
-        hinting.settlesHint(node, hint ?? from, key, tag),
-      "has come home": (node, { from, key, tag }: Received<HandoffAck>) =>
-        hinting.settlesHint(node, from, key, tag),
-      "keeps hints": hinting.keepsHints,
-      "no hints": (node) => !hinting.keepsHints(node),
-      [state.HINTED_HANDOFF]: (node) => ruleOn(node, state.HINTED_HANDOFF),
-    },
-    delays: {
-      failover: ({ config }) => config.failover,
-      patience: ({ config }) => config.timeout,
-      handoffInterval: ({ config }) => config.handoff,
-    },
-  });
+const { machine, action, restartTimer, applySettings } = protocol<
+  DynamoMessage,
+  typeof logEvents,
+  DynamoContext
+>()({
+  initialContext: state.initialContext,
+  durable: ["copies", "hints", "issued", "asked"],
+  guards: {
+    "duplicate request": (node, message: Received<ClientRequest>) =>
+      coordination.isDuplicate(node, requestOf(message)),
+    "read is next": ({ queue }) => queue[0]?.f === "read",
+    "write is next": ({ queue }) => queue[0]?.f === "write",
+    "R have responded": (node) => hasQuorum(node, "read"),
+    "W have acknowledged": (node) => hasQuorum(node, "write"),
+    "for the current read": isForCurrentOperation,
+    "meant for another node": (_, { hint }: WriteRequest) => hint !== null,
+    "newer version": (node, { key, version }: Update) => state.isNewerThanCopy(node, key, version),
+    "settles a hint": (node, { from, key, tag, hint }: Received<WriteAck>) =>
+      hinting.settlesHint(node, hint ?? from, key, tag),
+    "hint delivered": (node, { from, key, tag }: Received<HandoffAck>) =>
+      hinting.settlesHint(node, from, key, tag),
+    "has hints": hinting.hasHints,
+    "no hints": (node) => !hinting.hasHints(node),
+    [state.HINTED_HANDOFF]: (node) => ruleOn(node, state.HINTED_HANDOFF),
+  },
+  delays: {
+    failover: ({ config }) => config.failover,
+    timeout: ({ config }) => config.timeout,
+    handoffInterval: ({ config }) => config.handoff,
+  },
+});
 
-const persistCopies = persist(({ copies }) => ({ copies }));
-const persistHints = persist(({ hints }) => ({ hints }));
-const persistAll = persist(({ copies, hints, issued, asked }) => ({
-  ...{ copies, hints, issued, asked },
-}));
-const storeCopy = [
-  assign((node, { key, version }: Copy) => state.store(node, key, version)),
-  persistCopies,
-];
-const recordAck = assign(coordination.recordAck);
-const sendRequests = sendEach(requests);
-const acknowledge = reply((_, message: WriteRequest) => writeAck(message));
-const acknowledgeHandoff = reply((_, message: Handoff) => hinting.handoffAck(message));
+function sendAll(node: Node, messages: readonly Outgoing[]): void {
+  for (const { to, message } of messages) node.send(to, message);
+}
 
-/** The operation under way. `took`: how long it has been so, by the coordinator's monotonic clock. */
-const operation = ({ current }: DynamoContext, { monotonic }: NodeEvent) => {
-  const { client, key, value, version, answers, need, home, began } = current!;
+/** After a restart, every hint is overdue, because any acknowledgment that was in flight has been lost. */
+const recover = action((node, { input }: BootEvent) => {
+  if (Object.keys(input.disk).length === 0) return;
+  const { copies, hints } = node.context;
+  const overdue = state.mapHints(hints, (hint) => ({ ...hint, overdue: true }));
+  node.assign({ hints: overdue }, { persist: false });
+  node.log("woke", { copies: Object.keys(copies).length, hints: Object.keys(hints).length });
+});
+
+const updateQuorums = action((node, { settings }: SettingsEvent) =>
+  node.assign({ quorums: state.quorumsOf(settings) }),
+);
+
+// Acting as a replica
+
+function storeVersion(node: Node, { key, version }: Update): void {
+  node.assign(state.store(node.context, key, version));
+  node.persist("copies");
+}
+
+function describeUpdate({ context }: Node, { from, key, version }: Update) {
+  return { from, key, value: version.value, before: context.copies[key]?.value ?? null };
+}
+
+const respondToRead = action((node, request: ReadRequest) =>
+  node.reply(coordination.readResponse(node.context, request)),
+);
+
+const storeWrite = action((node, request: Received<WriteRequest>) => storeVersion(node, request));
+
+const acknowledgeWrite = action((node, request: WriteRequest) => node.reply(writeAck(request)));
+
+const storeHint = action((node, request: Received<WriteRequest>) => {
+  const { key, version, hint } = request;
+  node.assign(hinting.takeHint(node.context, request, node.monotonic));
+  node.persist("hints");
+  node.log("hint-taken", { key, value: version.value, hint: hint! });
+});
+
+const applyRepair = action((node, repair: Received<ReadRepair>) => {
+  node.log("repaired", describeUpdate(node, repair));
+  storeVersion(node, repair);
+});
+
+const applyHandoff = action((node, handoff: Received<Handoff>) => {
+  node.log("came-home", describeUpdate(node, handoff));
+  storeVersion(node, handoff);
+});
+
+const acknowledgeHandoff = action((node, handoff: Handoff) =>
+  node.reply(hinting.handoffAck(handoff)),
+);
+
+// Acting as a coordinator
+
+/** Queues a client's request. Its number reaches the disk when the next write begins. */
+const enqueue = action((node, request: Received<ClientRequest>) =>
+  node.assign(coordination.enqueue(node.context, requestOf(request)), { persist: false }),
+);
+
+const beginRead = action((node) => {
+  node.assign(coordination.beginRead(node.context, node, node.random));
+  sendAll(node, coordination.requests(node.context));
+});
+
+const beginWrite = action((node) => {
+  node.assign(coordination.beginWrite(node.context, node, node.random));
+  node.persist();
+  sendAll(node, coordination.requests(node.context));
+});
+
+const recordResponse = action((node, response: Received<ReadResponse>) =>
+  node.assign(coordination.recordResponse(node.context, response)),
+);
+
+const repairLateResponder = action((node, response: Received<ReadResponse>) =>
+  sendAll(node, replies.lateRepairs(node.context, response)),
+);
+
+const recordAck = action((node, ack: Received<WriteAck>) =>
+  node.assign(coordination.recordAck(node.context, ack)),
+);
+
+/** Returns the log data for the current operation. `took` is its duration so far, in µs on the monotonic clock. */
+function describeOperation({ context, monotonic }: Node) {
+  const { client, key, value, version, answers, need, home, began } = context.current!;
   return {
     ...{ client, key, value: version?.value ?? value, tag: state.tagOf(version) },
     ...{ from: Object.keys(answers), need, home, took: monotonic - began },
   };
-};
+}
 
-const forget = assign(() => ({ current: null }));
-const refuse = [
-  send((node) => answering.rejection(node, "too few replicas answered in time")),
-  forget,
-];
-
-const finishing = [
-  log("read-done", (node, event: NodeEvent) => ({
-    ...operation(node, event),
-    stale: answering.staleOf(node.current!),
-  })),
-  send(answering.answer),
-  sendEach(answering.repairs),
-  assign(answering.finishRead),
-];
-
-/** Who is silent, and whom it asks in their place. */
-const silentReplicas = ({ id, current }: DynamoContext) => {
-  const { key, f, home, answers, standIns, batch, strict } = current!;
-  const further = standIns.filter(
-    ({ to }) => to === id || batch.some((target) => target.to === to),
-  );
-  return { key, f, strict, silent: home.filter((node) => !(node in answers)), further };
-};
-const logSilence = [
-  log("stand-ins-asked", (node) => {
-    const { key, f, silent, further } = silentReplicas(node);
-    if (silent.length === 0 || further.length === 0) return null;
-    const inPlaceOf = further.map(({ hint }) => hint!);
-    return { key, f, silent: inPlaceOf, standIns: further.map(({ to }) => to) };
-  }),
-  log("asked-again", (node) => {
-    const { further, ...data } = silentReplicas(node);
-    return data.silent.length === 0 || further.length > 0 ? null : data;
-  }),
-];
-
-/** What somebody sent makes the own copy newer. */
-const updateLogData = ({ copies }: DynamoContext, { from, key, version }: Copy) => ({
-  ...{ from, key, value: version.value, before: copies[key]?.value ?? null },
+/** Returns the newest version to the client, and repairs every replica that responded with an older one. */
+const finishRead = action((node) => {
+  const { id, copies, current } = node.context;
+  const { key, version } = current!;
+  const isStale = replies.needsOwnRepair(node.context);
+  if (isStale) {
+    const before = copies[key]?.value ?? null;
+    node.log("repaired", { from: id, key, value: version!.value, before });
+  }
+  node.log("read-done", { ...describeOperation(node), stale: replies.staleReplicas(current!) });
+  sendAll(node, [replies.success(node.context), ...replies.repairs(node.context)]);
+  // As in Dynamo, the reply doesn't wait for the repair to reach the disk.
+  node.assign(replies.finishRead(node.context), { persist: false });
+  if (isStale) node.persist("copies");
 });
 
-/** A node of the store. `config` of its node is {@link import("./state.ts").DynamoConfig}. */
+const finishWrite = action((node) => {
+  node.log("write-done", describeOperation(node));
+  sendAll(node, [replies.success(node.context)]);
+  node.assign({ current: null });
+});
+
+const giveUp = action((node) => {
+  node.log(`${node.context.current!.f}-failed`, describeOperation(node));
+  sendAll(node, [replies.rejection(node.context, "too few replicas answered in time")]);
+  node.assign({ current: null });
+});
+
+/** Resends the request to the replicas that haven't responded. A sloppy quorum also contacts stand-ins for them. */
+const retry = action((node) => {
+  node.assign(coordination.contactStandIns(node.context));
+  const { id, current } = node.context;
+  const { key, f, home, answers, standIns, batch } = current!;
+  if (f === "write") node.persist();
+
+  const silent = home.filter((replica) => !(replica in answers));
+  const added = standIns.filter(({ to }) => to === id || batch.some((target) => target.to === to));
+  if (silent.length > 0 && added.length > 0) {
+    const replaced = added.map(({ hint }) => hint!);
+    node.log("stand-ins-asked", { key, f, silent: replaced, standIns: added.map(({ to }) => to) });
+  } else if (silent.length > 0) node.log("asked-again", { key, f, silent });
+
+  sendAll(node, coordination.requests(node.context));
+  node.restartTimer("failover");
+});
+
+// Hinted handoff
+
+const dropAcknowledgedHint = action((node, { from, key, tag, hint }: Received<WriteAck>) =>
+  node.assign(hinting.dropHint(node.context, hint ?? from, key, tag)),
+);
+
+const dropDeliveredHint = action((node, { from, key, tag }: Received<HandoffAck>) => {
+  node.log("handed-off", { to: from, key, value: node.context.hints[from]?.[key]?.value ?? null });
+  node.assign(hinting.dropHint(node.context, from, key, tag));
+  node.persist("hints");
+});
+
+const handOffHints = action((node) => {
+  node.assign(hinting.markOverdueHints(node.context, node.monotonic));
+  node.persist();
+  sendAll(node, hinting.handoffs(node.context));
+  node.restartTimer("handoffInterval");
+});
+
+const timeouts = {
+  failover: { actions: retry },
+  timeout: { target: "idle", actions: giveUp },
+} as const;
+
+/** A node of the store. Its `config` is a {@link import("./state.ts").DynamoConfig}. */
 export const dynamoNode = machine({
   id: "dynamo",
-  context: ({ input }) => state.initialContext(input),
-  // What it has written before tells a restart from the first start.
-  entry: log("woke", ({ copies, hints }, { input }: BootEvent) =>
-    Object.keys(input.disk).length === 0
-      ? null
-      : { copies: Object.keys(copies).length, hints: Object.keys(hints).length },
-  ),
+  entry: recover,
   type: "parallel",
   on: {
-    settings: {
-      actions: [
-        ...applySettings(),
-        assign((_, { settings }: SettingsEvent) => ({ quorums: state.quorumsOf(settings) })),
-      ],
-    },
-    ClientRequest: [
-      { guard: "asked before" },
-      {
-        actions: assign((node, message) => coordination.enqueue(node, requestOf(message))),
-      },
-    ],
-    ReadRequest: {
-      actions: reply(coordination.readResponse),
-    },
+    settings: { actions: [...applySettings(), updateQuorums] },
+    ClientRequest: [{ guard: "duplicate request" }, { actions: enqueue }],
+    ReadRequest: { actions: respondToRead },
     ReadResponse: [
-      { guard: "about this read", actions: assign(coordination.recordFound) },
-      { actions: send(answering.lateRepair) },
+      { guard: "for the current read", actions: recordResponse },
+      { actions: repairLateResponder },
     ],
     WriteRequest: [
-      {
-        guard: "kept for another",
-        actions: [
-          assign((node, message) => hinting.takeHint(node, message, message.monotonic)),
-          persistHints,
-          log("hint-taken", (_, { from, key, version, hint }) => ({
-            ...{ from, key, value: version.value, hint: hint! },
-          })),
-          acknowledge,
-        ],
-      },
-      { guard: "brings news", actions: [...storeCopy, acknowledge] },
-      { actions: acknowledge },
+      { guard: "meant for another node", actions: [storeHint, acknowledgeWrite] },
+      { guard: "newer version", actions: [storeWrite, acknowledgeWrite] },
+      { actions: acknowledgeWrite },
     ],
     WriteAck: [
-      {
-        guard: "settles a hint",
-        actions: [
-          recordAck,
-          assign((node, { from, key, tag, hint }) =>
-            hinting.dropHint(node, hint ?? from, key, tag),
-          ),
-          persistHints,
-        ],
-      },
+      { guard: "settles a hint", actions: [recordAck, dropAcknowledgedHint] },
       { actions: recordAck },
     ],
-    ReadRepair: { guard: "brings news", actions: [log("repaired", updateLogData), ...storeCopy] },
+    ReadRepair: { guard: "newer version", actions: applyRepair },
     Handoff: [
-      {
-        guard: "brings news",
-        actions: [log("came-home", updateLogData), ...storeCopy, acknowledgeHandoff],
-      },
+      { guard: "newer version", actions: [applyHandoff, acknowledgeHandoff] },
       { actions: acknowledgeHandoff },
     ],
-    HandoffAck: {
-      guard: "has come home",
-      actions: [
-        log("handed-off", ({ hints }, { from, key }) => ({
-          ...{ to: from, key, value: hints[from]?.[key]?.value ?? null },
-        })),
-        assign((node, { from, key, tag }) => hinting.dropHint(node, from, key, tag)),
-        persistHints,
-      ],
-    },
+    HandoffAck: { guard: "hint delivered", actions: dropDeliveredHint },
   },
   states: {
     coordinating: {
@@ -218,97 +279,30 @@ export const dynamoNode = machine({
       states: {
         idle: {
           always: [
-            {
-              guard: "read waits",
-              target: "reading",
-              actions: [
-                assign((node, event: NodeEvent) =>
-                  coordination.beginRead(node, event, event.random),
-                ),
-                sendRequests,
-              ],
-            },
-            {
-              guard: "write waits",
-              target: "writing",
-              actions: [
-                assign((node, event: NodeEvent) =>
-                  coordination.beginWrite(node, event, event.random),
-                ),
-                persistAll,
-                sendRequests,
-              ],
-            },
+            { guard: "read is next", target: "reading", actions: beginRead },
+            { guard: "write is next", target: "writing", actions: beginWrite },
           ],
         },
         reading: {
-          always: [
-            {
-              guard: "R have answered, and the own copy is old",
-              target: "idle",
-              actions: [
-                log("repaired", ({ id, current, copies }) => {
-                  const { key, version } = current!;
-                  const before = copies[key]?.value ?? null;
-                  return { from: id, key, value: version!.value, before };
-                }),
-                ...finishing,
-                persistCopies,
-              ],
-            },
-            { guard: "R have answered", target: "idle", actions: finishing },
-          ],
-          after: {
-            failover: {
-              actions: [
-                assign(coordination.contactStandIns),
-                ...logSilence,
-                sendRequests,
-                restart("failover"),
-              ],
-            },
-            patience: { target: "idle", actions: [log("read-failed", operation), ...refuse] },
-          },
+          always: { guard: "R have responded", target: "idle", actions: finishRead },
+          after: timeouts,
         },
         writing: {
-          always: {
-            guard: "W have acknowledged",
-            target: "idle",
-            actions: [log("write-done", operation), send(answering.answer), forget],
-          },
-          after: {
-            failover: {
-              actions: [
-                assign(coordination.contactStandIns),
-                persistAll,
-                ...logSilence,
-                sendRequests,
-                restart("failover"),
-              ],
-            },
-            patience: { target: "idle", actions: [log("write-failed", operation), ...refuse] },
-          },
+          always: { guard: "W have acknowledged", target: "idle", actions: finishWrite },
+          after: timeouts,
         },
       },
     },
     hints: {
       initial: "none",
       states: {
-        none: { always: { guard: "keeps hints", target: "kept" } },
+        none: { always: { guard: "has hints", target: "kept" } },
         kept: {
           always: { guard: "no hints", target: "none" },
           after: {
             handoffInterval: [
-              {
-                guard: state.HINTED_HANDOFF,
-                actions: [
-                  assign((node, { monotonic }) => hinting.markOverdueHints(node, monotonic)),
-                  persistAll,
-                  sendEach(hinting.handoffs),
-                  restart("handoffInterval"),
-                ],
-              },
-              { actions: restart("handoffInterval") },
+              { guard: state.HINTED_HANDOFF, actions: handOffHints },
+              { actions: restartTimer("handoffInterval") },
             ],
           },
         },

@@ -1,67 +1,67 @@
 /**
- * Dynamo's messages (DeCandia 2007 §4.5, §4.6 and §5). The four of an operation are the W, A, R and S of PBS (Bailis 2012 §4): write
- * request, acknowledgement, read request, response.
+ * Dynamo's messages (DeCandia 2007 §4.5, §4.6, and §5). The first four are the W, A, R, and S of the WARS model
+ * (Bailis 2012 §4): write request, acknowledgment, read request, and response.
  */
 import type { ClientReply, ClientRequest, NodeId, Tag } from "#sdk";
 
-/** A value and its place among all writes of its key: by its coordinator's clock, then by who that was. */
+/** A value and its tag. Tags order a key's writes by timestamp, and then by coordinator. */
 export interface Version {
   readonly value: unknown;
   readonly tag: Tag;
 }
 
-/** Names a client's operation among replicas. */
-export interface Ticket {
+/** Identifies a client's operation. */
+export interface OperationId {
   readonly client: NodeId;
   readonly op: number;
 }
 
-/** W. With a `hint`: keep it for that node, which does not answer. */
-export interface WriteRequest extends Ticket {
+/** Asks a replica to store a write. If `hint` is set, the receiver is a stand-in for that replica. */
+export interface WriteRequest extends OperationId {
   readonly type: "WriteRequest";
   readonly key: string;
   readonly version: Version;
   readonly hint: NodeId | null;
 }
 
-/** A. It is on disk here. */
-export interface WriteAck extends Ticket {
+/** Confirms that a write is on the sender's disk. */
+export interface WriteAck extends OperationId {
   readonly type: "WriteAck";
   readonly key: string;
   readonly tag: Tag;
   readonly hint: NodeId | null;
 }
 
-/** R. `standIn`: asked in place of one that does not answer, so that what is kept for others counts, too. */
-export interface ReadRequest extends Ticket {
+/** Asks for a key's version. A stand-in also considers its hints. */
+export interface ReadRequest extends OperationId {
   readonly type: "ReadRequest";
   readonly key: string;
   readonly standIn: boolean;
 }
 
-/** S. */
-export interface ReadResponse extends Ticket {
+/** Reports the sender's version of a key. */
+export interface ReadResponse extends OperationId {
   readonly type: "ReadResponse";
   readonly key: string;
   readonly version: Version | null;
   readonly standIn: boolean;
 }
 
-/** A read has found the receiver's copy to be old. */
+/** Updates a replica that a read found to be stale. */
 export interface ReadRepair {
   readonly type: "ReadRepair";
   readonly key: string;
   readonly version: Version;
 }
 
-/** What was kept for the receiver while it did not answer. */
+/** Delivers a hint to the replica that missed the write. */
 export interface Handoff {
   readonly type: "Handoff";
   readonly key: string;
   readonly version: Version;
 }
 
-/** It has come home; the hint may go. */
+/** Confirms a handoff, so that the sender can delete the hint. */
 export interface HandoffAck {
   readonly type: "HandoffAck";
   readonly key: string;
@@ -78,3 +78,9 @@ export type ReplicaMessage =
   | Handoff
   | HandoffAck;
 export type DynamoMessage = ReplicaMessage | ClientReply;
+
+/** A message and its recipient. */
+export interface Outgoing {
+  readonly to: NodeId;
+  readonly message: DynamoMessage;
+}

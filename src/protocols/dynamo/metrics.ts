@@ -1,7 +1,10 @@
 /**
- * How stale reads are, beside what PBS says of such quorums (Bailis et al. 2012): by versions against the closed form of §3.1, by time against the
- * WARS model of §4. Both are measured at the coordinators: a write counts from its W-th acknowledgement on, a read begins when its coordinator
- * asks. What a fault may have touched does not count, and whatever changes the odds begins the count anew.
+ * Measures stale reads and compares them with the predictions of PBS (Bailis et al. 2012): by versions with the closed
+ * form of §3.1, and by time with the WARS model of §4.
+ *
+ * Both are measured at the coordinators. A write commits at its W-th acknowledgment, and a read begins when its
+ * coordinator sends the requests. Operations that a fault might have affected are excluded, and the counts reset
+ * whenever the prediction changes.
  */
 import {
   axis,
@@ -30,39 +33,39 @@ import { isNewer, quorumsOf, STRICT_QUORUM, type DynamoConfig } from "./state.ts
 import { predictConsistency } from "./wars.ts";
 import { replicasOf, ringOf } from "./selectors.ts";
 
-/** Delays are told apart by so much, up to so much. */
-const WIDTH: Micros = 40 * MILLISECOND;
+/** The width of each bin in the histogram of delays. */
+const BIN_WIDTH: Micros = 40 * MILLISECOND;
 const BINS = 15;
-/** So many of the newest writes are told apart. */
+/** The largest k for which missed versions are counted. */
 const VERSIONS = 6;
-/** A share of fewer reads than this says nothing. */
-const LEAST = 4;
+/** The fewest reads for which a ratio is shown. */
+const MIN_READS = 4;
 const TRIALS = 4_000;
 const STEP: Micros = 20 * MILLISECOND;
-const REMEMBERED = 24;
+const MAX_COMMITS = 24;
 
-/** A write that W have acknowledged. */
+/** A write that W replicas have acknowledged. */
 interface Commit {
   readonly tag: Tag;
   readonly at: Micros;
 }
 
-interface Share {
+interface Ratio {
   readonly hits: number;
   readonly of: number;
 }
 
 export interface Staleness {
-  /** What the odds depend on; kept to see that they have changed. */
+  /** The inputs of the prediction, which are kept to detect changes. */
   readonly settings: Settings;
   readonly network: Network;
-  readonly odds: string;
-  /** By key, in the order of acknowledgement. */
+  readonly conditions: string;
+  /** Each key's commits, in order. */
   readonly commits: Readonly<Record<string, readonly Commit[]>>;
-  /** By the time since the last acknowledged write: how many reads returned it. */
-  readonly delays: readonly Share[];
-  /** By k − 1: how many reads missed the k newest. */
-  readonly versions: readonly Share[];
+  /** The reads that returned the latest commit, binned by the time since that commit. */
+  readonly delays: readonly Ratio[];
+  /** At index k − 1, the reads that missed the k newest writes. */
+  readonly versions: readonly Ratio[];
   /** When the last read was counted. */
   readonly measuredAt: Micros | null;
 }
@@ -89,7 +92,7 @@ function beside(measured: Series, published: () => Series, fault: string | null)
     : { series: [measured], note: formulaNote(fault) };
 }
 
-/** N, R, W and the latencies between replicas, as text. */
+/** Returns a string that changes whenever the quorums, the rules, or the latencies between replicas do. */
 function predictionKey(world: World): string {
   const { settings } = world;
   const { n, r, w, asks } = quorumsOf(settings);
@@ -98,31 +101,31 @@ function predictionKey(world: World): string {
   return [n, r, w, asks, settings.rules[STRICT_QUORUM], rules, ...latencies].join(" ");
 }
 
-function nothing(world: World): Staleness {
-  const share = (): Share => ({ hits: 0, of: 0 });
+function emptyCounts(world: World): Staleness {
+  const ratio = (): Ratio => ({ hits: 0, of: 0 });
   return {
     settings: world.settings,
     network: world.network,
-    odds: predictionKey(world),
+    conditions: predictionKey(world),
     measuredAt: null,
     commits: {},
-    delays: Array.from({ length: BINS }, share),
-    versions: Array.from({ length: VERSIONS }, share),
+    delays: Array.from({ length: BINS }, ratio),
+    versions: Array.from({ length: VERSIONS }, ratio),
   };
 }
 
-function count(shares: readonly Share[], at: number, hit: boolean): readonly Share[] {
-  return shares.map((share, i) =>
-    i === at ? { hits: share.hits + (hit ? 1 : 0), of: share.of + 1 } : share,
+function count(ratios: readonly Ratio[], at: number, hit: boolean): readonly Ratio[] {
+  return ratios.map((ratio, i) =>
+    i === at ? { hits: ratio.hits + (hit ? 1 : 0), of: ratio.of + 1 } : ratio,
   );
 }
 
-function logCommit(state: Staleness, { key, tag }: Done, at: Micros): Staleness {
-  const commits = [...(state.commits[key] ?? []), { tag: tag!, at }].slice(-REMEMBERED);
+function recordCommit(state: Staleness, { key, tag }: Done, at: Micros): Staleness {
+  const commits = [...(state.commits[key] ?? []), { tag: tag!, at }].slice(-MAX_COMMITS);
   return { ...state, commits: { ...state.commits, [key]: commits } };
 }
 
-function logRead(state: Staleness, { key, tag, took }: Done, at: Micros): Staleness {
+function recordRead(state: Staleness, { key, tag, took }: Done, at: Micros): Staleness {
   const began = at - took;
   const before = (state.commits[key] ?? []).filter((commit) => commit.at <= began);
   const last = before.at(-1);
@@ -131,34 +134,39 @@ function logRead(state: Staleness, { key, tag, took }: Done, at: Micros): Stalen
   let { versions, delays } = state;
   for (let k = 1; k <= Math.min(VERSIONS, before.length); k++)
     versions = count(versions, k - 1, missed >= k);
-  // A read that meets a write that is not acknowledged yet says nothing of how far the last one has come.
+  // A read that returns an unacknowledged write doesn't show how far the last commit has spread.
   const early = !before.some((commit) => commit.tag === tag) && isNewer(tag, last.tag);
-  const bin = Math.floor((began - last.at) / WIDTH);
+  const bin = Math.floor((began - last.at) / BIN_WIDTH);
   if (!early && bin < BINS) delays = count(delays, bin, !isNewer(last.tag, tag));
   return { ...state, versions, delays, measuredAt: at };
 }
 
-function percent({ hits, of }: Share): number {
+function percent({ hits, of }: Ratio): number {
   return (100 * hits) / of;
 }
 
-/** The prediction that was asked for last: it takes a moment, and is asked for again and again. */
-let predicted: { readonly odds: string; readonly points: readonly (readonly [number, number])[] } =
-  {
-    odds: "",
-    points: [],
-  };
+/** Caches the latest prediction, which is slow to compute and is requested often. */
+let predicted: {
+  readonly conditions: string;
+  readonly points: readonly (readonly [number, number])[];
+} = {
+  conditions: "",
+  points: [],
+};
 
-function prediction({ odds }: Staleness, world: World): readonly (readonly [number, number])[] {
-  if (predicted.odds === odds) return predicted.points;
+function prediction(
+  { conditions }: Staleness,
+  world: World,
+): readonly (readonly [number, number])[] {
+  if (predicted.conditions === conditions) return predicted.points;
   const { n, r, w, asks } = quorumsOf(world.settings);
   const indices = new Map(replicasOf(world).map(({ spec, index }) => [spec.id, index]));
-  // The first N of the ring stand for the home of every key, because all links are alike.
+  // All links have the same latency, so the first N nodes can represent any key's replicas.
   const home = ringOf(world)
     .slice(0, n)
     .map((id) => indices.get(id)!);
-  const delays = Array.from({ length: (BINS * WIDTH) / STEP + 1 }, (_, i) => i * STEP);
-  const shares = predictConsistency(
+  const delays = Array.from({ length: (BINS * BIN_WIDTH) / STEP + 1 }, (_, i) => i * STEP);
+  const ratios = predictConsistency(
     {
       n,
       r,
@@ -170,27 +178,27 @@ function prediction({ odds }: Staleness, world: World): readonly (readonly [numb
     delays,
     TRIALS,
   );
-  const points = delays.map((delay, i) => [delay / MILLISECOND, 100 * shares[i]!] as const);
-  predicted = { odds, points };
+  const points = delays.map((delay, i) => [delay / MILLISECOND, 100 * ratios[i]!] as const);
+  predicted = { conditions, points };
   return points;
 }
 
 function visibility(state: Staleness, world: World): Plot {
-  const shares = state.delays.flatMap((share, i) =>
-    share.of < LEAST ? [] : [[((i + 0.5) * WIDTH) / MILLISECOND, percent(share)] as const],
+  const ratios = state.delays.flatMap((ratio, i) =>
+    ratio.of < MIN_READS ? [] : [[((i + 0.5) * BIN_WIDTH) / MILLISECOND, percent(ratio)] as const],
   );
   const linksDiffer = new Set(replicaLatencies(world)).size > 1;
   return {
     id: "visibility",
-    title: "How soon a write is seen",
-    x: axis("since the last write was acknowledged", {
+    title: "How soon a write becomes visible",
+    x: axis("time since the last write was acknowledged", {
       unit: "ms",
       from: 0,
-      to: (BINS * WIDTH) / MILLISECOND,
+      to: (BINS * BIN_WIDTH) / MILLISECOND,
     }),
-    y: axis("reads that return it, or a newer one", { unit: "%", from: 0, to: 100 }),
+    y: axis("reads that return it or a newer write", { unit: "%", from: 0, to: 100 }),
     ...beside(
-      measuredSeries("measured", "this run", "points", shares),
+      measuredSeries("measured", "this run", "points", ratios),
       () => publishedSeries("wars", "WARS, for these latencies", "line", prediction(state, world)),
       modelFault(world) ??
         (linksDiffer ? "the links between replicas have different latencies" : null),
@@ -200,8 +208,8 @@ function visibility(state: Staleness, world: World): Plot {
 
 function versions(state: Staleness, world: World): Plot {
   const quorums = quorumsOf(world.settings);
-  const shares = state.versions.flatMap((share, i) =>
-    share.of < LEAST ? [] : [[i + 1, percent(share)] as const],
+  const ratios = state.versions.flatMap((ratio, i) =>
+    ratio.of < MIN_READS ? [] : [[i + 1, percent(ratio)] as const],
   );
   const bound = Array.from(
     { length: VERSIONS },
@@ -209,12 +217,12 @@ function versions(state: Staleness, world: World): Plot {
   );
   return {
     id: "versions",
-    title: "How many writes a read is behind",
+    title: "How many writes a read misses",
     x: axis("k", { from: 1, to: VERSIONS }),
     y: axis("reads that missed the k newest", { unit: "%", from: 0, to: 100 }),
     ...beside(
-      measuredSeries("measured", "this run", "bars", shares),
-      () => publishedSeries("closed-form", "drawn at random, at most", "points", bound),
+      measuredSeries("measured", "this run", "bars", ratios),
+      () => publishedSeries("closed-form", "upper bound (random quorums)", "points", bound),
       modelFault(world),
     ),
   };
@@ -222,27 +230,29 @@ function versions(state: Staleness, world: World): Plot {
 
 export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness>({
   id: "pbs",
-  start: nothing,
+  start: emptyCounts,
   measuredAt: (state) => state.measuredAt,
   on: {
-    // What a fault may have touched does not count.
+    // Forget the commits that a fault might have affected.
     intervention: (state, { data }) =>
       data.what.type === "client" ? state : { ...state, commits: {} },
     log: {
-      "write-done": (state, write, { time }) => logCommit(state, write, time),
+      "write-done": (state, write, { time }) => recordCommit(state, write, time),
       "read-done": (state, read, { time }, world) =>
-        anyFault(world) === null ? logRead(state, read, time) : state,
+        anyFault(world) === null ? recordRead(state, read, time) : state,
     },
   },
   step(state, _, world) {
     const { settings, network } = world;
     if (settings === state.settings && network === state.network) return state;
-    return predictionKey(world) === state.odds ? { ...state, settings, network } : nothing(world);
+    return predictionKey(world) === state.conditions
+      ? { ...state, settings, network }
+      : emptyCounts(world);
   },
   read(state, world) {
     const [last] = state.versions;
     const fault = anyFault(world);
-    const missed = fault !== null || last!.of < LEAST ? null : Math.round(percent(last!));
+    const missed = fault !== null || last!.of < MIN_READS ? null : Math.round(percent(last!));
     const bound = Math.round(100 * kStaleness(quorumsOf(world.settings), 1));
     return [
       metricValue("missed", "of reads missed the last write", missed, {
@@ -252,7 +262,7 @@ export const staleness = defineChecks<typeof logEvents>().defineMetric<Staleness
       }),
       computedValue(
         "by-chance",
-        "at most, drawn at random",
+        "upper bound (random quorums)",
         missed === null ? null : bound,
         modelFault(world),
         {

@@ -1,6 +1,6 @@
 /**
- * Who keeps a key: a walk around the ring of nodes from the key's place gives its preference list (DeCandia 2007 §4.2 and §4.3). The first N
- * are its home; the others stand in for those of them that do not answer.
+ * Key placement. Walking the ring from a key's hash gives its preference list (DeCandia 2007 §4.2 and §4.3). The first
+ * N nodes are the key's home replicas, and the rest can act as stand-ins.
  */
 import { fingerprint, type NodeId } from "#sdk";
 
@@ -9,7 +9,7 @@ export function preferenceList(key: string, ring: readonly NodeId[]): readonly N
   return [...ring.slice(start), ...ring.slice(0, start)];
 }
 
-/** The N nodes that a key belongs to. */
+/** Returns a key's N home replicas. */
 export function homeOf(key: string, ring: readonly NodeId[], n: number): readonly NodeId[] {
   return preferenceList(key, ring).slice(0, n);
 }

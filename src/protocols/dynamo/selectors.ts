@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, troubles) may see of the store: read off disks and off messages under way. */
+/** Functions that let invariants, metrics, and presets read the store's disks and in-flight messages. */
 import {
   formatValue,
   nodeSelectors,
@@ -12,7 +12,7 @@ import type { DynamoMessage } from "./messages.ts";
 import { homeOf } from "./ring.ts";
 import type { Copies, DynamoConfig, DynamoDisk } from "./state.ts";
 
-/** The kind of the nodes that keep copies. */
+/** The node kind of the servers. */
 export const REPLICA = "replica";
 
 export const replicasOf = nodeSelectors(REPLICA).all;
@@ -21,7 +21,7 @@ function copiesOf(node: NodeState): Copies {
   return (node.disk as DynamoDisk).copies ?? {};
 }
 
-/** The place of a node's copy among the writes of a key; null when it has none. */
+/** Returns the tag of a node's copy of a key, or null if it has no copy. */
 export function tagAt(node: NodeState, key: string): Tag | null {
   return copiesOf(node)[key]?.tag ?? null;
 }
@@ -30,12 +30,12 @@ export function ringOf(world: World): readonly NodeId[] {
   return (replicasOf(world)[0]!.spec.config as DynamoConfig).ring;
 }
 
-/** The nodes that a key belongs to. */
+/** Returns a key's home replicas under the current settings. */
 export function homeIn(world: World, key: string): readonly NodeId[] {
   return homeOf(key, ringOf(world), Number(world.settings.parameters["n"]));
 }
 
-/** What a node holds of each key, as texts that are equal when the versions are. */
+/** Returns a string for each of a node's keys. Two strings are equal if the versions are. */
 export function versionsHeld(node: NodeState): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(copiesOf(node)).map(([key, { value, tag }]) => [
@@ -45,7 +45,7 @@ export function versionsHeld(node: NodeState): Readonly<Record<string, string>> 
   );
 }
 
-/** Every value of each key on a disk, kept for another or in a message; null where somebody whom it belongs to has none. */
+/** Returns each key's values in copies, hints, and messages. Includes null if a home replica has no copy. */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
   const { found, add } = valuesByKey();
   for (const node of replicasOf(world)) {

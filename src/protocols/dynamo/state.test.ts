@@ -1,4 +1,4 @@
-/** What the store's promises stand on: a copy never goes back, hints end when their node has as much, and refusals say what is known. */
+/** Tests the basics that the guarantees depend on: version order, the lifetime of hints, and failure replies. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareTags, SECOND, type Tag } from "#sdk";
@@ -6,7 +6,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { homeOf, preferenceList } from "./ring.ts";
-import { dropHint, keepsHints, takeHint } from "./hints.ts";
+import { dropHint, hasHints, takeHint } from "./hints.ts";
 import { store, type DynamoContext } from "./state.ts";
 import { dynamoCluster } from "./testing/cluster.ts";
 
@@ -19,7 +19,7 @@ const empty = { copies: {}, hints: {} } as unknown as DynamoContext;
 
 const highest = (all: readonly Tag[]): Tag => all.toSorted(compareTags).at(-1)!;
 
-test("in whatever order versions come, and however often, the highest tag stays", () => {
+test("the highest tag wins, even if versions are reordered or duplicated", () => {
   fc.assert(
     fc.property(fc.array(tags, { minLength: 1, maxLength: 8 }), (all) => {
       const end = [...all, ...all].reduce<DynamoContext>(
@@ -31,7 +31,7 @@ test("in whatever order versions come, and however often, the highest tag stays"
   );
 });
 
-test("a hint is kept until its node has as much", () => {
+test("a hint is kept until its replica acknowledges that version or a newer one", () => {
   fc.assert(
     fc.property(fc.array(tags, { minLength: 1, maxLength: 8 }), tags, (all, had) => {
       const kept = all.reduce<DynamoContext>((at, tag) => {
@@ -47,12 +47,12 @@ test("a hint is kept until its node has as much", () => {
         return { ...at, ...takeHint(at, request, 0) };
       }, empty);
       const left = { ...kept, ...dropHint(kept, "n2", "x", had) };
-      expect(keepsHints(left)).toBe(compareTags(highest(all), had) > 0);
+      expect(hasHints(left)).toBe(compareTags(highest(all), had) > 0);
     }),
   );
 });
 
-test("a key's home is the beginning of its preference list, which names everybody once", () => {
+test("a key's home replicas are the start of its preference list, which has every node once", () => {
   const ring = ["n1", "n2", "n3", "n4", "n5"];
   fc.assert(
     fc.property(fc.string(), fc.integer({ min: 1, max: 5 }), (key, n) => {
@@ -63,7 +63,7 @@ test("a key's home is the beginning of its preference list, which names everybod
   );
 });
 
-describe("what a client is told when too few answer", () => {
+describe("the outcome when too few replicas respond", () => {
   const cluster = dynamoCluster();
   test.each([
     ["read x", "fail"],
@@ -80,7 +80,7 @@ describe("what a client is told when too few answer", () => {
     });
   });
 
-  test("and one of whose coordinator nothing is heard is asked elsewhere next", () => {
+  test("a client tries another coordinator after a timeout", () => {
     const lines = ["at 900ms crash n2", ...[1, 2].map(() => "at 1s client c1 read x")];
     const text = ["scenario cluster", "seed 1", ...lines].join("\n");
     const run = new Run(cluster, parseScript(text, scriptSchemaOf(cluster)));
@@ -92,11 +92,11 @@ describe("what a client is told when too few answer", () => {
   });
 });
 
-test("R or W beyond N is refused with the reason", () => {
+test("an R or W greater than N is rejected with a reason", () => {
   const words = scriptSchemaOf(dynamoCluster());
   const read = (lines: string) => () => parseScript(`scenario cluster\n${lines}`, words);
-  expect(read("set r 4")).toThrow("a read cannot wait for R = 4 answers");
-  expect(read("set n 1\nset r 1")).toThrow("a write cannot wait for W = 2 acknowledgements");
+  expect(read("set r 4")).toThrow("a read can’t wait for R = 4 responses");
+  expect(read("set n 1\nset r 1")).toThrow("a write can’t wait for W = 2 acknowledgments");
   expect(read("set n 1\nset r 1\nset w 1")).not.toThrow();
-  expect(read("at 1s set w 5")).toThrow("turn W down first, or N up");
+  expect(read("at 1s set w 5")).toThrow("lower W first, or raise N");
 });

@@ -1,16 +1,16 @@
-/** A node's state, and what it makes of versions. What moves it further is in `hints.ts`, `coordination.ts` and `answers.ts`; control flow in `machine.ts`. */
+/** A node's state, and the functions that compare and store versions. */
 import { compareTags, type Boot, type Micros, type NodeId, type Settings, type Tag } from "#sdk";
-import type { Ticket, Version } from "./messages.ts";
+import type { OperationId, Version } from "./messages.ts";
 
 /** A node's parameters. Times are local µs. */
 export interface DynamoConfig {
-  /** All nodes that keep copies, in the order of the ring. */
+  /** All servers, in ring order. */
   readonly ring: readonly NodeId[];
-  /** A node that has not answered a coordinator for so long counts as silent. */
+  /** How long a coordinator waits for a replica before it retries or contacts a stand-in. */
   readonly failover: Micros;
-  /** How long a coordinator waits for enough answers in all. */
+  /** How long a coordinator waits for a quorum before it gives up. */
   readonly timeout: Micros;
-  /** Hints are tried this often. */
+  /** The interval between attempts to deliver hints. */
   readonly handoff: Micros;
 }
 
@@ -18,7 +18,7 @@ export const READ_REPAIR = "read-repair";
 export const HINTED_HANDOFF = "hinted-handoff";
 export const STRICT_QUORUM = "strict-quorum";
 
-/** N, R, W, and whom a coordinator asks: all N, or as few as have to answer, drawn at random. */
+/** The quorum sizes. `asks` says whether a coordinator contacts all N replicas or only R or W random ones. */
 export interface Quorums {
   readonly n: number;
   readonly r: number;
@@ -35,18 +35,18 @@ export function quorumsOf({ parameters }: Settings): Quorums {
   };
 }
 
-/** What is kept for a node that did not answer. */
+/** A write that is held for a replica that hasn't acknowledged it. */
 export interface Hint extends Version {
-  /** Monotonic local time of its beginning. */
+  /** When the hint was created, in µs on the monotonic clock. */
   readonly since: Micros;
-  /** That node is late by now; before, its answer may just be on its way. */
+  /** Whether the replica has had time to respond. Until then, its acknowledgment might be in flight. */
   readonly overdue: boolean;
 }
 
 export type Copies = Readonly<Record<string, Version>>;
 export type Hints = Readonly<Record<NodeId, Readonly<Record<string, Hint>>>>;
 
-/** Each hint as it becomes. */
+/** Returns a copy of `hints` with `change` applied to every hint. */
 export function mapHints(
   hints: Hints,
   change: (hint: Hint, node: NodeId, key: string) => Hint,
@@ -66,38 +66,38 @@ export interface DynamoDisk {
   readonly asked?: Readonly<Record<NodeId, number>>;
 }
 
-/** A client's operation that waits for its turn. */
-export interface Request extends Ticket {
+/** A client's request in the coordinator's queue. */
+export interface Request extends OperationId {
   readonly f: "read" | "write";
   readonly key: string;
   readonly value: unknown;
 }
 
-/** Somebody whom a coordinator asks; `hint`: in whose place. */
+/** A node that the coordinator contacts. If it's a stand-in, `hint` names the replica that it replaces. */
 export interface RequestTarget {
   readonly to: NodeId;
   readonly hint: NodeId | null;
 }
 
-/** The operation that a node coordinates, by the settings under which it began. */
+/** The operation that a node is coordinating. It keeps the settings that it began with. */
 export interface Operation extends Request {
   readonly began: Micros;
   readonly home: readonly NodeId[];
-  /** How many have to answer: R or W. */
+  /** The number of responses needed: R or W. */
   readonly need: number;
   readonly strict: boolean;
-  /** To whom requests go now; what was asked before is in `standIns` and in who has answered. */
+  /** The nodes that get a request in the current attempt. */
   readonly batch: readonly RequestTarget[];
-  /** Who was asked in whose place. */
+  /** All stand-ins contacted so far. */
   readonly standIns: readonly RequestTarget[];
-  /** What is written, or the newest that was found. */
+  /** The version being written, or the newest one that the read has found. */
   readonly version: Version | null;
-  /** What each has answered: the tag of what it holds, or holds now. */
+  /** The tag that each responder reported or acknowledged. */
   readonly answers: Readonly<Record<NodeId, Tag | null>>;
 }
 
-/** A read that its client has the answer to; who answers late is compared with it. */
-export interface FinishedRead extends Ticket {
+/** A completed read, remembered so that late responses can still trigger read repair. */
+export interface FinishedRead extends OperationId {
   readonly key: string;
   readonly home: readonly NodeId[];
   readonly version: Version | null;
@@ -112,9 +112,9 @@ export interface DynamoContext {
   // On disk.
   readonly copies: Copies;
   readonly hints: Hints;
-  /** The highest counter that it has given to a write. */
+  /** The highest timestamp that this node has given to a write. */
   readonly issued: number;
-  /** The last operation that it has taken of each client: an older or equal number is a copy of a request. */
+  /** The number of each client's latest request, which is used to detect duplicates. */
   readonly asked: Readonly<Record<NodeId, number>>;
 
   // In memory.
@@ -125,21 +125,19 @@ export interface DynamoContext {
 
 export type Change = Partial<DynamoContext>;
 
-/** Late answers to reads longer ago than this are not looked at. */
-export const REMEMBERED = 8;
+/** The number of completed reads that a node remembers. */
+export const MAX_FINISHED_READS = 8;
 
 export function initialContext(boot: Boot): DynamoContext {
-  const disk = boot.disk as DynamoDisk;
   return {
     id: boot.id,
     config: boot.config as DynamoConfig,
     quorums: quorumsOf(boot.settings),
     rules: boot.settings.rules,
-    copies: disk.copies ?? {},
-    // Those that were to acknowledge have done so to nobody.
-    hints: mapHints(disk.hints ?? {}, (hint) => ({ ...hint, overdue: true })),
-    issued: disk.issued ?? 0,
-    asked: disk.asked ?? {},
+    copies: {},
+    hints: {},
+    issued: 0,
+    asked: {},
     current: null,
     queue: [],
     finished: [],
@@ -148,7 +146,7 @@ export function initialContext(boot: Boot): DynamoContext {
 
 // ── Versions ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether `a` comes after `b` in the order of writes; nothing comes before everything. */
+/** Returns whether `a` is later than `b` in the order of writes. Null is older than every tag. */
 export function isNewer(a: Tag | null, b: Tag | null): boolean {
   return a !== null && (b === null || compareTags(a, b) > 0);
 }
@@ -165,7 +163,7 @@ export function copyOf({ copies }: DynamoContext, key: string): Version | null {
   return copies[key] ?? null;
 }
 
-/** The newest of its own copy and of what it keeps for others. */
+/** Returns the newest version of a key among the node's own copy and its hints. */
 export function newestIncludingHints(context: DynamoContext, key: string): Version | null {
   return Object.values(context.hints).reduce<Version | null>(
     (best, kept) => {
@@ -176,12 +174,14 @@ export function newestIncludingHints(context: DynamoContext, key: string): Versi
   );
 }
 
-/** Whether a version is newer than the own copy. */
-export function bringsNews(context: DynamoContext, key: string, version: Version): boolean {
+/** Returns whether a version is newer than the node's own copy. */
+export function isNewerThanCopy(context: DynamoContext, key: string, version: Version): boolean {
   return isNewer(version.tag, tagOf(copyOf(context, key)));
 }
 
-/** The higher tag stays. */
+/** Stores a version if it's newer than the node's own copy. */
 export function store(context: DynamoContext, key: string, version: Version): Change {
-  return bringsNews(context, key, version) ? { copies: { ...context.copies, [key]: version } } : {};
+  return isNewerThanCopy(context, key, version)
+    ? { copies: { ...context.copies, [key]: version } }
+    : {};
 }

@@ -2,7 +2,6 @@
 import {
   formatSeconds,
   formatValue,
-  formatValue as print,
   plural,
   type LogEvents,
   type Micros,
@@ -10,14 +9,14 @@ import {
   type Tag,
 } from "#sdk";
 
-// What nodes note: to a child (friends with notebooks, slips of paper, a pocket), and to an expert with the paper's section.
+// In the child's version, animals keep addresses on notes and call each other on the phone.
 
 interface KeyValue {
   readonly key: string;
   readonly value: unknown;
 }
 
-/** An operation that has come to its end. `from`: who has answered; `need`: how many have to; `tag`: of what was read or written. */
+/** A finished operation. `from` lists the responders, `need` is R or W, and `tag` identifies the version. */
 export interface Done extends KeyValue {
   readonly client: NodeId;
   readonly from: readonly NodeId[];
@@ -32,8 +31,8 @@ interface Silence {
   readonly silent: readonly NodeId[];
 }
 
-/** What takes the place of an older copy. */
-interface News extends KeyValue {
+/** A newer value that replaces a node's copy. */
+interface Update extends KeyValue {
   readonly from: NodeId;
   readonly before: unknown;
 }
@@ -50,41 +49,41 @@ export const logEvents = {
   ) => {
     if (stale.length === 0)
       return {
-        eli5: `${n} has looked with ${names(from)} and tells ${client}: ${key} is ${print(value)}.`,
-        expert: `${n} returns ${key} = ${print(value)} to ${client}: R = ${need} have answered (${names(from)}), and none of them an older version.`,
+        eli5: `${n} checks the notes from ${names(from)} and tells ${client}, “${formatValue(value)}.”`,
+        expert: `${n} returns ${key} = ${formatValue(value)} to ${client}. R = ${need}, and the responses from ${names(from)} agree.`,
         source: PUT,
         weight: "detail",
       };
     return {
-      eli5: `The notebooks differ! ${names(stale)} had something older. ${n} believes the newest page and tells ${client}: ${key} is ${print(value)}.`,
-      expert: `${n} returns ${key} = ${print(value)} to ${client}, the newest of what R = ${need} (${names(from)}) answered; ${names(stale)} answered an older version.`,
+      eli5: `The notes don’t match! ${names(stale)} had an old one. ${n} picks the newest and tells ${client}, “${formatValue(value)}.”`,
+      expert: `${n} returns ${key} = ${formatValue(value)} to ${client}, the newest of R = ${need} responses (${names(from)}). ${names(stale)} had an older version.`,
       source: PUT,
     };
   },
   "write-done": (n, { key, value, from, client, need }: Done) => ({
-    eli5: `“${key} is ${print(value)}” stands in ${from.length} notebooks (${names(from)}). ${n} tells ${client} that it is kept.`,
-    expert: `${n} acknowledges ${key} = ${print(value)} to ${client}: W = ${need} have it on disk (${names(from)}). The others of N are still to answer.`,
+    eli5: `${names(from)} wrote down ${formatValue(value)}. That’s enough, so ${n} tells ${client}, “Got it!”`,
+    expert: `${n} acknowledges ${key} = ${formatValue(value)} to ${client}, because W = ${need} nodes have it on disk (${names(from)}).`,
     source: PUT,
     weight: "detail",
   }),
   "read-failed": (n, { key, client, from, need }: Done) => ({
-    eli5: `Too few friends answer about ${key}. ${n} cannot tell ${client} anything.`,
-    expert: `${n} refuses ${client}'s read of ${key}: ${from.length} of R = ${need} have answered in time.`,
+    eli5: `Not enough animals pick up the phone, so ${n} can’t give ${client} an answer.`,
+    expert: `${client}’s read of ${key} fails at ${n}, which got ${from.length} of R = ${need} responses in time.`,
     source: PUT,
     weight: "turn",
   }),
   "write-failed": (n, { key, value, client, from, need }: Done) => ({
-    eli5: `Too few friends have written down “${key} is ${print(value)}”. ${n} tells ${client} that it does not know what will become of it.`,
-    expert: `${n} refuses ${client}'s write ${key} = ${print(value)}: ${from.length} of W = ${need} have acknowledged it. It is not undone: its outcome is unknown.`,
+    eli5: `Not enough animals wrote down ${formatValue(value)}. ${n} tells ${client}, “I’m not sure that worked.”`,
+    expert: `${client}’s write of ${key} = ${formatValue(value)} times out at ${n} with ${from.length} of W = ${need} acknowledgments. It isn’t rolled back, so its outcome is unknown.`,
     source: PUT,
     weight: "turn",
   }),
   "asked-again": (n, { key, f, silent }: Silence) => ({
-    eli5: `${n} has heard nothing from ${names(silent)} and calls again.`,
+    eli5: `${n} hasn’t heard from ${names(silent)} and calls again.`,
     expert:
       f === "write"
-        ? `${n} sends the write of ${key} again to ${names(silent)}; for each of them it keeps a hint. The quorum is strict, or nobody else is left: nobody stands in.`
-        : `${n} sends the read of ${key} again to ${names(silent)}. The quorum is strict, or nobody else is left: nobody stands in.`,
+        ? `${n} resends the write of ${key} to ${names(silent)} and keeps a hint for each. The quorum is strict, or no stand-ins are left.`
+        : `${n} resends the read of ${key} to ${names(silent)}. The quorum is strict, or no stand-ins are left.`,
     source: SLOPPY,
   }),
   "stand-ins-asked": (
@@ -93,67 +92,65 @@ export const logEvents = {
   ) => ({
     eli5:
       f === "write"
-        ? `Nobody opens at ${names(silent)}. ${n} gives the slip to ${names(standIns)} next door, to keep it.`
-        : `Nobody opens at ${names(silent)}. ${n} asks ${names(standIns)} next door.`,
-    expert: `Sloppy quorum: in place of ${names(silent)}, silent for too long, ${n} asks the next on the preference list of ${key}: ${names(standIns)}.`,
+        ? `${n} can’t reach ${names(silent)}, and leaves a message with ${names(standIns)} instead.`
+        : `${n} can’t reach ${names(silent)}, and asks ${names(standIns)} instead.`,
+    expert: `Sloppy quorum: ${names(silent)} didn’t respond in time, so ${n} contacts ${names(standIns)}, next on the preference list of ${key}.`,
     source: SLOPPY,
     weight: "turn",
   }),
   "hint-taken": (n, { key, value, hint }: KeyValue & { readonly hint: NodeId }) => ({
-    eli5: `${n} puts the slip “${key} is ${print(value)}” into its pocket. It is for ${hint}.`,
-    expert: `${n} keeps ${key} = ${print(value)} with a hint that it belongs to ${hint}, apart from its own copies, and acknowledges it.`,
+    eli5: `${n} takes a message for ${hint}. It says ${formatValue(value)}.`,
+    expert: `${n} stores ${key} = ${formatValue(value)} as a hint for ${hint} and acknowledges it.`,
     source: SLOPPY,
   }),
-  "came-home": (n, { from, key, value, before }: News) => ({
-    eli5: `${from} brings ${n} what it had kept: ${key} is ${print(value)}, not ${print(before)}.`,
-    expert: `Hinted handoff: ${n} gets ${key} = ${print(value)} from ${from}, in place of ${print(before)}.`,
+  "came-home": (n, { from, key, value, before }: Update) => ({
+    eli5: `${from} passes along the message that ${n} missed. It’s ${formatValue(value)} now, not ${formatValue(before)}.`,
+    expert: `Hinted handoff: ${n} gets ${key} = ${formatValue(value)} from ${from}, which replaces ${formatValue(before)}.`,
     source: SLOPPY,
     weight: "turn",
   }),
   "handed-off": (n, { to, key }: KeyValue & { readonly to: NodeId }) => ({
-    eli5: `${to} has got its slip about ${key}. ${n} empties that pocket.`,
-    expert: `${to} has acknowledged ${key}: ${n} deletes the hint.`,
+    eli5: `${to} got the message, so ${n} throws it away.`,
+    expert: `${to} acknowledged ${key}, so ${n} deletes the hint.`,
     source: SLOPPY,
     weight: "detail",
   }),
-  repaired: (n, { from, key, value, before }: News) =>
+  repaired: (n, { from, key, value, before }: Update) =>
     from === n
       ? {
-          eli5: `${n} finds its own page about ${key} old, and writes the new one: ${print(value)}, not ${print(before)}.`,
-          expert: `Read repair: ${n} coordinates a read and finds its own copy of ${key} old; ${print(value)} takes the place of ${print(before)}.`,
+          eli5: `${n} has an old note, and changes it from ${formatValue(before)} to ${formatValue(value)}.`,
+          expert: `Read repair: ${n} finds that its own copy of ${key} is stale, and replaces ${formatValue(before)} with ${formatValue(value)}.`,
           source: "DeCandia 2007 §5",
         }
       : {
-          eli5: `${n} had an old page about ${key}. ${from} has noticed and sends the new one: ${print(value)}, not ${print(before)}.`,
-          expert: `Read repair: a read at ${from} has found ${n}'s copy of ${key} old; ${print(value)} takes the place of ${print(before)}.`,
+          eli5: `${from} notices that ${n} has an old note. It should say ${formatValue(value)}, not ${formatValue(before)}.`,
+          expert: `Read repair: a read at ${from} found a stale copy of ${key} at ${n}, which replaces ${formatValue(before)} with ${formatValue(value)}.`,
           source: "DeCandia 2007 §5",
         },
   woke: (n, { copies, hints }: { readonly copies: number; readonly hints: number }) => ({
-    eli5: `${n} wakes up. What stood in its notebook and what was in its pockets is still there; what it was just asked is forgotten.`,
-    expert: `${n} restarts from disk with ${plural(copies, "{n} copy", "{n} copies")} and hints for ${hints} nodes. What it was coordinating is lost; its clients wait in vain.`,
+    eli5: `${n} wakes up and still has every note, but forgets who was on the phone.`,
+    expert: `${n} restarts with ${plural(copies, "{n} copy", "{n} copies")} and hints for ${plural(hints, "{n} node", "{n} nodes")} on disk. Any request that it was coordinating is lost.`,
     source: SLOPPY,
   }),
 } satisfies LogEvents;
-
-// What each promise is called, and what is said when it is broken.
 
 export const invariantInfo = {
   quorumIntersection: {
     id: "overlap",
     title: "Quorum intersection",
-    eli5: "If R and W together are more than N, a read meets somebody who has been told of each answered write.",
+    eli5: "If R + W is more than N, every read reaches a replica that got each acknowledged write.",
     source: "Gifford 1979; DeCandia 2007 §4.5",
   },
   lastWriteStays: {
     id: "last-write",
-    title: "The last write stays",
-    eli5: "If R and W together are more than N and clocks agree, a read gets the last answered write, or a newer one.",
+    title: "Reads see the last write",
+    eli5: "If R + W is more than N and the clocks agree, a read returns the last acknowledged write or a newer one.",
     source: "Lamport 1986, regular register; DeCandia 2007 §6, last write wins",
   },
   readRepaired: {
     id: "read-repaired",
     title: "Read repair",
-    eli5: "A node that showed an old copy is given the new one at once.",
+    eli5: "A replica that responds with an old value gets the new one right away.",
     source: "DeCandia 2007 §5",
   },
 };
@@ -169,35 +166,34 @@ export const verdicts = {
     r: number,
     n: number,
   ) => ({
-    eli5: `${node} read ${key} = ${returned}, although ${missed.client} had been told at ${formatSeconds(missed.at)} that ${lost} is kept${reason.eli5}`,
-    expert: `${node}'s read of ${key} by R = ${r} returned ${returned} and missed ${lost}, which W = ${missed.w} of N = ${n} had acknowledged by ${formatSeconds(missed.at)}${reason.expert}`,
+    eli5: `${node} read ${key} = ${returned}, even though ${missed.client} was told at ${formatSeconds(missed.at)} that ${lost} was saved${reason.eli5}`,
+    expert: `${node}’s read of ${key} (R = ${r}) returned ${returned} and missed ${lost}, which W = ${missed.w} of N = ${n} nodes had acknowledged by ${formatSeconds(missed.at)}${reason.expert}`,
   }),
   becauseDisjoint: {
-    eli5: ", and those asked and those told should have had somebody in common.",
-    expert: ": R + W > N, and yet the quorums have no node in common.",
+    eli5: ". Nobody who was asked had heard the news.",
+    expert: ". The quorums don’t overlap, even though R + W > N.",
   },
   becauseLater: {
-    eli5: ", and that is the later write of the two.",
-    expert: ". It is the later write of the two.",
+    eli5: ". That write came later.",
+    expert: ". The missed write came later.",
   },
   notRepaired: (
     late: { node: string; key: string; client: string; value: unknown },
     span: string,
   ) => ({
-    eli5: `${late.node} still has an old ${late.key}, ${span} after ${late.client} had been told the new one, ${formatValue(late.value)}, and nobody has put it right.`,
-    expert: `${late.node} had answered ${late.client}'s read of ${late.key} with a version older than the ${formatValue(late.value)} that the read returned, and still holds it ${span} later, with no fault since: the read repaired nothing.`,
+    eli5: `${late.node} still has an old ${late.key}, ${span} after ${late.client} heard ${formatValue(late.value)}. Nobody fixed it.`,
+    expert: `${late.client}’s read of ${late.key} returned ${formatValue(late.value)} and found a stale copy at ${late.node}. That copy is still stale ${span} later, with no faults since.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help text for the inspector's rows, by row name. */
 export const help = {
-  "N, R, W":
-    "How many nodes a key belongs to, how many answers a read takes, how many acknowledgements a write.",
-  coordinates: "The operation of a client that it is about. A crash forgets it.",
+  "N, R, W": "The number of replicas per key, responses per read, and acknowledgments per write.",
+  coordinates: "The request that this node is coordinating. It’s lost in a crash.",
 };
 
-/** For rows that their name does not identify. */
+/** Help text for the rows whose names vary. */
 export const rowHelp = {
-  key: "The newest version of this key that has come here, and when it was written by its coordinator’s clock.",
-  hints: "What that node has not acknowledged. It is kept until it has.",
+  key: "This node’s newest version of the key, with its timestamp and coordinator.",
+  hints: "Writes that are held for that node until it acknowledges them.",
 };

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: what the store says and does in a few set pieces, as text that is reviewed like code. A change of behaviour shows as a
- * diff of these files; `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of a few typical runs. A change in behavior shows up as a diff. To regenerate them, run `npx
+ * vitest run <path> --update`.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
@@ -13,17 +13,21 @@ const READ = "at 2s client c2 read x";
 
 test.each<[string, readonly string[], number]>([
   ["a write and a read", [WRITE, READ], 2.3],
-  ["one of each suffices", ["set r 1", "set w 1", WRITE, "at 1.007s client c3 read x"], 1.3],
+  ["R and W of one", ["set r 1", "set w 1", WRITE, "at 1.007s client c3 read x"], 1.3],
   ["only as many as needed are asked", ["set asks few", WRITE, READ], 2.3],
   [
     "a read repairs",
     ["at 900ms crash n1", WRITE, "at 1.4s restart n1", "at 1.41s client c2 read x"],
     2,
   ],
-  ["a hint comes home", ["at 900ms cut n1-n2", "at 900ms cut n1-n3", WRITE, "at 1.35s heal"], 2.2],
-  ["strict and too few", ["at 900ms partition n2 n4 n5 c1 | n1 n3 c2 c3", WRITE], 3],
   [
-    "sloppy and kept next door",
+    "a hint is handed off",
+    ["at 900ms cut n1-n2", "at 900ms cut n1-n3", WRITE, "at 1.35s heal"],
+    2.2,
+  ],
+  ["a strict quorum fails", ["at 900ms partition n2 n4 n5 c1 | n1 n3 c2 c3", WRITE], 3],
+  [
+    "a sloppy quorum uses stand-ins",
     [
       "rule strict-quorum off",
       "at 900ms partition n2 n4 n5 c1 | n1 n3 c2 c3",

@@ -1,138 +1,139 @@
-/** How a node of the store and what it sends show. */
+/** Draws the store. A server shows its copies, the hints that it holds, and its progress toward a quorum. */
 import {
+  clientRenderer,
   clientStyle,
-  fingerprint,
-  formatSeconds,
-  formatValue,
-  inMemory,
   createLegend,
   createMessageRenderer,
   createNarrator,
+  formatSeconds,
+  formatValue,
+  inMemory,
   onDisk,
-  type Badge,
+  valueColor,
   type Cell,
   type Field,
-  type Message,
   type MessageStyles,
-  type MessageView,
   type NodeRenderer,
   type NodeView,
   type Row,
   type Snapshot,
   type StateStyle,
+  type StoredRow,
   type Tag,
 } from "#sdk";
-import { help, logEvents, rowHelp } from "./text.ts";
 import type { DynamoMessage, Version } from "./messages.ts";
-import type { Copies, DynamoContext, DynamoDisk, Hints, Operation } from "./state.ts";
+import { REPLICA } from "./selectors.ts";
+import type { Copies, DynamoContext, DynamoDisk, Hint, Hints, Operation } from "./state.ts";
+import { help, logEvents, rowHelp } from "./text.ts";
 
-const legend: Readonly<Record<string, StateStyle>> = {
-  coordinating: {
-    role: "replica",
-    tone: "leader",
-    shape: "hexagon",
-    legend: "node, coordinating a read or a write",
-  },
-  idle: { role: "replica", tone: "follower", shape: "circle", legend: "node" },
-  keeping: {
-    role: "replica",
-    tone: "follower",
-    shape: "dashed",
-    legend: "node, keeping something for another",
-  },
+const stateStyles = {
+  coordinating: { role: "replica", tone: "leader", shape: "hexagon", legend: "coordinator" },
+  idle: { role: "replica", tone: "follower", shape: "circle", legend: "server" },
+  holding: { role: "replica", tone: "follower", shape: "dashed", legend: "server with hints" },
   client: clientStyle,
-};
+} satisfies Record<string, StateStyle>;
 
 function versionOf(key: string, version: Version | null): string {
   return `${key} = ${formatValue(version?.value)}`;
 }
 
+/** Gives a message the color of the value that it carries. */
+const colored = ({ version }: { readonly version: Version | null }) =>
+  version === null ? {} : { value: formatValue(version.value) };
+
 const messages: MessageStyles<DynamoMessage> = {
   WriteRequest: {
     glyph: "square",
     tone: "leader",
-    label: ({ key, version }) => `write ${key} ${formatValue(version.value)}`,
-    legend: "write, and its acknowledgement",
+    label: ({ key, version, hint }) =>
+      hint === null
+        ? `write ${key} ${formatValue(version.value)}`
+        : `${formatValue(version.value)} for ${hint}`,
+    varies: colored,
+    legend: "write",
   },
-  WriteAck: { glyph: "circle", tone: "leader", label: "has it" },
+  WriteAck: { glyph: "circle", tone: "leader", label: "ack" },
   ReadRequest: {
     glyph: "triangle",
     tone: "follower",
     label: ({ key }) => `read ${key}`,
-    legend: "read, and its answer",
+    legend: "read",
   },
   ReadResponse: {
     glyph: "diamond",
     tone: "follower",
     label: ({ key, version }) => versionOf(key, version),
+    varies: colored,
   },
   Handoff: {
     glyph: "star",
     tone: "candidate",
     label: ({ key, version }) => `handoff ${versionOf(key, version)}`,
-    legend: "write kept for another; handoff",
+    varies: colored,
+    legend: "hinted handoff",
   },
-  HandoffAck: { glyph: "circle", tone: "candidate", label: "has it" },
+  HandoffAck: { glyph: "circle", tone: "candidate", label: "ack" },
   ReadRepair: {
     glyph: "ring",
     tone: "candidate",
     label: ({ key, version }) => `repair ${versionOf(key, version)}`,
+    varies: colored,
     legend: "read repair",
   },
 };
 
-export const dynamoLegend = createLegend([legend], messages);
+const message = createMessageRenderer(messages);
 
-const style = createMessageRenderer(messages);
+export const dynamoLegend = createLegend([stateStyles], messages);
 
-/** How a message of the store shows. */
-export function viewMessage(message: Message): MessageView {
-  const dynamo = message as DynamoMessage;
-  if (dynamo.type !== "WriteRequest" || dynamo.hint === null) return style(message);
-  const label = `${dynamo.key} ${formatValue(dynamo.version.value)}, for ${dynamo.hint}`;
-  return { ...style(message), glyph: "star", tone: "candidate", label };
-}
-
-export const replicaRenderer: NodeRenderer = {
+const replicaRenderer: NodeRenderer = {
   body: "database",
+  room: { rows: 2 },
   tone: (stateName) => (/reading|writing/.test(stateName) ? "leader" : "follower"),
-  view: (state) => viewNode(state as Snapshot<DynamoContext>),
-  down: (disk) => {
-    const { copies = {}, hints = {} } = disk as DynamoDisk;
-    const badge = badgeOf(hints, () => true);
-    return {
-      cells: cellsOf(copies, hints, () => true),
-      fields: [...copyFields(copies), ...hintFields(hints)],
-      ...(badge ? { badge } : {}),
-    };
-  },
-  message: viewMessage,
+  view: (state) => viewNode((state as Snapshot<DynamoContext>).context),
+  down: ({ copies = {}, hints = {} }: DynamoDisk) => ({
+    ...contentsOf(copies, listHints(hints)),
+    fields: [...copyFields(copies), ...hintFields(hints)],
+  }),
+  message,
   narrate: createNarrator(logEvents),
 };
 
-// ── A node ────────────────────────────────────────────────────────────────────────────────────────────────────
+export const dynamoRenderers = { [REPLICA]: replicaRenderer, client: clientRenderer(message) };
 
-/** A hint whose node may just be about to answer is not shown on the stage. */
-const overdue = (hint: { readonly overdue: boolean }): boolean => hint.overdue;
+interface HeldHint extends Hint {
+  readonly node: string;
+  readonly key: string;
+}
 
-function viewNode({ context }: { context: DynamoContext }): NodeView {
-  const { copies, hints, current, queue, quorums } = context;
-  const badge = badgeOf(hints, overdue);
+const sortedEntries = <T>(record: Readonly<Record<string, T>>) =>
+  Object.entries(record).toSorted(([a], [b]) => (a < b ? -1 : 1));
+
+function listHints(hints: Hints): HeldHint[] {
+  return sortedEntries(hints).flatMap(([node, byKey]) =>
+    sortedEntries(byKey).map(([key, hint]) => ({ ...hint, node, key })),
+  );
+}
+
+function viewNode({ copies, hints, current, queue, quorums }: DynamoContext): NodeView {
+  // Every write creates hints, so show only those whose replica has had time to respond.
+  const overdue = listHints(hints).filter((hint) => hint.overdue);
+  const { role, tone, shape } =
+    stateStyles[current ? "coordinating" : overdue.length > 0 ? "holding" : "idle"];
   return {
-    role: "replica",
-    tone: current ? "leader" : "follower",
-    shape: current ? "hexagon" : badge ? "dashed" : "circle",
-    ...(badge ? { badge } : {}),
-    ...(current ? { caption: captionOf(current), ring: "failover" } : {}),
-    cells: cellsOf(copies, hints, overdue),
+    role,
+    tone,
+    shape,
+    ...(current ? { caption: describeProgress(current) } : idleStatus(copies, overdue)),
+    ...contentsOf(copies, overdue),
     fields: [
       ...copyFields(copies),
       ...hintFields(hints),
       ...inMemory(
         ["N, R, W", `${quorums.n}, ${quorums.r}, ${quorums.w}`, help["N, R, W"]],
-        ["coordinates", current && captionOf(current), help.coordinates],
+        ["coordinates", current && describeProgress(current), help.coordinates],
         {
-          "has answers of": current && (Object.keys(current.answers).join(", ") || "nobody"),
+          "responses from": current && (Object.keys(current.answers).join(", ") || "nobody"),
           waiting: queue.map(({ client, f, key }) => `${client} ${f} ${key}`).join(", ") || null,
         },
       ),
@@ -140,84 +141,85 @@ function viewNode({ context }: { context: DynamoContext }): NodeView {
   };
 }
 
-function captionOf({ f, key, answers, need }: Operation): string {
+function describeProgress({ f, key, answers, need }: Operation): string {
   return `${f} ${key}: ${Object.keys(answers).length} of ${need}`;
 }
 
-function badgeOf(hints: Hints, shows: (hint: { overdue: boolean }) => boolean): Badge | null {
-  const nodes = Object.entries(hints)
-    .filter(([, kept]) => Object.values(kept).some(shows))
-    .map(([node]) => node)
-    .toSorted();
-  if (nodes.length === 0) return null;
-  const all = nodes.join(" ");
-  return { text: `for ${all}`, title: `keeps something for ${all}` };
-}
-
-/** Copies of one write look alike: the colour is the version's. */
-function colorOf({ counter, by }: Tag): number {
-  return Math.abs(fingerprint(`${counter} ${by}`)) % 8;
-}
-
-function cellsOf(
+/** Returns an idle server's status line: who it holds hints for, or else the timestamp of its only copy. */
+function idleStatus(
   copies: Copies,
-  hints: Hints,
-  shows: (hint: { overdue: boolean }) => boolean,
-): Cell[] {
-  const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]) =>
-    a < b ? -1 : 1;
-  const own = Object.entries(copies)
-    .toSorted(byKey)
-    .map(([key, version]): Cell => ({
-      text: `${key} ${formatValue(version.value)}`,
-      column: key,
-      epoch: colorOf(version.tag),
-      settled: true,
-      title: `${key} = ${formatValue(version.value)}, written at ${describeTag(version.tag)}`,
-    }));
-  const kept = Object.entries(hints)
-    .toSorted(byKey)
-    .flatMap(([node, all]) =>
-      Object.entries(all)
-        .toSorted(byKey)
-        .filter(([, hint]) => shows(hint))
-        .map(([key, hint]): Cell => ({
-          text: `${node}: ${key} ${formatValue(hint.value)}`,
-          column: `${key} for ${node}`,
-          epoch: colorOf(hint.tag),
-          settled: false,
-          title: `kept for ${node}: ${key} = ${formatValue(hint.value)}, written at ${describeTag(hint.tag)}`,
-        })),
-    );
-  // Where there is no room for all, the last ones stay.
-  return [...kept, ...own];
+  hints: readonly HeldHint[],
+): Pick<NodeView, "caption" | "severity"> {
+  const nodes = [...new Set(hints.map(({ node }) => node))];
+  if (nodes.length > 0) return { caption: `hint for ${nodes.join(", ")}`, severity: "warning" };
+  const [only, second] = Object.values(copies);
+  return only && !second ? { caption: `timestamp ${formatSeconds(only.tag.counter)}` } : {};
 }
 
-/** A tag as the clock of the node that gave it. */
+/** Returns a server's data, as cells for the state table and as rows for the canvas. */
+function contentsOf(copies: Copies, hints: readonly HeldHint[]): Pick<NodeView, "cells" | "rows"> {
+  const describe = (key: string, version: Version) =>
+    `${versionOf(key, version)}, written at ${describeTag(version.tag)}`;
+  const own = sortedEntries(copies).map(([key, version]) => ({
+    key,
+    value: formatValue(version.value),
+    title: describe(key, version),
+  }));
+  const held = hints.map((hint) => ({
+    node: hint.node,
+    key: hint.key,
+    value: formatValue(hint.value),
+    title: `hint for ${hint.node}: ${describe(hint.key, hint)}`,
+  }));
+  const cells: Cell[] = [
+    ...held.map(({ node, key, value, title }) => ({
+      text: `${node}: ${key} ${value}`,
+      column: `${key} for ${node}`,
+      epoch: valueColor(value),
+      settled: false,
+      title,
+    })),
+    ...own.map(({ key, value, title }) => ({
+      text: `${key} ${value}`,
+      column: key,
+      epoch: valueColor(value),
+      settled: true,
+      title,
+    })),
+  ];
+  // A hint gets a row only at a stand-in. At a replica, it would repeat the replica's own copy.
+  const standIn = held
+    .filter(({ key }) => !(key in copies))
+    .map(({ node, value, title }): StoredRow => ({
+      value,
+      text: `${value} for ${node}`,
+      pending: true,
+      title,
+    }));
+  return { cells, rows: [...own, ...standIn] };
+}
+
+/** Formats a tag as its timestamp and coordinator. */
 function describeTag({ counter, by }: Tag): string {
   return `${formatSeconds(counter)} by ${by}`;
 }
 
 function copyFields(copies: Copies): Field[] {
-  const rows = Object.entries(copies)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, { value, tag }]): Row => [
-      key,
-      `${formatValue(value)} (${describeTag(tag)})`,
-      rowHelp.key,
-    ]);
+  const rows = sortedEntries(copies).map(([key, { value, tag }]): Row => [
+    key,
+    `${formatValue(value)} (${describeTag(tag)})`,
+    rowHelp.key,
+  ]);
   return onDisk(...rows);
 }
 
 function hintFields(hints: Hints): Field[] {
-  const rows = Object.entries(hints)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-    .map(([node, kept]): Row => [
-      `hints for ${node}`,
-      Object.entries(kept)
-        .map(([key, { value }]) => `${key} = ${formatValue(value)}`)
-        .join(", "),
-      rowHelp.hints,
-    ]);
+  const rows = sortedEntries(hints).map(([node, kept]): Row => [
+    `hints for ${node}`,
+    Object.entries(kept)
+      .map(([key, { value }]) => `${key} = ${formatValue(value)}`)
+      .join(", "),
+    rowHelp.hints,
+  ]);
   return onDisk(...rows);
 }

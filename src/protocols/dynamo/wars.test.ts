@@ -17,7 +17,7 @@ const sizes = fc.integer({ min: 1, max: 5 }).chain((n) =>
 
 const latency: Wars["latency"] = (_from, _to, random) => between(random, 10, 90);
 
-test("where quorums overlap every read is consistent, whomever they ask", () => {
+test("every read is consistent if the quorums overlap, whichever replicas are contacted", () => {
   fc.assert(
     fc.property(sizes, fc.constantFrom("all" as const, "few" as const), (size, asks) => {
       fc.pre(size.r + size.w > size.n);
@@ -29,7 +29,7 @@ test("where quorums overlap every read is consistent, whomever they ask", () => 
   );
 });
 
-test("the longer ago, the likelier; and when all are asked, certain once the slowest write has arrived", () => {
+test("consistency rises with the delay, and is certain once the write has reached all N replicas", () => {
   fc.assert(
     fc.property(sizes, (size) => {
       const shares = predictConsistency({ ...size, asks: "all", latency }, DELAYS, 200);
@@ -40,21 +40,21 @@ test("the longer ago, the likelier; and when all are asked, certain once the slo
   );
 });
 
-test("quorums drawn at random that do not expand miss as often as the closed form says, however long one waits", () => {
+test("random quorums that don't expand match the closed form after any delay", () => {
   fc.assert(
     fc.property(sizes, (size) => {
       const shares = predictConsistency({ ...size, asks: "few", latency }, [0, 1e6], TRIALS);
       const expected = 1 - missProbability(size);
-      // A read begun at once may come too early for a write that has not arrived at all who are to have it; waiting longer changes nothing else.
+      // An immediate read can arrive before the write does, so compare the result after a long delay.
       expect(Math.abs(shares[1]! - expected)).toBeLessThan(5 * Math.sqrt(0.25 / TRIALS));
     }),
     { numRuns: 20 },
   );
 });
 
-test("R = W = 1 among three: two reads in three ask another replica, and wait for the write to come there", () => {
+test("with N = 3 and R = W = 1, two-thirds of reads depend on when the write arrives", () => {
   const shares = predictConsistency({ n: 3, r: 1, w: 1, asks: "all", latency }, DELAYS, 20_000);
-  // The write takes 10 to 90, evenly; a third of the reads ask its coordinator.
+  // The write’s latency is uniform from 10 to 90, and a third of the reads go to its coordinator.
   const expected = DELAYS.map(
     (delay) => 1 / 3 + (2 / 3) * Math.min(1, Math.max(0, (delay - 9) / 81)),
   );

@@ -1,22 +1,25 @@
 /**
- * WARS, the model by which PBS predicts how soon a write is seen (Bailis et al. 2012 §4): a write request reaches each replica after W and its
- * acknowledgement is back after A; the write counts from the W-th acknowledgement on. A read that begins t later reaches each replica after R and
- * is back after S, and waits for the first R of them. It is consistent when one of these had the write already. There is no closed form; latencies
- * are drawn many times over. Nothing fails, and nobody repairs anything.
+ * The WARS model, which predicts how soon a write becomes visible (Bailis et al. 2012 §4). A write request takes W to
+ * reach a replica, and its acknowledgment takes A. The write commits once a write quorum has acknowledged it. A read
+ * that begins t later takes R to reach a replica, and the response takes S. The read is consistent if a replica in its
+ * quorum already had the write.
  *
- * Here coordinators are replicas themselves, and what they ask of themselves takes no time.
+ * There is no closed form, so this is a Monte Carlo simulation, with no failures and no repairs. Coordinators are
+ * replicas, and their requests to themselves take no time.
  */
 import { between, drawAgain, type Micros, type QuorumSizes, type RandomValue } from "#sdk";
 
 export interface Wars extends QuorumSizes {
-  /** A coordinator asks all N, or as few as have to answer, drawn at random. */
+  /** Whether a coordinator contacts all N replicas or only R or W random ones. */
   readonly asks: "all" | "few";
-  /** How long a message takes between two replicas, which are numbered from 0; `Infinity`: it does not arrive. */
+  /**
+   * Samples the latency between two replicas, which are numbered from 0. `Infinity` means that the message is lost.
+   */
   latency(from: number, to: number, random: RandomValue): Micros;
 }
 
-/** One write and one read after it, as far as it has been drawn: how late the read must begin to be consistent; 0: it always is. */
-function leastDelay(model: Wars, seed: RandomValue): Micros {
+/** Samples one write and one read. Returns how long after the commit the read must begin to be consistent, in µs. */
+function minimumDelay(model: Wars, seed: RandomValue): Micros {
   const { n, r, w, asks } = model;
   let draws = 0;
   const random = (): RandomValue => drawAgain(seed, draws++);
@@ -55,14 +58,14 @@ function leastDelay(model: Wars, seed: RandomValue): Micros {
 }
 
 /**
- * The share of reads, 0 to 1, that see a write when they begin so long after it was acknowledged.
- * @param trials how often latencies are drawn; the standard error is at most 1 / (2 √trials).
+ * Returns the fraction of reads that see a write, for each delay (in µs) after its commit. The standard error is at
+ * most 1 / (2 √trials).
  */
 export function predictConsistency(
   model: Wars,
   delays: readonly Micros[],
   trials: number,
 ): readonly number[] {
-  const least = Array.from({ length: trials }, (_, i) => leastDelay(model, drawAgain(0, i)));
+  const least = Array.from({ length: trials }, (_, i) => minimumDelay(model, drawAgain(0, i)));
   return delays.map((delay) => least.filter((value) => value <= delay).length / trials);
 }

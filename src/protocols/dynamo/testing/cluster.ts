@@ -1,4 +1,4 @@
-/** Five nodes and three clients that ask by hand, for the tests of this protocol. x belongs to n1, n2, n3; y to n3, n4, n5. */
+/** A test cluster with five servers and three idle clients. x is stored on n1 to n3, and y on n3 to n5. */
 import {
   dataOperations,
   MILLISECOND,
@@ -10,7 +10,8 @@ import { bareRule } from "../../../sim/testing/bare.ts";
 import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
 import { dynamoClient, type DynamoClientConfig } from "../client.ts";
 import { dynamoInvariants } from "../invariants.ts";
-import { dynamoRenderers, validateQuorums } from "../lesson.ts";
+import { validateQuorums } from "../settings.ts";
+import { dynamoRenderers } from "../view.ts";
 import { dynamoNode } from "../machine.ts";
 import { staleness } from "../metrics.ts";
 import { HINTED_HANDOFF, READ_REPAIR, STRICT_QUORUM, type DynamoConfig } from "../state.ts";
@@ -44,7 +45,7 @@ const choice = (id: string, values: readonly string[]) => ({
   values: values.map((value) => ({ value, label: value })),
 });
 
-/** @param latency of every link; 10 ms where it is left out */
+/** Creates the cluster. Every link has the given latency, which defaults to 10 ms. */
 export function dynamoCluster(
   clientConfig: Partial<DynamoClientConfig> = {},
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },
