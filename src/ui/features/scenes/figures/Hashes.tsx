@@ -1,68 +1,65 @@
 import type { HashTree } from "../../../../worker/messages/frame.ts";
 import styles from "./Hashes.module.css";
 
-/**
- * The dimensions of the Merkle tree drawing, in view box units:
- * - `COLUMN` is the horizontal space for each leaf.
- * - `WIDE` is the width of a box.
- * - `LINE` is the height of a line of text.
- * - `LEVEL` is the vertical distance between tree levels.
- * - `MARGIN` is the room on the left for the replicas' names.
- */
-const COLUMN = 46;
-const WIDE = 40;
-const LINE = 15;
-const LEVEL = 62;
-const MARGIN = 22;
+/** The horizontal space for each leaf. All dimensions are in view box units, which are about a pixel on a phone. */
+const COLUMN = 40;
+/** The room on the left for the replicas' names. */
+const MARGIN = 34;
+const LINE = 14;
+const LEVEL = 29;
+const LEAF_WIDTH = 34;
+const PARENT_WIDTH = 76;
 
 /**
- * Draws several replicas' Merkle trees as one tree, in which each box lists every replica's hash. Paths where the
- * hashes differ are highlighted, and the boxes that the replicas have compared are filled.
+ * Draws two replicas' Merkle trees as one tree, in which each box has both hashes: side by side in a parent, and
+ * stacked in a leaf. Paths that differ are highlighted, and the boxes that the replicas have compared are filled.
  */
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
-  const high = owners.length * LINE + 6;
+  const depth = levels.length - 1;
   const center = (level: number, index: number) =>
     MARGIN + ((index + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
   const nodes = levels.flatMap((row, level) =>
-    row.map((node, index) => ({
-      ...node,
+    row.map(({ hashes, differs, compared }, index) => ({
+      differs,
+      compared,
       level,
       index,
+      lines: level === depth ? hashes : [hashes.join(differs ? " ≠ " : " = ")],
+      width: level === depth ? LEAF_WIDTH : PARENT_WIDTH,
       x: center(level, index),
-      y: 6 + level * LEVEL,
+      y: 2 + level * LEVEL,
     })),
   );
-  const bottom = 6 + (levels.length - 1) * LEVEL;
+  const heightOf = (lines: number) => lines * LINE + 5;
+  const bottom = 2 + depth * LEVEL;
+  const labelsAt = bottom + heightOf(owners.length) + LINE;
   const differing = leaves.filter((_, index) => levels.at(-1)![index]!.differs);
   const label = `The trees ${differing.length === 0 ? "are equal" : `differ from the root down to: ${differing.join(", ")}`}.`;
 
   return (
     <div className={styles.tree}>
-      <svg
-        viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${bottom + high + 22}`}
-        aria-hidden="true"
-      >
+      <svg viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${labelsAt + 4}`} aria-hidden="true">
         {nodes.slice(1).map(({ level, index, x, y, differs }) => (
           <path
             key={`${level} ${index}`}
             className={styles.edge}
             data-differs={differs}
-            d={`M${center(level - 1, index >> 1)} ${y - LEVEL + high}L${x} ${y}`}
+            d={`M${center(level - 1, index >> 1)} ${y - LEVEL + heightOf(1)}L${x} ${y}`}
           />
         ))}
-        {nodes.map(({ level, index, x, y, hashes, differs, compared }) => (
+        {nodes.map(({ level, index, x, y, lines, width, differs, compared }) => (
           <g key={`${level} ${index}`} data-differs={differs} data-compared={compared}>
-            <rect x={x - WIDE / 2} y={y} width={WIDE} height={high} rx={6} />
-            {owners.map((owner, i) => (
-              <text key={owner} className={styles.hash} x={x} y={y + (i + 1) * LINE}>
-                {hashes[i]}
+            <rect x={x - width / 2} y={y} width={width} height={heightOf(lines.length)} rx={5} />
+            {lines.map((line, i) => (
+              <text key={owners[i]} className={styles.hash} x={x} y={y + (i + 1) * LINE}>
+                {line}
               </text>
             ))}
-            {(differs || compared) && (
-              <g className={styles.sign} transform={`translate(${x + WIDE / 2 - 3} ${y + 1})`}>
-                <circle r={6} />
-                <path d={differs ? "M-3-1.3h6M-3 1.3h6M1.5-3.5l-3 7" : "M-3 0l2 2.2 4-4.4"} />
+            {level === depth && (differs || compared) && (
+              <g className={styles.sign} transform={`translate(${x + width / 2 - 1} ${y - 1})`}>
+                <circle r={5.5} />
+                <path d={differs ? "M-3-1.3h6M-3 1.3h6M1.5-3.5l-3 7" : "M-3-1.3h6M-3 1.3h6"} />
               </g>
             )}
           </g>
@@ -73,7 +70,7 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
           </text>
         ))}
         {leaves.map((leaf, index) => (
-          <text key={leaf} x={center(levels.length - 1, index)} y={bottom + high + 17}>
+          <text key={leaf} x={center(levels.length - 1, index)} y={labelsAt}>
             {leaf}
           </text>
         ))}
