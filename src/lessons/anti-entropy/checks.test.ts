@@ -5,10 +5,10 @@ import { scenario } from "./scenario.ts";
 
 const WIPE = "set replicas 2; set workload off; at 0.1s crash n2; at 0.2s restart n2 wiped";
 
-test("a wiped replica of the large table is restored by shipping all of it", () => {
+test("a wiped replica of the large table is restored by sending all of it", () => {
   const run = play(scenario, `set table 3000; set missed together; ${WIPE}`, 10);
   expect(figureOf(run, "traffic")).toMatchObject({
-    rows: [{ cells: [{ text: "100.0 %" }] }, {}],
+    rows: [{ cells: [{ text: "100.0%" }] }, {}],
     note: expect.stringContaining("n2’s disk was wiped") as string,
   });
   expect(run.world.node("n2").disk["hasTable"]).toBe(true);
@@ -19,7 +19,7 @@ test.each([
   ["small", "n2", 16],
   ["70001", "n1", 9_000_000],
   ["70001", "n2", 9_000_000],
-])("table %s: every row counts as shipped when %s starts the repair", (table, starter, rows) => {
+])("table %s: every row counts as sent when %s starts the repair", (table, starter, rows) => {
   const script = `set table ${table}; set missed together; set repair hourly; ${WIPE}; at 1s fire ${starter} repair`;
   expect(metricValueOf(play(scenario, script, 4), "rows").value).toBe(rows);
 });
@@ -34,4 +34,18 @@ test("a client finds the last replica of six", () => {
   expect(resultOf(play(scenario, `set replicas 6; ${crashes}`, 30), "clients-served").verdict).toBe(
     "holds",
   );
+});
+
+/** Returns the clients whose reads were marked as wrong. */
+const wrongReaders = (script: string, seconds: number) => {
+  const run = play(scenario, script, seconds);
+  return run.events(1, run.trace.last).flatMap(({ type, node }) => (type === "remark" ? node : []));
+};
+
+test("stale, deleted, and corrupt values are marked as wrong, and correct ones aren't", () => {
+  expect(wrongReaders("1-missed.txt", 4)).toEqual(["c2"]);
+  expect(wrongReaders("5-forgotten.txt", 4)).toEqual(["c1"]);
+  expect(wrongReaders("7-unchecked.txt", 3)).toEqual(["c2"]);
+  expect(wrongReaders("5-tombstone.txt", 4)).toEqual([]);
+  expect(wrongReaders("7-checked.txt", 3)).toEqual([]);
 });

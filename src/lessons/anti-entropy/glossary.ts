@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "Merkle tree",
     also: ["hash tree"],
     about: TOPIC,
-    eli5: "Check numbers for pages, for chapters and for the whole book. They lead you to the page that differs.",
+    eli5: "A code for each page, each chapter, and the whole book. The codes lead you to the page that’s different.",
     expert:
-      "A tree in which each leaf is the hash of a range of data and each other node the hash of its children. Two replicas find a differing leaf by comparing O(log n) hashes.",
+      "A tree in which each leaf is the hash of a range of data, and each parent is the hash of its children. Two replicas can find a leaf that differs by comparing O(log n) hashes.",
     related: ["anti-entropy"],
   },
   {
@@ -20,7 +20,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "How long you remember that something was crossed out.",
     expert:
-      "The time for which a tombstone is kept before it may be purged. Every replica must receive it in that time, or the deleted row can come back.",
+      "How long a tombstone is kept before it can be purged. Every replica must receive it within that time, or the deleted row can come back.",
     related: ["tombstone", "anti-entropy"],
   },
   {
@@ -30,7 +30,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Something stored changes by itself, and no alarm goes off.",
     expert:
-      "A storage device returns other data than was written, without an error. Only a checksum made at the time of writing reveals it.",
+      "A storage device returns different data from what was written, without reporting an error. Detecting it takes a checksum that was computed at write time.",
     related: ["merkle-tree"],
   },
 ];

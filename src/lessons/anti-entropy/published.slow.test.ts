@@ -1,4 +1,4 @@
-/** The share of nine million rows that one repair ships, against 1 − (1 − p)^r with p = 0.001. */
+/** Compares the fraction of nine million rows that one repair sends with 1 − (1 − p)^r, for p = 0.001. */
 import { expect, test } from "vitest";
 import { play } from "../testing/play.ts";
 import { traffic, type Traffic } from "../../protocols/anti-entropy/metrics.ts";
@@ -13,12 +13,12 @@ test.each([
   [1000, 0.632305, 0.028],
   [100, 0.0952079, 0.012],
   [30, 0.029569, 0.0069],
-])("with %i rows a leaf, a repair ships %d of the table", (perLeaf, computed, tolerance) => {
+])("with %i rows per leaf, a repair sends %d of the table", (perLeaf, computed, tolerance) => {
   const script = `seed 1; set workload off; set replicas 2; set repair hourly; set table ${perLeaf}; at 0s fire n1 repair`;
   const { world } = play(scenario, script, 3);
   const { rows, hashes } = world.metrics[0] as Traffic;
   console.log(
-    `${perLeaf} a leaf: ${rows / LARGE} measured, ${computed} computed; ${hashes} hashes`,
+    `${perLeaf} per leaf: ${rows / LARGE} measured, ${computed} computed; ${hashes} hashes`,
   );
   expect(Math.abs(rows / LARGE - computed)).toBeLessThan(tolerance);
   expect(Object.keys(rowsAt(world, "n2"))).toHaveLength(Object.keys(rowsAt(world, "n1")).length);

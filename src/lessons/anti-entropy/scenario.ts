@@ -11,6 +11,7 @@ import {
   definePresets,
   SECOND,
   uniformMs,
+  withPlace,
   DEFAULT_FAULTS,
   circleLayout,
   numberOf,
@@ -24,7 +25,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { metrics } from "../../protocols/anti-entropy/metrics.ts";
 import { ATTEMPT, clientTimeout, monitors } from "../../protocols/anti-entropy/invariants.ts";
-import { REPLICA, replicaNode } from "../../protocols/anti-entropy/replica.ts";
+import { REPLICA, replicaNode } from "../../protocols/anti-entropy/machine.ts";
 import { keys } from "../../protocols/anti-entropy/rows.ts";
 import { missedRows, SMALL } from "../../protocols/anti-entropy/table.ts";
 import { legend, renderers } from "../../protocols/anti-entropy/view.ts";
@@ -43,18 +44,20 @@ const client = defineClient<ClientConfig, object>({
   nextOperation({ op, id }, random) {
     const next = nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id);
     const deletes = next.f === "write" && happens(drawAgain(random, 3), 0.3);
-    return deletes ? { f: "delete", key: next.key! } : next;
+    return deletes ? { f: "delete", key: next.key! } : withPlace(next, op + 1, id);
   },
   firstTarget: ({ id }) => id.replace("c", "n"),
 });
 
-const POSITIONS = { n1: { x: 0.3, y: 0.2 }, n2: { x: 0.7, y: 0.2 }, n3: { x: 0.5, y: 0.74 } };
+const POSITIONS = { n1: { x: 0.27, y: 0.25 }, n2: { x: 0.73, y: 0.25 }, n3: { x: 0.5, y: 0.8 } };
+
+const PORTRAIT = { n1: { x: 0, y: 0 }, n2: { x: 1, y: 0 }, n3: { x: 0.5, y: 0 } };
 
 function cluster({ replicas = "3", table = "small", missed }: Choices, seed: number) {
   const count = numberOf(replicas);
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const spots = count <= 3 ? POSITIONS : circleLayout(ids, { rx: 0.27, ry: 0.35, offset: -0.5 });
-  const positions = Object.entries(spots).slice(0, count);
+  const seats = count <= 3 ? POSITIONS : circleLayout(ids, { rx: 0.27, ry: 0.35, offset: -0.5 });
+  const positions = Object.entries(seats).slice(0, count);
   const config: ClientConfig = { ...clientTimes, timeout: clientTimeout(count) };
   const current =
     table === "small" ? SMALL : { ...SMALL, ...missedRows(missed === "together", seed) };
@@ -69,18 +72,36 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
   ];
   const layout = {
     ...Object.fromEntries(positions),
-    c1: { x: 0.1, y: 0.6 },
-    c2: { x: 0.9, y: 0.6 },
+    c1: { x: 0.06, y: 0.6 },
+    c2: { x: 0.94, y: 0.6 },
   };
-  return { nodes, layout };
+  const portrait = {
+    ...Object.fromEntries(Object.entries(PORTRAIT).slice(0, count)),
+    c1: { x: 0, y: 1 },
+    c2: { x: 1, y: 1 },
+  };
+  return { nodes, layout, ...(count <= 3 && { portrait }) };
 }
+
+/** Assigns a space-separated list of names to n1, n2, and so on. */
+const replicaNames = (names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`n${i + 1}`, name]));
 
 export const scenario = lesson({
   id: "anti-entropy",
-  version: 2,
+  version: 3,
   ...cluster({}, 1),
   variant: cluster,
   variantUsesSeed: true,
+  names: { c1: "Alice", c2: "Bob", ...replicaNames("A B C D E F G H I") },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    ...replicaNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
+    f: "Fay",
+    m: "Max",
+  },
+  board: { figure: "tree", side: "below" },
   links: (from, to) =>
     from.kind === REPLICA || to.kind === REPLICA ? { latency: uniformMs(80, 120) } : null,
   // Timestamps order the writes and age the tombstones.
@@ -89,7 +110,7 @@ export const scenario = lesson({
   rules,
   monitors,
   metrics,
-  dashboard: ["tree", "traffic"],
+  dashboard: ["traffic"],
   operations: [...dataOperations, { f: "delete", label: "delete", arguments: ["key"] }],
   object: {
     initially: Object.entries(SMALL).map(([key, { value }]) => ({

@@ -1,4 +1,4 @@
-/** What the lab’s buttons say. */
+/** The text of the presets' buttons, by preset ID. */
 export const presetTexts = {
   "miss-a-write": {
     label: "Miss a write",
@@ -6,7 +6,7 @@ export const presetTexts = {
   },
   "flip-a-bit": {
     label: "Flip a bit",
-    help: "The disk of n2 damages a row, and no error is reported.",
+    help: "A row on n2’s disk is corrupted, and no error is reported.",
   },
   "long-holiday": {
     label: "Outlast the grace period",
@@ -14,6 +14,6 @@ export const presetTexts = {
   },
   "large-table": {
     label: "Nine million rows",
-    help: "One row in a thousand differs, and a leaf has 3,000. See how much the repair ships.",
+    help: "One row in a thousand differs, and each leaf covers 3,000 rows. See how much the repair sends.",
   },
 };

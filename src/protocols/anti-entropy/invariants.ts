@@ -26,7 +26,7 @@ import {
   type NodeState,
 } from "#sdk";
 import { invariantInfo, results, type Keyed, type logEvents } from "./text.ts";
-import { repairInterval, REPLICA, type Replica, type ReplicaMessage } from "./replica.ts";
+import { repairInterval, REPLICA, type Replica, type ReplicaMessage } from "./machine.ts";
 import { CHECKSUM, GRACE, isIntact, keys, type Rows } from "./rows.ts";
 import { isNumbered } from "./table.ts";
 
@@ -83,17 +83,17 @@ const damageContained = defineInvariant<null>({
     const [before, after] = [replicas.contextBefore(step), replicas.getContext(step.node)];
     if (!before || !after || before.rows === after.rows) return null;
     if (!step.events.some(({ type }) => type === "deliver")) return null;
-    const spoiled = Object.entries(after.rows).find(([key, row]) => {
+    const corrupted = Object.entries(after.rows).find(([key, row]) => {
       const own = before.rows[key];
       return own !== row && own?.at === row.at && isIntact(own) && !isIntact(row);
     });
-    if (!spoiled) return null;
-    const text = results.spread(after.id, ...spoiled);
+    if (!corrupted) return null;
+    const text = results.spread(after.id, ...corrupted);
     return violated({ ...text, nodes: [after.id], events: [firstEventId(step)] });
   },
 });
 
-/** Versions are compared, not values: a bit may flip at any moment, also just before the judge looks. */
+/** Compares timestamps instead of values, because a bit could flip just before the check. */
 const converges = convergence({
   kind: REPLICA,
   guaranteed: (settings) => repairInterval(settings) <= 2 * SECOND,
@@ -106,7 +106,7 @@ function versionsHeld(node: NodeState): Readonly<Record<string, string>> {
   const { rows = NONE, hasTable } = replicas.contextOrDisk(node);
   const named = Object.entries(rows)
     .filter(([key, { value }]) => value !== null && !isNumbered(key))
-    .map(([key, { at }]) => [key, `the version of ${formatSeconds(at)}`] as const);
+    .map(([key, { at }]) => [key, `the version from ${formatSeconds(at)}`] as const);
   // The large table's changed rows are never deleted or rewritten, so equal counts mean equal rows.
   const changed = Object.keys(rows).filter(isNumbered).length;
   return {
@@ -127,13 +127,13 @@ function blockedBy(world: World, client: NodeId): string | null {
     return row === undefined || isIntact(row);
   };
   const lost = keys.find((key) => faultAmong(all.filter((id) => isReadable(id, key))) !== null);
-  return lost === undefined ? null : `every copy of ${lost} that ${client} can reach is damaged`;
+  return lost === undefined ? null : `every copy of ${lost} that ${client} can reach is corrupt`;
 }
 
 /** A client waits this long for each replica before it tries the next one. */
 export const ATTEMPT = SECOND;
 
-/** Returns how long a client waits in all, which is long enough to try every replica. */
+/** Returns a client's total timeout, which is long enough to try every replica. */
 export const clientTimeout = (count: number): Micros => Math.max(3, count) * ATTEMPT;
 
 const progress = clientsServed({

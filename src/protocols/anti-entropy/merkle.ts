@@ -1,16 +1,18 @@
-/** A Merkle tree over a replica's rows: a leaf is the hash of its rows, any other node the hash of its two children. */
+/**
+ * A Merkle tree over a replica's rows. A leaf is the hash of its rows, and a parent is the hash of its two children.
+ */
 import { fingerprint, mix } from "#sdk";
 import type { Rows } from "./rows.ts";
 import { leafOf, rowsUnder, type Shape } from "./table.ts";
 
-/** The hashes of each level by their places, the root's level first. A node without stored rows is left out and counts as 0. */
+/** Each level's hashes by index, starting at the root. A node with no stored rows is omitted and hashes to 0. */
 type Tree = readonly ReadonlyMap<number, number>[];
 
 function build(rows: Rows, shape: Shape): Tree {
   const leaves = new Map<number, number>();
   for (const [key, { value, at }] of Object.entries(rows)) {
     const leaf = leafOf(key, shape);
-    // A sum, so that the order of the rows does not matter.
+    // The row hashes are added, so that their order doesn't matter.
     leaves.set(
       leaf,
       ((leaves.get(leaf) ?? 0) + fingerprint(`${key} ${at} ${JSON.stringify(value)}`)) >>> 0,
@@ -31,15 +33,15 @@ function build(rows: Rows, shape: Shape): Tree {
 /** Rows are immutable, so each state of a table needs its tree only once. */
 const built = new WeakMap<Rows, Tree>();
 
-/** The hash at a place of a level. Hashes have 32 bits and are not cryptographic. */
+/** Returns the hash of a tree node. Hashes are 32 bits and aren't cryptographic. */
 export function hashAt(rows: Rows, shape: Shape, level: number, index: number): number {
   if (built.get(rows)?.length !== shape.depth + 1) built.set(rows, build(rows, shape));
   return built.get(rows)![level]!.get(index) ?? 0;
 }
 
 /**
- * Returns a replica's hash at a place of a level. The large table's unchanged rows hash to 0, so a replica that lacks
- * them differs from the others at every node that covers any of them.
+ * Returns a replica's hash of a tree node. The large table's unchanged rows hash to 0, so a replica that lacks them
+ * has to differ from the others at every node that covers any of them.
  */
 export function replicaHashAt(
   { rows, hasTable }: { readonly rows: Rows; readonly hasTable: boolean },

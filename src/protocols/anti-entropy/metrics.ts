@@ -1,4 +1,4 @@
-/** What repairs send, beside the formula; and the trees of n1 and n2 as a figure. */
+/** Measures repair traffic and compares it with the formula, and draws the Merkle trees of n1 and n2. */
 import {
   axis,
   defineChecks,
@@ -13,7 +13,8 @@ import {
 import type { logEvents } from "./text.ts";
 import { hashAt } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
-import type { ReplicaMessage } from "./replica.ts";
+import type { ReplicaMessage } from "./machine.ts";
+import { wrongReads } from "./wrong-reads.ts";
 import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
@@ -21,7 +22,7 @@ const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 export interface Traffic {
   readonly hashes: number;
   readonly rows: number;
-  /** The rows of the largest single shipment. */
+  /** The number of rows in the largest transfer. */
   readonly most: number;
   /** The last replica whose disk was wiped, or null. */
   readonly wiped: NodeId | null;
@@ -75,25 +76,25 @@ export const traffic = defineMetric<Traffic>({
   },
   read: ({ hashes, rows }) => [
     metricValue("hashes", "hashes sent", hashes),
-    metricValue("rows", "rows shipped", rows),
+    metricValue("rows", "rows sent", rows),
   ],
   figure(sent, world) {
     const { hashes, most } = sent;
     const fault = formulaFault(sent, world);
     const { large, perLeaf } = shapeOf(world.settings);
     if (!large || most === 0) return null;
-    const shares = [(100 * most) / LARGE, ...(fault === null ? [computed(perLeaf)] : [])];
+    const percentages = [(100 * most) / LARGE, ...(fault === null ? [computed(perLeaf)] : [])];
     return {
       type: "table",
-      title: `${perLeaf} rows a leaf`,
+      title: `${perLeaf} rows per leaf`,
       ...(fault !== null && { note: formulaNote(fault) }),
-      columns: ["measured", "computed"].slice(0, shares.length),
+      columns: ["measured", "computed"].slice(0, percentages.length),
       rows: [
         {
-          label: "table shipped",
-          cells: shares.map((share) => ({ text: `${share.toFixed(1)} %` })),
+          label: "table sent",
+          cells: percentages.map((percent) => ({ text: `${percent.toFixed(1)}%` })),
         },
-        { label: "hashes sent", cells: [{ text: String(hashes) }] },
+        { label: "hashes sent", cells: [{ text: hashes.toLocaleString("en-US") }] },
       ],
     };
   },
@@ -109,7 +110,7 @@ export const traffic = defineMetric<Traffic>({
         : []),
       measuredSeries("shipped", "measured", "points", point),
     ];
-    const [x, y] = [axis("rows a leaf"), axis("table shipped", { unit: "%", from: 0, to: 100 })];
+    const [x, y] = [axis("rows per leaf"), axis("table sent", { unit: "%", from: 0, to: 100 })];
     const note = fault === null ? {} : { note: formulaNote(fault) };
     return [
       { id: "shipped", title: "If one row in 1,000 differs, at random", x, y, series, ...note },
@@ -120,7 +121,10 @@ export const traffic = defineMetric<Traffic>({
 const PAIR = ["n1", "n2"] as const;
 const inPair = (id: string) => PAIR.some((member) => member === id);
 
-/** What the pair's last repair has compared, as `level place`. `event` changes with every step, since the trees may. */
+/**
+ * The tree nodes that the pair's last repair compared, as `level index`. `event` changes at every step, so that the
+ * figure is redrawn.
+ */
 interface Walk {
   readonly compared: readonly string[];
   readonly event: EventId;
@@ -158,8 +162,14 @@ const tree = defineMetric<Walk>({
       }),
     );
     const leaves = levels[3]!.map((_, i) => LETTERS.slice(2 * i, 2 * i + 2).join(" "));
-    return { type: "hashes", title: "The Merkle trees of n1 and n2", owners: PAIR, levels, leaves };
+    return {
+      type: "hashes",
+      title: "Merkle trees: n1’s hash, then n2’s",
+      owners: PAIR,
+      levels,
+      leaves,
+    };
   },
 });
 
-export const metrics = [traffic, tree];
+export const metrics = [traffic, tree, wrongReads];

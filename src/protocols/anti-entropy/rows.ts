@@ -4,16 +4,16 @@ import { fingerprint, ruleOn, SECOND, type Micros, type Settings } from "#sdk";
 export const CHECKSUM = "checksum";
 export const GRACE_PERIOD = "grace-period";
 
-/** How long a tombstone is kept. A second stands for a day of Cassandra's default. */
+/** How long a tombstone is kept. Each simulated second represents one day of Cassandra's default. */
 export const GRACE = 10 * SECOND;
 
-/** The rows that the workload uses and the stage always shows. */
+/** The rows that the workload uses and the canvas always shows. */
 export const keys = ["f", "m"];
 
 export interface Row {
-  /** Null: a tombstone. */
+  /** The value, or null for a tombstone. */
   readonly value: string | null;
-  /** The wall clock of the replica that accepted the write. */
+  /** The timestamp, from the wall clock of the replica that accepted the write. */
   readonly at: Micros;
   readonly checksum: number;
 }
@@ -27,7 +27,7 @@ export const rowOf = (value: string | null, at: Micros): Row => ({
 });
 export const isIntact = ({ value, checksum }: Row) => checksumOf(value) === checksum;
 
-/** One bit of the last letter flips. */
+/** Flips one bit in the last letter of a row's value, without updating its checksum. */
 export function damage(row: Row): Row {
   const text = row.value!;
   const last = String.fromCharCode(text.charCodeAt(text.length - 1) ^ 2);
@@ -35,17 +35,17 @@ export function damage(row: Row): Row {
 }
 
 /**
- * Whether `row` replaces `own`: by timestamp, then by checksum. Any other tie must be broken alike everywhere; as in Cassandra,
- * a tombstone wins, and else the greater value.
+ * Returns whether `row` replaces `local`. The later timestamp wins, and then an intact checksum. Every replica must
+ * break any remaining tie the same way: as in Cassandra, a tombstone wins, and otherwise the greater value.
  */
-export function wins(settings: Settings, row: Row, own: Row | undefined): boolean {
-  if (!own) return true;
-  if (row.at !== own.at) return row.at > own.at;
-  if (ruleOn(settings, CHECKSUM) && isIntact(row) !== isIntact(own)) return isIntact(row);
-  return own.value !== null && (row.value === null || row.value > own.value);
+export function wins(settings: Settings, row: Row, local: Row | undefined): boolean {
+  if (!local) return true;
+  if (row.at !== local.at) return row.at > local.at;
+  if (ruleOn(settings, CHECKSUM) && isIntact(row) !== isIntact(local)) return isIntact(row);
+  return local.value !== null && (row.value === null || row.value > local.value);
 }
 
-/** The rows of `some` that replace those of `others`. */
+/** Returns the rows in `some` that would replace their counterparts in `others`. */
 export const winners = (settings: Settings, some: Rows, others: Rows): Rows =>
   rowsWhere(some, (key, row) => wins(settings, row, others[key]));
 

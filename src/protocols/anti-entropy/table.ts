@@ -1,18 +1,19 @@
 /**
- * The table that the replicas begin with, and its division into leaves. The small one has the rows a to p, two in a leaf. The large one
- * has nine million numbered rows. Of those, only the changed ones are stored: the others are counted, and a replica records whether it has them.
+ * The initial table, and how it's divided into leaves. The small table has rows a to p, with two per leaf. The large
+ * one has nine million numbered rows. Only its changed rows are stored; for the rest, a replica just records whether
+ * it has them.
  */
 import { drawAgain, exponential, streamOf, type Seed, type Settings } from "#sdk";
 import { rowOf, type Rows } from "./rows.ts";
 
 export const LARGE = 9_000_000;
-/** The share of the large table's rows whose last write n2 has missed. */
+/** The fraction of the large table's rows whose last write n2 missed. */
 export const MISSED = 0.001;
 
 export interface Shape {
   readonly large: boolean;
   readonly perLeaf: number;
-  /** The level of the leaves; the root has 0. */
+  /** The level of the leaves. The root is at level 0. */
   readonly depth: number;
 }
 
@@ -28,10 +29,10 @@ export function rowsUnder({ perLeaf, depth }: Shape, level: number, index: numbe
   return Math.max(0, Math.min(width, LARGE - index * width));
 }
 
-/** No script can name a row of the large table. */
+/** Returns whether a key belongs to the large table. Scripts can't refer to those rows. */
 export const isNumbered = (key: string) => key.startsWith("#");
 
-/** Numbered rows lie in the order of their numbers, the letters in pairs. */
+/** Returns the index of a key's leaf. Rows are assigned to leaves in key order. */
 export const leafOf = (key: string, { perLeaf }: Shape) =>
   isNumbered(key) ? Math.floor(Number(key.slice(1)) / perLeaf) : LETTERS.indexOf(key) >> 1;
 
@@ -42,7 +43,7 @@ export const SMALL: Rows = Object.fromEntries(
   CITIES.split(" ").map((city, i) => [LETTERS[i]!, rowOf(city, 0)]),
 );
 
-/** The missed rows: each row by its own chance, drawn as the gaps between them, or as many in one range. */
+/** Returns the rows that n2 missed: either one contiguous range, or random rows with exponential gaps between them. */
 export function missedRows(together: boolean, seed: Seed): Rows {
   const random = streamOf(seed, "missed rows");
   const gap = (n: number) => (together ? 1 : exponential(drawAgain(random, n)) / MISSED);

@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import { CHECKSUM, GRACE_PERIOD, type Row } from "./rows.ts";
 
-// What replicas tell of themselves. For a child, friends keep copies of an address book and compare them on the phone.
+// In the child's version, animals keep copies of an address book and compare them over the phone.
 
 export const DYNAMO = "DeCandia et al. 2007, §4.7";
 export const TOMBSTONES = "Cassandra documentation, “Tombstones”";
@@ -33,83 +33,84 @@ export const logEvents = {
   }),
   stored: (replica, row: Keyed & { from: NodeId }) => ({
     eli5: `${replica} listens to ${row.from} and ${entry(row)}.`,
-    expert: `${replica} takes ${version(row)} from ${row.from}.`,
+    expert: `${replica} stores ${version(row)} from ${row.from}.`,
     weight: "detail",
   }),
   equal: (replica, { peer }: { peer: NodeId }) => ({
-    eli5: `${replica} and ${peer} have the same check numbers.`,
-    expert: `The hashes from ${peer} match those of ${replica}. The repair ends.`,
+    eli5: `${replica} and ${peer} have the same codes, so their books match.`,
+    expert: `${replica}’s hashes match ${peer}’s, so the repair ends.`,
     weight: "detail",
   }),
   shipped: (replica, { to, leaves, rows }: { to: NodeId; leaves: number; rows: number }) => ({
-    eli5: `${replica} reads ${plural(leaves, "{n} page", "{n} pages")} out to ${to}.`,
-    expert: `The trees differ in ${plural(leaves, "{n} leaf", "{n} leaves")}, so ${replica} ships ${plural(rows, "{n} row", "{n} rows")} to ${to}.`,
+    eli5: `${replica} reads ${plural(leaves, "{n} page", "{n} pages")} out loud to ${to}.`,
+    expert: `The trees differ in ${plural(leaves, "{n} leaf", "{n} leaves")}, so ${replica} sends ${plural(rows, "{n} row", "{n} rows")} to ${to}.`,
     source: DYNAMO,
   }),
   purged: (replica, { keys }: { keys: readonly string[] }) => ({
-    eli5: `${replica} rubs out what was crossed out: ${keys.join(", ")}.`,
-    expert: `${replica} purges the tombstone of ${keys.join(" and ")}.`,
+    eli5: `${replica} erases the crossed-out names: ${keys.join(", ")}.`,
+    expert: `${replica} purges the tombstone for ${keys.join(" and ")}.`,
     source: TOMBSTONES,
   }),
   rotted: (replica, row: Keyed) => ({
-    eli5: `A drop of water smudges ${row.key} in the book of ${replica}.`,
-    expert: `A bit flips on the disk of ${replica}. It now holds ${version(row)}, and has not noticed.`,
+    eli5: `A drop of water smudges ${row.key} in ${replica}’s book.`,
+    expert: `A bit flips on ${replica}’s disk, which now holds ${version(row)}. No error is reported.`,
     source: CORRUPTION,
     weight: "turn",
   }),
   "bad-checksum": (replica, { key }: { key: string }) => ({
-    eli5: `${replica} sees that ${key} is smudged, and says: “Ask somebody else.”`,
-    expert: `The checksum of ${key} does not match at ${replica}, so it refuses the read.`,
+    eli5: `${replica} sees that ${key} is smudged and says, “Ask someone else.”`,
+    expert: `Row ${key} fails its checksum at ${replica}, which refuses the read.`,
     source: CORRUPTION,
   }),
 } satisfies LogEvents;
-
-// What the promises are called, and what is said when one breaks.
 
 export const invariantInfo = {
   staysDeleted: {
     id: "stays-deleted",
     title: "Deleted rows stay deleted",
-    eli5: "A deleted row does not come back, if all replicas learn of the delete within 10 s.",
+    eli5: "A deleted row doesn’t come back, as long as every replica gets the delete within 10 s.",
     source: TOMBSTONES,
   },
   damageContained: {
     id: "damage-contained",
-    title: "Damage is contained",
-    eli5: "A damaged row is never returned to a client, and never replaces a good copy of itself.",
+    title: "Corruption is contained",
+    eli5: "A corrupt row is never returned to a client and never replaces a good copy.",
     source: CORRUPTION,
   },
 };
 
 export const results = {
-  resurrected: (replica: NodeId, { key, value }: Keyed, deleted: Micros) => ({
-    eli5: `${replica} had crossed ${key} out, but now has the old entry ${value} again.`,
-    expert: `${key} was deleted at ${formatSeconds(deleted)}, but ${replica} has no tombstone any more and stores the older value ${value}.`,
+  wrongRead: (client: NodeId, key: string, value: string) => ({
+    eli5: `${client} hears the wrong address for ${key}: ${value}.`,
+    expert: `${client} read ${key} = ${value}, which is neither the last acknowledged value nor a newer one.`,
   }),
-  tooLate: "But the old value outlived the grace period of 10 s. Nothing was guaranteed.",
+  resurrected: (replica: NodeId, { key, value }: Keyed, deleted: Micros) => ({
+    eli5: `${replica} crossed ${key} out, but now the old address, ${value}, is back.`,
+    expert: `Row ${key} was deleted at ${formatSeconds(deleted)}, but ${replica} no longer has the tombstone and has restored ${value}.`,
+  }),
+  tooLate: "The old value outlasted the 10 s grace period, so this wasn’t guaranteed.",
   served: (replica: NodeId, key: string, { value }: Row) => ({
     eli5: `${replica} says that ${key} lives in ${value}. Nobody ever wrote that.`,
-    expert: `${replica} returns the damaged value ${key} = ${value}.`,
+    expert: `${replica} returns the corrupt value ${key} = ${value}.`,
   }),
   spread: (replica: NodeId, key: string, { value }: Row) => ({
-    eli5: `${replica} has copied the smudged ${value} over its good entry.`,
-    expert: `${replica} replaces its intact copy of ${key} with the damaged value ${value}.`,
+    eli5: `${replica} copies the smudged ${value} over a good address.`,
+    expert: `${replica} replaces its intact copy of ${key} with the corrupt value ${value}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help text for the inspector's rows, by row name. */
 export const help = {
-  rows: "The rows that clients can name. † is a tombstone.",
-  tombstones: "Deletes that it still remembers. Each is purged after the grace period of 10 s.",
+  rows: "The rows that clients can read and write. † marks a tombstone.",
+  tombstones:
+    "The deletes that this replica still remembers. Each is purged after the 10 s grace period.",
 };
-
-// The rules that keep repair from doing harm, and who keeps them.
 
 export const rules: readonly Rule[] = [
   {
     id: GRACE_PERIOD,
     label: "keep tombstones for a grace period",
-    eli5: "A crossed-out entry stays in the book for a while. Otherwise a friend who was away tells you the old address again.",
+    eli5: "A crossed-out name stays in the book for a while. Otherwise, an animal who was away could bring the old address back.",
     expert:
       "A tombstone is kept for 10 s, so that repair can spread it. Off: it is purged within a second, and a replica that missed it brings the row back.",
     source: TOMBSTONES,
@@ -119,22 +120,20 @@ export const rules: readonly Rule[] = [
   {
     id: CHECKSUM,
     label: "verify checksums",
-    eli5: "Each entry has its own check number, so you can see when it is smudged. Otherwise the smudge may be copied into every book.",
+    eli5: "Each address has its own code, so you can tell when it’s smudged. Otherwise, the smudge could be copied into every book.",
     expert:
-      "A row that fails its checksum is not served, and loses against an intact copy. Off: it is served, and repair may spread it.",
+      "A row that fails its checksum isn’t served, and an intact copy replaces it. Off: it’s served, and a repair can spread it.",
     source: CORRUPTION,
     realWorld:
-      "The key–value store Hibari writes an MD5 checksum with all data and verifies it at each read.",
+      "The Hibari key-value store writes an MD5 checksum with all data and verifies it on every read.",
   },
 ];
-
-// What a learner may set: how often replicas compare, how good their disks are, and the table.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "repair",
     label: "Repair interval",
-    help: "How often each replica compares its tree with that of a peer.",
+    help: "How often each replica compares its tree with a peer’s.",
     values: [
       { value: "often", label: "Every 2 s" },
       { value: "hourly", label: "Hourly", help: "Fire a replica’s repair timer to start one now." },
@@ -162,7 +161,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "table",
     label: "Table size",
-    help: "16 rows, or nine million of which n2 has missed one in a thousand.",
+    help: "Either 16 rows, or nine million rows of which n2 missed one in a thousand.",
     values: [
       { value: "small", label: "16 rows" },
       ...["3000", "1000", "100", "30"].map((value) => ({
@@ -177,7 +176,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "missed",
     label: "Missed rows",
-    help: "Where in the large table the rows lie that n2 has missed.",
+    help: "Where the rows that n2 missed are in the large table.",
     values: [
       { value: "scattered", label: "Scattered" },
       { value: "together", label: "Contiguous" },

@@ -1,4 +1,4 @@
-/** How replicas and their messages show. Under a replica stand f, m and the rows that have changed. */
+/** Draws the replicas. Each one shows rows f and m, and any other rows that have changed. */
 import {
   clientRenderer,
   clientStyle,
@@ -6,26 +6,29 @@ import {
   createLegend,
   createMessageRenderer,
   onDisk,
-  plural,
+  ruleOn,
+  valueColor,
   createRenderer,
   type Cell,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./replica.ts";
-import { isIntact, keys, type Row, type Rows } from "./rows.ts";
+import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
+import { GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered, LARGE } from "./table.ts";
 
 const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
-const rowCount = (n: number) => plural(n, "{n} row", "{n} rows");
+const rowCount = (n: number) => `${n.toLocaleString("en-US")} ${n === 1 ? "row" : "rows"}`;
 
 function brief(rows: Rows, count = Object.keys(rows).length): string {
   return count === 0 || count > 2
     ? rowCount(count)
     : Object.entries(rows).map(formatRow).join(", ");
 }
-/** In place of fields that may list thousands of rows. */
+/** Replaces a message's inspector fields, which could list thousands of rows. */
 const singleField = (name: string, value: string) => ({ fields: [{ name, value }] });
 
 const messages: MessageStyles<ReplicaMessage> = {
@@ -34,7 +37,13 @@ const messages: MessageStyles<ReplicaMessage> = {
     tone: "follower",
     legend: "newer rows",
     label: ({ rows, wholeTable }) => brief(rows, wholeTable && LARGE),
-    varies: ({ rows, wholeTable }) => singleField("rows", brief(rows, wholeTable && LARGE)),
+    varies: ({ rows, wholeTable }) => {
+      const [only, second] = Object.values(rows);
+      return {
+        ...singleField("rows", brief(rows, wholeTable && LARGE)),
+        ...(only && !second && { value: only.value ?? "gone" }),
+      };
+    },
   },
   Hashes: {
     glyph: "ring",
@@ -47,7 +56,7 @@ const messages: MessageStyles<ReplicaMessage> = {
   Leaves: {
     glyph: "square",
     tone: "candidate",
-    legend: "all rows of differing leaves",
+    legend: "rows from leaves that differ",
     label: ({ rows, count }) => brief(rows, count),
     varies: ({ leaves }) => singleField("leaves", String(leaves.length)),
   },
@@ -56,28 +65,61 @@ const message = createMessageRenderer(messages);
 
 const stateStyles = {
   idle: { role: "replica", tone: "follower", shape: "circle", legend: "replica" },
-  comparing: { role: "repair", tone: "leader", shape: "circle", legend: "compares trees" },
+  comparing: { role: "repair", tone: "leader", shape: "circle", legend: "comparing trees" },
 } satisfies Record<string, StateStyle>;
 
-function cellOf([key, row]: readonly [string, Row]): Cell {
+type Entry = readonly [key: string, row: Row];
+
+const titleOf = ({ value, at }: Row) =>
+  `${value === null ? "tombstone" : "value"} written at ${formatSeconds(at)}`;
+
+function cellOf([key, row]: Entry): Cell {
   return {
     text: formatRow([key, row]),
     column: key,
-    epoch: row.at > 0 ? 2 : 1,
+    epoch: valueColor(row.value ?? "gone"),
     settled: row.value !== null,
     conflict: !isIntact(row),
-    title: `${row.value === null ? "tombstone" : "value"} of ${formatSeconds(row.at)}`,
+    title: titleOf(row),
   };
 }
 
-function shown({ rows = {} }: Partial<Stored>) {
-  const named = Object.keys(rows)
+/** Returns a row for the canvas. If `hasGrace` is set, a tombstone counts down to its purge. */
+function storedRowOf([key, row]: Entry, hasGrace: boolean): StoredRow {
+  const title = titleOf(row);
+  if (row.value !== null)
+    return { value: row.value, text: `${key} = ${row.value}`, conflict: !isIntact(row), title };
+  const expiry = hasGrace && { expires: { until: row.at + GRACE, span: GRACE } };
+  return { value: "gone", text: `${key} gone`, pending: true, title, ...expiry };
+}
+
+function statusOf(entries: readonly Entry[]): Pick<NodeView, "caption" | "severity"> {
+  const corrupt = entries.find(([, row]) => !isIntact(row));
+  if (corrupt) return { caption: `row ${corrupt[0]} is corrupt`, severity: "bad" };
+  const deleted = entries.find(([, row]) => row.value === null);
+  return { caption: deleted ? `tombstone for ${deleted[0]}` : rowCount(entries.length) };
+}
+
+function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = false) {
+  const all = Object.keys(rows);
+  const named = all
     .filter((key) => !isNumbered(key))
     .toSorted()
-    .map((key) => [key, rows[key]!] as const);
+    .map((key): Entry => [key, rows[key]!]);
   const tombstones = named.filter(([, { value }]) => value === null).length;
+  const featured = named.filter(([key, { at }]) => keys.includes(key) || at > 0);
+  const updated = (all.length - named.length).toLocaleString("en-US");
+  const contents = hasTable
+    ? {
+        rows: [
+          { value: "old", text: "9M rows", title: rowCount(LARGE) },
+          { value: "new", text: `${updated} new`, title: `${updated} recently updated rows` },
+        ],
+      }
+    : { rows: featured.map((entry) => storedRowOf(entry, hasGrace)), ...statusOf(named) };
   return {
-    cells: named.filter(([key, { at }]) => keys.includes(key) || at > 0).map(cellOf),
+    ...contents,
+    cells: featured.map(cellOf),
     fields: onDisk({ rows: named.map(formatRow).join(", ") || "none", tombstones }),
   };
 }
@@ -87,15 +129,19 @@ export const renderers = {
   [REPLICA]: {
     ...createRenderer<Replica, Stored>({
       body: "database",
+      room: { rows: 2 },
       stateStyles,
       logEvents,
       help,
       message,
-      view: shown,
-      down: shown,
+      view: (replica) => viewTable(replica, ruleOn(replica, GRACE_PERIOD)),
+      down(disk) {
+        const { cells, fields, rows } = viewTable(disk);
+        return { cells, fields, rows };
+      },
     }),
     randomTimers: { bitRot: "flip a bit on its disk" },
   },
 };
 
-export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { client: clientStyle }], messages);

@@ -42,15 +42,15 @@ export type ReplicaMessage = Readonly<
   | ClientReply
   /** `wholeTable`: the message also carries every unchanged row of the large table. */
   | { type: "Write"; rows: Rows; wholeTable?: true }
-  | { type: "Hashes"; level: number; hashes: readonly (readonly [place: number, hash: number])[] }
+  | { type: "Hashes"; level: number; hashes: readonly (readonly [index: number, hash: number])[] }
   | { type: "Equal" }
-  /** `count`: how many rows these leaves hold, stored or only counted. */
+  /** `count` is the number of rows in these leaves, including the large table's unchanged rows. */
   | { type: "Leaves"; leaves: readonly number[]; rows: Rows; count: number; wholeTable?: true }
 >;
 type ReceivedMessage<T> = Received<Extract<ReplicaMessage, { type: T }>>;
 type Request = ReceivedMessage<"ClientRequest">;
 
-/** What a replica has on disk. `done`: each client's last write here, so that a repeated one is applied once. */
+/** A replica's durable state. `done` holds each client's last write number, to detect duplicates. */
 export interface Stored {
   readonly rows: Rows;
   /** Whether it has the unchanged rows of the large table. A wiped disk doesn't. */
@@ -61,7 +61,7 @@ export interface Stored {
 export interface Replica extends Stored, Settings {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
-  /** Repairs begun; they go to the peers in turn. */
+  /** The number of repairs that this replica has started, which picks the next peer. */
   readonly repairs: number;
 }
 
@@ -108,7 +108,7 @@ const expired = (replica: Replica, { now }: StepInput) =>
     return value === null && (now - at >= GRACE || !ruleOn(replica, GRACE_PERIOD));
   });
 
-/** The row that the disk damages next. */
+/** Returns the key of the row that the next bit flip will corrupt. */
 const nextRowToCorrupt = ({ rows }: Replica) =>
   keys.find((key) => rows[key]?.value && isIntact(rows[key]));
 
@@ -146,7 +146,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
       const longest = repairInterval(replica);
       return longest === HOUR ? HOUR : between(random, Math.round(0.75 * longest), longest);
     },
-    giveUp: () => SECOND,
+    repairTimeout: () => SECOND,
     compaction: () => SECOND,
     bitRot: (replica, random) => Math.ceil(exponential(random) * bitRotInterval(replica)),
   },
@@ -233,7 +233,7 @@ const purge = action((node, timer: StepInput) => {
 });
 
 /** Corrupts one row. This models a disk fault, so the replica doesn't notice. */
-const rot = action((node) => {
+const corruptRow = action((node) => {
   const { rows } = node.context;
   const key = nextRowToCorrupt(node.context)!;
   const row = damage(rows[key]!);
@@ -250,7 +250,7 @@ export const replicaNode = machine({
       { actions: restartTimer("compaction") },
     ],
     bitRot: [
-      { guard: "has a row", actions: [rot, restartTimer("bitRot")] },
+      { guard: "has a row", actions: [corruptRow, restartTimer("bitRot")] },
       { actions: restartTimer("bitRot") },
     ],
   },
@@ -271,5 +271,5 @@ export const replicaNode = machine({
     Leaves: { target: ".idle", actions: [merge, sendBack] },
   },
   initial: "idle",
-  states: { idle: {}, comparing: { after: { giveUp: "idle" } } },
+  states: { idle: {}, comparing: { after: { repairTimeout: "idle" } } },
 });
