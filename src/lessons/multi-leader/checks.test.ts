@@ -49,3 +49,12 @@ test("eventual consistency is checked in a healthy run whose clients never stop 
   const run = play(scenario, "at 10s cut n1-n2", 30);
   expect(resultOf(run, "eventual").verdict).toBe("not-checked");
 });
+
+test.each([
+  ["6-removal.txt", ["c1"]],
+  ["6-merge.txt", []],
+])("a merged read is marked as wrong only if it undoes a removal: %s", (script, clients) => {
+  const run = play(scenario, script, 3);
+  const remarks = run.events(1, run.trace.last).filter(({ type }) => type === "remark");
+  expect(remarks.map(({ node }) => node)).toEqual(clients);
+});

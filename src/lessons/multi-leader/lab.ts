@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
@@ -9,7 +9,11 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "resolution" },
   traffic: workloadTraffic,
   start: ["client c1 read x"],
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x Oslo", "read x", "write x Paris", "read x"],
+    c2: ["write x Rome", "read x", "write x Cairo", "read x"],
+    c3: ["write x Lima", "read x", "write x Tokyo", "read x"],
+  },
   window: 4 * SECOND,
   stuckAfter: 1_500 * MILLISECOND,
   metrics: [
@@ -23,6 +27,8 @@ export const lab: LabGuide = {
         five: "If nobody answers at one house, you wait a bit and then call the next house. Any calendar will do.",
         student:
           "Any leader can accept a write, so no failover is needed. A client whose leader doesn’t answer within 2 seconds tries the next one.",
+        expert:
+          "Clients retry at the next leader after 2 s, so a write can conflict with its own retry. A write that only the crashed leader has is unavailable until it restarts.",
       },
     },
     {
@@ -31,6 +37,8 @@ export const lab: LabGuide = {
         five: "The postcard with the later time wins, and the other wish is thrown away. Houses that get no mail keep their own plans.",
         student:
           "Leaders accept writes even when they can’t reach each other. With [last write wins](term:last-write-wins), they keep the higher timestamp and silently discard the other write.",
+        expert:
+          "[Last write wins](term:last-write-wins) converges because timestamps are totally ordered, but that order ignores causality. Concurrent writes are lost, and so are later writes from a slower clock.",
       },
     },
     {
@@ -39,6 +47,8 @@ export const lab: LabGuide = {
         five: "Everyone copies whichever postcard comes in. If two postcards cross, the calendars end up different.",
         student:
           "Without version vectors, an arriving write overwrites the row. Two leaders with concurrent writes swap values and don’t notice the conflict.",
+        expert:
+          "Overwriting isn’t commutative, so leaders that apply concurrent writes in different orders diverge until the next write.",
       },
     },
     {
@@ -47,6 +57,8 @@ export const lab: LabGuide = {
         five: "Houses that get no mail keep changing their own calendars. They only find out that they disagree when the postcards get through.",
         student:
           "Leaders accept writes even when they can’t reach each other. They detect [write conflicts](term:write-conflict) only when the writes meet, after the clients were told that they succeeded.",
+        expert:
+          "Each leader numbers its writes, so after the network heals, peers find the gap and request the missing rows. The longer the partition, the more rows conflict.",
       },
     },
     {
@@ -55,6 +67,8 @@ export const lab: LabGuide = {
         five: "When two postcards cross, the family puts both wishes together in one list.",
         student:
           "[Version vectors](term:version-vector) reveal concurrent writes. Each value is a set, and a read returns the union of the conflicting versions.",
+        expert:
+          "Siblings stay on disk, and reads take their union. A union is commutative and idempotent, but it undoes a removal that’s concurrent with another write.",
       },
     },
     {
@@ -62,6 +76,8 @@ export const lab: LabGuide = {
         five: "When two postcards cross, the calendar shows both wishes until someone picks one.",
         student:
           "[Version vectors](term:version-vector) reveal concurrent writes. A leader keeps them as [siblings](term:siblings) until a later write replaces them.",
+        expert:
+          "Versions with incomparable [vectors](term:version-vector) are kept as [siblings](term:siblings). A write’s vector covers every version at its leader, so it replaces them all.",
       },
     },
   ],
@@ -85,7 +101,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click n1 to put that house to sleep. Who does c1 call now?",
+        five: "Click n1 to turn out its lights. Who does c1 call now?",
         student: "Click n1 to crash it. Where do c1’s requests go, and how long do they take?",
       },
     },

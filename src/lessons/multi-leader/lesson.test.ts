@@ -21,7 +21,7 @@ testLesson(scenario, {
   },
 });
 
-test("a number that a wiped leader uses again does not empty a row", () => {
+test("a row isn't emptied when a wiped leader reuses a write number", () => {
   const script = [
     "seed 1; set workload off; cut n1-n3",
     "at 100ms client c1 write x Oslo; at 1s client c2 write x Rome",

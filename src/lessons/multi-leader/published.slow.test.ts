@@ -1,4 +1,7 @@
-/** Conflicts a second against N (N − 1) w² d / rows. The runs have 100 rows, so that short ones have some hundred conflicts. */
+/**
+ * Compares conflicts per second with N (N − 1) w² d / rows. With only 100 rows, even a short run has hundreds of
+ * conflicts.
+ */
 import { expect, test } from "vitest";
 import { play } from "../testing/play.ts";
 import { conflicts, rateOf, type Conflicts } from "../../protocols/multi-leader/metrics.ts";
@@ -12,14 +15,14 @@ function rate(leaders: number, seconds: number, more: string): number {
   return rateOf(world.metrics[0] as Conflicts, world)!;
 }
 
-test("told at once, ten times the leaders have 110 times the conflicts", () => {
+test("with simultaneous propagation, ten times the leaders have 110 times the conflicts", () => {
   const [ten, hundred] = [rate(10, 200, "latency all 1s"), rate(100, 5, "latency all 1s")];
   expect(Math.abs(ten - 0.9)).toBeLessThan(0.18);
   expect(Math.abs(hundred - 99)).toBeLessThan(8);
   expect(Math.abs(hundred / ten - 110)).toBeLessThan(22);
 });
 
-test("told in turn, they have about 1,000 times the conflicts", () => {
+test("with staggered propagation, they have about 1,000 times the conflicts", () => {
   const [ten, hundred] = [rate(10, 400, "set told in-turn"), rate(100, 11, "set told in-turn")];
   expect(Math.abs(hundred / ten - 1000)).toBeLessThan(200);
 });

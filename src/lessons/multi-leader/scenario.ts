@@ -1,4 +1,4 @@
-/** Leaders in data centres far from each other. The first three have a client close by. */
+/** Leaders in distant data centers. Each of the first three has a client nearby. */
 import {
   afterMs,
   dataOperations,
@@ -13,6 +13,7 @@ import {
   definePresets,
   SECOND,
   uniformMs,
+  withPlace,
   DEFAULT_FAULTS,
   type Choices,
   type ClientConfig,
@@ -28,10 +29,10 @@ import {
   leaderNode,
   leaderIndex,
   writeRateOf,
-} from "../../protocols/multi-leader/leader.ts";
+} from "../../protocols/multi-leader/machine.ts";
 import { metrics } from "../../protocols/multi-leader/metrics.ts";
 import { ATTEMPT, clientTimeout, monitors } from "../../protocols/multi-leader/invariants.ts";
-import { legend, renderers } from "../../protocols/multi-leader/view.ts";
+import { createRenderers, legend } from "../../protocols/multi-leader/view.ts";
 
 const keys = ["x", "y"];
 
@@ -46,11 +47,15 @@ const clientTimes: Omit<ClientConfig, "timeout"> = {
   retry: SECOND / 10,
 };
 
-/** It asks the nearest leader or the row's home, and after silence the next one. */
+/** A client tries its nearest leader or the row's home leader first, and the next leader after a timeout. */
 const client = defineClient<ClientConfig, object>({
   initialState: () => ({}),
   nextOperation: ({ op, id }, random) =>
-    nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
+    withPlace(
+      nextDataOperation({ type: "data", keys, reads: 0.4 }, random, op + 1, id),
+      op + 1,
+      id,
+    ),
   firstTarget: ({ id, servers, parameters: set }, { f, key }) =>
     servers[f === "write" && set["routing"] === "home" ? Number(key !== "x") : leaderIndex(id)]!,
 });
@@ -79,10 +84,34 @@ function layoutOf(ids: readonly string[], clients: readonly string[]) {
   return { ...positions, ...Object.fromEntries(clientPositions) };
 }
 
+const PORTRAIT: LessonScenario["layout"] = {
+  c1: { x: 0, y: 0 },
+  c2: { x: 1, y: 0 },
+  n1: { x: 0, y: 0.4 },
+  n2: { x: 1, y: 0.4 },
+  n3: { x: 0.8, y: 1 },
+  c3: { x: 0, y: 1 },
+};
+
+/** Names up to three leaders after their regions, and numbers the leaders of a larger cluster. */
+function namesOf(ids: readonly string[]) {
+  const named = (names: readonly string[]) =>
+    Object.fromEntries(ids.map((id, i) => [id, ids.length <= 3 ? names[i]! : `L${i + 1}`]));
+  return {
+    names: { c1: "Alice", c2: "Bob", c3: "Carol", ...named(["West", "East", "South"]) },
+    childNames: { c1: "Mia", c2: "Ben", c3: "Zoe", ...named(["Farm", "Beach", "Cabin"]) },
+  };
+}
+
 function cluster({
   leaders = "3",
   told,
-}: Choices): Pick<LessonScenario, "nodes" | "layout" | "links"> {
+  resolution,
+  load = "off",
+}: Choices): Pick<
+  LessonScenario,
+  "nodes" | "layout" | "links" | "renderers" | "names" | "childNames" | "portrait"
+> {
   const size = Number(leaders);
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
   const clients = ["c1", "c2", "c3"].slice(0, size);
@@ -99,6 +128,15 @@ function cluster({
       ...nodeGroup(clients, { kind: "client", behavior: client, config }),
     ],
     layout: layoutOf(ids, clients),
+    ...(size <= 3 && {
+      portrait: Object.fromEntries([...ids, ...clients].map((id) => [id, PORTRAIT[id]!])),
+    }),
+    ...namesOf(ids),
+    renderers: createRenderers({
+      // Background rows aren't drawn, so a large cluster under load needs no room for rows.
+      ...(load === "off" || size <= 3 ? { rows: 3 } : { status: 0 }),
+      ...(resolution === "lww" && { clock: true }),
+    }),
     links: (from, to) =>
       from.kind === LEADER || to.kind === LEADER
         ? { latency: delay(from, to), order: "fifo" }
@@ -108,7 +146,7 @@ function cluster({
 
 export const scenario = lesson({
   id: "multi-leader",
-  version: 2,
+  version: 3,
   ...cluster({}),
   variant: (choices) => cluster(choices),
   parameters,
@@ -123,7 +161,6 @@ export const scenario = lesson({
   dashboard: ["versions", "conflicts"],
   operations: dataOperations,
   keys,
-  renderers,
   legend,
   presets: definePresets(presetTexts, {
     "write-at-once": () => ["client c1 write x Oslo", "client c2 write x Rome"],

@@ -1,4 +1,4 @@
-/** What the lab’s buttons say. */
+/** The text of the presets' buttons, by preset ID. */
 export const presetTexts = {
   "write-at-once": {
     label: "Write at two leaders",
@@ -6,14 +6,14 @@ export const presetTexts = {
   },
   "cut-off-a-site": {
     label: "Isolate a data center",
-    help: "For 8 s, n1 and c1 are on their own. Both sides keep accepting writes.",
+    help: "n1 and c1 are cut off for 8 s. Both sides keep accepting writes.",
   },
   "fast-clock": {
     label: "A fast clock",
-    help: "Last write wins, and the clock of n1 is 5 s ahead. Its writes beat later ones.",
+    help: "With last write wins, n1’s clock is 5 s fast, so its writes beat later ones.",
   },
   "ten-leaders": {
     label: "Ten leaders under load",
-    help: "Each writes one row a second. The dashboard compares the conflicts with the formula.",
+    help: "Each leader writes one row per second. The dashboard compares the conflict rate with the formula.",
   },
 };

@@ -1,4 +1,4 @@
-/** The copies become equal, and no write disappears unseen. */
+/** Checks that the leaders converge and that no write is silently lost. */
 import {
   assuming,
   firstEventId,
@@ -17,12 +17,12 @@ import {
   type Micros,
 } from "#sdk";
 import { invariantInfo, lost, type logEvents } from "./text.ts";
-import { LEADER, rowsIn, type Leader, writeRateOf } from "./leader.ts";
+import { LEADER, rowsIn, type Leader, writeRateOf } from "./machine.ts";
 import { byTimestamp, dropped, EMPTY, rowAt, type Row } from "./rows.ts";
 
 export const leaders = nodeSelectors<Leader>(LEADER);
 
-/** A write that is gone although no write that is kept had seen it. */
+/** Returns a write that was dropped even though none of the surviving writes had seen it. */
 const unseen = (all: Row, kept: Row) =>
   dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
 
@@ -58,7 +58,7 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
   },
 });
 
-/** Only the clients' rows: the load never stops writing. */
+/** Checks only the clients' rows, because background writes never stop. */
 const converges = convergence({
   kind: LEADER,
   guaranteed: () => true,
@@ -75,7 +75,7 @@ const converges = convergence({
 /** A client waits this long for each leader before it tries the next one. */
 export const ATTEMPT = 2 * SECOND;
 
-/** Returns how long a client waits in all, which is long enough to try every leader. */
+/** Returns a client's total timeout, which is long enough to try every leader. */
 export const clientTimeout = (count: number): Micros => Math.max(5 * SECOND, count * ATTEMPT);
 
 export const monitors = [

@@ -1,4 +1,4 @@
-/** How often writes conflict, beside the formula; and the versions of a row as a figure. */
+/** Measures the conflict rate and compares it with the formula, and draws the versions of row x. */
 import {
   axis,
   defineChecks,
@@ -13,24 +13,26 @@ import {
   anyFault,
   formulaNote,
   isDisturbance,
+  valueColor,
   type Micros,
   type TableRow,
   type World,
   type Network,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { leaderIndex, rowsIn, writeRateOf } from "./leader.ts";
+import { leaderIndex, rowsIn, writeRateOf } from "./machine.ts";
+import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
 import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
-/** So many writes of a row are remembered; a conflict with an older one is not counted. */
+/** The number of writes to remember per row. Conflicts with older writes aren't counted. */
 const RECENT = 1_000;
 
 export interface Conflicts {
   readonly recent: Table;
-  /** Pairs of writes to one row of which neither had seen the other. */
+  /** The number of pairs of concurrent writes to the same row. */
   readonly pairs: number;
-  /** The rate is measured from when the network has filled after the last intervention, up to the last write. */
+  /** The measurement window. It starts one network delay after the last intervention and ends at the last write. */
   readonly from: Micros;
   readonly to: Micros;
   readonly pairsBefore: number;
@@ -90,13 +92,13 @@ function formulaFault(world: World): string | null {
     : `with fewer than ${MANY_LEADERS} leaders, a round trip has to last a whole number of write intervals`;
 }
 
-/** Pairs a second; null without load, or while too little has been measured. */
+/** Returns conflicts per second, or null if there are no background writes or too few measurements. */
 export function rateOf({ pairs, pairsBefore, from, to }: Conflicts, { settings }: World) {
   const measurable = writeRateOf(settings) > 0 && to - from > SECOND / 2;
   return measurable ? ((pairs - pairsBefore) * SECOND) / (to - from) : null;
 }
 
-/** N (N − 1) w² d / rows, with the write rate w and the mean delay d. Told in turn, d grows with N. */
+/** Returns N (N − 1) w² d / rows, for write rate w and mean delay d. With staggered propagation, d grows with N. */
 function computed(world: World, n: number): number {
   const mean = delaysIn(world).mean / SECOND;
   const { parameters } = world.settings;
@@ -144,7 +146,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     }));
     const rows = [{ label: `${n} leaders`, cells }];
     const columns = ["measured", "computed"].slice(0, cells.length);
-    return { type: "table", title: "Conflicts a second", columns, rows, ...noteOn(fault) };
+    return { type: "table", title: "Conflicts per second", columns, rows, ...noteOn(fault) };
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
@@ -155,14 +157,17 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
       ...(fault === null ? [publishedSeries("formula", "computed", "line", curve)] : []),
       measuredSeries("rate", "measured", "points", rate === null ? [] : [[n, rate]]),
     ];
-    const [x, y] = [axis("leaders", { from: 0, to: 100 }), axis("conflicts a second", { from: 0 })];
+    const [x, y] = [
+      axis("leaders", { from: 0, to: 100 }),
+      axis("conflicts per second", { from: 0 }),
+    ];
     return [
       { id: "growth", title: "Conflicts as leaders are added", x, y, series, ...noteOn(fault) },
     ];
   },
 });
 
-/** Each leader's versions of x and those on their way, by what decides between them. */
+/** Lists the stored and in-flight versions of x, with their timestamps or version vectors. */
 const versions = figureMetric("versions", (world) => {
   const names = leaders.names(world);
   if (names.length > 3) return null;
@@ -170,7 +175,7 @@ const versions = figureMetric("versions", (world) => {
   const line = (label: string, write: Write): TableRow => ({
     label,
     cells: [
-      { text: formatValue(write.value), epoch: leaderIndex(write.tag.by) + 1 },
+      { text: formatValue(write.value), epoch: valueColor(formatValue(write.value)) },
       ...(stamps
         ? [{ text: `${(write.at / SECOND).toFixed(2)} s` }]
         : names.map((id) => ({ text: String(causalContext([write])[id] ?? 0) }))),
@@ -183,7 +188,7 @@ const versions = figureMetric("versions", (world) => {
         line(`at ${node.spec.id}`, w),
       ),
     );
-  const flying = [...world.packets.values()].flatMap(({ message, to }) =>
+  const inFlight = [...world.packets.values()].flatMap(({ message, to }) =>
     (rowsIn(message)["x"] ?? []).map((w) => line(`sent to ${names[to]}`, w)),
   );
   if (stored.length === 0) return null;
@@ -191,8 +196,8 @@ const versions = figureMetric("versions", (world) => {
     type: "table",
     title: stamps ? "Timestamps of x" : "Version vectors of x",
     columns: ["value", ...(stamps ? ["timestamp"] : names)],
-    rows: [...stored, ...flying.slice(0, 4)],
+    rows: [...stored, ...inFlight.slice(0, 4)],
   };
 });
 
-export const metrics = [conflicts, versions];
+export const metrics = [conflicts, versions, undoneRemovals];

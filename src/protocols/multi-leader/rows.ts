@@ -1,4 +1,4 @@
-/** A leader's table, and the ways in which two copies of a row become one. */
+/** A leader's table, and the ways to reconcile two copies of a row. */
 import {
   compareTags,
   fingerprint,
@@ -12,7 +12,10 @@ import {
 
 export const VECTORS = "version-vectors";
 
-/** A write: its tag counts its leader's writes, `at` is that leader's wall clock. The vector always travels, for the judge. */
+/**
+ * A write. Its tag numbers it among its leader's writes, and `at` is that leader's wall clock. It always has a version
+ * vector, because the invariant needs one.
+ */
 export interface Write extends Version {
   readonly at: Micros;
 }
@@ -21,13 +24,13 @@ export interface Write extends Version {
 export type Row = readonly Write[];
 export type Rows = Readonly<Record<string, Row>>;
 
-/** The clients' rows first, then those of the load in pages, so that a write copies only one page. */
+/** The first page has the clients' rows. Background rows are spread over the rest, so a write copies only one page. */
 export type Table = readonly Rows[];
 
 const PAGES = 32;
 export const EMPTY: Table = Array.from({ length: 1 + PAGES }, () => ({}));
 
-/** A row of the load. No script can name it. */
+/** Returns the key of a background row. Scripts can't refer to these rows. */
 export const loadKey = (row: number) => `#${row}`;
 const pageOf = (key: string) => (key.startsWith("#") ? 1 + ((fingerprint(key) >>> 0) % PAGES) : 0);
 
@@ -41,7 +44,7 @@ export function withRow(table: Table, key: string, row: Row): Table {
 export const byTimestamp = ({ parameters }: Pick<Settings, "parameters">) =>
   parameters["resolution"] === "lww";
 
-/** What a leader keeps of its own copy of a row and one that arrives. */
+/** Returns the versions that a leader keeps when a copy of a row arrives. */
 export function reconcile(settings: Settings, own: Row, arriving: Row): Row {
   if (byTimestamp(settings))
     return [...own, ...arriving]
@@ -49,15 +52,18 @@ export function reconcile(settings: Settings, own: Row, arriving: Row): Row {
       .slice(0, 1);
   if (!ruleOn(settings, VECTORS)) return arriving;
   const kept = keepBoth(own, arriving) as Row;
-  // A wiped leader uses its numbers again, so two writes may each seem to replace the other.
+  // A wiped leader reuses its write numbers, so two writes can each appear to replace the other.
   return kept.length > 0 ? kept : own;
 }
 
-/** Those of `all` that are not in `kept`. */
+/** Returns the writes in `all` that aren't in `kept`. */
 export const dropped = (all: Row, kept: Row): Row =>
   all.filter((write) => !kept.some(({ tag }) => compareTags(tag, write.tag) === 0));
 
-/** What a read returns. The merge function takes values for sets, written `milk+tea`, and gives their union. */
+/**
+ * Returns the result of reading a row. The merge function treats values such as `milk+tea` as sets and takes their
+ * union.
+ */
 export function valueOf({ parameters }: Pick<Settings, "parameters">, row: Row): unknown {
   if (row.length < 2) return row[0]?.value ?? null;
   const values = row.map(({ value }) => formatValue(value)).toSorted();

@@ -10,7 +10,7 @@ import {
 } from "#sdk";
 import { VECTORS, type Write } from "./rows.ts";
 
-// What leaders tell of themselves. For a child, each house of a family has a calendar, and changes travel by postcard.
+// In the child's version, each of a family's houses has a calendar, and changes travel by postcard.
 
 export const GRAY = "Gray et al. 1996";
 export const PARKER = "Parker et al. 1983";
@@ -24,14 +24,23 @@ interface Kept {
   readonly values: readonly unknown[];
 }
 
+interface Written {
+  readonly key: string;
+  readonly write: Write;
+  /** The version that the leader keeps, which is an older write if that has a higher timestamp. */
+  readonly kept: Write;
+  /** The row's previous value at this leader. */
+  readonly before: unknown;
+}
+
 const listed = ({ values }: Kept) => values.map(formatValue).join(" and ");
 
 export const logEvents = {
-  written: (leader, { key, write, kept }: { key: string; write: Write; kept: Write }) => ({
+  written: (leader, { key, write, kept }: Written) => ({
     eli5:
       write === kept
-        ? `${leader} writes ${formatValue(write.value)} in its calendar and sends postcards.`
-        : `${leader} leaves ${formatValue(kept.value)} in its calendar, because that has a later time.`,
+        ? `${leader} writes ${formatValue(write.value)} on its calendar and sends postcards.`
+        : `${leader} leaves ${formatValue(kept.value)} on its calendar, because that has a later time.`,
     expert: `${leader} accepts ${key} = ${formatValue(write.value)}${write === kept ? "" : `, but keeps ${formatValue(kept.value)}, which has a higher timestamp`}.`,
     mark: formatValue(write.value),
     source: GRAY,
@@ -43,49 +52,50 @@ export const logEvents = {
     weight: "detail",
   }),
   ignored: (leader, { key, value }: Valued) => ({
-    eli5: `${leader} throws the postcard with ${formatValue(value)} away.`,
+    eli5: `${leader} throws away the postcard that says ${formatValue(value)}.`,
     expert: `${leader} keeps its own version of ${key} and ignores ${formatValue(value)}.`,
     weight: "detail",
   }),
   conflict: (leader, kept: Kept) => ({
-    eli5: `${leader} cannot tell which is newer, and keeps ${listed(kept)}.`,
+    eli5: `${leader} can’t tell which is newer, so it keeps ${listed(kept)}.`,
     expert: `The version vectors show a conflict: ${leader} keeps ${listed(kept)} as siblings of ${kept.key}.`,
     source: PARKER,
     weight: "turn",
   }),
   resolved: (leader, { key, value }: Valued) => ({
-    eli5: `${leader} rubs out the different plans and writes ${formatValue(value)}.`,
+    eli5: `${leader} erases both plans and writes ${formatValue(value)}.`,
     expert: `At ${leader}, ${formatValue(value)} replaces the siblings of ${key}.`,
     source: PARKER,
   }),
   gap: (leader, { from }: { from: NodeId }) => ({
     eli5: `${leader} sees that a postcard from ${from} is missing, and asks for it.`,
-    expert: `${leader} finds a gap in the writes of ${from} and asks for the changed rows.`,
+    expert: `${leader} finds a gap in ${from}’s writes and requests the missing rows.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What the promise is called, and what is said when it breaks.
-
 export const invariantInfo = {
   id: "no-write-lost",
   title: "No write is lost silently",
-  eli5: "A write is replaced only by one whose leader had seen it.",
+  eli5: "A write is replaced only by a write whose leader had seen it.",
   source: GRAY,
 };
 
 export const lost = (leader: NodeId, key: string, gone: Write, kept: Write) => ({
-  eli5: `${leader} has thrown ${formatValue(gone.value)} away and keeps ${formatValue(kept.value)}. Nobody decided that, and nobody is told.`,
-  expert: `${leader} drops the acknowledged write ${key} = ${formatValue(gone.value)} in favour of ${formatValue(kept.value)}, which ${kept.tag.by} accepted without having seen it.`,
+  eli5: `${leader} throws away ${formatValue(gone.value)} and keeps ${formatValue(kept.value)}. Nobody chose that, and nobody is told.`,
+  expert: `${leader} discards the acknowledged write ${key} = ${formatValue(gone.value)} and keeps ${formatValue(kept.value)}, which ${kept.tag.by} accepted without seeing it.`,
 });
 
-/** What the inspector’s rows are for. */
+export const undoneRemoval = (client: NodeId, item: string) => ({
+  eli5: `${client} sees ${item} on the list, even though someone erased it.`,
+  expert: `${client}’s read includes ${item}, which one sibling removed and the union restored.`,
+});
+
+/** Help text for the inspector's rows. */
 export const help = {
   writes: "How many writes this leader has accepted. Each gets the next number.",
-  vector: "Its version vector: the last write of each leader that this version includes.",
+  vector: "The version vector: the last write from each leader that this version includes.",
 };
-
-// The rule by which conflicts are found, and who keeps it.
 
 export const rules: readonly Rule[] = [
   {
@@ -93,14 +103,12 @@ export const rules: readonly Rule[] = [
     label: "compare version vectors",
     eli5: "Each postcard says which other postcards its writer had read. Without that, every card looks like the newest plan.",
     expert:
-      "A version replaces another only if its vector includes it. Off: whatever arrives overwrites the row. Last write wins does not use the vectors.",
+      "A version replaces another only if its vector is at least as high in every position. Off: whatever arrives overwrites the row. Last write wins ignores the vectors.",
     source: PARKER,
     realWorld:
-      "Parker et al. (1983) introduced version vectors for the operating system LOCUS. Amazon’s Dynamo (2007) used them to keep concurrent versions of a shopping cart.",
+      "Parker et al. (1983) introduced version vectors in the LOCUS operating system. Amazon’s Dynamo (2007) used them to keep concurrent versions of a shopping cart.",
   },
 ];
-
-// What a learner may set: how conflicts are handled, and what makes them frequent.
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
@@ -108,7 +116,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "resolution",
     label: "Conflict resolution",
-    help: "What a leader does with two concurrent writes to one row.",
+    help: "What a leader does with two concurrent writes to the same row.",
     values: [
       { value: "siblings", label: "Siblings", help: "It keeps both, and a read returns both." },
       {
@@ -126,7 +134,11 @@ export const parameters: readonly Parameter[] = [
     help: "Where a client sends its writes first.",
     values: [
       { value: "nearest", label: "Nearest leader" },
-      { value: "home", label: "Home leader", help: "x is written at n1, all other rows at n2." },
+      {
+        value: "home",
+        label: "Home leader",
+        help: "Writes to x go to n1, and all other writes go to n2.",
+      },
     ],
   },
   {
@@ -154,7 +166,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "rows",
     label: "Rows",
-    help: "How many rows the load chooses from.",
+    help: "How many rows the background writes choose from.",
     values: plain("100", "1000", "10000"),
     range: integerRange(1, 1_000_000),
   },

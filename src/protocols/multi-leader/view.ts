@@ -1,8 +1,11 @@
-/** How leaders and their messages show. A value has the colour of the leader that accepted it. */
+/** Draws the leaders. Each one shows its rows, and the version vectors or timestamp of x. */
 import {
   clientRenderer,
   clientStyle,
+  formatSeconds,
   formatValue,
+  ruleOn,
+  valueColor,
   formatVector,
   createLegend,
   createMessageRenderer,
@@ -11,17 +14,21 @@ import {
   causalContext,
   type Cell,
   type MessageStyles,
+  type NodeRenderer,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { LEADER, leaderIndex, type Leader, type LeaderMessage, type Stored } from "./leader.ts";
-import { EMPTY, valueOf, type Rows } from "./rows.ts";
+import { LEADER, type Leader, type LeaderMessage, type Stored } from "./machine.ts";
+import { byTimestamp, EMPTY, rowAt, VECTORS, type Rows } from "./rows.ts";
+
+const isSet = (value: string) => value.includes("+");
 
 const writesIn = (rows: Rows) =>
   Object.entries(rows)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([key, row]) =>
-      row.map((write) => ({ text: `${key} ${formatValue(write.value)}`, write, row })),
+      row.map((write) => ({ key, text: `${key} ${formatValue(write.value)}`, write, row })),
     );
 
 const messages: MessageStyles<LeaderMessage> = {
@@ -31,25 +38,35 @@ const messages: MessageStyles<LeaderMessage> = {
     legend: "changed rows",
     label({ rows, upTo }) {
       const writes = writesIn(rows);
-      if (writes.length === 0) return `${upTo} so far`;
+      if (writes.length === 0) return `last write: ${upTo}`;
       return writes.length > 1 ? `${writes.length} writes` : writes[0]!.text;
     },
-    varies: ({ after, upTo }) => (after === upTo ? { glyph: "ring", tone: "plain" } : {}),
+    varies({ after, upTo, rows }) {
+      if (after === upTo) return { glyph: "ring", tone: "plain" };
+      const [only, second] = writesIn(rows);
+      return only && !second ? { value: formatValue(only.write.value) } : {};
+    },
   },
-  Pull: { glyph: "square", tone: "follower", legend: "asks for missed rows", label: "missed some" },
+  Pull: { glyph: "square", tone: "follower", legend: "request for missed rows", label: "resend" },
 };
 const message = createMessageRenderer(messages);
 
 const stateStyles = {
-  clear: { role: "leader", tone: "leader", shape: "hexagon", legend: "leader" },
-  conflict: { role: "conflict", tone: "candidate", shape: "hexagon", legend: "has siblings" },
+  clear: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
+  conflict: {
+    role: "conflict",
+    tone: "candidate",
+    shape: "hexagon",
+    isLeader: true,
+    legend: "has siblings",
+  },
 } satisfies Record<string, StateStyle>;
 
-function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
+function viewTable({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const writes = writesIn(table[0]!);
   const cells = writes.map(({ text, write, row }): Cell => ({
     text,
-    epoch: leaderIndex(write.tag.by) + 1,
+    epoch: valueColor(formatValue(write.value)),
     settled: true,
     conflict: row.length > 1,
     title: `written at ${write.tag.by}`,
@@ -57,25 +74,59 @@ function shown({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const vectors = writes.map(
     ({ text, write }) => [text, formatVector(causalContext([write])), help.vector] as const,
   );
-  return { cells, fields: onDisk({ writes: count }, ...vectors) };
+  const rows = writes.map(({ key, write, row }): StoredRow => {
+    const value = formatValue(write.value);
+    return {
+      // A set is too wide to fit next to its key.
+      ...(isSet(value) ? { value } : { key, value }),
+      conflict: row.length > 1,
+      title: `${key} = ${value}, written at ${write.tag.by}`,
+    };
+  });
+  return { cells, rows, fields: onDisk({ writes: count }, ...vectors) };
 }
 
-export const renderers = {
-  client: clientRenderer(message),
+/** Returns the status line, which shows what the leader compares when two versions of x meet. */
+function describeVersions(leader: Leader): string | null {
+  const row = rowAt(leader.table, "x");
+  if (row.length === 0) return null;
+  if (byTimestamp(leader)) return `timestamp ${formatSeconds(row[0]!.at)}`;
+  if (!ruleOn(leader, VECTORS)) return null;
+  if (row.length > 2 || leader.received.length > 3)
+    return row.length > 1 ? `${row.length} siblings` : null;
+  const vectors = row.map((write) => {
+    const counters = causalContext([write]);
+    return `(${leader.received.map((_, i) => counters[`n${i + 1}`] ?? 0).join(", ")})`;
+  });
+  return vectors.length === 1 ? `vector ${vectors[0]}` : vectors.join(" ");
+}
+
+const client: NodeRenderer = {
+  ...clientRenderer(message),
+  // Siblings and sets are too wide to fit in a speech bubble next to their key.
+  answer({ operation, outcome, value, data }) {
+    const text = formatValue(operation.f === "read" ? value : operation.value);
+    if (outcome !== "ok" || !(isSet(text) || data?.["siblings"])) return {};
+    return { text, note: operation.f === "write" ? "saved" : `read ${operation.key}` };
+  },
+};
+
+/** Returns the renderers, with the given room in each leader. */
+export const createRenderers = (room: NonNullable<NodeRenderer["room"]>) => ({
+  client,
   [LEADER]: createRenderer<Leader, Stored>({
     body: "database",
+    room,
     stateStyles,
     logEvents,
     help,
     message,
     view(leader) {
-      const merged = Object.values(leader.table[0]!)
-        .filter((row) => row.length > 1 && leader.parameters["resolution"] === "merge")
-        .map((row) => formatValue(valueOf(leader, row)));
-      return { ...shown(leader), ...(merged.length > 0 && { caption: `merged: ${merged[0]}` }) };
+      const caption = describeVersions(leader);
+      return { ...viewTable(leader), ...(caption !== null && { caption }) };
     },
-    down: shown,
+    down: viewTable,
   }),
-};
+});
 
-export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);
+export const legend = createLegend([stateStyles, { client: clientStyle }], messages);

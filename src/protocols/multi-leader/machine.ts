@@ -5,6 +5,7 @@
 import {
   between,
   numberOf,
+  placeAt,
   protocol,
   SECOND,
   causalContext,
@@ -35,26 +36,26 @@ export const LEADER = "leader";
 export type LeaderMessage = Readonly<
   | ClientRequest
   | ClientReply
-  /** The rows that the sender's writes after number `after` have changed, up to its last. Without rows it only tells that number. */
+  /** The rows changed by the sender's writes from `after + 1` to `upTo`. With no rows, it only announces `upTo`. */
   | { type: "Changes"; after: number; upTo: number; rows: Rows }
   | { type: "Pull"; after: number }
 >;
 type ReceivedMessage<T> = Received<Extract<LeaderMessage, { type: T }>>;
 
-/** The rows that a message carries, for onlookers. */
+/** Returns the rows that a message carries. */
 export function rowsIn(message: Message): Rows {
   const known = message as LeaderMessage;
   return known.type === "Changes" ? known.rows : {};
 }
 
-/** What a leader has on disk. */
+/** A leader's durable state. */
 export interface Stored {
   readonly table: Table;
-  /** How many writes it has accepted. */
+  /** The number of writes that this leader has accepted. */
   readonly count: number;
-  /** How many writes of each leader it has received, by `placeOf`. */
+  /** The number of writes received from each leader, indexed by `leaderIndex`. */
   readonly received: readonly number[];
-  /** Each client's last write here, so that a repeated one is applied once. */
+  /** Each client's last write number, to detect duplicates. */
   readonly done: Readonly<Record<NodeId, number>>;
 }
 
@@ -94,7 +95,7 @@ const { machine, action } = protocol<LeaderMessage, typeof logEvents, Leader>()(
       operation.f === "write" && op > (done[from] ?? 0),
     gap: (leader, changes: ReceivedMessage<"Changes">) =>
       changes.after > receivedFrom(leader, changes),
-    news: (leader, changes: ReceivedMessage<"Changes">) =>
+    "new changes": (leader, changes: ReceivedMessage<"Changes">) =>
       changes.upTo > receivedFrom(leader, changes),
     "under load": underLoad,
     "no load": (leader) => !underLoad(leader),
@@ -111,7 +112,9 @@ const { machine, action } = protocol<LeaderMessage, typeof logEvents, Leader>()(
   },
 });
 
-/** Stores and replicates a write. It replaces every local version of the row, unless timestamps decide and its own is too old. */
+/**
+ * Stores and replicates a write. It replaces every local version of the row, unless it loses under last write wins.
+ */
 function accept(node: LeaderNode, key: string, value: unknown): void {
   const leader = node.context;
   const own = rowAt(leader.table, key);
@@ -120,7 +123,7 @@ function accept(node: LeaderNode, key: string, value: unknown): void {
   const write = { value, tag, vector: causalContext(own), at: node.now };
   const row = byTimestamp(leader) ? reconcile(leader, own, [write]) : [write];
   node.assign({ table: withRow(leader.table, key, row), count });
-  node.log("written", { key, write, kept: row[0]! });
+  node.log("written", { key, write, kept: row[0]!, before: valueOf(leader, own) });
   if (own.length > 1) node.log("resolved", { key, value });
   node.send(leader.peers, { type: "Changes", after: count - 1, upTo: count, rows: { [key]: row } });
 }
@@ -135,20 +138,22 @@ const markDone = action((node, { from, op }: ReceivedMessage<"ClientRequest">) =
 
 const respond = action((node, { op, operation: { f, key } }: ReceivedMessage<"ClientRequest">) => {
   const leader = node.context;
+  const row = rowAt(leader.table, key!);
   node.reply({
     type: "ClientReply",
     op,
     ok: true,
     leader: null,
     value: null,
-    ...(f === "read" && { reads: key!, value: valueOf(leader, rowAt(leader.table, key!)) }),
+    ...(f === "read" && { reads: key!, value: valueOf(leader, row) }),
+    ...(f === "read" && row.length > 1 && { about: { siblings: row.map(({ value }) => value) } }),
   });
 });
 
 const writeRandomRow = action((node) => {
   const { id, count, parameters } = node.context;
   const row = between(node.random, 1, Number(parameters["rows"]));
-  accept(node, loadKey(row), `${id}.${count + 1}`);
+  accept(node, loadKey(row), placeAt(leaderIndex(id) + count));
   node.restartTimer("nextWrite");
 });
 
@@ -200,7 +205,7 @@ export const leaderNode = machine({
     ],
     Changes: [
       { guard: "gap", actions: pull },
-      { guard: "news", actions: applyChanges },
+      { guard: "new changes", actions: applyChanges },
     ],
     Pull: { actions: sendMissed },
   },
