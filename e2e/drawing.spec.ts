@@ -104,7 +104,7 @@ for (const lesson of CONVERTED) {
       const ids = (await lab.state()).nodes.map(({ id }) => id);
       await page.evaluate(
         (line) => window.netsplit.do(line),
-        `at 4s partition ${ids.slice(0, 2).join(" ")} | ${ids.slice(2).join(" ")}`,
+        `at 4s partition ${ids.slice(0, Math.min(2, ids.length - 1)).join(" ")} | ${ids.slice(Math.min(2, ids.length - 1)).join(" ")}`,
       );
       for (const seconds of [1.03, 2.11, 3.37, 4.1, 6.05, 9.4]) {
         await lab.goTo(seconds);
