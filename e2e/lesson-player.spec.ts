@@ -162,7 +162,7 @@ for (const [at, invariant] of [
   test(`${at} flags its violation`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${at}`);
-    await expect(page.getByText(`Violated: ${invariant}`, { exact: true })).toBeVisible();
+    await expect(page.getByText(`Violated: “${invariant}”`, { exact: true })).toBeVisible();
   });
 
 test("a scene of a hundred dots has a legend", async ({ page }) => {

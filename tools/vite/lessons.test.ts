@@ -24,6 +24,22 @@ test("a missing child's version is reported at its section's heading", () => {
   );
 });
 
+test("a beat can override its scene's board and flags, in both tracks", () => {
+  const text = TEXT.replace("`opens 900ms`", "$& `board roles below` `flag a b`").replace(
+    "`light w a`",
+    "`board none` `flag none`",
+  );
+  const { scenes, child } = readLessonFile(FILE, text);
+  for (const track of [scenes, child!.scenes]) {
+    expect(track).toContainEqual(
+      expect.objectContaining({ board: { figure: "roles", side: "below" }, flags: ["a", "b"] }),
+    );
+    expect(track.flatMap(({ parts }) => parts)).toContainEqual(
+      expect.objectContaining({ board: null, flags: [] }),
+    );
+  }
+});
+
 test.each([
   ["> ## Numbered notes", "", "has no child’s version"],
   ["> ### The second messenger gets there first.", "> Hello.", "its own heading"],
@@ -40,6 +56,7 @@ test.each([
   ["`light w a`", "`slider delay`", "its own “run”"],
   ["`light w a`", "`slider delay` `run 2-numbered`", "one fixed time"],
   ["`light w a`", "`slider delay 1 to`", "isn’t a slider"],
+  ["`light w a`", "`board tree above`", "board tree below"],
   ["@log shown", "@shown", "isn’t a tag"],
   ["  otherwise:\n", "", "10 to 20 lines"],
 ])("replacing %j with %j is an error", (from, to, message) => {

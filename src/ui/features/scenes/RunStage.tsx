@@ -45,7 +45,7 @@ function Flags({ run, ids }: { readonly run: Run; readonly ids: readonly string[
   return titles.length === 0 ? null : (
     <p className={styles.flag}>
       <OctagonAlert aria-hidden="true" />
-      <span>{child ? "Uh-oh!" : `Violated: ${titles.join("; ")}`}</span>
+      <span>{child ? "Uh-oh!" : `Violated: “${titles.join("” and “")}”`}</span>
     </p>
   );
 }

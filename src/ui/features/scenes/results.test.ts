@@ -23,6 +23,27 @@ test("a count includes only matching requests between the scene's start and the 
   expect(countAt(4)).toEqual({ text: "1 of 2 orders failed", tone: "bad" });
 });
 
+test("an answer that the user's bubble shows as wrong isn't green", () => {
+  const read = (latest: object) => {
+    const run = { ...emptyRun(), event: 1, nodes: new Map([["c1", { outcomes: { latest } }]]) };
+    const row = {
+      id: 1,
+      time: 9,
+      type: "return",
+      node: "c1",
+      label: "read x = Rome",
+      outcome: "ok",
+    };
+    run.rows.replace(0, [row as TraceRow]);
+    return measure({ label: "Read", type: "outcome", of: "c1" }, run as Run, 0, "student");
+  };
+  expect(read({ service: "served" })).toEqual({ text: "Read: Rome", tone: "good" });
+  expect(read({ service: "degraded", note: "deleted" })).toEqual({
+    text: "Read: Rome (deleted)",
+    tone: "bad",
+  });
+});
+
 test("a metric without recent data doesn't look healthy", () => {
   const metric = { id: "up", label: "", value: 100, unit: "%", tone: "good" } as const;
   const read = (stale: boolean) =>

@@ -52,9 +52,12 @@ export function measure(
       tone: "plain",
     };
   const value = last.label.split(" = ")[1] ?? words.ok;
-  return node?.annotation === "stale"
-    ? { text: `${label}: ${value} (${words.stale})`, tone: "bad" }
-    : { text: `${label}: ${value}`, tone: "good" };
+  if (node?.annotation === "stale")
+    return { text: `${label}: ${value} (${words.stale})`, tone: "bad" };
+  // The chip agrees with the user's bubble, which shows a wrong answer as degraded or failed.
+  const { service = "served", note } = node?.outcomes?.latest ?? {};
+  if (service === "served") return { text: `${label}: ${value}`, tone: "good" };
+  return { text: `${label}: ${value}${note ? ` (${note})` : ""}`, tone: "bad" };
 }
 
 function count(noun: string, requests: readonly TraceRow[]): Result | null {

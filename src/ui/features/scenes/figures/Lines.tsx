@@ -1,6 +1,7 @@
-import { useEffect, useRef, useState } from "react";
+import { use, useEffect, useRef, useState } from "react";
 import type { Timelines } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
+import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
 import { colors } from "./colors.ts";
 import styles from "./Lines.module.css";
@@ -12,6 +13,7 @@ import { placeLabels } from "./span-labels.ts";
  */
 export function Lines({ figure: { from, to, lines } }: { readonly figure: Timelines }) {
   const now = useRun((run) => run.time);
+  const nameOf = use(NamesContext);
   const { ref, letters } = useCharacterCapacity();
   const toPercent = (time: number): number =>
     (100 * (Math.min(to, Math.max(from, time)) - from)) / (to - from);
@@ -33,9 +35,11 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: Timeli
       ),
     ),
   );
+  const longest = Math.max(0, ...lines.map(({ label }) => nameOf(label).length));
+  const names = `${Math.min(7, Math.max(2.93, 0.58 * longest + 0.5))}em`;
   return (
     <div>
-      <div className={styles.lines}>
+      <div className={styles.lines} style={{ ["--names" as string]: names }}>
         {lines.map(({ label, spans, marks = [] }, i) => (
           <div key={label} className={styles.line}>
             <span>{label}</span>
