@@ -18,6 +18,8 @@ export interface NodeSpec {
   readonly config?: unknown;
   /** The contents of the disk at the first boot. Empty by default. */
   readonly disk?: Disk;
+  /** How far the node's wall clock is ahead of true time when the run starts, in simulated µs. Defaults to 0. */
+  readonly clockOffset?: Micros;
   /** A message that is sent when this node crashes. It models the operating system closing the node's connections. */
   readonly closes?: { readonly to: NodeId; readonly message: Message };
 }

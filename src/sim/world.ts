@@ -1,6 +1,6 @@
 import TinyQueue from "tinyqueue";
 import type { Disk, Message, NodeId, Operation } from "./behavior.ts";
-import { TRUE_CLOCK, type Clock } from "./clock.ts";
+import { TRUE_CLOCK, withOffset, type Clock } from "./clock.ts";
 import type { Step } from "./message-ref.ts";
 import type { Intervention, MessageId } from "./intervention.ts";
 import type { Lie } from "./byzantine.ts";
@@ -281,7 +281,7 @@ export function freshNode(spec: NodeSpec, index: number, stream: number): NodeSt
     state: undefined,
     stateName: "",
     disk: spec.disk ?? {},
-    clock: TRUE_CLOCK,
+    clock: spec.clockOffset ? withOffset(TRUE_CLOCK, 0, spec.clockOffset) : TRUE_CLOCK,
     timers: [],
     backlog: [],
     calls: [],
