@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "wall clock",
     also: ["physical clock", "time-of-day clock"],
     about: TOPIC,
-    eli5: "The clock on the wall. Somebody may set it, forward or back.",
+    eli5: "An ordinary clock. Someone can set it forward or back.",
     expert:
-      "A clock that shows the time of day and is set from outside (by NTP, by hand). It may jump and run backwards; a monotonic clock does neither, but says nothing of what time it is.",
+      "A clock that reports the time of day and is set externally, for example by NTP. It can jump forward or backward. A monotonic clock never jumps, but it measures only elapsed time.",
     related: ["local-clock", "monotonic-clock", "clock-skew"],
   },
   {
@@ -18,18 +18,18 @@ export const terms: readonly Term[] = [
     term: "clock skew",
     also: ["offset", "clock offset"],
     about: TOPIC,
-    eli5: "How far apart two clocks are at one moment.",
+    eli5: "The difference between two clocks at the same moment.",
     expert:
-      "The difference of two clocks’ readings at one instant; the sources differ between “skew” and “offset”. Drift is the rate at which it grows. Its bound is called ε.",
+      "The difference between two clocks’ readings at one instant. Some sources call it the offset. Drift is the rate at which it grows, and its bound is written ε.",
     related: ["clock-drift", "wall-clock"],
   },
   {
     id: "lost-update",
     term: "lost update",
     about: TOPIC,
-    eli5: "Somebody was told “done”, and nothing of it is left.",
+    eli5: "You were told that your change was saved, but it’s gone.",
     expert:
-      "An acknowledged write is overwritten or dropped by one that did not know of it, or, worse, by one that it knew of and was to replace.",
+      "An acknowledged write is discarded in favor of another one: either a write that didn’t know about it or, worse, the write that it was meant to replace.",
     related: ["last-write-wins", "happened-before"],
   },
   {
@@ -37,9 +37,9 @@ export const terms: readonly Term[] = [
     term: "hybrid logical clock",
     also: ["HLC", "hybrid time"],
     about: TOPIC,
-    eli5: "A pad with the latest time that one has seen or been told, and strokes behind it for what has happened since.",
+    eli5: "You remember the latest time you’ve seen, and you count up from there until your clock catches up.",
     expert:
-      "A timestamp (l, c): l is the greatest physical time heard of, c counts events within it. It satisfies the clock condition, and where no clock is ever wrong by more than ε, l is not either (Kulkarni et al. 2014).",
+      "A timestamp (l, c), where l is the highest physical time seen so far and c counts events with that l. It satisfies the clock condition, and if no clock is ever off by more than ε, neither is l (Kulkarni et al. 2014).",
     related: ["lamport-clock", "clock-condition", "wall-clock", "clock-skew"],
   },
 ];

@@ -1,6 +1,6 @@
 /**
- * What the lesson shows, held fast: hybrid time’s theorems are alive (a program that steps its clock wrongly is convicted), ε bounds what it
- * is said to bound, and a rule that comes and goes leaves nothing behind.
+ * Tests that the invariants catch a faulty hybrid clock, that ε bounds the timestamp error, and that the hybrid clock
+ * can be turned on mid-run.
  */
 import { describe, expect, test } from "vitest";
 import { SECOND, type Behavior, type LessonScenario } from "#sdk";
@@ -35,7 +35,7 @@ function reading(run: Run, id: string): number | null {
   return all.find((value) => value.id === id)!.value;
 }
 
-/** The replicas’ program, with every timestamp that it says changed. */
+/** Returns the scenario with `change` applied to every timestamp that a replica logs on receiving a message. */
 function mistaken(change: (clock: HLC) => HLC): LessonScenario {
   const said = (effect: Effect): Effect =>
     effect.type === "log" && effect.params.name === "received"
@@ -63,7 +63,7 @@ function mistaken(change: (clock: HLC) => HLC): LessonScenario {
   };
 }
 
-describe("a clock that is stepped wrongly is convicted", () => {
+describe("a faulty clock update violates an invariant", () => {
   test.each<[string, (clock: HLC) => HLC]>([
     ["clock-condition", ({ l }) => ({ l, c: -1 })],
     ["bounded-l", ({ l, c }) => ({ l: l + 5_000, c })],
@@ -85,7 +85,7 @@ describe("a clock that is stepped wrongly is convicted", () => {
 
 describe("Theorem 3", () => {
   test.each([1, 2, 3, 4, 5, 6])(
-    "no timestamp is more wrong than a clock has been (seed %i)",
+    "no timestamp's error exceeds the largest clock error (seed %i)",
     (seed) => {
       const lines = [
         `seed ${seed}`,
@@ -100,13 +100,13 @@ describe("Theorem 3", () => {
     },
   );
 
-  test("with true clocks l is pt wherever a message arrives, and c counts a step’s own sending", () => {
+  test("with accurate clocks, l equals pt at every receive event, and c never exceeds 1", () => {
     const run = played(scenario, ["seed 1"], 12);
     const ids = ["clocks-wrong", "stamps-wrong", "counted"];
     expect(ids.map((id) => reading(run, id))).toEqual([0, 0, 1]);
   });
 
-  test("clocks that are set back break l − pt ≤ ε, and nothing that is promised", () => {
+  test("setting clocks back breaks l − pt ≤ ε but violates no invariant", () => {
     const lines = [
       ...["seed 1", "set workload off", "at 0s clock n1 +3s", "at 1s client c1 write x Park"],
       ...["at 1.5s clock n1 +0s", "at 3s clock n2 -3s", "at 3.1s client c2 read x"],
@@ -121,7 +121,7 @@ describe("Theorem 3", () => {
   });
 });
 
-test("an hour ahead for a moment: order holds, l stays an hour ahead, c counts", () => {
+test("after a clock is briefly an hour fast, order holds, l stays ahead, and c grows", () => {
   const lines = [
     "seed 1",
     "at 1s clock n3 +3600s",
@@ -134,23 +134,23 @@ test("an hour ahead for a moment: order holds, l stays an hour ahead, c counts",
   expect(reading(run, "counted")).toBeGreaterThan(50);
 });
 
-test("a wrong clock is catching: its time beats a newer write when all clocks are right, and the run says so", () => {
+test("a wrong time spreads and beats a newer write, and the remark names the clock", () => {
   const run = played(scenario, CLOCK_SPIKE_SCRIPT, 9);
   expect(broken(run)).toEqual([]);
   expect([reading(run, "lost"), reading(run, "dropped")]).toEqual([0, 1]);
   const events = run.events(1, run.trace.last);
-  expect(events.findLast(({ type }) => type === "return")?.data).toMatchObject({ value: "one" });
+  expect(events.findLast(({ type }) => type === "return")?.data).toMatchObject({ value: "Oslo" });
   const annotation = events.find((event) => event.type === "remark");
   expect(annotation).toMatchObject({ node: "c2", data: { word: "dropped" } });
   expect(annotation?.data).toHaveProperty(
     "expert",
     expect.stringContaining(
-      "the clock of n3, which was 4.0 s fast, and messages have passed it on",
+      "the clock of n3, which was 4.0 s fast, and it spread through messages",
     ),
   );
 });
 
-test("the answer to a write that was dropped says “done”, not what it wrote", () => {
+test("the response to a discarded write says “done” and doesn't name the value", () => {
   const lines = ["rule hybrid-clock off", "set workload off", "at 0s clock n1 +3s"];
   const writes = ["at 1s client c1 write x Park", "at 1.7s client c2 write x Zoo"];
   const run = played(scenario, ["seed 1", ...lines, ...writes], 3);
@@ -161,10 +161,10 @@ test("the answer to a write that was dropped says “done”, not what it wrote"
         ? [scenario.renderers[REPLICA]!.message(event.data.message).label]
         : [],
     );
-  expect(replies).toEqual([expect.stringContaining(": done")]);
+  expect(replies).toEqual(["done"]);
 });
 
-test("what was stamped by clocks alone does not trouble hybrid time when it begins", () => {
+test("wall clock timestamps don't break the hybrid clock when it's turned on later", () => {
   for (let seed = 1; seed <= 60; seed++) {
     const script = parseScript(
       `scenario ${scenario.id}
@@ -184,7 +184,7 @@ test("what was stamped by clocks alone does not trouble hybrid time when it begi
       steps,
     });
     run.seek(10 * SECOND);
-    // Updates may have been lost while clocks alone counted.
+    // Updates may have been lost while the hybrid clock was off.
     expect(
       broken(run).filter((id) => id !== "no-lost-update"),
       `seed ${seed}`,

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } fr
 
 export const lab: LabGuide = {
   about: {
-    five: "Some caretakers each have a board that says where the class meets. They write the time on every note, and the latest note wins. But clocks can be wrong!",
+    five: "Each animal has a sign that says where to meet. They write the time on every note, and the latest time wins. But clocks can be wrong!",
     student:
       "The replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
   },
@@ -19,7 +19,7 @@ export const lab: LabGuide = {
     {
       down: "replica",
       text: {
-        five: "A sleeping caretaker can’t answer anyone. The others don’t wait, and they keep sending their newest note until it’s read.",
+        five: "A sleeping animal can’t answer anyone. The others don’t wait, and they keep sending their newest note until it gets through.",
         student:
           "Each replica answers on its own, so a crash affects only the requests sent to that replica. The others resend their latest write until it’s acknowledged.",
       },
@@ -27,7 +27,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "Caretakers who can’t reach each other keep changing their own boards. When their notes get through, only the one with the latest time stays.",
+        five: "Animals who can’t reach each other keep changing their own signs. When their notes get through, the one with the latest time wins.",
         student:
           "Replicas accept writes without contacting each other. When they reconnect, the highest timestamp wins, and no clock can tell which of two [concurrent](term:concurrent) writes should survive.",
       },
@@ -35,16 +35,20 @@ export const lab: LabGuide = {
     {
       settings: { "hybrid-clock": "off" },
       text: {
-        five: "Each caretaker trusts the clock on the wall. If one clock is fast, its old notes beat everyone’s new ones.",
+        five: "Each animal looks only at the clock. If one clock is fast, that animal’s old notes beat everyone’s new ones.",
         student:
           "Timestamps come from each replica’s wall clock alone. A write stamped by a fast clock can beat a later write, which causes a [lost update](term:lost-update).",
+        expert:
+          "Versions are ordered by wall clock readings, which don’t respect [happened-before](term:happened-before). A write is acknowledged and then discarded if the skew exceeds the time since the write that it replaces.",
       },
     },
     {
       text: {
-        five: "Each caretaker remembers the latest time on any note and counts on from there, even if the wall clock is slow.",
+        five: "Each animal remembers the latest time on any note and counts up from there, even if the clock says it’s earlier.",
         student:
           "A [hybrid logical clock](term:hybrid-logical-clock) continues from the highest timestamp it has seen, so a new write beats every write that its replica already knows about.",
+        expert:
+          "Each event sets l to the maximum of the old l, the message’s l, and the wall clock, and c breaks ties. Timestamps therefore respect [happened-before](term:happened-before) under any skew, but one fast clock pulls every replica’s l forward.",
       },
     },
   ],
@@ -52,21 +56,21 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around n1 and c1. Do all the boards still say the same thing?",
+        five: "Draw a line around n1 and c1. Do all the signs still say the same thing?",
         student: "Draw a line that separates n1 and c1 from the rest. Do the replicas still agree?",
       },
     },
     {
       done: "heal",
       text: {
-        five: "Use “Heal all.” Which note stays on the boards?",
+        five: "Use “Heal all.” Which note stays on the signs?",
         student: "Use “Heal all.” Which side’s write survives?",
       },
     },
     {
       done: "clock",
       text: {
-        five: "Open “More tools” and pick “One clock ahead” under Faults. Watch the other caretakers’ times jump.",
+        five: "Open “More tools” and pick “One clock ahead” under Faults. Watch the other animals’ times jump.",
         student:
           "Under “More tools,” open Faults and choose “One clock ahead.” Watch the other replicas’ timestamps jump forward.",
       },
@@ -74,7 +78,7 @@ export const lab: LabGuide = {
     {
       done: "rule hybrid-clock off",
       text: {
-        five: "Turn off the hybrid clock while n1’s clock is fast. Whose notes disappear?",
+        five: "Turn off “count up from notes” while n1’s clock is fast. Whose notes disappear?",
         student:
           "Turn off the hybrid clock while n1’s clock is ahead, and watch newer writes lose to older ones.",
       },

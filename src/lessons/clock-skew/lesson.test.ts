@@ -13,7 +13,7 @@ testLesson(scenario, {
   lasts: FAULT_DURATION,
   quietFrom: FAULT_DURATION,
   settings: (seed) => ({ clients: seed % 2 === 0 ? "roam" : "home" }),
-  // Each replica’s clock is set wrong by up to three seconds, and once more on the way.
+  // Each replica's clock is off by up to three seconds, and it jumps again partway through the run.
   interventions: (seed) =>
     Object.values(HOMES).flatMap((node) =>
       [0, 4 * SECOND].map((at): TimedIntervention => {

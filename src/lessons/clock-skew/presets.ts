@@ -1,4 +1,4 @@
-/** The lesson's troubles, as lines of script that fit the present moment. */
+/** The lab's presets, as script lines that depend on the current state. */
 import {
   afterMs,
   formatDuration,
@@ -13,20 +13,20 @@ import {
 import { nextRoamingTarget, replicasOf } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import { presetTexts } from "./text.ts";
 
-/** The clients, each with the replica that it asks while it stays at home. */
+/** Each client's home replica. */
 export const HOMES: Readonly<Record<NodeId, NodeId>> = { c1: "n1", c2: "n2", c3: "n3" };
 
-/** Sets a replica’s clock so far from true time. */
+/** Returns the script line that sets a replica's clock offset. */
 function setClock(node: NodeId, offset: Micros): string {
   return `clock ${node} ${offset < 0 ? "-" : "+"}${formatDuration(Math.abs(offset))}`;
 }
 
-/** All clocks show the true time and run with it. */
+/** Resets every replica's clock offset and rate. */
 function allClocksRight(world: World): readonly string[] {
   return replicasOf(world).flatMap(({ spec: { id } }) => [`drift ${id} 1`, `clock ${id} +0s`]);
 }
 
-/** The client whose replica’s clock is furthest ahead, and the one whose clock is furthest behind; both replicas run. */
+/** Returns the running clients whose running replicas have the fastest and the slowest clock. */
 function aheadAndBehind(world: World): readonly [NodeId, NodeId] | null {
   const clients = Object.entries(HOMES)
     .map(([client, home]) => ({ client, node: world.node(home) }))
@@ -36,18 +36,18 @@ function aheadAndBehind(world: World): readonly [NodeId, NodeId] | null {
   return ahead && behind && ahead !== behind ? [ahead.client, behind.client] : null;
 }
 
-/** Somebody writes where the clock is ahead; somebody reads that where it is behind, and writes something new. */
+/** One client writes at the fastest clock. Another reads and then writes at the slowest clock. */
 const answerFromBehind = ifFound(aheadAndBehind, (pair, world) => {
   const [ahead, behind] = pair;
   return [
-    `client ${ahead} write x old`,
+    `client ${ahead} write x Oslo`,
     afterMs(world, 1_000, `client ${behind} read x`),
-    afterMs(world, 1_000, `client ${behind} write x new`),
+    afterMs(world, 1_000, `client ${behind} write x Rome`),
   ];
 });
 
-/** A client writes where the clock is far ahead, and at once again where it is not: faster than replicas tell each other. */
-function twoKiosks(world: World): readonly string[] {
+/** A client writes at a fast clock and then at an accurate one, before the first write can replicate. */
+function backToBackWrites(world: World): readonly string[] {
   const client = world.node("c1");
   if (client.status !== "up") return [];
   const first = nextRoamingTarget(client);
@@ -58,21 +58,21 @@ function twoKiosks(world: World): readonly string[] {
     "set clients roam",
     ...others.map((id) => setClock(id, 0)),
     setClock(first, 3 * SECOND),
-    "client c1 write x first",
-    "client c1 write x second",
+    "client c1 write x Oslo",
+    "client c1 write x Rome",
   ];
 }
 
-/** A time that one clock has shown for a moment wins against a newer write, when all clocks are right again. */
+/** A briefly wrong clock makes an older write win, even after every clock is correct again. */
 export const CLOCK_SPIKE_SCRIPT = [
   "seed 1",
   "set workload off",
   "at 100ms partition n1 c1 n3 c3 | n2 c2",
   "at 200ms clock n3 +4s",
-  "at 500ms client c3 write x hello",
+  "at 500ms client c3 write x Pool",
   "at 1.6s clock n3 +0s",
-  "at 2s client c1 write x one",
-  "at 4s client c2 write x two",
+  "at 2s client c1 write x Oslo",
+  "at 4s client c2 write x Rome",
   "at 5s heal",
   "at 8s client c1 read x",
 ];
@@ -86,17 +86,17 @@ export const faultPresets = definePresets(presetTexts, {
     const home = HOMES[client]!;
     const back = offsetOf(world.node(home).clock, world.time) - 3 * SECOND;
     return [
-      `client ${client} write x old`,
+      `client ${client} write x Oslo`,
       afterMs(world, 600, setClock(home, back)),
-      afterMs(world, 800, `client ${client} write x new`),
+      afterMs(world, 800, `client ${client} write x Rome`),
     ];
   }),
   "far-ahead": (world) => [
     "clock n3 +3600s",
-    "client c3 write x late",
+    "client c3 write x Lima",
     afterMs(world, 500, "clock n3 +0s"),
   ],
-  "two-kiosks": twoKiosks,
+  "two-kiosks": backToBackWrites,
   right: allClocksRight,
   catching: CLOCK_SPIKE_SCRIPT,
 });

@@ -1,4 +1,4 @@
-/** Wall clocks that do not agree, and a register in which the last writer wins: first by physical clocks, then by hybrid logical clocks. */
+/** A last-write-wins register on replicas whose clocks disagree, with wall clock or hybrid timestamps. */
 import {
   assuming,
   convergence,
@@ -16,6 +16,7 @@ import {
   contextOf,
   groupFault,
   numberOf,
+  type Micros,
   type NodeId,
   type NodeSpec,
   type Position,
@@ -40,7 +41,7 @@ import { lab } from "./lab.ts";
 import { HOMES, faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
 
-/** So long after the last fault and the last write copies are the same. */
+/** Replicas must converge this long after the last fault and the last write. */
 const CONVERGED_WITHIN = 8 * SECOND;
 
 const TIMEOUT = 2 * SECOND;
@@ -61,8 +62,10 @@ function clientAt(home: NodeId, servers: readonly NodeId[]): ClientConfig {
   };
 }
 
-const nodesOf = (replicas: readonly NodeId[]): readonly NodeSpec[] => [
-  ...nodeGroup(replicas, { kind: REPLICA, behavior: replicaNode, config: replicaConfig }),
+const nodesOf = (replicas: readonly NodeId[], skew: Micros): readonly NodeSpec[] => [
+  ...nodeGroup(replicas, { kind: REPLICA, behavior: replicaNode, config: replicaConfig }).map(
+    (spec) => (spec.id === "n1" ? { ...spec, clockOffset: skew } : spec),
+  ),
   ...Object.entries(HOMES).map(([id, home]) => ({
     ...{ id, kind: "client", behavior: clientNode, config: clientAt(home, replicas) },
   })),
@@ -71,21 +74,34 @@ const nodesOf = (replicas: readonly NodeId[]): readonly NodeSpec[] => [
 const LAYOUT_OF_THREE: Readonly<Record<NodeId, Position>> = {
   n1: { x: 0.3, y: 0.36 },
   n2: { x: 0.7, y: 0.36 },
-  n3: { x: 0.5, y: 0.74 },
-  c1: { x: 0.1, y: 0.14 },
-  c2: { x: 0.9, y: 0.14 },
-  c3: { x: 0.78, y: 0.84 },
+  n3: { x: 0.5, y: 0.84 },
+  c1: { x: 0.06, y: 0.14 },
+  c2: { x: 0.94, y: 0.14 },
+  c3: { x: 0.9, y: 0.84 },
 };
 
-function variantOf({ servers = "3" }: Choices) {
+const PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0, y: 0 },
+  c2: { x: 1, y: 0 },
+  n1: { x: 0, y: 0.42 },
+  n2: { x: 1, y: 0.42 },
+  n3: { x: 0, y: 1 },
+  c3: { x: 1, y: 1 },
+};
+
+const replicaNames = (names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`n${i + 1}`, name]));
+
+function variantOf({ servers = "3", skew = "0ms" }: Choices) {
   const replicas = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const ring = {
     ...circleLayout(replicas, { y: 0.5, rx: 0.27, ry: 0.34, offset: -0.5 }),
     c3: { x: 0.91, y: 0.84 },
   };
   return {
-    nodes: nodesOf(replicas),
+    nodes: nodesOf(replicas, numberOf(skew)),
     layout: { ...LAYOUT_OF_THREE, ...(replicas.length > 3 && ring) },
+    portrait: replicas.length > 3 ? { ...LAYOUT_OF_THREE, ...ring } : PORTRAIT,
   };
 }
 
@@ -101,6 +117,17 @@ function blockedBy(world: World, id: NodeId): string | null {
 
 export const scenario = lesson({
   id: "clock-skew",
+  version: 2,
+  names: { c1: "Alice", c2: "Bob", c3: "Carol", ...replicaNames("A B C D E F G H I") },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    c3: "Zoe",
+    ...replicaNames("Owl Fox Bear Duck Frog Cat Deer Goat Mole"),
+    "hybrid clock": "count up from notes",
+    "client timestamps": "kids pass on the time",
+    partition: "wall",
+  },
   ...variantOf({}),
   variant: variantOf,
   links: serviceLinks(

@@ -2,41 +2,37 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { CLIENT_STAMP, HYBRID_CLOCK } from "../../protocols/hybrid-logical-clocks/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: HYBRID_CLOCK,
     label: "hybrid clock",
-    eli5: "If a note has a later time than your clock, you go on from the note. Without it, everybody writes down what the clock on the wall shows.",
+    eli5: "If a note has a later time than your clock, count up from the note’s time instead.",
     expert:
-      "Timestamps are hybrid logical clocks: l, the highest physical time heard of, and c, which counts within it. Off: a write is stamped with its replica’s physical clock alone. Where that clock is behind, an acknowledged write loses to one that its client had read.",
+      "A timestamp is a pair: l, the highest physical time seen so far, and c, a counter. With this off, each replica uses only its wall clock, so an acknowledged write can lose to one that its client already read.",
     source: "Kulkarni et al. 2014, Figure 5",
     realWorld:
-      "Cassandra, and Riak where the last write wins, stamp with wall clocks; Kingsbury described in 2013 what is lost that way (“The trouble with timestamps”). CockroachDB and MongoDB stamp with hybrid time.",
+      "Cassandra uses wall clock timestamps, as does Riak in last-write-wins mode. Kingsbury described the resulting data loss in “The trouble with timestamps” (2013). CockroachDB and MongoDB use hybrid clocks.",
   },
   {
     id: CLIENT_STAMP,
-    label: "client stamp",
-    eli5: "Children remember the latest time that they have been told, and say it wherever they go. Without it, a child that walks faster than the messengers takes the kiosk by surprise.",
+    label: "client timestamps",
+    eli5: "Kids remember the latest time they’ve heard and tell it to every animal they visit.",
     expert:
-      "A request bears the latest timestamp that its client has met, and is received as a message of that timestamp. Off: a client that changes replicas carries what it knows past the clocks, as a hidden channel.",
+      "Each request carries the highest timestamp that its client has seen. With this off, a client that switches replicas is a hidden channel: it carries information that the clocks don’t track.",
     source: "Tyulenev et al. 2019, gossiping the cluster time; Lamport 1978, anomalous behavior",
     realWorld:
-      "MongoDB’s specification for drivers (from server 3.6, 2017): a driver must pass on the highest $clusterTime that it has seen with each command.",
+      "Since MongoDB 3.6 (2017), the driver specification requires every command to include the highest $clusterTime that the driver has seen.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   workloadParameter,
   {
     id: "clients",
     label: "Client routing",
-    help: "Which replica a client asks: its own every time, or another one each time.",
+    help: "Whether a client always uses the same replica or takes them in turn.",
     values: [
-      { value: "home", label: "Same replica", help: "c1 asks n1, c2 asks n2, c3 asks n3." },
+      { value: "home", label: "Same replica", help: "c1 uses n1, c2 uses n2, and c3 uses n3." },
       { value: "roam", label: "Round robin", help: "Each operation goes to the next replica." },
     ],
   },
@@ -48,48 +44,60 @@ export const parameters: readonly Parameter[] = [
     range: integerRange(3, 9),
     atStart: true,
   },
+  {
+    id: "skew",
+    label: "Clock skew",
+    help: "How far ahead the first replica’s clock is when the run starts.",
+    values: [
+      { value: "0ms", label: "None" },
+      { value: "500ms", label: "0.5 s" },
+      { value: "3s", label: "3 s" },
+    ],
+    range: { min: "0ms", max: "3s" },
+    atStart: true,
+  },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button, by ID. */
 export const presetTexts = {
   ahead: {
     label: "One clock ahead",
     key: "A",
-    help: "The clock of n1 is set two seconds ahead of true time.",
+    help: "Sets n1’s clock 2 seconds ahead of true time.",
   },
   answer: {
     label: "Read, then write",
     key: "W",
-    help: "A client writes “old” at the replica whose clock is furthest ahead. Another reads it at the replica whose clock is furthest behind, and writes “new”.",
+    help: "A client writes Oslo at the replica with the fastest clock. Another client reads at the replica with the slowest clock and then writes Rome.",
   },
   "runs-fast": {
     label: "Clock drift",
     key: "D",
-    help: "The clock of n2 gains a tenth of a second in each second.",
+    help: "Makes n2’s clock gain a tenth of a second every second.",
   },
   "set-back": {
     label: "Set a clock back",
     key: "S",
-    help: "A client writes “old”, the clock of its replica is set back three seconds, and the same client writes “new”.",
+    help: "A client writes Oslo, its replica’s clock jumps back 3 seconds, and the same client writes Rome.",
   },
   "far-ahead": {
     label: "One hour ahead",
     key: "J",
-    help: "The clock of n3 is an hour ahead for a moment in which a client writes there, and is then put right.",
+    help: "Sets n3’s clock an hour ahead just long enough for one write, and then corrects it.",
   },
   "two-kiosks": {
     label: "Back-to-back writes",
     key: "T",
-    help: "Clients roam. c1 writes “first” at a replica whose clock is three seconds ahead, and at once “second” at the next one.",
+    help: "With round-robin routing, c1 writes Oslo at a replica whose clock is 3 seconds ahead, then immediately writes Rome at the next replica.",
   },
   right: {
     label: "Reset all clocks",
     key: "R",
-    help: "All clocks are set to true time, and run with it.",
+    help: "Resets every clock to true time and removes any drift.",
   },
   catching: {
     label: "A wrong time spreads",
     key: "Y",
-    help: "n3’s clock is 4 s fast for a moment, and n1 hears of it. When all clocks are right again, n1 stamps “one”. Two seconds later n2, which has heard nothing, stamps “two”, and loses.",
+    help: "n3’s clock is briefly 4 seconds fast, and its time spreads to n1. After the clock is fixed, n1 stores Oslo. Two seconds later, n2 stores Rome behind a partition, and Rome loses.",
   },
 };

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the lesson's set pieces, reviewed as text. A change of behaviour shows as a diff of these files;
- * `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of typical runs. A change in behavior shows up as a diff, and `npx vitest run <path> --update`
+ * regenerates them.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";

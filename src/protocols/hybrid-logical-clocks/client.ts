@@ -11,6 +11,7 @@ import {
   nextDataOperation,
   thinkTime,
   timeoutOutcome,
+  withPlace,
   type Behavior,
   type ClosedLoop,
   type Command,
@@ -108,7 +109,7 @@ const startQueued = action((node) => {
 const startRandom = action((node) => {
   const { config, op, id } = node.context;
   const operation = nextDataOperation({ type: "data", ...config }, node.random, op + 1, id);
-  start(node, operation);
+  start(node, withPlace(operation, op + 1, id));
 });
 const queueCommand = action((node, command: ManualRequest) =>
   node.assign(enqueue(node.context, command)),

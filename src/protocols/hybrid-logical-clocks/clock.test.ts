@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { compare, leaderOf, pack, receive, START, tick, unpack, type HLC } from "./clock.ts";
 import fixture from "./clock.fixture.json";
 
-/** Figure 5, as it stands in the paper, line by line. */
+/** A line-by-line transcription of the paper's Figure 5. */
 function figure5(own: HLC, message: HLC | null, pt: number): HLC {
   const l = Math.max(own.l, message?.l ?? own.l, pt);
   let c = 0;
@@ -17,8 +17,8 @@ function figure5(own: HLC, message: HLC | null, pt: number): HLC {
 const time = fc.integer({ min: 0, max: 12 });
 const clock: fc.Arbitrary<HLC> = fc.record({ l: time, c: fc.integer({ min: 0, max: 5 }) });
 
-describe("a step", () => {
-  test("is that of Figure 5", () => {
+describe("a clock update", () => {
+  test("matches Figure 5", () => {
     fc.assert(
       fc.property(clock, clock, time, (own, message, pt) => {
         expect(tick(own, pt)).toEqual(figure5(own, null, pt));
@@ -27,7 +27,7 @@ describe("a step", () => {
     );
   });
 
-  test("goes beyond what came before it, and beyond the own clock", () => {
+  test("exceeds every earlier timestamp and is never behind the physical clock", () => {
     fc.assert(
       fc.property(clock, clock, time, (own, message, pt) => {
         for (const next of [tick(own, pt), receive(own, message, pt)]) {
@@ -39,7 +39,7 @@ describe("a step", () => {
     );
   });
 
-  test("of a receipt says whose time it is", () => {
+  test("reports where a receive event's time came from", () => {
     expect(leaderOf({ l: 10, c: 3 }, { l: 10, c: 7 }, 8)).toBe("both");
     expect(leaderOf({ l: 10, c: 3 }, { l: 9, c: 7 }, 10)).toBe("own");
     expect(leaderOf({ l: 9, c: 3 }, { l: 10, c: 7 }, 10)).toBe("message");
@@ -47,7 +47,7 @@ describe("a step", () => {
   });
 });
 
-test("packed into one number timestamps compare as before, and come out again", () => {
+test("packing preserves order and can be reversed", () => {
   const stamp = fc.record({
     l: fc.integer({ min: -86_400_000, max: 100_000_000_000 }),
     c: fc.integer({ min: 0, max: 65_535 }),
@@ -60,21 +60,21 @@ test("packed into one number timestamps compare as before, and come out again", 
   );
 });
 
-describe("published", () => {
+describe("published values", () => {
   const { steps } = fixture;
 
-  test("CockroachDB’s TestHLCClock comes out by Figure 5", () => {
+  test("Figure 5 reproduces CockroachDB’s TestHLCClock", () => {
     expect(steps.length).toBe(8);
     let own = START;
     for (const { wall, ev, in: stamp, exp } of steps) {
-      // In each row the test reads the clock; where something is received, once before and once after.
+      // Every row reads the clock once, and a RECV row then receives a message.
       own = tick(own, wall);
       if (ev === "RECV") own = receive(own, { l: stamp![0]!, c: stamp![1]! }, wall);
       expect([own.l, own.c], JSON.stringify({ wall, ev, stamp })).toEqual(exp);
     }
   });
 
-  test("what the lesson shows of that table is that table", () => {
+  test("the reference's table matches the published one", () => {
     const text = readFileSync(
       new URL("../../lessons/clock-skew/reference.mdx", import.meta.url),
       "utf8",

@@ -1,41 +1,41 @@
 /**
- * The hybrid logical clock as pure functions (Kulkarni et al. 2014, Figure 5). `l` is the highest physical time that a node has heard
- * of, its own clock’s included; `c` counts events for as long as `l` stands still. So (l, c), compared in this order, is a logical clock,
- * and `l` alone stays as close to physical time as the clocks are to each other.
+ * The hybrid logical clock as pure functions (Kulkarni et al. 2014, Figure 5). `l` is the highest physical time that a
+ * node has seen, on its own clock or in a message. `c` counts events while `l` stays the same. The pair (l, c) is a
+ * logical clock, and `l` is never further from true time than the worst physical clock has been.
  */
 import { MILLISECOND, type Micros } from "#sdk";
 
 /** A timestamp. */
 export interface HLC {
-  /** Physical time, in whole milliseconds of some clock. */
+  /** A reading of some node's physical clock, in whole milliseconds. */
   readonly l: number;
-  /** How many events have followed each other within this `l`. */
+  /** The number of consecutive events with this `l`. */
   readonly c: number;
 }
 
 export const START: HLC = { l: 0, c: 0 };
 
-/** The time on a node’s own clock as timestamps have it. */
+/** Converts a wall clock reading in µs to the whole milliseconds that timestamps use. */
 export function physicalTime(now: Micros): number {
   return Math.floor(now / MILLISECOND);
 }
 
-/** The clock of a sending or a local event, at physical time `pt`. */
+/** Returns the timestamp of a send event or local event at physical time `pt`. */
 export function tick({ l, c }: HLC, pt: number): HLC {
   return pt > l ? { l: pt, c: 0 } : { l, c: c + 1 };
 }
 
-/** Which clock gave a receipt its `l`. */
+/** The source of a receive event's `l`. */
 export type Leader = "physical" | "own" | "message" | "both";
 
-/** Who is furthest at a receipt; `both`: own clock and message have the same `l`. */
+/** Returns which time is highest at a receive event. `both` means that the node and the message have the same `l`. */
 export function leaderOf(own: HLC, message: HLC, pt: number): Leader {
   const l = Math.max(own.l, message.l, pt);
   if (l === own.l) return l === message.l ? "both" : "own";
   return l === message.l ? "message" : "physical";
 }
 
-/** The clock of the receipt of a message that was stamped `message`. */
+/** Returns the timestamp of receiving a message that carries the timestamp `message`. */
 export function receive(own: HLC, message: HLC, pt: number): HLC {
   switch (leaderOf(own, message, pt)) {
     case "both":
@@ -49,7 +49,7 @@ export function receive(own: HLC, message: HLC, pt: number): HLC {
   }
 }
 
-/** Negative when `a` comes first: by `l`, and by `c` where that is the same. */
+/** Compares by `l` and then by `c`. The result is negative if `a` is earlier. */
 export function compare(a: HLC, b: HLC): number {
   return a.l - b.l || a.c - b.c;
 }
@@ -58,10 +58,10 @@ export function later(a: HLC, b: HLC): HLC {
   return compare(a, b) < 0 ? b : a;
 }
 
-/** The paper’s 64 bits: the upper 48 for `l`, the lower 16 for `c`. */
+/** The paper uses 64 bits: the upper 48 for `l` and the lower 16 for `c`. */
 const ROOM_FOR_C = 2 ** 16;
 
-/** A timestamp as one number; numbers compare as timestamps do. Exact for some four years of milliseconds. */
+/** Packs a timestamp into one number that sorts the same way. It's exact for about four years of milliseconds. */
 export function pack({ l, c }: HLC): number {
   return l * ROOM_FOR_C + c;
 }
@@ -71,17 +71,17 @@ export function unpack(packed: number): HLC {
   return { l, c: packed - l * ROOM_FOR_C };
 }
 
-/** Physical time in seconds, to the millisecond: `3.250`. */
+/** Formats a physical time in seconds, such as `3.250`. */
 export function formatTime(ms: number): string {
   return (ms / 1_000).toFixed(3);
 }
 
-/** `3.250+2`: `l` in seconds, and `c` where it counts. */
+/** Formats a timestamp exactly, such as `3.250+2`. A counter of 0 is omitted. */
 export function formatHLC({ l, c }: HLC): string {
   return c === 0 ? formatTime(l) : `${formatTime(l)}+${c}`;
 }
 
-/** As people say it: `4.1 s + 7`. */
+/** Formats a timestamp to a tenth of a second for the canvas, such as `4.1 s + 7`. */
 export function describeHLC({ l, c }: HLC): string {
   return `${(l / 1_000).toFixed(1)} s${c === 0 ? "" : ` + ${c}`}`;
 }

@@ -1,4 +1,7 @@
-/** Each write on a line of real time, and below it where its timestamp puts it. If two lines cross, the later write has the earlier timestamp. */
+/**
+ * A figure that connects each write's true time to its timestamp. Where two lines cross, the later write has the
+ * earlier timestamp.
+ */
 import { defineChecks, MILLISECOND, SECOND, type Micros, type Spacetime } from "#sdk";
 import { compare, describeHLC, type HLC } from "./clock.ts";
 import type { logEvents } from "./text.ts";
@@ -9,8 +12,8 @@ interface Write {
   readonly at: Micros;
 }
 
-const [REAL, STAMP] = ["real time", "timestamp"];
-/** So many writes are drawn. */
+const [REAL, STAMP] = ["true time", "timestamp"];
+/** The number of recent writes to draw. */
 const SHOWN = 5;
 
 const add = (
@@ -30,7 +33,7 @@ export const timestamps = defineChecks<typeof logEvents>().defineMetric<readonly
     const times = writes.flatMap(({ at, stamp: { l } }) => [at, l * MILLISECOND]);
     return {
       type: "spacetime",
-      title: "When it was written, and its timestamp",
+      title: "True time and timestamp of each write",
       from: Math.min(...times) - 0.3 * SECOND,
       to: Math.max(...times),
       processes: [REAL!, STAMP!].map((id) => ({ id, down: [] })),

@@ -1,4 +1,4 @@
-/** What must hold of the register, and of hybrid logical clocks, by the theorems of their paper. */
+/** The register's guarantee, and the theorems of the hybrid logical clock paper. */
 import {
   defineChecks,
   readClock,
@@ -23,7 +23,7 @@ const { defineInvariant } = defineChecks();
 
 // ── Lost updates ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A write whose client knew of another one never loses to that other one, once it has been acknowledged. */
+/** An acknowledged write never loses to a write that its client already knew about. */
 export const noLostUpdate = defineInvariant<Knowledge>({
   ...invariantInfo.noLostUpdate,
   start: () => NOTHING_KNOWN,
@@ -51,12 +51,12 @@ interface Stamp {
   readonly event: EventId;
 }
 
-/** An event of a replica with its timestamp, the clock’s reading, and the message that it is the receipt of. */
+/** A send or receive event at a replica, with its timestamp. */
 interface StampedEvent extends Stamp {
   readonly node: NodeId;
-  /** Null where a message brought none. */
+  /** The received message, or null if there is none or it has no timestamp. */
   readonly message: { readonly at: HLC; readonly from: NodeId; readonly sending: EventId } | null;
-  /** It begins to count anew: nothing is said of what came before it. */
+  /** Whether the hybrid clock was just turned on, in which case the event isn't checked. */
   readonly fresh: boolean;
 }
 
@@ -64,7 +64,7 @@ function clockIn(data: Readonly<Record<string, unknown>>): HLC {
   return { l: Number(data["l"]), c: Number(data["c"]) };
 }
 
-/** The receipt and the sending that a step consists of, in order. Messages that go in one step are one event. */
+/** Returns a step's receive and send events, in order. All messages sent in one step count as one event. */
 function stampedEvents({ events, node }: StepView): StampedEvent[] {
   if (node?.spec.kind !== REPLICA) return [];
   const found: StampedEvent[] = [];
@@ -93,14 +93,14 @@ function stampedEvents({ events, node }: StepView): StampedEvent[] {
 interface Clocks {
   /** The last event of each replica. */
   readonly last: ReadonlyMap<NodeId, Stamp>;
-  /** The most that any replica’s clock has been wrong by, in ms: the ε of this run so far. */
+  /** The largest error of any replica's clock so far, in ms. This is the run's ε. */
   readonly wrong: number;
 }
 
 type Check = (
   event: StampedEvent,
   data: {
-    /** What comes before it immediately: the replica’s last event, and the sending of the message. */
+    /** The immediate predecessors: the replica's previous event and the message's send event. */
     readonly before: readonly Stamp[];
     readonly pt: number;
     /** True time, in ms. */
@@ -109,7 +109,7 @@ type Check = (
   },
 ) => Violation | null;
 
-/** A promise about the timestamp of every event. It is one of hybrid time alone. */
+/** Defines an invariant about every event's timestamp. It's checked only while the hybrid clock is on. */
 function ofTimestamps(info: InvariantInfo, check: Check) {
   const monitor = defineInvariant<Clocks>({
     ...info,
@@ -120,7 +120,7 @@ function ofTimestamps(info: InvariantInfo, check: Check) {
       const events = stampedEvents(step);
       if (events.length === 0 && !wiped) return state;
       const last = new Map(state.last);
-      // A node that has lost its disk is somebody new.
+      // A node whose disk was wiped starts over as a new process.
       if (wiped) last.delete(step.node.spec.id);
       const pt = physicalTime(readClock(step.node.clock, world.time));
       const time = physicalTime(world.time);
@@ -143,7 +143,7 @@ function isChecked({ fresh }: StampedEvent, { settings }: World): boolean {
   return !fresh && settings.rules[HYBRID_CLOCK] !== false;
 }
 
-/** What comes before an event immediately; before a replica’s first event, its clock as it begins. */
+/** Returns an event's immediate predecessors. A replica's first event follows its initial clock. */
 function beforeOf({ node, message }: StampedEvent, last: Clocks["last"]): readonly Stamp[] {
   return [
     last.get(node) ?? { at: START, event: 0 },
@@ -158,7 +158,7 @@ function proof({ node, event, message }: StampedEvent, other?: Stamp) {
   };
 }
 
-/** Theorem 1: e hb f ⇒ (l.e, c.e) < (l.f, c.f), for neighbours, and so for all. */
+/** Theorem 1: if e happened before f, then (l.e, c.e) < (l.f, c.f). Checking immediate predecessors is enough. */
 export const clockCondition = ofTimestamps(invariantInfo.clockCondition, (event, { before }) => {
   const cause = before.find(({ at }) => compare(at, event.at) >= 0);
   if (!cause) return null;
@@ -170,9 +170,9 @@ export const clockCondition = ofTimestamps(invariantInfo.clockCondition, (event,
 });
 
 /**
- * Theorems 2 and 3: pt ≤ l, and l is what some clock has shown at an event before. So where no clock is ever wrong by more than ε, l is not
- * either. Corollary 1, l − pt ≤ ε, takes more for granted: that no event finds its clock more than ε behind one that happened before. A clock
- * that is set back does.
+ * Theorems 2 and 3: pt ≤ l, and l is a reading of some clock at this or an earlier event. If no clock is ever off by
+ * more than ε, neither is l. Corollary 1 (l − pt ≤ ε) isn't checked, because setting a clock back breaks its
+ * assumption that no event's clock is more than ε behind that of an earlier event.
  */
 export const boundedL = ofTimestamps(
   invariantInfo.boundedL,
@@ -187,7 +187,7 @@ export const boundedL = ofTimestamps(
   },
 );
 
-/** Theorem 4 with Corollary 2: c.f = k only behind k events of the same l, each of which happened before the next. */
+/** Theorem 4 and Corollary 2: c.f = k only after a causal chain of k events with the same l. */
 export const boundedC = ofTimestamps(invariantInfo.boundedC, (event, { before }) => {
   const { l, c } = event.at;
   if (c === 0 || before.some(({ at }) => at.l === l && at.c === c - 1)) return null;

@@ -3,7 +3,7 @@ import type { TraceEvent, TraceEventType, World } from "#sdk";
 import type { TraceData } from "../../sim/trace.ts";
 import { afterStep, NOTHING_KNOWN } from "./lost-updates.ts";
 
-/** The losses after these events, each as `later < earlier`; with a question mark where the later one’s client did not know. */
+/** Returns the losses after these events as `later < earlier`, with a question mark if the writes were concurrent. */
 function losses(
   ...events: readonly (readonly [TraceEventType, string, unknown])[]
 ): readonly string[] {
@@ -41,13 +41,13 @@ const drops = (dropped: string, kept: string) =>
   ["log", "n1", { name: "kept", data: { dropped, kept, other } }] as const;
 const stamps = (kept: string) => ["log", "n1", { name: "written", data: { kept } }] as const;
 
-test("a write loses to its own client’s earlier one", () => {
+test("losing to the same client's earlier write is a lost update", () => {
   const two = [request("c1", 1), done("c1", 1), request("c1", 2), done("c1", 2)];
   expect(losses(...two, drops("c1 2", "c1 1"))).toEqual(["c1 2 < c1 1"]);
   expect(losses(...two, drops("c1 1", "c1 2"))).toEqual([]);
 });
 
-test("to what its client had read, and to what the writer of that had known", () => {
+test("losing to a write that the client read, directly or indirectly, is a lost update", () => {
   const chain = [
     ...[request("c1", 1), done("c1", 1), reads("c2", "c1 1"), request("c2", 1), done("c2", 1)],
     ...[reads("c3", "c2 1"), request("c3", 1), done("c3", 1)],
@@ -56,7 +56,7 @@ test("to what its client had read, and to what the writer of that had known", ()
   expect(losses(...chain, drops("c3 1", "c1 1"))).toEqual(["c3 1 < c1 1"]);
 });
 
-test("not to a concurrent one, and not to one whose answer came after the write was asked for", () => {
+test("losing to an overlapping write, or to one that was read later, isn't a lost update", () => {
   const apart = [
     request("c1", 1),
     request("c2", 1),
@@ -75,13 +75,13 @@ test("not to a concurrent one, and not to one whose answer came after the write 
   expect(losses(...late, drops("c2 1", "c1 1"))).toEqual([]);
 });
 
-test("to an older one of which its client did not know, by true time", () => {
+test("losing to an older write that the client didn't know about is reported as concurrent", () => {
   const apart = [request("c1", 1), stamps("c1 1"), request("c2", 1), done("c2", 1), stamps("c2 1")];
   expect(losses(...apart, drops("c2 1", "c1 1"))).toEqual(["c2 1 < c1 1?"]);
   expect(losses(...apart, done("c1", 1), drops("c1 1", "c2 1"))).toEqual([]);
 });
 
-test("only once it has been acknowledged, whichever comes first, and each write once", () => {
+test("a loss counts once, and only if the write is acknowledged", () => {
   const requests = [request("c1", 1), done("c1", 1), request("c1", 2)];
   const loss = drops("c1 2", "c1 1");
   expect(losses(...requests, loss)).toEqual([]);

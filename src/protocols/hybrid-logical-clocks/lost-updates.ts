@@ -1,6 +1,7 @@
 /**
- * Which acknowledged write has lost to an earlier one: what each client knew when it wrote, read off the calls and returns of all of them,
- * against what replicas keep. No timestamp is asked. Where a client did not know of the earlier write, true time tells which was earlier.
+ * Finds acknowledged writes that lost to earlier ones. It works out what each client knew from calls and returns,
+ * without trusting timestamps, and compares that with what the replicas keep. Concurrent writes are ordered by true
+ * time.
  */
 import {
   defineChecks,
@@ -20,44 +21,44 @@ type LogTraceEvent = ObservedEvent<"log">;
 /** A write’s name, from {@link writeOf}. */
 type Name = string;
 
-/** A clock that was fast when it showed a time. */
+/** A clock that was ahead of true time when it was read. */
 interface FastClock {
   readonly node: NodeId;
-  /** In ms. */
+  /** How far ahead it was, in ms. */
   readonly by: number;
 }
 
-/** A write that a replica has dropped for an earlier one. */
+/** A write that a replica discarded in favor of an earlier one. */
 export interface Loss {
   readonly later: Name;
   readonly earlier: Name;
-  /** The later one’s client knew of the earlier one, which so had happened before. Else the two are concurrent. */
+  /** Whether the later write's client knew about the earlier write. If not, the two are concurrent. */
   readonly knew: boolean;
-  /** The replica that stamped the earlier one, by how many ms that timestamp was ahead of true time, and whose clock had shown it. */
+  /** Which replica stamped the earlier write, how many ms ahead that timestamp was, and which clock it came from. */
   readonly stamped: {
     readonly at: NodeId;
     readonly ahead: number;
     readonly from: FastClock | null;
   };
-  /** Where it was dropped, and the event that did so. */
+  /** The replica and the event that discarded the write. */
   readonly node: NodeId;
   readonly event: EventId;
 }
 
 export interface Knowledge {
-  /** The writes that each client has been told of, or has made and been told so: those that happened before whatever it does next. */
+  /** The writes that each client knows about, which happened before anything that it does next. */
   readonly knows: ReadonlyMap<NodeId, ReadonlySet<Name>>;
-  /** What the client of each recent write knew when it asked for it. */
+  /** What each recent write's client knew when it sent the write. */
   readonly past: ReadonlyMap<Name, ReadonlySet<Name>>;
   readonly acknowledged: ReadonlyMap<Name, EventId>;
-  /** When each recent write was asked for, and when its replica stamped it, in true time. */
+  /** When each recent write was requested and when it was stamped, in true time. */
   readonly called: ReadonlyMap<Name, Micros>;
   readonly written: ReadonlyMap<Name, Micros>;
-  /** By l, in ms: the fast clock that has shown it. */
+  /** Maps a value of l, in ms, to the fast clock that it came from. */
   readonly fast: ReadonlyMap<string, FastClock>;
-  /** Losses of writes that nobody has acknowledged yet, by the write. */
+  /** Discarded writes that haven't been acknowledged yet. */
   readonly dropped: ReadonlyMap<Name, Loss>;
-  /** The acknowledged writes that have lost, each once, in the order in which that came to be so. */
+  /** The acknowledged writes that were lost, in the order of detection. */
   readonly lost: readonly Loss[];
   /** The writes that each replica stores. They're remembered however old they are. */
   readonly stored: ReadonlyMap<NodeId, readonly Name[]>;
@@ -84,7 +85,7 @@ export const NOTHING_KNOWN: Knowledge = {
 /** This many of the latest writes are remembered, in addition to the ones that replicas store. */
 const REMEMBERED = 60;
 
-/** What a step has added; the very same when nothing. */
+/** Updates the knowledge after a step. Returns the same object if nothing changed. */
 export const afterStep = defineChecks<typeof logEvents>().defineReducer<Knowledge>({
   call(all, { node, time, data: { op, operation } }) {
     if (operation.f !== "write") return all;
@@ -119,7 +120,7 @@ export const afterStep = defineChecks<typeof logEvents>().defineReducer<Knowledg
   },
 });
 
-/** A clock is called fast from so many ms on. */
+/** A clock counts as fast if it's at least this many ms ahead. */
 const FAST = 50;
 
 function logClock(
@@ -133,7 +134,7 @@ function logClock(
     : all;
 }
 
-/** A replica has stamped a client's write. */
+/** Records that a replica stamped a client's write. */
 function withWritten(all: Knowledge, write: Name, { time }: LogTraceEvent): Knowledge {
   return { ...all, written: new Map(all.written).set(write, time) };
 }
@@ -168,7 +169,7 @@ function withoutOldWrites(all: Knowledge): Knowledge {
   };
 }
 
-/** A replica has held two versions against each other. `winner`: the timestamp of the one that stays, and who gave it. */
+/** Records that a replica compared two versions. `winner` has the surviving version's timestamp and replica. */
 function compared(
   all: Knowledge,
   { dropped, kept }: Compared,
@@ -198,7 +199,7 @@ function compared(
     : { ...all, dropped: new Map(all.dropped).set(dropped, loss) };
 }
 
-/** A client has been told of a write, and so of all that its writer knew. */
+/** Records that a client learned about a write, and therefore about everything that its writer knew. */
 function withObservedWrite(all: Knowledge, client: NodeId, write: Name): Knowledge {
   const before = all.knows.get(client);
   if (before?.has(write)) return all;

@@ -1,15 +1,15 @@
-/** What clients and replicas of the register say to each other. Every message bears the timestamp of its sending. */
+/** The messages between clients and replicas. Each carries the timestamp of its send event in `at`. */
 import type { LWWWrite } from "#sdk";
 import type { HLC } from "./clock.ts";
 
-/** A value with the timestamp of its write, and whose write it is. */
+/** A value with its timestamp and the client that wrote it. */
 export interface Version extends LWWWrite {
   readonly client: string;
-  /** The client’s number for it. */
+  /** The client's operation number. */
   readonly op: number;
 }
 
-/** A client asks. `at` is the latest timestamp that it has met; null when it brings none. */
+/** A client's read. `at` is the highest timestamp that the client has seen, or null if it doesn't send one. */
 export interface Read {
   readonly type: "Read";
   readonly op: number;
@@ -25,7 +25,7 @@ export interface Write {
   readonly at: HLC | null;
 }
 
-/** The answer: what a read has found, or what a write has become. */
+/** A response, with the version that a read found or a write created. */
 export interface Reply {
   readonly type: "Reply";
   readonly op: number;
@@ -34,7 +34,7 @@ export interface Reply {
   readonly at: HLC;
 }
 
-/** What the sender holds of a key, to be merged. */
+/** The sender's version of a key, for the receiver to merge. */
 export interface Replicate {
   readonly type: "Replicate";
   readonly key: string;
@@ -42,7 +42,7 @@ export interface Replicate {
   readonly at: HLC;
 }
 
-/** The sender has merged this version, or one that is later. */
+/** Confirms that the sender has this version or a later one. */
 export interface Ack {
   readonly type: "Ack";
   readonly key: string;
@@ -52,7 +52,7 @@ export interface Ack {
 
 export type StoreMessage = Read | Write | Reply | Replicate | Ack;
 
-/** A write’s name, the same wherever it goes: `c1 3`. */
+/** Returns a write's unique name, such as `c1 3`. */
 export function writeOf({ client, op }: Pick<Version, "client" | "op">): string {
   return `${client} ${op}`;
 }

@@ -1,4 +1,4 @@
-/** How far clocks are apart, how far hybrid time runs ahead of them, and what that costs. */
+/** Metrics for clock error, timestamp error, and lost writes. */
 import { defineChecks, errorCount, metricValue, MILLISECOND, offsetOf, type Micros } from "#sdk";
 import type { HLC } from "./clock.ts";
 import { annotations, type logEvents } from "./text.ts";
@@ -20,7 +20,7 @@ export const clocksOff = defineMetric<readonly number[]>({
   },
   read: (state, world) =>
     replicasOf(world).map(({ spec: { id } }, i) =>
-      metricValue(`off-${id}`, `${id} off by`, state[i] ?? 0, {
+      metricValue(`off-${id}`, `${id} clock offset`, state[i] ?? 0, {
         unit: "ms",
         kind: "current",
         nodes: [id],
@@ -29,15 +29,15 @@ export const clocksOff = defineMetric<readonly number[]>({
 });
 
 interface Spread {
-  /** The most that a replica’s clock has been wrong by, in ms: the ε of this run. */
+  /** The largest error of any replica's clock, in ms. This is the run's ε. */
   readonly clocks: number;
-  /** The most that l was off true time at an event, in ms. */
+  /** The largest difference between l and true time at any event, in ms. */
   readonly stamps: number;
   /** The highest c. */
   readonly counted: number;
 }
 
-/** How wrong clocks have been in this run, beside how wrong timestamps have been, which is never more; and the most of c. */
+/** The largest clock error, the largest timestamp error (which never exceeds it), and the highest counter. */
 export const clockSpread = defineMetric<Spread>({
   id: "clocks",
   start: () => ({ clocks: 0, stamps: 0, counted: 0 }),
@@ -49,13 +49,13 @@ export const clockSpread = defineMetric<Spread>({
         : spread,
   },
   step(spread, _, world) {
-    const off = readingsOf(world).map((metricValue) => Math.abs(metricValue - world.time));
+    const off = readingsOf(world).map((reading) => Math.abs(reading - world.time));
     return withMaximums(spread, { clocks: Math.ceil(Math.max(...off) / MILLISECOND) });
   },
   read: ({ clocks, stamps, counted }) => [
-    metricValue("clocks-wrong", "clocks wrong by, ε", clocks, { unit: "ms" }),
-    metricValue("stamps-wrong", "timestamps wrong by", stamps, { unit: "ms" }),
-    metricValue("counted", "most c", counted),
+    metricValue("clocks-wrong", "max clock error (ε)", clocks, { unit: "ms" }),
+    metricValue("stamps-wrong", "max timestamp error", stamps, { unit: "ms" }),
+    metricValue("counted", "max counter", counted),
   ],
 });
 
@@ -63,7 +63,7 @@ function afterStamping(spread: Spread, { l, c }: HLC, { time }: { readonly time:
   return withMaximums(spread, { stamps: Math.abs(Math.trunc(l - time / MILLISECOND)), counted: c });
 }
 
-/** The most of each so far. */
+/** Updates the running maximums. */
 function withMaximums(before: Spread, now: Partial<Spread>): Spread {
   const { clocks = 0, stamps = 0, counted = 0 } = now;
   return clocks <= before.clocks && stamps <= before.stamps && counted <= before.counted
@@ -75,7 +75,7 @@ function withMaximums(before: Spread, now: Partial<Spread>): Spread {
       };
 }
 
-/** Acknowledged writes that have lost to earlier ones: of which their clients knew, and of which they did not. */
+/** Counts acknowledged writes that lost to older ones, separately for causally ordered and concurrent writes. */
 export const lostWrites = defineMetric<Knowledge>({
   id: "lost",
   start: () => NOTHING_KNOWN,
@@ -83,8 +83,8 @@ export const lostWrites = defineMetric<Knowledge>({
   read({ lost }) {
     const count = (known: boolean) => lost.filter(({ knew }) => knew === known).length;
     return [
-      errorCount("lost", "writes lost", count(true)),
-      errorCount("dropped", "lost to older ones unknown to them", count(false)),
+      errorCount("lost", "lost updates", count(true)),
+      errorCount("dropped", "lost to older concurrent writes", count(false)),
     ];
   },
   annotate(state, before) {
@@ -97,12 +97,12 @@ export const lostWrites = defineMetric<Knowledge>({
   },
 });
 
-/** Why the older write bears the later timestamp. */
+/** Explains why the older write has the later timestamp. */
 function describeCause({ stamped: { at, ahead, from } }: Loss): string {
   const seconds = (ms: number) => `${(ms / 1_000).toFixed(1)} s`;
-  if (from === null) return "The older one bears the later time.";
+  if (from === null) return "The older write has the later timestamp.";
   const fast = `the clock of ${from.node}, which was ${seconds(from.by)} fast`;
   return from.node === at
-    ? `The older one bears a time from ${fast}.`
-    : `The older one was stamped by ${at} with a time ${seconds(ahead)} ahead. That came from ${fast}, and messages have passed it on: a wrong clock is catching.`;
+    ? `The older write got its timestamp from ${fast}.`
+    : `${at} gave the older write a timestamp that was ${seconds(ahead)} ahead. That time came from ${fast}, and it spread through messages.`;
 }

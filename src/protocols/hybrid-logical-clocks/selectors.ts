@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of replicas. */
+/** Read-only access to replicas for invariants, metrics, and presets. */
 import {
   nodeSelectors,
   readClock,
@@ -10,7 +10,7 @@ import {
 import { roamingTarget, type ClientConfig } from "./client.ts";
 import type { ReplicaContext, ReplicaDisk } from "./state.ts";
 
-/** The kind of a replica’s node. */
+/** The node kind of a replica. */
 export const REPLICA = "replica";
 
 export const { all: replicasOf, contextOrDisk } = nodeSelectors<
@@ -18,12 +18,12 @@ export const { all: replicasOf, contextOrDisk } = nodeSelectors<
   Partial<ReplicaDisk>
 >(REPLICA);
 
-/** What each replica’s own clock shows now, in µs. */
+/** Returns each replica's wall clock reading, in µs. */
 export function readingsOf(world: World): readonly Micros[] {
   return replicasOf(world).map(({ clock }) => readClock(clock, world.time));
 }
 
-/** Whom a client would ask next if it roamed. */
+/** Returns the replica that a client would use next with round-robin routing. */
 export function nextRoamingTarget({ spec, disk }: NodeState): NodeId {
   return roamingTarget(spec.config as ClientConfig, Number(disk["op"] ?? 0) + 1);
 }

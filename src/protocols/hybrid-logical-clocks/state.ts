@@ -1,4 +1,4 @@
-/** What a replica holds and how late it takes it to be, and the pure functions that move it. */
+/** A replica's state, and the pure functions that update its clock and registers. */
 import {
   compareTags,
   lwwRegister,
@@ -22,28 +22,28 @@ import {
 } from "./messages.ts";
 import type { Compared } from "./text.ts";
 
-/** Off: writes are stamped with the physical clock alone. */
+/** With this rule off, timestamps come from the wall clock alone. */
 export const HYBRID_CLOCK = "hybrid-clock";
-/** Off: clients do not say what timestamps they have met. */
+/** With this rule off, clients don't send the highest timestamp that they've seen. */
 export const CLIENT_STAMP = "client-stamp";
 
-/** A replica’s parameters. Times are local µs. */
+/** A replica's configuration. Times are in µs on its own clock. */
 export interface ReplicaConfig {
-  /** How long a version may be unconfirmed before it is sent again. */
+  /** How long to wait for an acknowledgment before resending a version. */
   readonly resend: Micros;
 }
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface ReplicaDisk {
   /** The timestamp of the last event. */
   readonly clock: HLC;
-  /** What the own physical clock showed at that event, in ms. */
+  /** The wall clock's reading at that event, in ms. */
   readonly pt: number;
-  /** Each key’s register: the version with the latest timestamp that has come here. */
+  /** The version with the highest timestamp that the replica has received for each key. */
   readonly registers: Readonly<Record<string, Version>>;
-  /** The keys of which a peer has not confirmed what this replica holds. */
+  /** The keys whose current version each peer hasn't acknowledged yet. */
   readonly owed: Readonly<Record<NodeId, readonly string[]>>;
-  /** The last operation of each client that asked here, with its answer. */
+  /** Each client's last operation at this replica, with its response. */
   readonly answered: Readonly<Record<NodeId, Pick<Reply, "op" | "f" | "version">>>;
 }
 
@@ -70,7 +70,7 @@ export function isHybrid({ rules }: Pick<ReplicaContext, "rules">): boolean {
 
 type Stamped = Pick<Received<StoreMessage>, "at" | "now">;
 
-/** The timestamp of a receipt, and who gave it; a message without one is received as a local event happens. */
+/** Returns a receive event's timestamp and its source. A message without a timestamp counts as a local event. */
 export function receiptOf(
   context: ReplicaContext,
   { at, now }: Stamped,
@@ -83,15 +83,15 @@ export function receiptOf(
   return { clock: hlc.tick(own, pt), pt, leader: pt > own.l ? "physical" : "own" };
 }
 
-/** The messages of one step bear the same timestamp. */
+/** Advances the clock for a send event. All messages sent in one step share this timestamp. */
 export function tickForSending(context: ReplicaContext, { now }: Pick<NodeEvent, "now">): Change {
   const pt = hlc.physicalTime(now);
   return { clock: isHybrid(context) ? hlc.tick(context.clock, pt) : { l: pt, c: 0 }, pt };
 }
 
 /**
- * The clock of a replica that begins to count by hybrid time in the middle of a run: past all that it holds. What was stamped by clocks
- * alone may be ahead of all that it has heard.
+ * Returns the starting timestamp when the hybrid clock is turned on mid-run. It covers every stored version, because a
+ * wall clock timestamp can be ahead of the replica's last event.
  */
 export function adoptHybrid({ clock, registers }: ReplicaContext): HLC {
   return Object.values(registers).reduce(
@@ -102,7 +102,7 @@ export function adoptHybrid({ clock, registers }: ReplicaContext): HLC {
 
 // ── Registers ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The one with the later timestamp; both are the same write where timestamps are equal, unless clocks alone gave them. */
+/** Returns the version with the later timestamp. */
 function latest(a: Version | null, b: Version): Version {
   return lwwRegister.merge(a, b) as Version;
 }
@@ -111,7 +111,7 @@ function isSame(a: Version, b: Version): boolean {
   return compareTags(a.stamp, b.stamp) === 0;
 }
 
-/** Everybody else is to hear of what it holds of a key. */
+/** Marks a key as unacknowledged by every peer. */
 function owedToAll({ peers, owed }: ReplicaContext, key: string): ReplicaContext["owed"] {
   return Object.fromEntries(
     peers.map((peer) => [peer, [...new Set([...(owed[peer] ?? []), key])].toSorted()]),
@@ -123,28 +123,28 @@ function settled(owed: ReplicaContext["owed"], peer: NodeId, key: string): Repli
   return { ...owed, [peer]: keys };
 }
 
-/** A version that meets the one that is there, and which of the two stands. */
+/** An incoming version, the stored version, and the one that wins. */
 interface VersionComparison {
   readonly version: Version;
   readonly before: Version | null;
-  readonly stands: Version;
+  readonly survivor: Version;
 }
 
-/** A client’s write: stamped by this replica, and then one version among others. */
+/** Stamps a client's write and compares it with the stored version. */
 export function written(
   { id, clock, registers }: ReplicaContext,
   { op, key, value, from }: Received<Write>,
 ): VersionComparison {
   const version = { value, stamp: { counter: hlc.pack(clock), by: id }, client: from, op };
   const before = registers[key] ?? null;
-  return { version, before, stands: latest(before, version) };
+  return { version, before, survivor: latest(before, version) };
 }
 
 export function write(context: ReplicaContext, message: Received<Write>): Change {
-  const { version, stands } = written(context, message);
+  const { version, survivor } = written(context, message);
   const { key, op, from } = message;
   const answered = { ...context.answered, [from]: { op, f: "write", version } } as const;
-  if (stands !== version) return { answered };
+  if (survivor !== version) return { answered };
   const registers = { ...context.registers, [key]: version };
   return { answered, registers, owed: owedToAll(context, key) };
 }
@@ -156,20 +156,20 @@ export function read(
   return { answered: { ...answered, [from]: { op, f: "read", version: registers[key] ?? null } } };
 }
 
-/** What another replica’s version comes to here; null where it is the very one that is there. */
+/** Compares a peer's version with the stored one. Returns null if they're the same version. */
 export function compareWithStored(
   { registers }: ReplicaContext,
   { key, version }: Replicate,
 ): VersionComparison | null {
   const before = registers[key] ?? null;
   if (before !== null && isSame(before, version)) return null;
-  return { version, before, stands: latest(before, version) };
+  return { version, before, survivor: latest(before, version) };
 }
 
-/** What is told of a version that takes the place of what was there; null when it does not. */
-export function winner(meeting: VersionComparison | null): Compared | null {
-  if (meeting === null || meeting.stands !== meeting.version) return null;
-  const { version, before } = meeting;
+/** Returns the log data for an incoming version that wins, or null if it doesn't. */
+export function winner(comparison: VersionComparison | null): Compared | null {
+  if (comparison === null || comparison.survivor !== comparison.version) return null;
+  const { version, before } = comparison;
   return {
     ...{ client: version.client, ...stampedOf(version) },
     ...{ kept: writeOf(version), dropped: before && writeOf(before) },
@@ -177,13 +177,13 @@ export function winner(meeting: VersionComparison | null): Compared | null {
   };
 }
 
-/** What is told of a version that has to go for what was there; null when it stays. */
-export function loser(meeting: VersionComparison | null) {
-  if (meeting === null || meeting.stands === meeting.version) return null;
-  const { version, stands } = meeting;
+/** Returns the log data for an incoming version that loses, or null if it doesn't. */
+export function loser(comparison: VersionComparison | null) {
+  if (comparison === null || comparison.survivor === comparison.version) return null;
+  const { version, survivor } = comparison;
   return {
     ...{ client: version.client, ...stampedOf(version) },
-    ...{ kept: writeOf(stands), dropped: writeOf(version), other: stampedOf(stands) },
+    ...{ kept: writeOf(survivor), dropped: writeOf(version), other: stampedOf(survivor) },
   };
 }
 
@@ -191,13 +191,13 @@ function stampedOf({ value, stamp: { counter, by } }: Version) {
   return { value, stamp: hlc.unpack(counter), by };
 }
 
-/** Merges it. A node that holds something later tells the others in its own time, and has not forgotten to. */
+/** Merges a peer's version. If the stored version is later, its writer is already responsible for replicating it. */
 export function merge(context: ReplicaContext, message: Received<Replicate>): Change {
   const { key, version, from } = message;
   const outcome = compareWithStored(context, message);
   if (outcome === null) return { owed: settled(context.owed, from, key) };
-  if (outcome.stands !== version) return {};
-  // What it owed the others has been overtaken; whose version it is tells them.
+  if (outcome.survivor !== version) return {};
+  // The replica stops resending its old version, because the new version's writer sends that one to everyone.
   const owed = context.peers.reduce((all, peer) => settled(all, peer, key), context.owed);
   return { owed, registers: { ...context.registers, [key]: version } };
 }
@@ -210,7 +210,7 @@ export function acknowledged(
   return own !== undefined && isSame(own, version) ? { owed: settled(owed, from, key) } : {};
 }
 
-/** What somebody has not confirmed yet, by peer and key. */
+/** Lists the unacknowledged versions as pairs of peer and key. */
 export function unconfirmed({
   peers,
   owed,
@@ -218,7 +218,7 @@ export function unconfirmed({
   return peers.flatMap((peer) => (owed[peer] ?? []).map((key) => [peer, key] as const));
 }
 
-/** What it holds of a key, stamped with its clock as it is. */
+/** Builds the message that replicates a key's version, with the replica's current timestamp. */
 export function replicateOf({ registers, clock }: ReplicaContext, key: string): Replicate {
   return { type: "Replicate", key, version: registers[key]!, at: clock };
 }

@@ -1,14 +1,14 @@
 /** The text that this protocol shows to learners. */
 import type { LogEvents, Micros, NodeId } from "#sdk";
-import { compare, formatHLC as print, formatTime, type HLC, type Leader } from "./clock.ts";
+import { compare, formatHLC, formatTime, type HLC, type Leader } from "./clock.ts";
 
-// What replicas and clients note: to a child (three kiosks with a notice board each, and clocks on the wall that do not agree), and to an expert with the source.
+// Log events. In the child's version, animals write a meeting place and a time on their signs.
 
-/** The receipt of a message: its own timestamp, and what gave it. */
+/** A receive event's timestamp and the inputs that produced it. */
 export interface Receipt extends HLC {
   readonly from: NodeId;
   readonly pt: number;
-  /** The replica’s clock before. */
+  /** The replica's hybrid clock before the event. */
   readonly own: HLC;
   /** The message’s timestamp. */
   readonly at: HLC | null;
@@ -18,14 +18,14 @@ export interface Receipt extends HLC {
 interface Stamped {
   readonly value: string;
   readonly stamp: HLC;
-  /** The replica that has stamped it. */
+  /** The replica that assigned the timestamp. */
   readonly by: NodeId;
 }
 
-/** A version, held against the one that was there. */
+/** The result of comparing an incoming version with the stored one. */
 export interface Compared extends Stamped {
   readonly client: NodeId;
-  /** The writes that stay and go, by name. */
+  /** The names of the surviving and the discarded write. */
   readonly kept: string;
   readonly dropped: string | null;
   readonly other?: Stamped;
@@ -45,32 +45,33 @@ const LWW = "Johnson & Thomas 1975; Shapiro et al. 2011, specification 8";
 export const logEvents = {
   received: (node, receipt: Receipt) => {
     const { from, own, at, pt } = receipt;
-    const [now, clock] = [print(receipt), formatTime(pt)];
-    const description = at === null ? "an unstamped message of" : `${print(at)} from`;
+    const [now, clock] = [formatHLC(receipt), formatTime(pt)];
+    const description =
+      at === null ? "a message without a timestamp from" : `${formatHLC(at)} from`;
     return {
       label: now,
       eli5: toChild(node, receipt),
-      expert: `${node} receives ${description} ${from} at pt = ${clock}, with its own clock at ${print(own)}: (l, c) = ${now}.`,
+      expert: `${node} receives ${description} ${from} at pt = ${clock}, and its hybrid clock moves from ${formatHLC(own)} to ${now}.`,
       source: FIGURE,
       weight: "detail",
     };
   },
   "read-the-clock": (node, { from, pt }: Receipt) => ({
     label: formatTime(pt),
-    eli5: `A note from ${from} comes to ${node}. The clock on the wall shows ${formatTime(pt)}.`,
-    expert: `${node} receives a message of ${from} at pt = ${formatTime(pt)}; what it bears moves no clock.`,
+    eli5: `${node} gets a note from ${from}. The clock says ${formatTime(pt)}.`,
+    expert: `${node} receives a message from ${from} at pt = ${formatTime(pt)} and ignores the sender’s clock.`,
     weight: "detail",
   }),
   written: (node, { value, client, stamp }: Compared) => ({
     label: `writes ${value}`,
-    eli5: `${node} writes “${value}” of ${client} on the board, with the time ${print(stamp)}, and tells the others.`,
-    expert: `${node} stamps the write ${value} of ${client} with ${print(stamp)}, acknowledges it and replicates it.`,
+    eli5: `${client} picks “${value}.” ${node} puts it on the sign with the time ${formatHLC(stamp)} and tells the others.`,
+    expert: `${node} stamps ${client}’s write of ${value} with ${formatHLC(stamp)}, acknowledges it, and replicates it.`,
     source: LWW,
   }),
   overruled: (node, { value, client, stamp, other }: Overruled) => ({
     label: `drops ${value}`,
-    eli5: `${node} writes the time ${print(stamp)} on “${value}”. But “${other.value}” is on the board already, with the time ${print(other.stamp)}. That is later, so it stays. ${client} is told “done” all the same.`,
-    expert: `${node} stamps the write ${value} of ${client} with ${print(stamp)}, below ${print(other.stamp)} of ${other.value} in its own register: acknowledged, and without effect.`,
+    eli5: `${node} tells ${client} “Okay!” but keeps “${other.value}” on the sign, because its time looks later than the time on “${value}.”`,
+    expert: `${node} acknowledges ${client}’s write of ${value} but discards it, because ${formatHLC(stamp)} is lower than the ${formatHLC(other.stamp)} on ${other.value}.`,
     source: LWW,
     weight: "turn",
   }),
@@ -78,17 +79,17 @@ export const logEvents = {
     label: `takes ${value}`,
     ...(other === undefined
       ? {
-          eli5: `${node} hears of “${value}” and writes it on its empty board.`,
-          expert: `${node} merges ${value}, ${print(stamp)}, into its empty register.`,
+          eli5: `${node} gets a note that says “${value}” and puts it on the empty sign.`,
+          expert: `${node} stores its first value, ${value}, with timestamp ${formatHLC(stamp)}.`,
         }
       : compare(stamp, other.stamp) === 0
         ? {
-            eli5: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${by} has the later name than ${other.by}, so it takes its place.`,
-            expert: `${node} merges ${value}: stamped ${print(stamp)} as is ${other.value}, and ${by} > ${other.by}.`,
+            eli5: `“${value}” and “${other.value}” have the same time. ${by} wins ties with ${other.by}, so ${node} switches to “${value}.”`,
+            expert: `${node} replaces ${other.value} with ${value}. Both have timestamp ${formatHLC(stamp)}, and ${by} wins the tie with ${other.by}.`,
           }
         : {
-            eli5: `${node} hears of “${value}”, ${print(stamp)}. That is later than “${other.value}”, ${print(other.stamp)}, and takes its place.`,
-            expert: `${node} merges ${value}: ${print(stamp)} is later than ${print(other.stamp)} of ${other.value}.`,
+            eli5: `“${value}” has a later time than “${other.value},” so ${node} changes the sign.`,
+            expert: `${node} replaces ${other.value} (${formatHLC(other.stamp)}) with ${value} (${formatHLC(stamp)}).`,
           }),
     source: LWW,
   }),
@@ -96,38 +97,38 @@ export const logEvents = {
     label: `keeps ${other.value}`,
     ...(compare(stamp, other.stamp) === 0
       ? {
-          eli5: `${node} hears of “${value}”. It bears the very time of “${other.value}”, ${print(other.stamp)}; ${other.by} has the later name than ${by}, so what is there stays.`,
-          expert: `${node} keeps ${other.value}: stamped ${print(other.stamp)} as is ${value}, and ${other.by} > ${by}.`,
+          eli5: `“${value}” and “${other.value}” have the same time. ${other.by} wins ties with ${by}, so ${node} keeps “${other.value}.”`,
+          expert: `${node} keeps ${other.value} instead of ${value}. Both have timestamp ${formatHLC(stamp)}, and ${other.by} wins the tie with ${by}.`,
         }
       : {
-          eli5: `${node} hears of “${value}”, ${print(stamp)}. On its board is “${other.value}”, ${print(other.stamp)}. That is later, so it stays.`,
-          expert: `${node} keeps ${other.value}, ${print(other.stamp)}: what comes, ${value}, is stamped ${print(stamp)}.`,
+          eli5: `${node} gets a note that says “${value},” but “${other.value}” has a later time, so it stays.`,
+          expert: `${node} keeps ${other.value} (${formatHLC(other.stamp)}) and discards ${value} (${formatHLC(stamp)}).`,
         }),
     source: LWW,
   }),
   "sent-again": (node, { to }: { readonly to: readonly NodeId[] }) => ({
-    label: "sends again",
-    eli5: `${node} has not heard from ${to.join(", ")} and sends its note once more.`,
-    expert: `${node} has no acknowledgement of ${to.join(", ")} and sends its version again: a new event, the old timestamp of the write.`,
+    label: "resends",
+    eli5: `${node} hasn’t heard back from ${to.join(", ")} and sends the note again.`,
+    expert: `${node} resends its version to ${to.join(", ")}. The write keeps its original timestamp.`,
     source: "Demers et al. 1987, direct mail with retries",
     weight: "detail",
   }),
   adopted: (node, clock: HLC) => ({
-    label: print(clock),
-    eli5: `From now on ${node} minds the times on the notes. It begins at ${print(clock)}, the latest that it has on its board.`,
-    expert: `${node} begins to count by hybrid time at ${print(clock)}: past its own last event and all timestamps in its registers.`,
+    label: formatHLC(clock),
+    eli5: `From now on, ${node} remembers the latest time on any note, starting with ${formatHLC(clock)}.`,
+    expert: `${node} starts its hybrid clock at ${formatHLC(clock)}, which covers its last event and every stored timestamp.`,
     source: FIGURE,
   }),
   woke: (node, clock: HLC) => ({
-    label: "wakes up",
-    eli5: `${node} opens again. On its pad the last time is ${print(clock)}.`,
-    expert: `${node} restarts from disk with (l, c) = ${print(clock)}.`,
-    source: "Kulkarni et al. 2014 consider no crash; (l, c) is on disk before it is told",
+    label: "restarts",
+    eli5: `${node} wakes up and remembers that the latest time was ${formatHLC(clock)}.`,
+    expert: `${node} restarts from disk with (l, c) = ${formatHLC(clock)}.`,
+    source: "Not in Kulkarni et al. 2014; here, (l, c) reaches the disk before it’s sent",
   }),
   "asks-again": (node, { to, attempts }: Request) => ({
-    label: "asks again",
-    eli5: `${node} has no answer from ${to} and asks once more.`,
-    expert: `${node} repeats its request to ${to}: attempt ${attempts}.`,
+    label: "retries",
+    eli5: `${node} hasn’t heard back from ${to} and asks again.`,
+    expert: `${node} resends its request to ${to} (attempt ${attempts}).`,
     source: "Birrell & Nelson 1984",
     weight: "detail",
   }),
@@ -135,55 +136,55 @@ export const logEvents = {
     label: "gives up",
     eli5:
       f === "write"
-        ? `${node} waits no longer. Whether ${to} has written it down, it does not know.`
-        : `${node} waits no longer for ${to}.`,
+        ? `${node} stops waiting and doesn’t know whether ${to} changed the sign.`
+        : `${node} stops waiting for ${to}.`,
     expert:
       f === "write"
-        ? `${node} gives up on ${to}: the write may still have its effect.`
-        : `${node} gives up on ${to}: a read without an answer had no effect.`,
+        ? `${node} times out waiting for ${to}. The write may still take effect.`
+        : `${node} times out waiting for ${to}, so the read fails.`,
     source: "Birrell & Nelson 1984",
   }),
 } satisfies LogEvents;
 
 function toChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string {
-  const [clock, now] = [formatTime(pt), print({ l, c })];
+  const [clock, now] = [formatTime(pt), formatHLC({ l, c })];
   switch (leader) {
     case "physical":
-      return `A note from ${from}. The clock on the wall of ${node} shows ${clock}, later than anything heard of: that is the time.`;
+      return `${node} gets a note from ${from}. The clock says ${clock}, which is later than any note so far, so ${node} uses that.`;
     case "message":
-      return `The note from ${from} says ${print(at!)}, but the clock on the wall of ${node} only ${clock}. So ${node} goes on from the note: ${now}.`;
+      return `The note from ${from} says ${formatHLC(at!)}, but the clock says only ${clock}. ${node} counts up from the note to ${now}.`;
     case "own":
-      return `A note from ${from}. On the pad of ${node} is a later time than on the wall, which shows ${clock}. It counts on: ${now}.`;
+      return `${node} gets a note from ${from} and remembers a later time than the clock’s ${clock}, so ${node} counts up to ${now}.`;
     case "both":
-      return `The note from ${from} and the pad of ${node} agree on the time, and both are later than the wall, which shows ${clock}. It counts on: ${now}.`;
+      return `The note from ${from} has the same time that ${node} remembers. The clock says only ${clock}, so ${node} counts up to ${now}.`;
   }
 }
 
-// What each promise is called, and what is said when it is broken.
+// Invariants and their violations.
 
 export const invariantInfo = {
   noLostUpdate: {
     id: "no-lost-update",
     title: "No acknowledged write is lost to an earlier one",
-    eli5: "Who knows what is on the board and writes something new is not undone by the old.",
+    eli5: "If you see the old plan and then change it, the old plan never wins.",
     source: "Lamport 1978, happened-before; Kulkarni et al. 2014, Theorem 1",
   },
   clockCondition: {
     id: "clock-condition",
     title: "Clock condition",
-    eli5: "What happens because of something else gets a later timestamp.",
+    eli5: "If one thing causes another, the second one gets a later time.",
     source: "Kulkarni et al. 2014, Theorem 1",
   },
   boundedL: {
     id: "bounded-l",
-    title: "Timestamps are as right as clocks",
-    eli5: "A timestamp is never behind the own clock, and never further from the true time than some clock has been.",
+    title: "Timestamps are as accurate as the clocks",
+    eli5: "The time on a note is never behind the writer’s clock, and never more wrong than the worst clock.",
     source: "Kulkarni et al. 2014, Theorems 2 and 3",
   },
   boundedC: {
     id: "bounded-c",
-    title: "c is bounded",
-    eli5: "The small counter counts what has happened within one time, and begins anew with the next.",
+    title: "The counter is bounded",
+    eli5: "The extra number counts up one at a time, and it starts over when the time moves forward.",
     source: "Kulkarni et al. 2014, Theorem 4, Corollary 2",
   },
 };
@@ -192,52 +193,53 @@ export const verdicts = {
   lostUpdate: (by: string, other: string, node: string, op: string, otherOp: string) => ({
     eli5:
       by === other
-        ? `${by} had something written, and later something new. “Done”, it was told both times. And yet the old stands at ${node}, and the new is gone.`
-        : `${by} knew what ${other} had written, and wrote something new. “Done”, it was told. And yet the old stands at ${node}, and the new is gone.`,
-    expert: `Operation ${op} of ${by}, an acknowledged write, was dropped by ${node} for operation ${otherOp} of ${other}, which had happened before it.`,
+        ? `${by} picked a place and then a new one, and heard “Okay!” both times. But ${node} kept the old place.`
+        : `${by} saw the place that ${other} picked, chose a new one, and heard “Okay!” But ${node} kept the old place.`,
+    expert: `${node} discarded ${by}’s acknowledged write (operation ${op}) in favor of ${other}’s operation ${otherOp}, which happened before it.`,
   }),
   stampedBeforeCause: (node: string, then: string, first: string) => ({
-    eli5: `${node} wrote down ${then} for something that came after ${first}: the later thing has the earlier time.`,
-    expert: `An event stamped ${first} happened before one at ${node} that is stamped ${then}.`,
+    eli5: `${node} wrote ${then} on something that came after ${first}, so the times are in the wrong order.`,
+    expert: `An event at ${node} has timestamp ${then}, but an event with timestamp ${first} happened before it.`,
   }),
   timeFromNowhere: (node: string, l: Micros, pt: Micros, time: Micros, wrong: number) => ({
-    eli5: `${node} wrote down ${formatTime(l)}, a time that its own clock does not show and nobody has told it.`,
-    expert: `l = ${formatTime(l)} at ${node}, with pt = ${formatTime(pt)}, at ${formatTime(time)} of true time: no clock has been wrong by more than ${wrong} ms, and no message has brought this l.`,
+    eli5: `${node} wrote down ${formatTime(l)}, but that time didn’t come from the clock or from a note.`,
+    expert: `${node} has l = ${formatTime(l)} with pt = ${formatTime(pt)} at true time ${formatTime(time)}. No clock or message explains that value; the largest clock error is ${wrong} ms.`,
   }),
   counterFromNowhere: (node: string, c: number, l: Micros) => ({
-    eli5: `${node} has counted to ${c} within ${formatTime(l)}, and nobody had counted to ${c - 1} before.`,
-    expert: `c = ${c} at ${node} for l = ${formatTime(l)} without an event (l, ${c - 1}) immediately before it.`,
+    eli5: `${node} counted to ${c} at ${formatTime(l)}, but no one had counted to ${c - 1} yet.`,
+    expert: `${node} has c = ${c} for l = ${formatTime(l)}, but no immediately preceding event has c = ${c - 1}.`,
   }),
 };
 
-// What the meters point out on the stage.
+// Remarks that the metrics attach to a client.
 
 export const annotations = {
   lost: (client: string) => ({
     word: "lost",
-    eli5: `What ${client} wrote is gone, although it had been told “done”.`,
-    expert: `The acknowledged write of ${client} has lost to one that happened before it.`,
+    eli5: `${client} heard “Okay!” but the new place is gone.`,
+    expert: `${client}’s acknowledged write lost to a write that happened before it.`,
   }),
   dropped: (client: string, blame: string) => ({
     word: "dropped",
-    eli5: `What ${client} wrote is gone, for something that was written before it. ${blame}`,
-    expert: `The acknowledged write of ${client} has lost to an older one, of which ${client} did not know: they are concurrent, so nothing was guaranteed. ${blame}`,
+    eli5: `The place that ${client} picked is gone, because an older note had a later time on it.`,
+    expert: `${client}’s acknowledged write lost to an older one that ${client} didn’t know about. They’re concurrent, so no guarantee is violated. ${blame}`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  pt: "What its own clock showed at its last event.",
-  l: "The furthest physical time that it has heard of, its own clock’s included.",
-  c: "How many events have followed each other within this l.",
-  "l − pt": "How far hybrid time was ahead of its own clock at that event.",
-  unconfirmed: "Who has not confirmed its own write of which key.",
-  operations: "How many it has asked; the number is kept, so that none is used twice.",
-  "has met": "The latest timestamp that it has met. It says it with every request.",
-  asks: "The replica that it asks, or has asked last.",
+  pt: "The wall clock’s reading at the replica’s last event.",
+  l: "The highest physical time that the replica has seen, on its own clock or in a message.",
+  c: "The number of consecutive events with this l.",
+  "l − pt": "How far the hybrid clock was ahead of the wall clock at that event.",
+  unconfirmed: "The peers and keys that still need an acknowledgment.",
+  operations: "Operations started so far. Saved so that no number is reused.",
+  "highest seen":
+    "The highest timestamp that the client has seen. With client timestamps on, every request carries it.",
+  asks: "The replica that received the client’s latest request.",
 };
 
-/** For rows that their name does not identify. */
+/** Help for rows whose names vary. */
 export const rowHelp = {
-  key: "The version with the latest timestamp that has come here, and who stamped it.",
+  key: "The version with the highest timestamp so far, and the replica that stamped it.",
 };

@@ -1,4 +1,7 @@
-/** How replicas, clients and what goes between them show. Each replica shows its register and the pt, l, and c of its last event. */
+/**
+ * How nodes and messages look. A replica shows its value, that value's timestamp, its wall clock, and its hybrid
+ * clock.
+ */
 import {
   describeOperation,
   formatValue,
@@ -8,7 +11,7 @@ import {
   onDisk,
   createRenderer,
   workloadLabel,
-  type Badge,
+  valueColor,
   type Cell,
   type Field,
   type Message,
@@ -26,32 +29,30 @@ import { isHybrid, unconfirmed, type ReplicaContext, type ReplicaDisk } from "./
 // ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 const stampOf = (at: HLC | null) => (at === null ? "no timestamp" : formatHLC(at));
-/** A client may bring no timestamp: then nothing is said of it. */
-const stamped = (at: HLC | null, what: string) =>
-  at === null ? what : `${formatHLC(at)}: ${what}`;
+const withStamp = (text: string, at: HLC | null) =>
+  at === null ? text : `${text} · ${describeHLC(at)}`;
+const timestampOf = ({ stamp }: Version) => unpack(stamp.counter);
 
 const messages: MessageStyles<StoreMessage> = {
-  Read: {
-    ...{ glyph: "diamond", tone: "client", legend: "Read, Write" },
-    label: ({ at, key }) => stamped(at, `Read ${key}`),
-  },
+  Read: { glyph: "diamond", tone: "client", label: ({ at }) => withStamp("Read", at) },
   Write: {
-    ...{ glyph: "diamond", tone: "client" },
-    label: ({ at, key, value }) => stamped(at, `Write ${key}=${value}`),
+    glyph: "diamond",
+    tone: "client",
+    label: ({ at, value }) => withStamp(`Write ${value}`, at),
+    varies: ({ value }) => ({ value }),
   },
   Reply: {
-    ...{ glyph: "circle", tone: "client", legend: "Reply" },
-    label: ({ at, f, version }) =>
-      `${stampOf(at)}: ${f === "write" ? "done" : (version?.value ?? "nothing")}`,
+    glyph: "circle",
+    tone: "client",
+    label: ({ f, version }) => (f === "write" ? "done" : (version?.value ?? "nothing")),
   },
   Replicate: {
-    ...{ glyph: "square", tone: "leader", legend: "Replicate" },
-    label: ({ at, key, version }) => `${stampOf(at)}: ${key}=${version.value}`,
+    glyph: "square",
+    tone: "leader",
+    label: ({ version }) => withStamp(version.value, timestampOf(version)),
+    varies: ({ version }) => ({ value: version.value }),
   },
-  Ack: {
-    ...{ glyph: "circle", tone: "follower", legend: "Ack" },
-    label: ({ at }) => `${stampOf(at)}: Ack`,
-  },
+  Ack: { glyph: "circle", tone: "follower", label: () => "Ack" },
 };
 
 const style = createMessageRenderer(messages);
@@ -74,38 +75,23 @@ function describeVersion({ value, stamp }: Version): string {
 
 // ── Replicas ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-const hybridStyle: StateStyle = {
+const replicaStyle: StateStyle = {
   role: "replica",
   tone: "follower",
   shape: "circle",
-  legend: "replica, on hybrid time",
-};
-const physicalStyle: StateStyle = {
-  role: "replica",
-  tone: "candidate",
-  shape: "dashed",
-  legend: "replica, on its clock alone",
+  legend: "replica",
 };
 const replicaStyles = {
-  settled: hybridStyle,
+  settled: replicaStyle,
   spreading: { role: "replica", tone: "leader", shape: "circle" },
 } as const;
 
-/** How far hybrid time is ahead of the own clock, in seconds. */
-function badgeOf({ clock, pt }: ReplicaContext): Badge {
-  const ahead = clock.l - pt;
-  return {
-    text: ahead <= 0 ? "=" : `+${(ahead / 1_000).toFixed(1)}`,
-    title:
-      ahead <= 0
-        ? "l is what its own clock showed at its last event"
-        : `l was ${ahead} ms ahead of its own clock at its last event`,
-  };
-}
-
-/** The clock’s reading at the last event, and the timestamp that it was given. */
-function captionOf({ clock, pt }: ReplicaContext): string {
-  return `pt ${formatTime(pt)} · l ${formatTime(clock.l)} · c ${clock.c}`;
+/** Shows a version as two rows in the same color: its value and its timestamp. */
+function rowsOf({ registers = {} }: Partial<ReplicaDisk>) {
+  return Object.values(registers).flatMap((version) => {
+    const row = { value: version.value, title: describeVersion(version) };
+    return [row, { ...row, text: describeHLC(timestampOf(version)) }];
+  });
 }
 
 function cellsOf({ registers = {}, owed = {} }: Partial<ReplicaDisk>): Cell[] {
@@ -118,17 +104,12 @@ function cellsOf({ registers = {}, owed = {} }: Partial<ReplicaDisk>): Cell[] {
         text: `${key}=${version.value}`,
         value: describeHLC(unpack(version.stamp.counter)),
         column: key,
-        epoch: colorOf(version),
+        epoch: valueColor(version.value),
       },
       settled: waiting.length === 0,
-      title: waiting.length === 0 ? what : `${what}; not yet confirmed by ${waiting.join(" ")}`,
+      title: waiting.length === 0 ? what : `${what}; not yet acknowledged by ${waiting.join(" ")}`,
     };
   });
-}
-
-/** Writes of one client after another get different colours of the cycle of eight, those of two clients too. */
-function colorOf({ client, op }: Version): number {
-  return (op + 3 * Number(client.replace(/\D/g, ""))) % 8;
 }
 
 function durableFields(
@@ -148,6 +129,7 @@ function durableFields(
 
 export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
   body: "database",
+  room: { rows: 2, clock: true },
   stateStyles: replicaStyles,
   logEvents,
   help,
@@ -155,13 +137,10 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
   view(replica) {
     const hybrid = isHybrid(replica);
     const open = unconfirmed(replica).map(([peer, key]) => `${peer} ${key}`);
-    const { legend: _, ...shown } = hybrid ? hybridStyle : physicalStyle;
     return {
-      ...shown,
-      ...(hybrid ? { badge: badgeOf(replica) } : {}),
-      // Before its first event it has read no clock.
-      ...(hybrid && replica.pt > 0 ? { caption: captionOf(replica) } : {}),
-      ...(open.length > 0 ? { ring: "resend" } : {}),
+      tone: replicaStyle.tone,
+      caption: hybrid ? `HLC ${describeHLC(replica.clock)}` : "wall clock only",
+      rows: rowsOf(replica),
       cells: cellsOf(replica),
       fields: [
         ...durableFields(replica, hybrid),
@@ -169,7 +148,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
       ],
     };
   },
-  down: (disk) => ({ cells: cellsOf(disk), fields: durableFields(disk, true) }),
+  down: (disk) => ({ rows: rowsOf(disk), cells: cellsOf(disk), fields: durableFields(disk, true) }),
 });
 
 // ── Clients ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -178,6 +157,7 @@ const clientStyle = { role: "client", tone: "client", shape: "rounded", legend: 
 
 const client = createRenderer<ClientContext>({
   body: "user",
+  room: {},
   stateStyles: { idle: clientStyle, asking: clientStyle },
   logEvents,
   help,
@@ -189,7 +169,10 @@ const client = createRenderer<ClientContext>({
     return {
       ...(caption === undefined ? {} : { caption }),
       fields: [
-        ...onDisk({ operations: op, "has met": seen === null ? "nothing yet" : formatHLC(seen) }),
+        ...onDisk({
+          operations: op,
+          "highest seen": seen === null ? "nothing yet" : formatHLC(seen),
+        }),
         ...inMemory({
           asks: target,
           workload: workloadLabel(parameters),
@@ -205,7 +188,7 @@ export const clientRenderer = {
   tone: (stateName: string) => (stateName === "asking" ? "client" : "plain"),
 } satisfies NodeRenderer;
 
-/** What became of its last operation. */
+/** Describes the outcome of the client's last operation. */
 function outcomeOf({ last }: ClientContext): string | undefined {
   if (!last) return undefined;
   const description = describeOperation(last.operation);
@@ -215,7 +198,4 @@ function outcomeOf({ last }: ClientContext): string | undefined {
     : `${description}: done`;
 }
 
-export const storeLegend = createLegend(
-  [{ hybridLook: hybridStyle, physicalLook: physicalStyle, clientLook: clientStyle }],
-  messages,
-);
+export const storeLegend = createLegend([{ replicaStyle, clientStyle }], messages);
