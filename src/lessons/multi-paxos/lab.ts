@@ -1,4 +1,4 @@
-import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
+import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
@@ -8,11 +8,30 @@ export const lab: LabGuide = {
   },
   mainSetting: { parameter: "quorum" },
   traffic: workloadTraffic,
-  requests: writeThenRead("x"),
+  requests: {
+    c1: ["write x eggs", "read x", "write x honey", "read x"],
+    c2: ["write x milk", "read x", "write x flour", "read x"],
+  },
   window: 4 * SECOND,
   stuckAfter: 2 * SECOND,
   metrics: [{ type: "latency" }, { type: "count", events: ["leading"], label: "leaders elected" }],
   explanations: [
+    {
+      settings: { "phase-1-on-takeover": "off" },
+      text: {
+        five: "A new head cook doesn’t ask what’s on the other cards, so a settled line can get erased.",
+        student:
+          "A new leader skips phase 1 and trusts its own log. If it missed a chosen command, it overwrites that slot.",
+      },
+    },
+    {
+      settings: { "quorums-intersect": "off" },
+      text: {
+        five: "A new head cook asks too few cooks, and might not hear about a settled line.",
+        student:
+          "The phase 1 quorum is too small to overlap every phase 2 quorum, so a new leader can miss a chosen command.",
+      },
+    },
     {
       settings: { quorum: "all" },
       text: {
@@ -22,7 +41,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      settings: { quorum: "1", "quorums-intersect": "on", "phase-1-on-takeover": "on" },
+      settings: { quorum: "1" },
       text: {
         five: "The head cook can settle a line alone. But a new head cook has to ask around a lot more to find out what’s been settled.",
         student:

@@ -1,4 +1,6 @@
-/** What a gap holds up, and what a crash leaves of two commands, against the formulas. NETSPLIT_SAMPLE plays that many slots and crashes. */
+/**
+ * Compares the cost of a gap and the crash drill’s results with their formulas. NETSPLIT_SAMPLE sets the sample size.
+ */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { tally, type Trials } from "../../sdk/crash-experiment.ts";
@@ -8,7 +10,7 @@ import { scenario as whole } from "./scenario.ts";
 
 const scenario = { ...whole, monitors: [], metrics: [gap, crashExperiment] };
 const sample = (usual: number) => Number(process.env["NETSPLIT_SAMPLE"] ?? usual);
-const fourSigma = (share: number, n: number) => 4 * Math.sqrt((share * (1 - share)) / n);
+const fourSigma = (rate: number, n: number) => 4 * Math.sqrt((rate * (1 - rate)) / n);
 
 const START = "seed 1; set workload off; latency all 10ms";
 const LEAD = "at 0s fire n1 electionTimeout";
@@ -19,7 +21,7 @@ test.each([
   { quorum: "all", load: 1000, lost: ["n2"], computed: 500, tolerance: 12 },
   { quorum: "2", load: 100, lost: ["n2", "n3"], computed: 50, tolerance: 2 },
 ])(
-  "quorum $quorum, $load commands a second, accepts for $lost lost: $computed slots wait",
+  "quorum $quorum, $load commands per second, accepts for $lost lost: $computed slots wait",
   ({ quorum, load, lost, computed, tolerance }) => {
     const lines = [
       `${START}; set quorum ${quorum}; ${LEAD}; at 100ms set load ${load}`,
@@ -33,11 +35,11 @@ test.each([
   },
 );
 
-test("at 5 % loss, 0.95 % of the slots are not chosen at the first try", () => {
+test("at 5% loss, 0.95% of the slots need a resend", () => {
   const script = `${START}; ${LEAD}; at 100ms set load 100; at 100ms loss all 5%`;
   const run = play(scenario, script, sample(10_000) / 100);
   const { slots, retried } = run.world.metrics[0] as Progress;
-  console.log(`sent again: ${retried / slots} of ${slots} slots, 0.00950625 computed`);
+  console.log(`resent: ${retried / slots} of ${slots} slots, 0.00950625 computed`);
   expect(Math.abs(retried / slots - 0.00950625)).toBeLessThan(fourSigma(0.00950625, slots));
 });
 
@@ -46,7 +48,7 @@ test.each([
   { servers: 3, loss: 30, crashes: 600, computed: 0.0819 },
   { servers: 5, loss: 30, crashes: 700, computed: 0.026271 },
 ])(
-  "$servers servers, $loss % loss: $computed of the crashes keep the second command without the first",
+  "$servers servers, $loss percent loss: $computed of the crashes keep the second command without the first",
   ({ servers, loss, crashes: usual, computed }) => {
     const script = `${START}; set servers ${servers}; set drill on; loss all ${loss}%`;
     const run = play(scenario, script, 0);

@@ -1,11 +1,10 @@
-/** Three to nine servers keep a log by Multi-Paxos, and two clients write and read through it. */
+/** Three to nine servers replicate a log with Multi-Paxos, and two clients use it to read and write. */
 import {
   afterMs,
   dataOperations,
   defineClient,
   nodeGroup,
   ifFound,
-  circleLayout,
   isCrashExperimentOn,
   isolate,
   lesson,
@@ -14,6 +13,7 @@ import {
   definePresets,
   SECOND,
   serviceLinks,
+  staleReads,
   DEFAULT_FAULTS,
   assuming,
   clientsServed,
@@ -29,7 +29,7 @@ import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts
 import { presetTexts } from "./text.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
-import { serverNode } from "../../protocols/multi-paxos/server.ts";
+import { serverNode } from "../../protocols/multi-paxos/machine.ts";
 import {
   ELECTION_HIGH,
   ELECTION_LOW,
@@ -44,14 +44,28 @@ import { lab } from "./lab.ts";
 
 const keys = ["x", "y"];
 
+/** The values that clients write by themselves. The scenes use eggs and milk. */
+const INGREDIENTS =
+  "jam oats rice salt nuts figs corn peas tofu kale mint lime soy tea ham oil".split(" ");
+
+/** Returns a different ingredient for each index from 0 up. Once the list runs out, it repeats as `jam2`, `oats2`, and so on. */
+function ingredientAt(index: number): string {
+  const round = Math.floor(index / INGREDIENTS.length);
+  return `${INGREDIENTS[index % INGREDIENTS.length]}${round === 0 ? "" : round + 1}`;
+}
+
 const ATTEMPT = 2 * SECOND;
 
 const clients = nodeGroup(["c1", "c2"], {
   kind: "client",
   behavior: defineClient({
     initialState: () => ({}),
-    nextOperation: ({ op, id }, random) =>
-      nextDataOperation({ type: "data", keys, reads: 0.3 }, random, op + 1, id),
+    nextOperation({ op, id }, random) {
+      const next = nextDataOperation({ type: "data", keys, reads: 0.3 }, random, op + 1, id);
+      return next.f === "write"
+        ? { ...next, value: ingredientAt(2 * op + Number(id === "c2")) }
+        : next;
+    },
   }),
   config: {
     servers: "server",
@@ -68,9 +82,9 @@ function cluster(size: number) {
   return {
     nodes: [...nodeGroup(ids, { kind: "server", behavior: serverNode }), ...clients],
     layout: {
-      ...circleLayout(ids, { rx: 0.3 }),
-      c1: { x: 0.08, y: 0.16 },
-      c2: { x: 0.92, y: 0.88 },
+      ...Object.fromEntries(ids.map((id, i) => [id, { x: 0.5, y: 0.1 + (0.8 * i) / (size - 1) }])),
+      c1: { x: 0.08, y: 0.25 },
+      c2: { x: 0.08, y: 0.75 },
     },
     faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) >> 1 },
   };
@@ -124,17 +138,35 @@ const presets = definePresets(presetTexts, {
   drill: ["set drill on", "set workload off", "loss all 30%"],
 });
 
+const serverNames = (names: readonly string[]) =>
+  Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
+
 export const scenario = lesson({
   id: "multi-paxos",
-  version: 2,
+  version: 3,
   ...cluster(3),
   variant: (choices) => cluster(Number(choices["servers"])),
+  names: { c1: "Alice", c2: "Bob", ...serverNames("ABCDEFGHI".split("")) },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    ...serverNames(["Rosa", "Sam", "Lily", "Omar", "Tess", "Hugo", "Ivy", "Finn", "June"]),
+    leader: "head cook",
+    follower: "cook",
+    slot: "line",
+    "no-op": "skip",
+    gap: "blank",
+    partition: "wall",
+    "Phase 2 quorum": "Cooks needed for a line",
+    Majority: "Most",
+    "One value per slot": "One thing per line",
+  },
   links: serviceLinks([80_000, 120_000], [50_000, 80_000]),
   parameters,
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics,
+  metrics: [...metrics, staleReads],
   dashboard: ["logs", "gap", "drill"],
   operations: dataOperations,
   keys,

@@ -1,4 +1,4 @@
-/** What the lab's buttons say. */
+/** The text of the lab's presets. */
 export const presetTexts = {
   "crash-leader": {
     label: "Crash the leader",
@@ -6,14 +6,14 @@ export const presetTexts = {
   },
   "isolate-leader": {
     label: "Isolate the leader",
-    help: "For 6 s the leader reaches only c1. It keeps proposing while the others choose a new leader.",
+    help: "For 6 s, the leader can reach only c1. It keeps proposing while the others elect a new leader.",
   },
   gaps: {
     label: "Gaps under load",
-    help: "100 commands a second, and one message in ten is lost. Chosen slots pile up behind each gap.",
+    help: "The leader proposes 100 commands per second, and 10% of messages are lost. Chosen slots pile up behind each gap.",
   },
   drill: {
     label: "Crash drill",
-    help: "Each leader stops with two commands under way, at 30 % loss. Sometimes only the second survives.",
+    help: "Each leader stops with two commands in flight, at 30% message loss. Sometimes only the second survives.",
   },
 };

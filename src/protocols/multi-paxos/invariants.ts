@@ -1,4 +1,4 @@
-/** What must hold of the log, and of what clients are told. */
+/** The guarantees for the log and for the clients’ results. */
 import {
   assuming,
   defineChecks,
@@ -9,18 +9,19 @@ import {
   type NodeId,
 } from "#sdk";
 import { oneValueInfo, twoValues, type Acceptance, type logEvents } from "./text.ts";
+import { LOG_LABEL } from "./log.ts";
 import { phase2Quorum } from "./state.ts";
 
 type Vote = Acceptance & { readonly node: NodeId; readonly event: EventId };
 
-/** The votes for one slot that are no quorum yet, and the first that were one. */
+/** One slot’s votes that don’t form a quorum yet, and the first votes that did. */
 interface Slot {
   readonly slot: number;
   readonly votes: readonly Vote[];
   readonly chosen: readonly Vote[] | null;
 }
 
-/** The last PAGE² slots, in a ring of pages: a vote copies one page only. */
+/** The last PAGE² slots, stored as a ring of pages so that a vote copies only one page. */
 type Slots = readonly (readonly (Slot | undefined)[] | undefined)[];
 const PAGE = 64;
 const slotPath = (slot: number) => [Math.floor(slot / PAGE) % PAGE, slot % PAGE] as const;
@@ -33,7 +34,7 @@ function withSlot(slots: Slots, slot: Slot): Slots {
   return pages;
 }
 
-/** Judged from the acceptors' votes: a value is chosen whether anybody knows it or not. */
+/** Counts the acceptors’ votes, because a value can be chosen without any server knowing it. */
 const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
   ...oneValueInfo,
   assumes: [disksSurvive],
@@ -58,13 +59,14 @@ const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
           ...twoValues(chosen[0]!, vote),
           nodes: [...new Set(both.map((vote) => vote.node))],
           events: both.map((vote) => vote.event),
+          entries: [{ log: LOG_LABEL, index: slot }],
         });
       },
     },
   },
 });
 
-/** It is promised from the start under all settings, so no values are left over from a time without the promise. */
+/** Linearizability is guaranteed from the start under all settings, so there are no earlier values to account for. */
 const linearizability = linearizable({ invariant: () => "multi-paxos", present: () => new Map() });
 
 export const monitors = [oneValue, assuming(linearizability, disksSurvive)];

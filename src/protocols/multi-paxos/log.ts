@@ -3,7 +3,7 @@ import type { CrashExperimentCommand, NodeId, Operation } from "#sdk";
 
 /** The value of a slot. Only a client's request changes the store. */
 export interface Command {
-  /** The same in all copies of a command, and in no other. */
+  /** Identifies the command. All of its copies have the same ID. */
   readonly id: string;
   readonly label: string;
   readonly request?: {
@@ -13,6 +13,9 @@ export interface Command {
   };
   readonly drill?: CrashExperimentCommand;
 }
+
+/** The name by which a violation refers to the servers’ logs. */
+export const LOG_LABEL = "log";
 
 export const NO_OP: Command = { id: "no-op", label: "no-op" };
 
@@ -24,7 +27,7 @@ export interface Entry {
   readonly chosen: boolean;
 }
 
-/** A key-value store after the slots up to `applied`, with each client's last request and its answer. */
+/** The key-value store after applying the slots up to `applied`, with each client’s last request and response. */
 interface StateMachine {
   readonly applied: number;
   readonly store: Readonly<Record<string, unknown>>;
@@ -32,14 +35,14 @@ interface StateMachine {
 }
 
 export interface Log {
-  /** The slots up to this one live on in the state machine only. */
+  /** The last slot that has been discarded. Its effect remains in the state machine. */
   readonly base: number;
   /** The slots after `base`; null where the server has nothing. */
   readonly entries: readonly (Entry | null)[];
   readonly machine: StateMachine;
 }
 
-/** What one log has beyond a slot: its entries, and a snapshot where they do not reach back far enough. */
+/** The part of a log after some slot. It includes a snapshot if some of those entries have been discarded. */
 export interface Excerpt {
   readonly entries: readonly Entry[];
   readonly snapshot?: StateMachine;
@@ -51,7 +54,7 @@ export const EMPTY_LOG: Log = {
   machine: { applied: 0, store: {}, sessions: {} },
 };
 
-/** So many applied slots are kept. */
+/** How many applied slots a server keeps. */
 const KEPT = 16;
 
 export const lastSlot = ({ base, entries }: Log): number => base + entries.length;
@@ -59,14 +62,14 @@ export const lastSlot = ({ base, entries }: Log): number => base + entries.lengt
 export const entryAt = ({ base, entries }: Log, slot: number): Entry | null =>
   entries[slot - base - 1] ?? null;
 
-/** How many slots are chosen but cannot be applied, because a slot before them is not. */
+/** Counts the chosen slots that are blocked behind a gap. */
 export function waiting({ base, entries, machine }: Log): number {
   let count = 0;
   for (let i = machine.applied - base; i < entries.length; i++) if (entries[i]?.chosen) count++;
   return count;
 }
 
-/** The log with this entry in its slot. What is known to be chosen stays. */
+/** Returns the log with this entry in its slot, unless that slot is already known to be chosen. */
 export function withEntry(log: Log, entry: Entry): Log {
   if (entry.slot <= log.machine.applied || entryAt(log, entry.slot)?.chosen) return log;
   const entries = log.entries.slice();
@@ -82,7 +85,7 @@ export function excerptAfter({ base, entries, machine }: Log, slot: number): Exc
   return slot < base ? { entries: later, snapshot: machine } : { entries: later };
 }
 
-/** The log with all that an excerpt proves to be chosen. */
+/** Returns the log with an excerpt’s snapshot and chosen entries added. */
 export function withChosen(log: Log, { entries, snapshot }: Excerpt): Log {
   const start =
     snapshot && snapshot.applied > log.machine.applied
@@ -91,7 +94,7 @@ export function withChosen(log: Log, { entries, snapshot }: Excerpt): Log {
   return entries.filter(({ chosen }) => chosen).reduce(withEntry, start);
 }
 
-/** Applies chosen slots up to the first gap. `each` sees every command with the state machine after it. */
+/** Applies chosen slots up to the first gap, and calls `onApply` with each command and the resulting state. */
 export function applyChosen(
   log: Log,
   onApply: (command: Command, after: StateMachine) => void,
@@ -109,7 +112,7 @@ function truncated(log: Log, base: number, machine: StateMachine): Log {
   return { base, entries: log.entries.slice(base - log.base), machine };
 }
 
-/** A request that a client has repeated may be chosen for two slots. It takes effect once. */
+/** Applies one command. A retried request can be chosen for two slots, but it takes effect only once. */
 function applied({ applied: last, store, sessions }: StateMachine, { request }: Command) {
   if (!request || request.op <= (sessions[request.client]?.op ?? 0))
     return { applied: last + 1, store, sessions };

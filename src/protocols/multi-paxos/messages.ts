@@ -1,11 +1,11 @@
-/** What the servers of Multi-Paxos say to each other. */
+/** The messages of Multi-Paxos. */
 import type { ClientReply, ClientRequest, Received } from "#sdk";
 import type { Command, Excerpt } from "./log.ts";
 
 export type MultiPaxosMessage =
   | ClientRequest
   | ClientReply
-  /** Phase 1 for all slots after `applied`. */
+  /** Starts phase 1 for all slots after `applied`. */
   | { readonly type: "Prepare"; readonly ballot: number; readonly applied: number }
   | ({ readonly type: "Promise"; readonly ballot: number } & Excerpt)
   | {
@@ -15,11 +15,11 @@ export type MultiPaxosMessage =
       readonly command: Command;
     }
   | { readonly type: "Accepted"; readonly ballot: number; readonly slot: number }
-  /** `ballot`: the higher one that the sender has promised. */
+  /** Rejects a request. `ballot` is the higher ballot that the sender has promised. */
   | { readonly type: "Refused"; readonly ballot: number }
   | ({ readonly type: "Chosen" } & Excerpt)
   | { readonly type: "Heartbeat"; readonly ballot: number; readonly applied: number }
-  /** Answers a heartbeat: how far the follower has applied the log. */
+  /** Responds to a heartbeat with the last slot that the follower has applied. */
   | { readonly type: "Progress"; readonly ballot: number; readonly applied: number };
 
 export type ReceivedMessage<T extends MultiPaxosMessage["type"]> = Received<

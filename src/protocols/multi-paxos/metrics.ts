@@ -1,4 +1,4 @@
-/** The logs side by side, and what a gap holds up. */
+/** A table of the logs, and metrics for the slots that a gap blocks. */
 import {
   axis,
   defineChecks,
@@ -19,7 +19,7 @@ import { jobRate, phase1Quorum, phase2Quorum, RESEND, servers } from "./state.ts
 import { shortName } from "./view.ts";
 
 const COLUMNS = 5;
-/** The curves have a point every 10 ms at most, and so many of them. */
+/** The minimum time between two points of a curve, in seconds, and the maximum number of points. */
 const [STEP, POINTS] = [0.01, 300];
 
 function cellAt(log: Log, slot: number): TableCell | null {
@@ -39,7 +39,7 @@ const logs = figureMetric("logs", (world) => {
   const slots = Array.from({ length: Math.min(last, COLUMNS) }, (_, i) => last - i).toReversed();
   return {
     type: "table",
-    title: "The logs. Dashed: accepted (ballot), not known to be chosen",
+    title: "Logs (dashed entries aren’t known to be chosen)",
     columns: slots.map((slot) => `slot ${slot}`),
     rows: all.map(({ node, log }) => ({
       label: node.spec.id,
@@ -49,17 +49,17 @@ const logs = figureMetric("logs", (world) => {
   };
 });
 
-/** At so many simulated seconds: the highest slot that is chosen, and the highest that is applied. */
+/** The highest chosen slot and the highest applied slot at a simulated time. */
 type Point = readonly [seconds: number, chosen: number, applied: number];
 
 export interface Progress {
   readonly now: Point;
   readonly points: readonly Point[];
-  /** The most chosen slots that have waited behind a gap at once, since the load last changed. */
+  /** The largest number of chosen slots that were blocked at the same time since the load last changed. */
   readonly most: number;
   /** The first assumption of the formula for `most` that has failed in that time, or null. */
   readonly fault: string | null;
-  /** How many slots were chosen, and how many of them not at the first try. */
+  /** How many slots were chosen. `retried` counts those that needed a resend. */
   readonly slots: number;
   readonly retried: number;
 }
@@ -112,7 +112,7 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
   },
   read: ({ now, most }) => [
     metricValue("applied", "slots applied", now[2]),
-    metricValue("most", "most behind a gap", most),
+    metricValue("most", "most slots blocked", most),
   ],
   figure({ most, fault }, { settings }) {
     const computed = (jobRate(settings) * RESEND) / SECOND;
@@ -123,7 +123,7 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
       columns: ["measured", "rate × timeout"],
       rows: [
         {
-          label: "at most",
+          label: "peak",
           cells: [{ text: String(most) }, fault === null ? { text: String(computed) } : null],
         },
       ],
@@ -141,7 +141,7 @@ export const gap = defineChecks<typeof logEvents>().defineMetric<Progress>({
   },
 });
 
-/** The first accept must miss all servers of the next phase 1 quorum, and the second must not. */
+/** Only the second command survives if the first misses the whole next phase 1 quorum and the second doesn’t. */
 export const crashExperiment = crashExperimentMetric("Multi-Paxos", (loss, { settings }) => {
   if (phase2Quorum(settings) === 1)
     return "a quorum of 1 chooses both commands before the leader stops";

@@ -1,4 +1,4 @@
-/** What a server knows, and how large its quorums are. */
+/** A server’s state and its quorum sizes. */
 import {
   majority,
   MILLISECOND,
@@ -13,7 +13,7 @@ import { EMPTY_LOG, type Command, type Entry, type Log } from "./log.ts";
 export const PHASE_1 = "phase-1-on-takeover";
 export const INTERSECT = "quorums-intersect";
 
-/** A leader sends the accepts of a slot again when it is not chosen after so many local µs. */
+/** How long a leader waits for a slot to be chosen before it resends the accepts, in local µs. */
 export const RESEND = 500 * MILLISECOND;
 
 /** The range of election timeouts, and how often a leader checks that it still hears a quorum, in local µs. */
@@ -33,7 +33,7 @@ export interface Proposal {
   readonly slot: number;
   readonly command: Command;
   readonly acceptors: readonly NodeId[];
-  /** How often its accepts were sent, and when they are due again by the monotonic clock. */
+  /** How many times its accepts were sent. `due` is the next resend time on the monotonic clock. */
   readonly tries: number;
   readonly due: Micros;
 }
@@ -46,32 +46,35 @@ export interface Server extends Stored, Settings {
   readonly heard: readonly NodeId[];
   /** The peers that have answered a leader since its last quorum check. */
   readonly answered: readonly NodeId[];
-  /** What the promises have reported. */
+  /** The entries that the promises reported. */
   readonly reported: readonly Entry[];
   readonly proposals: readonly Proposal[];
 }
 
-/** A server's memory when it neither leads nor wants to. */
+/** The volatile state of a follower. */
 export const FOLLOWING = { heard: [], answered: [], reported: [], proposals: [] };
 
 export const servers = nodeSelectors<Server, Partial<Stored>>("server");
 
-/** How many acceptors choose a value. */
+/** Returns how many acceptors it takes to choose a value. */
 export function phase2Quorum({ parameters }: Settings): number {
   const [all, size] = [Number(parameters["servers"]), parameters["quorum"]];
   return size === "majority" ? majority(all) : size === "all" ? all : Number(size);
 }
 
-/** How many promises a leader needs: the fewest that meet every phase 2 quorum (Howard et al. 2016). Its own is one of them. */
+/**
+ * Returns how many promises a leader needs, including its own. This is the smallest number that intersects every
+ * phase 2 quorum (Howard et al. 2016).
+ */
 export function phase1Quorum(settings: Settings): number {
   if (!ruleOn(settings, PHASE_1)) return 1;
   const others = Number(settings.parameters["servers"]) - phase2Quorum(settings);
   return ruleOn(settings, INTERSECT) ? others + 1 : Math.max(1, others);
 }
 
-/** Jobs a second that the application on the leader submits. */
+/** Returns how many jobs per second the application on the leader submits. */
 export const jobRate = ({ parameters }: Settings): number => Number(parameters["load"]);
 
-/** Whose ballot a server has promised: its best guess at the leader. */
+/** Returns the owner of the ballot that a server has promised, which is its best guess at the leader. */
 export const leaderKnownTo = ({ promised, all }: Server): NodeId | null =>
   all[(promised - 1) % all.length] ?? null;

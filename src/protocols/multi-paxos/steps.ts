@@ -1,4 +1,4 @@
-/** What a server does as acceptor, as learner and as leader. */
+/** A server’s actions as an acceptor, a learner, and a leader. */
 import { describeOperation, nextBallot, ruleOn, type ProtocolNode, type NodeId } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
@@ -20,7 +20,7 @@ type PaxosNode = ProtocolNode<MultiPaxosMessage, typeof logEvents, Server>;
 
 // ── Acceptor ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Any message of a ballot counts as its prepare request: accepting 2 is promising 2. */
+/** Raises the promised ballot. Any message counts as a prepare request, so accepting ballot 2 also promises it. */
 export function follow(node: PaxosNode, { ballot }: { readonly ballot: number }): void {
   if (ballot > node.context.promised) node.assign({ ...FOLLOWING, promised: ballot });
 }
@@ -57,7 +57,7 @@ export function answerHeartbeat(node: PaxosNode, heartbeat: ReceivedMessage<"Hea
   node.reply({ type: "Progress", ballot: heartbeat.ballot, applied });
 }
 
-/** Records what is chosen and applies what it can. A leader answers the clients. */
+/** Records chosen entries and applies them up to the first gap. A leader also responds to the clients. */
 export function learn(node: PaxosNode, excerpt: Excerpt, leads = false): void {
   const before = node.context.log.machine.applied;
   const log = applyChosen(withChosen(node.context.log, excerpt), ({ request, drill }, after) => {
@@ -100,7 +100,7 @@ export function collect(node: PaxosNode, answer: ReceivedMessage<"Promise">): vo
   learn(node, answer);
 }
 
-/** For each open slot it proposes the value with the highest ballot that it has heard of, or else a no-op. */
+/** Proposes the reported value with the highest ballot for each open slot, or a no-op if there is none. */
 export function takeOver(node: PaxosNode): void {
   const { log, reported, promised: ballot } = node.context;
   const known = reported.reduce(
@@ -178,7 +178,9 @@ export function resend(node: PaxosNode): void {
   node.assign({ proposals });
 }
 
-/** Reads take a slot like writes: only a quorum can confirm that the leader still leads. */
+/**
+ * Proposes a client’s request. Reads take a slot too, because only a quorum can confirm that this server still leads.
+ */
 export function serve(
   node: PaxosNode,
   { from: client, op, operation }: ReceivedMessage<"ClientRequest">,

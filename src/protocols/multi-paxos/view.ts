@@ -1,4 +1,4 @@
-/** How servers and their messages show. */
+/** Draws each server with its log beside it, so that the slots line up. */
 import {
   clientRenderer,
   clientStyle,
@@ -7,22 +7,31 @@ import {
   createLegend,
   createMessageRenderer,
   onDisk,
-  plural,
   createRenderer,
   stoppedStyle,
   type Cell,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { lastSlot, waiting, type Command, type Entry, type Excerpt } from "./log.ts";
+import {
+  entryAt,
+  lastSlot,
+  LOG_LABEL,
+  waiting,
+  type Command,
+  type Entry,
+  type Excerpt,
+  type Log,
+} from "./log.ts";
 import type { MultiPaxosMessage } from "./messages.ts";
 import { EMPTY, phase1Quorum, phase2Quorum, type Server, type Stored } from "./state.ts";
 
-/** So many slots hang under a server. */
+/** How many of a log’s last slots a view includes. */
 const SHOWN = 9;
 
-/** A write by its value. */
+/** Returns a one-word name for a command. A write is named after its value. */
 export function shortName({ request, label }: Command): string {
   if (!request) return label;
   return request.operation.f === "write" ? formatValue(request.operation.value) : "read";
@@ -53,14 +62,15 @@ const messages: MessageStyles<MultiPaxosMessage> = {
     glyph: "square",
     tone: "leader",
     label: (accept) => `accept ${accept.ballot}: ${inSlot(accept)}`,
+    varies: ({ command }) => ({ value: shortName(command) }),
     legend: "accept",
   },
   Accepted: { ...answer, label: ({ slot }) => `accepted slot ${slot}` },
   Refused: {
     ...answer,
     glyph: "cross",
-    label: ({ ballot }) => `no: promised ${ballot}`,
-    legend: "refusal",
+    label: ({ ballot }) => `rejected: promised ${ballot}`,
+    legend: "rejection",
   },
   Chosen: {
     glyph: "star",
@@ -88,22 +98,56 @@ function cellOf(entry: Entry | null, slot: number): Cell {
   return { text: shortName(command), column, epoch: ballot, settled: chosen, title };
 }
 
+type Tape = NonNullable<NodeView["tapes"]>[number];
+
+function tapeEntry(log: Log, slot: number): Tape["entries"][number] {
+  const entry = entryAt(log, slot);
+  if (slot <= log.base)
+    return { text: "snap", ink: 0, state: "consumed", title: `slot ${slot}: in the snapshot` };
+  if (!entry) return { text: "gap", ink: 0, state: "consumed", title: `slot ${slot}: empty` };
+  const { text, title } = cellOf(entry, slot);
+  return {
+    text,
+    ink: text,
+    tag: `b${entry.ballot}`,
+    title,
+    ...(!entry.chosen && { state: "pending" }),
+  };
+}
+
+function tapeOf(log: Log): Tape {
+  const length = Math.min(SHOWN, lastSlot(log));
+  const first = lastSlot(log) - length + 1;
+  const entries = Array.from({ length }, (_, i) => tapeEntry(log, first + i));
+  return { label: LOG_LABEL, first, entries };
+}
+
+const formatStore = ({ machine }: Log): string =>
+  Object.entries(machine.store)
+    .map(([key, value]) => `${key} = ${formatValue(value)}`)
+    .join(", ");
+
 function stored({ promised, log }: Stored) {
-  const { applied, store } = log.machine;
-  const pairs = Object.entries(store).map(([key, value]) => `${key} = ${formatValue(value)}`);
   const shown = log.entries.slice(-SHOWN);
   return {
     badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
     cells: shown.map((entry, i) => cellOf(entry, lastSlot(log) - shown.length + i + 1)),
-    fields: onDisk({ promised, applied, store: pairs.join(", ") || "empty" }),
+    tapes: [tapeOf(log)],
+    fields: onDisk({ promised, applied: log.machine.applied, store: formatStore(log) || "empty" }),
   };
 }
 
-function captionOf(server: Server, stateName: string): string | null {
+function statusOf(server: Server, stateName: string): Pick<NodeView, "caption" | "severity"> {
   if (stateName === "candidate")
-    return `${plural(server.heard.length + 1, "{n} promise", "{n} promises")}, needs ${phase1Quorum(server)}`;
+    return { caption: `${server.heard.length + 1} of ${phase1Quorum(server)} promises` };
   const blocked = waiting(server.log);
-  return blocked > 0 ? plural(blocked, "{n} chosen slot waits", "{n} chosen slots wait") : null;
+  if (blocked > 0)
+    return {
+      caption: `${blocked} ${blocked === 1 ? "slot" : "slots"} blocked`,
+      severity: "warning",
+    };
+  const caption = formatStore(server.log);
+  return caption ? { caption } : {};
 }
 
 const message = createMessageRenderer(messages);
@@ -112,19 +156,19 @@ export const renderers = {
   client: clientRenderer(message),
   server: createRenderer<Server, Stored>({
     body: "database",
+    room: { tapes: { count: 1, entries: 4 } },
     stateStyles,
     logEvents,
     help,
     message,
     view(server, stateName) {
       const { fields, ...view } = stored(server);
-      const caption = captionOf(server, stateName);
       const state = inMemory({
         "phase 1 quorum": phase1Quorum(server),
         "phase 2 quorum": phase2Quorum(server),
-        "under way": stateName.startsWith("leader") ? server.proposals.length : null,
+        "in flight": stateName.startsWith("leader") ? server.proposals.length : null,
       });
-      return { ...view, ...(caption && { caption }), fields: [...fields, ...state] };
+      return { ...view, ...statusOf(server, stateName), fields: [...fields, ...state] };
     },
     down: (disk) => stored({ ...EMPTY, ...disk }),
   }),

@@ -1,6 +1,7 @@
 /**
- * Multi-Paxos as in Lamport 2001, §3: one instance of Paxos for each slot of a log. Every server is acceptor and learner. One that hears
- * no leader runs phase 1 for all open slots at once. From then on a command costs phase 2 only, and many slots are under way together.
+ * Multi-Paxos (Lamport 2001, §3) runs one instance of Paxos for each slot of a log. Every server is an acceptor and a
+ * learner. A server that stops hearing from a leader runs phase 1 once for all open slots. After that, each command
+ * needs only phase 2, and many slots can be in flight at the same time.
  */
 import { between, isCrashExperimentOn, MILLISECOND, protocol, RESTART_DELAY, SECOND } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -21,7 +22,7 @@ import {
 } from "./state.ts";
 import * as steps from "./steps.ts";
 
-/** The leader proposes at most so many slots beyond the last applied one: Lamport's α. */
+/** How many slots the leader can propose beyond the last applied one. Lamport calls this α. */
 const WINDOW = 1_000;
 
 type OfBallot = Pick<ReceivedMessage<"Refused">, "ballot" | "from">;
@@ -56,7 +57,7 @@ const { machine, action, restartTimer } = protocol<MultiPaxosMessage, typeof log
     electionTimeout: (_, random) => between(random, ELECTION_LOW, ELECTION_HIGH),
     quorumCheck: () => QUORUM_CHECK,
     heartbeatInterval: () => 600 * MILLISECOND,
-    // One timer serves all slots: a slot proposed later is not due before it rings.
+    // One timer serves all slots, because a slot that is proposed later is never due before it fires.
     resendTimeout: ({ proposals }, _, { monotonic }) =>
       Math.max(1, Math.min(RESEND, ...proposals.map(({ due }) => due - monotonic))),
     nextJob: (server) => Math.round(SECOND / Math.max(1, jobRate(server))),
