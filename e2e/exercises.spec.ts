@@ -78,10 +78,10 @@ test("for a tool that takes an amount, a click selects the target and the amount
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/lock-lease?scene=3.2");
-  await reader.waitForBeat("alice looks at her clock: there is time left. She goes on.");
+  await reader.waitForBeat("Alice checks her clock, sees time left, and keeps going.");
   await reader.button("Try it").click();
   await lab.node("alice").click();
-  const speed = page.getByRole("slider", { name: "Clock rate for alice" });
+  const speed = page.getByRole("slider", { name: "Clock rate for Alice" });
   await expect(speed).toHaveValue("0.5");
   await speed.fill("1");
   await lab.goTo(9);
@@ -90,7 +90,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await page.goto("./#/lock-lease?scene=5.3");
   await reader.button("Try it").click();
   await lab.link("alice", "storage").click();
-  await expect(page.getByRole("slider", { name: "Latency alice → storage" })).toBeVisible();
+  await expect(page.getByRole("slider", { name: "Latency Alice → Storage" })).toBeVisible();
   expect(lab.consoleErrors).toEqual([]);
 });
 

@@ -51,7 +51,7 @@ test("an out-of-model violation doesn't hide a later real one", () => {
     until 24s`,
   );
   expect(lost.verdict).toBe("violated");
-  expect(lost.eli5).toContain("Alice");
+  expect(lost.eli5).toContain("alice");
 });
 
 test("if two wrong clocks cause a violation, the explanation names only those two", () => {

@@ -1,4 +1,4 @@
-/** Leases go by monotonic clocks: setting a wall clock changes nothing. */
+/** Leases use monotonic clocks, so setting a wall clock changes nothing. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-/** Alice dies with the lock in hand; Bob waits for it. */
+/** Alice crashes while she holds the lock, and Bob waits for it. */
 const DIES = `scenario lock-lease
   seed 1
   set workload off
@@ -15,7 +15,7 @@ const DIES = `scenario lock-lease
   at 1.4s fire bob nextTurn
   at 1.95s crash alice`;
 
-/** When Bob has his turn, and what becomes of it. */
+/** Returns the time and outcome of Bob's turn. */
 function turnOfBob(...lines: readonly string[]) {
   const run = new Run(scenario, parseScript([DIES, ...lines].join("\n"), scriptSchemaOf(scenario)));
   expect(violatedInvariant(run, 12 * SECOND)).toBeNull();
@@ -25,7 +25,7 @@ function turnOfBob(...lines: readonly string[]) {
   return end?.type === "return" ? { time: end.time, outcome: end.data.outcome } : null;
 }
 
-test.each(["lock", "bob"])("the wall clock of %s is set, and Bob waits as long as before", (id) => {
+test.each(["lock", "bob"])("setting the wall clock of %s doesn't change Bob's wait", (id) => {
   const usual = turnOfBob();
   expect(usual?.outcome).toBe("ok");
   for (const offset of ["-60s", "60s"])
@@ -33,7 +33,7 @@ test.each(["lock", "bob"])("the wall clock of %s is set, and Bob waits as long a
       expect(turnOfBob(`at ${at} clock ${id} ${offset}`), `${offset} at ${at}`).toEqual(usual);
 });
 
-test("a holder that has lost its disk is not told that an older write was its own", () => {
+test("a wiped client's new write isn't mistaken for a duplicate", () => {
   const text = `scenario lock-lease
     seed 1
     set workload off

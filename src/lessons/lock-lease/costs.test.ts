@@ -1,4 +1,4 @@
-/** What the expert text says that a turn costs, counted: messages, disk writes, and time. */
+/** Checks the reference's cost of a turn: messages, disk writes, and time. */
 import { expect, test } from "vitest";
 import { MILLISECOND, parseDuration, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";

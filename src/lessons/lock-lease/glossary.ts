@@ -1,4 +1,4 @@
-/** The words of locks and leases that only this lesson brings, in English. */
+/** The glossary terms that this lesson adds. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Locks";
@@ -11,7 +11,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Only one at a time.",
     expert:
-      "No two processes are in their critical sections at the same time (Dijkstra 1965). Between machines that may pause, no lock service can promise it: it can only promise not to lend the lock twice by its own clock.",
+      "At most one process is in its critical section, the code that uses a shared resource (Dijkstra 1965). If processes can pause, a lease-based lock service can’t guarantee this. It can only avoid granting overlapping leases on its own clock.",
     related: ["lock-service", "fencing-token", "lock"],
   },
   {
@@ -19,9 +19,9 @@ export const terms: readonly Term[] = [
     term: "lock service",
     also: ["distributed lock"],
     about: TOPIC,
-    eli5: "Grandmother at the gate: she lends the turn to one child at a time.",
+    eli5: "Like Mom, who says whose turn it is.",
     expert:
-      "A service that lends named locks to processes on other machines, as leases or bound to sessions: Chubby, ZooKeeper, etcd. It is usually replicated by consensus.",
+      "A service that grants named locks to processes on other machines, as leases or tied to sessions. Chubby, ZooKeeper, and etcd are examples, and all three are replicated with consensus.",
     related: ["lease", "mutual-exclusion", "process-pause"],
   },
   {
@@ -29,9 +29,9 @@ export const terms: readonly Term[] = [
     term: "process pause",
     also: ["stop-the-world pause"],
     about: TOPIC,
-    eli5: "Dozing off: one stands still and does not notice it.",
+    eli5: "Dozing off without noticing.",
     expert:
-      "A process stands still for a while and goes on as if nothing had happened: garbage collection, a suspended virtual machine, a page fault, a busy machine. Its code cannot notice it except by looking at a clock, and may be paused again right after that.",
+      "A process stops for a while and then continues as if nothing had happened. Causes include garbage collection, a suspended virtual machine, a page fault, and an overloaded host. The process can detect it only by reading a clock, and it can be paused again right afterward.",
     related: ["lease", "local-clock", "fencing-token"],
   },
   {
@@ -39,9 +39,9 @@ export const terms: readonly Term[] = [
     term: "check-then-act",
     also: ["time of check to time of use"],
     about: TOPIC,
-    eli5: "Looking first and doing it a moment later, when it may not be so any more.",
+    eli5: "You look first and act a moment later, but by then things have changed.",
     expert:
-      "A decision rests on something that was checked before and may have changed since. To be safe, the check must be made where the effect is, in one step with it.",
+      "A race in which a decision depends on an earlier check that may no longer be true. To be safe, the check and the action must be one atomic step.",
     related: ["process-pause", "lost-update"],
   },
 ];

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Alice, Bob, and Carol are saving coins for a kite. Mom says whose turn it is, and Grandpa keeps a note of how many coins are in the jar.",
     student:
-      "Alice, Bob, and Carol take turns incrementing a counter in storage. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
+      "Alice, Bob, and Carol take turns incrementing a stored count. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
   },
   mainSetting: { rule: "lease-expiry" },
   traffic: workloadTraffic,
@@ -28,7 +28,7 @@ export const lab: LabGuide = {
       text: {
         five: "The children can still get a turn, but they can’t change the note while Grandpa is asleep.",
         student:
-          "The lock service can still grant the lock, but the holder can’t read or write the counter while the storage is down.",
+          "The lock service can still grant the lock, but the holder can’t read or write the count while the storage is down.",
       },
     },
     {
@@ -74,7 +74,7 @@ export const lab: LabGuide = {
     {
       done: "rule lease-expiry off",
       text: {
-        five: "Turn off “lease expiry,” and send the next child home during their turn. Does anyone else get one?",
+        five: "Turn off the time limit, and send the next child home during their turn. Does anyone else get one?",
         student:
           "Turn off lease expiry, wait for the lock to change hands, and crash the new holder. Does anyone get the lock again?",
       },

@@ -13,9 +13,9 @@ testLesson(scenario, {
   lasts: FAULT_DURATION,
   settings: (seed) => ({ lease: leaseOf(seed) }),
   quietFrom: FAULT_DURATION,
-  /** Everybody gets a turn. */
+  /** Every client gets a turn. */
   recovered(run, seed) {
-    // Who held the lock when trouble ended has lost it, and two others may be served first.
+    // The client that held the lock when the faults ended has lost it, and two others may be served first.
     const idle = FAULT_DURATION + 2 * parseDuration(leaseOf(seed))! + 4 * SECOND;
     expect(violatedInvariant(run, idle), `seed ${seed}`).toBeNull();
     const clients = holdersIn(run.world);

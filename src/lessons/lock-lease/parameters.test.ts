@@ -1,4 +1,4 @@
-/** Lease and work may be changed under way, whatever else happens. NETSPLIT_SEEDS changes the number of seeds. */
+/** Changes the lease and work time during random faults. NETSPLIT_SEEDS sets the number of seeds. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { seedCount } from "../../../tools/vite/test-tiers.ts";
@@ -11,7 +11,7 @@ import { scenario } from "./scenario.ts";
 const SEEDS = seedCount(200);
 const FAULT_DURATION = 12 * SECOND;
 
-test(`changing lease and work under way breaks no promise in ${SEEDS} seeds`, () => {
+test(`changing the lease and work time mid-run violates no invariant in ${SEEDS} seeds`, () => {
   for (let seed = 1; seed <= SEEDS; seed += 2) {
     const changes = Array.from({ length: 8 }, (_, i): TimedIntervention => {
       const parameter = scenario.parameters[(seed + i) % 2]!;

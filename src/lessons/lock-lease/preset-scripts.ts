@@ -1,4 +1,4 @@
-/** Times of a turn, and what may go wrong in one, as lines of script. */
+/** The timing of a turn, and the presets' scripts that inject a fault at the right moment in one. */
 import {
   formatDuration,
   MILLISECOND,
@@ -15,13 +15,13 @@ import {
   serviceOf,
 } from "../../protocols/lease-lock/selectors.ts";
 
-/** One-way delays. */
+/** The range of one-way network delays. */
 export const LOW = 150 * MILLISECOND;
 export const HIGH = 190 * MILLISECOND;
-/** What the storage takes for a request. */
+/** The time that the storage needs for one request. */
 export const SERVICE_TIME = 60 * MILLISECOND;
 
-/** What all clients have in common. */
+/** The configuration that all clients share. */
 export const STRATEGY: Omit<HolderConfig, "firstTurn"> = {
   lock: "lock",
   storage: "storage",
@@ -32,15 +32,15 @@ export const STRATEGY: Omit<HolderConfig, "firstTurn"> = {
   allowance: 0.1,
 };
 
-/** From asking for the lock until the last look at the clock, when all goes slowly but well. */
+/** Returns the longest fault-free time from requesting the lock to the last lease check. */
 export function timeToLastLeaseCheck(work: Micros): Micros {
   return STRATEGY.askAgain + 4 * HIGH + SERVICE_TIME + work;
 }
 
-/** What is offered while time passes stands still for so long. */
+/** Scheduled times are rounded up to this step, so that a preset's script doesn't change with every frame. */
 const GRID = 50 * MILLISECOND;
 
-/** A line so long from now, or a little later. */
+/** Schedules a script line at least `wait` µs from now. */
 function after({ time }: World, wait: Micros, line: string): string {
   return `at ${formatDuration(Math.ceil((time + wait) / GRID) * GRID)} ${line}`;
 }
@@ -49,7 +49,7 @@ function parameter({ settings }: World, id: string): Micros {
   return parseDuration(settings.parameters[id] ?? "") ?? 0;
 }
 
-/** Whether the lock is free and nobody who is up wants it. */
+/** Returns whether the lock is free and no running client wants it. */
 export function isQuiet(world: World): boolean {
   return (
     lockNode(world).status === "up" &&
@@ -61,17 +61,17 @@ export function isQuiet(world: World): boolean {
   );
 }
 
-/** This client wants the lock now. */
+/** Makes a client request the lock now. */
 export function requestLock(client: NodeId): string {
   return `fire ${client} nextTurn`;
 }
 
-/** The first wants the lock, and a little later the second: it waits. */
+/** Makes two clients request the lock, so that the second has to wait. */
 export function requestInOrder(world: World, first: NodeId, second: NodeId): readonly string[] {
   return [requestLock(first), after(world, 400 * MILLISECOND, requestLock(second))];
 }
 
-/** The first dies while it works. */
+/** Crashes the first client while it's working. */
 export function crashFirstHolder(world: World, first: NodeId, second: NodeId): readonly string[] {
   return [
     ...requestInOrder(world, first, second),
@@ -79,7 +79,7 @@ export function crashFirstHolder(world: World, first: NodeId, second: NodeId): r
   ];
 }
 
-/** When the second one’s turn is over for certain, if the first one’s lease had to end for it. */
+/** Returns the time by which the second client is done if it has to wait for the first lease to expire. */
 function untilSecondIsDone(world: World): Micros {
   return (
     parameter(world, "lease") +
@@ -90,12 +90,12 @@ function untilSecondIsDone(world: World): Micros {
   );
 }
 
-/** How long after it wants a lock that is free a client has looked at its clock for the last time. */
+/** Returns how long after requesting a free lock a client has made its last lease check. */
 function timeFromRequestToLastCheck(world: World): Micros {
   return 4 * HIGH + SERVICE_TIME + parameter(world, "work") + 30 * MILLISECOND;
 }
 
-/** The first stands still right after its last look at the clock, until the second has had its turn. */
+/** Pauses the first client right after its last lease check, until the second is done. */
 export function pauseAfterLeaseCheck(
   world: World,
   first: NodeId,
@@ -108,11 +108,11 @@ export function pauseAfterLeaseCheck(
   ];
 }
 
-/** When this client will have looked at its clock for the last time before it writes, as far as can be told; null where it has, or has no turn. */
+/** Estimates the time of a client's last lease check. Returns null if it's writing or has no turn. */
 function nextLastLeaseCheck(world: World, id: NodeId): Micros | null {
   const { status, stateName, timers, index } = world.node(id);
   if (status !== "up") return null;
-  const metricValue = 2 * HIGH + SERVICE_TIME + parameter(world, "work");
+  const readAndWork = 2 * HIGH + SERVICE_TIME + parameter(world, "work");
   const timer = (label: string) => timers.find((entry) => entry.label === label);
   switch (stateName) {
     case "holding.sending":
@@ -120,19 +120,19 @@ function nextLastLeaseCheck(world: World, id: NodeId): Micros | null {
     case "holding.working":
       return timer("workTime")!.time;
     case "holding.reading":
-      return timer("readAgain")!.set + metricValue;
+      return timer("readAgain")!.set + readAndWork;
     case "waiting": {
       const grant = [...world.packets.values()].find(
         ({ to, message, fate }) => to === index && message.type === "Grant" && fate === "arrives",
       );
-      return grant === undefined ? null : grant.arrives + metricValue;
+      return grant === undefined ? null : grant.arrives + readAndWork;
     }
     default:
       return null;
   }
 }
 
-/** Whose turn it is, and how long from now on its last look at the clock is over; null when nobody’s is. */
+/** Returns the next client to check its lease and the time until it has done so, or null if there is none. */
 function nextToCheckLease(world: World): { readonly id: NodeId; readonly wait: Micros } | null {
   for (const id of holdersIn(world)) {
     const checkTime = nextLastLeaseCheck(world, id);
@@ -142,7 +142,9 @@ function nextToCheckLease(world: World): { readonly id: NodeId; readonly wait: M
   return null;
 }
 
-/** Whose turn it is stands still right after its last look at the clock, until somebody else has had a turn. While all is quiet, two begin. */
+/**
+ * Pauses the holder after its last lease check until another client is done. Starts two turns if the system is idle.
+ */
 export function holderPauses(world: World): readonly string[] {
   const next = nextToCheckLease(world);
   if (next === null)
@@ -154,7 +156,7 @@ export function holderPauses(world: World): readonly string[] {
   ];
 }
 
-/** Who has the lock by the service’s books dies. Else two take turns, and the first dies. */
+/** Crashes the holder. Starts two turns first if the system is idle. */
 export function holderDies(world: World): readonly string[] {
   const holder = serviceOf(world)?.lease?.client;
   if (holder !== undefined && believesItHoldsLock(world.node(holder).stateName))
@@ -162,7 +164,7 @@ export function holderDies(world: World): readonly string[] {
   return isQuiet(world) && areUp(world) ? crashFirstHolder(world, "alice", "bob") : [];
 }
 
-/** The way to the storage takes so long, from `from` on, that a write arrives after somebody else’s turn. */
+/** Slows the link to the storage after `from` µs, so that a write arrives after another client's turn. */
 function slowStorageLink(world: World, id: NodeId, from: Micros): readonly string[] {
   const long = formatDuration(untilSecondIsDone(world));
   const usual = `${formatDuration(LOW)}..${formatDuration(HIGH)}`;
@@ -172,7 +174,7 @@ function slowStorageLink(world: World, id: NodeId, from: Micros): readonly strin
   ];
 }
 
-/** The link to the storage stalls, from `from` on, until somebody else has had a turn. */
+/** Stalls the link to the storage after `from` µs, until another client is done. */
 function stallStorageLink(world: World, id: NodeId, from: Micros): readonly string[] {
   return [
     after(world, from, `stall ${id}-storage`),
@@ -180,7 +182,7 @@ function stallStorageLink(world: World, id: NodeId, from: Micros): readonly stri
   ];
 }
 
-/** The write of whose turn it is comes late, by such a way. While all is quiet, two begin. */
+/** Delays the holder's write with the given fault. Starts two turns if the system is idle. */
 function lateBy(way: typeof slowStorageLink): (world: World) => readonly string[] {
   return (world) => {
     const next = nextToCheckLease(world);
@@ -196,7 +198,7 @@ function lateBy(way: typeof slowStorageLink): (world: World) => readonly string[
 export const writeIsLate = lateBy(slowStorageLink);
 export const writeStalls = lateBy(stallStorageLink);
 
-/** The service restarts while the lock is lent, and somebody else wants it. */
+/** Restarts the service while one client holds the lock and another is waiting. */
 export function serviceRestarts(world: World): readonly string[] {
   if (lockNode(world).status !== "up") return [];
   const begin = isQuiet(world) && areUp(world) ? requestInOrder(world, "alice", "bob") : [];

@@ -7,7 +7,7 @@ import { HIGH, SERVICE_TIME, STRATEGY, timeToLastLeaseCheck } from "./preset-scr
 function maxDelayIn({ parameters }: Settings): Micros {
   const lease = numberOf(parameters["lease"]) * (1 - STRATEGY.allowance);
   const slack = lease - timeToLastLeaseCheck(numberOf(parameters["work"]));
-  // Four messages precede the last look at the clock. The write and its answer must take less than the client's
+  // Four messages precede the last lease check. The write and its answer must take less than the client's
   // shortest wait, or else fit into the lease too.
   const beforeCheck = HIGH + slack / 4;
   const quickAnswer = (STRATEGY.askAgain - SERVICE_TIME) / 2;

@@ -1,4 +1,4 @@
-/** Locks and leases: a service that lends a lock, three clients who count lambs under it, and the storage where the count stands. */
+/** Three clients take turns incrementing a stored count, under a lock from a lock service. */
 import {
   assuming,
   disksSurvive,
@@ -31,13 +31,19 @@ import { lab } from "./lab.ts";
 const CLIENTS = ["alice", "bob", "carol"];
 
 /** The first token is 33, as in Kleppmann’s article. */
-const books: ServiceDisk = { lastToken: 32, lease: null };
-const door: StorageDisk = { value: 5 };
+const serviceDisk: ServiceDisk = { lastToken: 32, lease: null };
+const storageDisk: StorageDisk = { value: 5 };
 const storage: StorageConfig = { serviceTime: presetScripts.SERVICE_TIME };
 
 const nodes: NodeSpec[] = [
-  { id: "lock", kind: LOCK, behavior: serviceNode, disk: { ...books } },
-  { id: "storage", kind: STORAGE, behavior: storageNode, config: storage, disk: { ...door } },
+  { id: "lock", kind: LOCK, behavior: serviceNode, disk: { ...serviceDisk } },
+  {
+    id: "storage",
+    kind: STORAGE,
+    behavior: storageNode,
+    config: storage,
+    disk: { ...storageDisk },
+  },
   ...CLIENTS.map((id, i): NodeSpec => {
     const firstTurn = (300 + 500 * i) * MILLISECOND;
     return {
@@ -50,11 +56,11 @@ const nodes: NodeSpec[] = [
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
-  lock: { x: 0.14, y: 0.54 },
-  alice: { x: 0.5, y: 0.22 },
-  bob: { x: 0.5, y: 0.54 },
+  lock: { x: 0.14, y: 0.5 },
+  alice: { x: 0.5, y: 0.14 },
+  bob: { x: 0.5, y: 0.5 },
   carol: { x: 0.5, y: 0.86 },
-  storage: { x: 0.86, y: 0.54 },
+  storage: { x: 0.86, y: 0.5 },
 };
 
 const presets = definePresets(presetTexts, {
@@ -79,11 +85,11 @@ export const scenario = lesson({
     );
     return presetScripts.timeToLastLeaseCheck(work!) >
       lease! * (1 - presetScripts.STRATEGY.allowance)
-      ? `a lease of ${lease! / SECOND} s is over before ${work! / SECOND} s of work are done and written: choose a longer lease or less work`
+      ? `a lease of ${lease! / SECOND} s expires before ${work! / SECOND} s of work can finish, so choose a longer lease or less work`
       : null;
   },
   rules,
-  object: { initially: [{ operation: { f: "add", value: door.value } }] },
+  object: { initially: [{ operation: { f: "add", value: storageDisk.value } }] },
   monitors: [
     ...[
       invariants.fencing,
@@ -102,6 +108,21 @@ export const scenario = lesson({
     [HOLDER]: view.holderRenderer,
   },
   layout,
+  portrait: {
+    lock: { x: 0.22, y: 0.14 },
+    alice: { x: 0.78, y: 0.14 },
+    bob: { x: 0.78, y: 0.5 },
+    carol: { x: 0.78, y: 0.86 },
+    storage: { x: 0.22, y: 0.8 },
+  },
+  names: { lock: "Lock service", storage: "Storage", alice: "Alice", bob: "Bob", carol: "Carol" },
+  childNames: {
+    lock: "Mom",
+    storage: "Grandpa",
+    count: "coins",
+    "lease expiry": "time limit",
+    "lost the lock": "turn is over",
+  },
   legend: view.leaseLegend,
   presets,
   pace: 0.4,

@@ -1,4 +1,4 @@
-/** To whom the lock is lent, and who believes to hold it: trouble begins where two bars overlap. */
+/** A timeline that compares the service's leases with the periods in which each client believes it holds the lock. */
 import {
   logEventMatcher,
   SECOND,
@@ -14,7 +14,7 @@ import { believesItHoldsLock, HOLDER, serviceOf } from "./selectors.ts";
 interface Turn {
   readonly client: NodeId;
   readonly from: Micros;
-  /** Null while it lasts. */
+  /** Null if the period hasn't ended. */
   readonly to: Micros | null;
 }
 
@@ -30,17 +30,17 @@ interface Turns {
   readonly written: readonly Write[];
 }
 
-/** So many turns and writes are drawn. */
+/** The number of turns and writes to draw. */
 const SHOWN = 6;
-/** So long are the lines at least. */
+/** The shortest time span that the figure covers. */
 const SHORTEST = 4 * SECOND;
-/** And go on for so much of their length, so that what has just begun can be seen. */
+/** The fraction of extra time on the right, so that a period that just started is visible. */
 const AHEAD = 0.1;
 
 const isLogEvent = logEventMatcher<typeof logEvents>();
 
-/** The turns with one that goes on or ends now. */
-function now(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
+/** Starts or ends a client's period at `time`, depending on whether the client `has` the lock. */
+function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
   const open = turns.find(({ to, client: whose }) => to === null && whose === client);
   if (has === (open !== undefined) || client === null) return turns;
   return has
@@ -56,7 +56,7 @@ export const lockTurns: VisualMetric<Turns> = {
     const { time } = world;
     let { lent, believed, written } = state;
     if (node.spec.kind === HOLDER)
-      believed = now(
+      believed = track(
         believed,
         node.spec.id,
         node.status !== "crashed" && believesItHoldsLock(node.stateName),
@@ -64,7 +64,7 @@ export const lockTurns: VisualMetric<Turns> = {
       );
     const holder = serviceOf(world)?.lease?.client ?? null;
     const before = lent.find(({ to }) => to === null)?.client ?? null;
-    if (holder !== before) lent = now(now(lent, before, false, time), holder, true, time);
+    if (holder !== before) lent = track(track(lent, before, false, time), holder, true, time);
     for (const event of events) {
       const wrote = isLogEvent(event, "wrote");
       if (wrote)
@@ -85,13 +85,13 @@ export const lockTurns: VisualMetric<Turns> = {
     const mistaken = believed.some((turn) => beliefsOf(turn, lent).length > 1);
     return {
       type: "times",
-      title: "Who has the lock, and who believes it",
+      title: "Who thinks they hold the lock",
       from,
       to: Math.max(time + (time - from) * AHEAD, from + SHORTEST),
       lines: [
         {
-          label: "lock",
-          // A colour for each client, so that one whose name has no room can be told from the others.
+          label: "Lease",
+          // Each client gets a color, in case its name doesn't fit.
           spans: lent.map(({ client, ...turn }) => ({
             ...turn,
             text: client,
@@ -108,12 +108,12 @@ export const lockTurns: VisualMetric<Turns> = {
             .map(({ value, at }) => ({ at, text: String(value) })),
         })),
       ],
-      ...(mistaken ? { below: "Red: the lock is lent to somebody else." } : {}),
+      ...(mistaken ? { below: "Red: someone else has the lock." } : {}),
     };
   },
 };
 
-/** A belief, and in another colour what of it is wrong because the lock is lent to somebody else. */
+/** Splits a client's period where the lock was granted to another client, and colors the rest red. */
 function beliefsOf(turn: Turn, leases: readonly Turn[]): readonly (Omit<Turn, "client"> & Color)[] {
   const { from, to } = turn;
   const other = leases.find(

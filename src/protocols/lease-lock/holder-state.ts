@@ -1,4 +1,4 @@
-/** A client of the lock: its state and the pure functions that move it. */
+/** A lock client's context and the pure functions on it. */
 import { parseDuration, SECOND, type Micros, type NodeId, type Outcome, type Settings } from "#sdk";
 import type { Grant } from "./messages.ts";
 
@@ -6,16 +6,16 @@ import type { Grant } from "./messages.ts";
 export interface HolderConfig {
   readonly lock: NodeId;
   readonly storage: NodeId;
-  /** When it wants its first turn. */
+  /** The delay before the client's first turn. */
   readonly firstTurn: Micros;
-  /** Pause between two turns. */
+  /** The range of the delay between two turns. */
   readonly pauseLow: Micros;
   readonly pauseHigh: Micros;
-  /** How long it waits before it asks the lock service, or the storage, again. */
+  /** How long the client waits before it resends a request. */
   readonly askAgain: Micros;
-  /** From its last look at the clock until its write goes out. */
+  /** The time between the client's last lease check and sending its write. */
   readonly lastStep: Micros;
-  /** By how much of it a lease is cut short by its holder, since two clocks may differ in rate: 0.1 allows for 5 % each. */
+  /** The fraction of a lease that the holder gives up to allow for drift. 0.1 covers two clocks that are off by 5%. */
   readonly allowance: number;
 }
 
@@ -23,45 +23,45 @@ export interface HolderContext {
   readonly id: NodeId;
   readonly config: HolderConfig;
   readonly parameters: Settings["parameters"];
-  /** The turn under way or the last one; on disk, so that no number is used twice. */
+  /** The number of the current or latest turn. It's durable, so that no number is reused. */
   readonly op: number;
-  /** What its clock showed when it last asked for the lock. */
+  /** The client's monotonic clock when it last requested the lock. */
   readonly asked: Micros;
-  /** Null while it does not believe that it holds the lock. */
+  /** The fencing token, or null if the client doesn't believe that it holds the lock. */
   readonly token: number | null;
-  /** Until when it believes so, by its own clock; null: for ever. */
+  /** When the lease expires on the client's clock, or null if it never does. */
   readonly until: Micros | null;
-  /** What it has read in this turn. */
+  /** The count that the client read in this turn. */
   readonly read: number | null;
-  /** What came of its last turn; null before the first. */
+  /** The outcome of the latest turn, or null before the first. */
   readonly last: Outcome | null;
 }
 
-/** What is never waited for, in effect. */
+/** A delay that's long enough to mean "never." */
 export const NEVER: Micros = 3_600 * SECOND;
 
-/** How long it works on what it has read. */
+/** Returns how long the client works between its read and its write. */
 export function workTime({ parameters }: HolderContext): Micros {
   return parseDuration(parameters["work"] ?? "") ?? 0;
 }
 
-/** Whether it has turns by itself. */
+/** Returns whether the client starts turns automatically. */
 export function hasWork({ parameters }: Pick<HolderContext, "parameters">): boolean {
   return parameters["workload"] !== "off";
 }
 
 /**
- * Until when a holder may believe in a grant, by its own clock (Gray and Cheriton 1989 §3.1): counted from when it asked, since the
- * lease cannot have begun before, and cut short by what the clocks' rates may differ.
+ * Returns when a holder must stop using a grant, on its own clock (Gray and Cheriton 1989 §3.1). It counts from the
+ * request, because the lease can't have started earlier, and subtracts an allowance for clock drift.
  */
 export function believedUntil({ lease, asked }: Grant, { allowance }: HolderConfig): Micros | null {
   return lease === null ? null : asked + Math.floor(lease * (1 - allowance));
 }
 
-/** How much of the lease is left at a time, by its own clock. */
+/** Returns the time left on the lease, on the client's clock. */
 export function leftAt({ until }: HolderContext, now: Micros): Micros {
   return until === null ? NEVER : until - now;
 }
 
-/** It believes that it holds the lock no more. */
+/** The context fields of a client that doesn't hold the lock. */
 export const NO_LEASE = { token: null, until: null, read: null } as const;

@@ -1,16 +1,17 @@
 /**
- * A client of the lock that counts in a storage: a turn takes the lock, reads the count, works, and writes one more (the example of
- * Kleppmann 2016: read, modify, write under a lock). It does what a careful client can: it counts its lease by its monotonic clock, from when it asked, cuts
- * it short by what clocks may differ, gives up when it is over, and looks at the clock once more before it writes.
+ * A client that increments a stored count under the lock, as in Kleppmann 2016: acquire, read, work, write, release.
+ * It's as careful as a client can be. It times its lease on its monotonic clock from the moment it asked, allows for
+ * drift, and checks the lease once more before it writes.
  *
- * Between that look and the arrival of its write time passes all the same: here the last step, in which the request is made and sent.
- * A client that stands still in it does not know. No look at a clock closes that gap; the storage does, by the token.
+ * Time still passes between that check and the write's arrival (`lastStep` and the network), and a client that's
+ * paused there doesn't notice. Only the storage can close that gap, by checking the fencing token.
  */
 import {
   scaleByWorkload,
   between,
   lastOpNumber,
-  listProtocol,
+  protocol,
+  type ProtocolNode,
   type Outcome,
   type Received,
   type Settings,
@@ -21,18 +22,33 @@ import type { HolderConfig, HolderContext } from "./holder-state.ts";
 import type { Contents, Grant, LeaseMessage, Refused, StorageAnswer } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-const builder = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
+const { machine, action, applySettings } = protocol<
+  LeaseMessage,
+  typeof logEvents,
+  HolderContext
+>()({
+  initialContext: (boot) => ({
+    id: boot.id,
+    config: boot.config as HolderConfig,
+    parameters: boot.settings.parameters,
+    op: lastOpNumber(boot),
+    asked: 0,
+    ...state.NO_LEASE,
+    last: null,
+  }),
+  durable: ["op"],
   guards: {
-    "workload turned": (holder, { settings }: { readonly settings: Settings }) =>
+    "workload toggled": (holder, { settings }: { readonly settings: Settings }) =>
       state.hasWork(settings) !== state.hasWork(holder),
-    "for this turn, and not over": (holder, grant: Received<Grant>) => {
+    "for this turn, unexpired": (holder, grant: Received<Grant>) => {
       const until = state.believedUntil(grant, holder.config);
       return grant.op === holder.op && state.leftAt({ ...holder, until }, grant.monotonic) > 0;
     },
     "for this turn": ({ op }, grant: Grant) => grant.op === op,
-    "not what it holds": ({ token }, grant: Grant) => grant.token !== token,
-    "answers this": ({ op }, answer: StorageAnswer) => answer.op === op,
-    "lease not over": (holder, { monotonic }: StepInput) => state.leftAt(holder, monotonic) > 0,
+    "not the current token": ({ token }, grant: Grant) => grant.token !== token,
+    "answers this turn": ({ op }, answer: StorageAnswer) => answer.op === op,
+    "lease has time left": (holder, { monotonic }: StepInput) =>
+      state.leftAt(holder, monotonic) > 0,
   },
   delays: {
     nextTurn(holder, random) {
@@ -48,117 +64,145 @@ const builder = listProtocol<HolderContext, typeof logEvents, LeaseMessage>()({
     workTime: state.workTime,
     lastStep: ({ config }) => config.lastStep,
     leaseOver: (holder, _, { monotonic }) => Math.max(1, state.leftAt(holder, monotonic)),
-    // A node that comes late waits for an answer all the same: it may have been refused.
+    // A client that writes late still waits for the reply, which may be a rejection.
     patience: (holder, _, { monotonic }) =>
       Math.max(holder.config.askAgain, state.leftAt(holder, monotonic)),
   },
 });
-const { call, assign, applySettings, log, persist } = builder;
 
-const send = (to: "lock" | "storage", message: (holder: HolderContext) => LeaseMessage) =>
-  builder.send((holder) => ({ to: holder.config[to], message: message(holder) }));
+type Holder = ProtocolNode<LeaseMessage, typeof logEvents, HolderContext>;
 
-const returnUnwanted = builder.send(({ config }, { token }: Grant) => ({
-  to: config.lock,
-  message: { type: "Release", token },
-}));
+function logTurn(
+  node: Holder,
+  name: "holds" | "checked" | "done" | "lease-over" | "unanswered",
+): void {
+  const { op, token, read, until } = node.context;
+  const left = until === null ? null : state.leftAt(node.context, node.monotonic);
+  node.log(name, { op, token, read, left });
+}
 
-const logTurn = (name: "holds" | "checked" | "done" | "lease-over" | "unanswered") =>
-  log(name, (holder, { monotonic }: StepInput) => {
-    const { op, token, read, until } = holder;
-    return { op, token, read, left: until === null ? null : state.leftAt(holder, monotonic) };
-  });
-
-const settle = (outcome: Outcome, details?: { reason: string; answered?: boolean }) =>
-  builder.return(({ op, token, read }) => ({
+/** Records the turn's outcome in the history. */
+function settle(
+  node: Holder,
+  outcome: Outcome,
+  details?: { reason: string; answered?: boolean },
+): void {
+  const { op, token, read } = node.context;
+  node.return({
     op,
     outcome,
     ...(outcome === "ok" ? { value: read! + 1 } : {}),
     data: { token, ...details },
-  }));
+  });
+}
 
-const end = (last: Outcome) => assign(() => ({ ...state.NO_LEASE, last }));
+const startTurn = action((node) => {
+  const op = node.context.op + 1;
+  node.assign({ op, ...state.NO_LEASE });
+  node.call(op, { f: "add" });
+});
+
+const requestLock = action((node) => {
+  const { config, op } = node.context;
+  node.assign({ asked: node.monotonic });
+  node.send(config.lock, { type: "Acquire", op, asked: node.monotonic });
+});
+
+const acceptGrant = action((node, grant: Grant) => {
+  const until = state.believedUntil(grant, node.context.config);
+  node.assign({ token: grant.token, until, read: null });
+  logTurn(node, "holds");
+});
+
+const logLateGrant = action((node, { token }: Grant) => node.log("granted-too-late", { token }));
+
+const returnUnwanted = action((node, { token }: Grant) => {
+  node.send(node.context.config.lock, { type: "Release", token });
+});
+
+const sendRead = action((node) => {
+  const { config, op, token } = node.context;
+  node.send(config.storage, { type: "Read", op, token: token! });
+});
+
+const rememberCount = action((node, { value }: Contents) => node.assign({ read: value }));
+
+const logCheck = action((node) => logTurn(node, "checked"));
+
+const sendWrite = action((node) => {
+  const { config, op, token, read } = node.context;
+  node.send(config.storage, { type: "Write", op, token: token!, value: read! + 1 });
+});
+
+const finishTurn = action((node) => {
+  settle(node, "ok");
+  node.send(node.context.config.lock, { type: "Release", token: node.context.token! });
+  logTurn(node, "done");
+  node.assign({ ...state.NO_LEASE, last: "ok" });
+});
+
+const stopWaiting = action((node) => {
+  settle(node, "unknown", { reason: "the lease was over before an answer came", answered: false });
+  logTurn(node, "unanswered");
+  node.assign({ ...state.NO_LEASE, last: "unknown" });
+});
 
 const fenced = {
-  guard: "answers this",
+  guard: "answers this turn",
   target: "#holder.idle",
-  actions: [
-    settle("fail", { reason: "the storage has heard from a newer holder", answered: true }),
-    log("fenced", ({ token }, { newest }: Refused) => ({ token, newest })),
-    end("fail"),
-  ],
+  actions: action((node, { newest }: Refused) => {
+    settle(node, "fail", { reason: "the storage has heard from a newer holder", answered: true });
+    node.log("fenced", { token: node.context.token, newest });
+    node.assign({ ...state.NO_LEASE, last: "fail" });
+  }),
 } as const;
 
-/** Its lease is over by its own clock, and nothing was sent that could still take effect. */
+/** Gives up a turn whose lease expired on the client's clock before any write was sent. */
 const stopsInTime = {
   target: "#holder.idle",
-  actions: [
-    settle("fail", { reason: "the lease was over before the write" }),
-    logTurn("lease-over"),
-    end("fail"),
-  ],
+  actions: action((node) => {
+    settle(node, "fail", { reason: "the lease was over before the write" });
+    logTurn(node, "lease-over");
+    node.assign({ ...state.NO_LEASE, last: "fail" });
+  }),
 } as const;
 
-/** A client of the lock. `config` of its node is {@link HolderConfig}. */
-export const holderNode = builder.machine({
+/** A client of the lock. Its node's `config` is a {@link HolderConfig}. */
+export const holderNode = machine({
   id: "holder",
-  context: ({ input }) => ({
-    id: input.id,
-    config: input.config as HolderConfig,
-    parameters: input.settings.parameters,
-    op: lastOpNumber(input),
-    asked: 0,
-    ...state.NO_LEASE,
-    last: null,
-  }),
   initial: "idle",
   on: {
-    // For a turn that is over, or a copy of what it once held: others need not wait for it.
-    Grant: { guard: "not what it holds", actions: returnUnwanted },
+    // Release a grant that belongs to an earlier turn, so that other clients don't have to wait for it.
+    Grant: { guard: "not the current token", actions: returnUnwanted },
   },
   states: {
     idle: {
       on: {
         settings: [
-          { guard: "workload turned", target: "idle", reenter: true, actions: applySettings() },
+          { guard: "workload toggled", target: "idle", reenter: true, actions: applySettings() },
           { actions: applySettings() },
         ],
       },
       after: {
         nextTurn: {
           target: "waiting",
-          actions: [
-            assign(({ op }) => ({ op: op + 1, ...state.NO_LEASE })),
-            // Before it is used: a node that forgets a number might use it for another turn.
-            persist(({ op }) => ({ op })),
-            call(({ op }) => ({ op, operation: { f: "add" } })),
-          ],
+          actions: startTurn,
         },
       },
     },
     waiting: {
-      entry: [
-        assign((_, { monotonic }) => ({ asked: monotonic })),
-        send("lock", ({ op, asked }) => ({ type: "Acquire", op, asked })),
-      ],
+      entry: requestLock,
       on: {
         Grant: [
           {
-            guard: "for this turn, and not over",
+            guard: "for this turn, unexpired",
             target: "holding",
-            actions: [
-              assign(({ config }, grant: Grant) => ({
-                token: grant.token,
-                until: state.believedUntil(grant, config),
-                read: null,
-              })),
-              logTurn("holds"),
-            ],
+            actions: acceptGrant,
           },
-          // By its own clock that lease is over already. It goes on asking.
+          // That lease has already expired on the client's clock, so the client keeps asking.
           {
             guard: "for this turn",
-            actions: log("granted-too-late", (_, { token }: Grant) => ({ token })),
+            actions: logLateGrant,
           },
           { actions: returnUnwanted },
         ],
@@ -169,12 +213,12 @@ export const holderNode = builder.machine({
       initial: "reading",
       states: {
         reading: {
-          entry: send("storage", ({ op, token }) => ({ type: "Read", op, token: token! })),
+          entry: sendRead,
           on: {
             Contents: {
-              guard: "answers this",
+              guard: "answers this turn",
               target: "working",
-              actions: assign((_, { value }: Contents) => ({ read: value })),
+              actions: rememberCount,
             },
             Refused: fenced,
           },
@@ -183,7 +227,7 @@ export const holderNode = builder.machine({
         working: {
           after: {
             workTime: [
-              { guard: "lease not over", target: "sending", actions: logTurn("checked") },
+              { guard: "lease has time left", target: "sending", actions: logCheck },
               stopsInTime,
             ],
             leaseOver: stopsInTime,
@@ -193,38 +237,21 @@ export const holderNode = builder.machine({
           after: { lastStep: "writing" },
         },
         writing: {
-          entry: send("storage", ({ op, token, read }) => ({
-            type: "Write",
-            op,
-            token: token!,
-            value: read! + 1,
-          })),
+          entry: sendWrite,
           on: {
             Done: {
-              guard: "answers this",
+              guard: "answers this turn",
               target: "#holder.idle",
-              actions: [
-                settle("ok"),
-                send("lock", ({ token }) => ({ type: "Release", token: token! })),
-                logTurn("done"),
-                end("ok"),
-              ],
+              actions: finishTurn,
             },
             Refused: fenced,
           },
           after: {
-            writeAgain: { guard: "lease not over", target: "writing", reenter: true },
-            // What it has sent may still arrive: it cannot know.
+            writeAgain: { guard: "lease has time left", target: "writing", reenter: true },
+            // The write may still arrive, so its outcome is unknown.
             patience: {
               target: "#holder.idle",
-              actions: [
-                settle("unknown", {
-                  reason: "the lease was over before an answer came",
-                  answered: false,
-                }),
-                logTurn("unanswered"),
-                end("unknown"),
-              ],
+              actions: stopWaiting,
             },
           },
         },

@@ -1,6 +1,6 @@
 /**
- * What must hold of a lock that protects a storage. The first two speak of the storage, and hold whatever clocks and processes do. The next
- * two speak of the service’s books alone: they say nothing of who believes to hold the lock. The last says that nobody is locked out.
+ * The guarantees of a lock that protects a storage. The first two are about the storage and hold whatever clocks and
+ * processes do. The next two cover only the lock service's records, not what clients believe. The last is liveness.
  */
 import {
   defineChecks,
@@ -15,7 +15,6 @@ import {
   type World,
 } from "#sdk";
 import { invariantInfo, verdicts, type logEvents, type Served } from "./text.ts";
-import { named } from "./names.ts";
 import type { Lease } from "./service-state.ts";
 import { lockNode, serviceOf, STORAGE } from "./selectors.ts";
 
@@ -29,7 +28,7 @@ type Request = Pick<Served, "client" | "token"> & { readonly event: EventId };
 const newer = (newest: Request, { client, token }: Served, event: EventId): Request =>
   token > newest.token ? { token, client, event } : newest;
 
-/** Once the storage has heard from a newer holder, it takes no write of an older one. It remembers the request with the greatest token. */
+/** Checks that no write is accepted after a request with a higher token. The state is the highest request so far. */
 export const fencing = defineInvariant<Request>({
   ...invariantInfo.fencing,
   start: () => ({ token: 0, client: "", event: 0 }),
@@ -50,13 +49,13 @@ export const fencing = defineInvariant<Request>({
 });
 
 interface Updates {
-  /** By client: the request by which it last read. */
+  /** Each client's latest read. */
   readonly reads: ReadonlyMap<NodeId, EventId>;
-  /** The last write that was taken. */
+  /** The latest accepted write. */
   readonly last: { readonly client: NodeId; readonly event: EventId } | null;
 }
 
-/** Every write that is taken rests on what stands there: nobody’s update is overwritten unseen. */
+/** Checks that every accepted write was computed from the value that it replaces. */
 export const noLostUpdate = defineInvariant<Updates>({
   ...invariantInfo.noLostUpdate,
   start: () => ({ reads: new Map(), last: null }),
@@ -65,8 +64,8 @@ export const noLostUpdate = defineInvariant<Updates>({
       const { last } = updates;
       if (last === null || !data.wiped || world.node(node).spec.kind !== STORAGE) return updates;
       return violated({
-        eli5: "The count is gone, with every lamb that was in it.",
-        expert: `The storage restarted without its data, so every update up to ${named(last.client)}’s is lost.`,
+        eli5: "The note is gone, so no one knows how many coins are in the jar.",
+        expert: `The storage restarted without its data, so every update up to ${last.client}’s is lost.`,
         nodes: [node],
         events: [last.event, id],
       });
@@ -88,12 +87,12 @@ export const noLostUpdate = defineInvariant<Updates>({
   },
 });
 
-// ── The service’s books ───────────────────────────────────────────────────────────────────────────────────────
+// ── The lock service ──────────────────────────────────────────────────────────────────────────────────────────
 
-/** A lease as it was granted; null when there is none. */
+/** A granted lease, or null if there is none. */
 type Granted = (Lease & { readonly event: EventId }) | null;
 
-/** The service lends the lock to nobody while, by its own clock, somebody else’s lease has not ended. */
+/** Checks that the service never grants the lock while another lease is valid on its own clock. */
 export const oneLease = defineInvariant<Granted>({
   ...invariantInfo.oneLease,
   start: () => null,
@@ -104,9 +103,14 @@ export const oneLease = defineInvariant<Granted>({
       granted(before, lease, { id, time }, world) {
         const now = readMonotonic(lockNode(world).clock, time);
         if (before === null || now >= before.expires) return { ...lease, event: id };
-        const [one, other] = [named(before.client), named(lease.client)];
         return violated({
-          ...verdicts.twoLeases(one, other, lease.token, before.expires - now, before.token),
+          ...verdicts.twoLeases(
+            before.client,
+            lease.client,
+            lease.token,
+            before.expires - now,
+            before.token,
+          ),
           nodes: [before.client, lease.client],
           events: [before.event, id],
         });
@@ -115,7 +119,7 @@ export const oneLease = defineInvariant<Granted>({
   },
 });
 
-/** Every grant bears a greater token than all before. */
+/** Checks that every grant has a higher token than the ones before it. */
 export const tokensGrow = defineInvariant<Granted>({
   ...invariantInfo.tokensGrow,
   start: () => null,
@@ -133,24 +137,24 @@ export const tokensGrow = defineInvariant<Granted>({
   },
 });
 
-// ── Nobody is locked out ──────────────────────────────────────────────────────────────────────────────────────
+// ── Liveness ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A well service ends a lease so long after its term at the latest, in simulated µs. */
+/** How long after a lease's term a healthy service may take to end it, in simulated µs. */
 const SLACK: Micros = 200 * MILLISECOND;
-/** Clocks within this of true time are held to it. */
+/** The largest clock drift that the liveness check allows for. */
 const MAX_CLOCK_DRIFT = 0.1;
 
 interface Locked {
-  /** Since when the service has been well with this very lease; null while it is not, or nobody has one. */
+  /** Since when the service has been healthy with this lease. Null during a fault or while the lock is free. */
   readonly since: Micros | null;
   readonly token: number;
-  /** The grant, as an event. */
+  /** The event that granted the lease. */
   readonly granted: EventId;
 }
 
 const serviceFault = (world: World): string | null => nodeFault(world, lockNode(world).spec.id);
 
-/** While the service runs, nobody who holds the lock keeps others waiting for longer than a lease. */
+/** Checks that no holder blocks other clients for longer than one lease while the service is running. */
 const leasesEnd = defineInvariant<Locked>({
   ...invariantInfo.boundedWait,
   start: () => ({ since: null, token: 0, granted: 0 }),

@@ -1,34 +1,34 @@
-/** What clients of the lock say to the lock service and to the storage, and what these answer. */
+/** The messages that clients exchange with the lock service and the storage. */
 import type { Micros } from "#sdk";
 
-/** A client wants the lock. Sent again until it is granted; the first copy keeps the place in the queue. */
+/** Requests the lock. The client resends it until the lock is granted, and keeps its place in the queue. */
 export interface Acquire {
   readonly type: "Acquire";
-  /** The client's number of its turn: each turn takes the lock once. */
+  /** The number of the client's turn. Each turn acquires the lock once. */
   readonly op: number;
-  /** What the client's clock showed when this copy was sent. */
+  /** The client's monotonic clock when it sent this copy. */
   readonly asked: Micros;
 }
 
-/** The lock is lent. */
+/** Grants the lock. */
 export interface Grant {
   readonly type: "Grant";
   readonly op: number;
-  /** The fencing token: greater with every grant. */
+  /** The fencing token, which increases with every grant. */
   readonly token: number;
-  /** How much of the lease is left, in µs of the service's clock; null while leases do not expire. */
+  /** The time left on the lease, in µs on the service's clock. Null if leases don't expire. */
   readonly lease: Micros | null;
-  /** `asked` of the request that this answers: the lease cannot have begun before that. */
+  /** The `asked` time of the request being answered. The lease can't have started earlier. */
   readonly asked: Micros;
 }
 
-/** A holder is done before its lease is. */
+/** Releases the lock before the lease expires. */
 export interface Release {
   readonly type: "Release";
   readonly token: number;
 }
 
-/** A holder wants to know what stands in the storage. */
+/** Requests the stored count. */
 export interface Read {
   readonly type: "Read";
   readonly op: number;
@@ -41,7 +41,7 @@ export interface Contents {
   readonly value: number;
 }
 
-/** A holder puts a value in the place of the one it has read. */
+/** Replaces the stored count. */
 export interface Write {
   readonly type: "Write";
   readonly op: number;
@@ -49,17 +49,17 @@ export interface Write {
   readonly value: number;
 }
 
-/** The write is on disk. */
+/** Acknowledges that a write is on disk. */
 export interface Done {
   readonly type: "Done";
   readonly op: number;
 }
 
-/** The storage has heard of a newer token. */
+/** Rejects a request because the storage has seen a higher token. */
 export interface Refused {
   readonly type: "Refused";
   readonly op: number;
-  /** The greatest token that it has seen. */
+  /** The highest token that the storage has seen. */
   readonly newest: number;
 }
 

@@ -1,4 +1,4 @@
-/** What the lock comes to, in numbers; and who believes to hold it while it is lent to somebody else. */
+/** Counts writes, lost updates, and waits, and marks a client that has outlived its lease. */
 import {
   badAbove,
   defineChecks,
@@ -19,15 +19,15 @@ import { believesItHoldsLock, STORAGE } from "./selectors.ts";
 const { defineMetric } = defineChecks<typeof logEvents>();
 
 interface Tally {
-  /** Writes that the storage took, and by how much the count rose by them. */
+  /** The number of accepted writes, and how much they raised the count. */
   readonly taken: number;
   readonly risen: number;
-  /** Writes that it refused for their token. */
+  /** The number of writes that were rejected for their token. */
   readonly refused: number;
-  /** Since when each client waits for the lock. */
+  /** When each waiting client requested the lock. */
   readonly waiting: ReadonlyMap<NodeId, Micros>;
   readonly longest: Micros | null;
-  /** Who believes that it holds the lock. */
+  /** The clients that believe they hold the lock. */
   readonly believers: ReadonlySet<NodeId>;
   readonly annotation: Annotation | null;
 }
@@ -67,7 +67,7 @@ function longestWait({ longest, waiting }: Tally, now: Micros): Micros | null {
   return waiting.size === 0 ? longest : Math.max(longest ?? 0, now - Math.min(...waiting.values()));
 }
 
-/** Lambs written and lost, writes refused, believers at this moment, and the longest wait for the lock. */
+/** Measures accepted, lost, and rejected writes, the current number of holders, and the longest wait. */
 export const lockTally = defineMetric<Tally>({
   id: "lock",
   start: () => ({
@@ -103,10 +103,10 @@ export const lockTally = defineMetric<Tally>({
     },
   },
   read: (tally, { time }) => [
-    metricValue("taken", "writes taken", tally.taken),
-    errorCount("lost", "updates lost", tally.taken - tally.risen),
-    metricValue("refused", "writes refused", tally.refused),
-    metricValue("believers", "believe to hold it", tally.believers.size, {
+    metricValue("taken", "writes accepted", tally.taken),
+    errorCount("lost", "lost updates", tally.taken - tally.risen),
+    metricValue("refused", "writes rejected", tally.refused),
+    metricValue("believers", "clients holding the lock", tally.believers.size, {
       ...badAbove(1),
       kind: "current",
     }),

@@ -1,10 +1,10 @@
-/** The names of the rules, as scripts and guards have them. */
+/** The rule IDs that scripts and guards use. */
 
-/** The storage refuses a node that comes with a smaller token than it has seen. */
+/** The storage rejects a request whose token is lower than the highest it has seen. */
 export const FENCING_TOKEN = "fencing-token";
 
-/** A lease ends by itself when its term is over. */
+/** A lease expires at the end of its term. */
 export const LEASE_EXPIRY = "lease-expiry";
 
-/** The service writes lease and token to disk before it grants. */
+/** The service writes the lease and its token to disk before it grants the lock. */
 export const DURABLE_LEASE = "durable-lease";

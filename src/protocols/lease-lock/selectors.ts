@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of the lock, its clients and the storage. */
+/** Selectors that let checks, metrics, and presets inspect the lock service and its clients. */
 import { nodeSelectors, type World } from "#sdk";
 import type { ServiceContext } from "./service-state.ts";
 
@@ -9,18 +9,18 @@ export const HOLDER = "holder";
 
 const locks = nodeSelectors<ServiceContext>(LOCK);
 
-/** The node of the lock service. */
+/** Returns the lock service's node. */
 export const lockNode = locks.one;
 
-/** What the lock service has in memory; null while it is down. */
+/** Returns the lock service's context, or null while it's down. */
 export function serviceOf(world: World): ServiceContext | null {
   return locks.getContext(lockNode(world));
 }
 
-/** The names of all clients of the lock. */
+/** Returns the IDs of all clients. */
 export const holdersIn = nodeSelectors(HOLDER).names;
 
-/** Whether a client is in a mode in which it believes that it holds the lock. */
+/** Returns whether a client in this state believes that it holds the lock. */
 export function believesItHoldsLock(stateName: string): boolean {
   return stateName.startsWith("holding");
 }

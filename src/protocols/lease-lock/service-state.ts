@@ -1,14 +1,14 @@
-/** The lock service's state and the pure functions that move it. */
+/** The lock service's context and the pure functions on it. */
 import { parseDuration, type Disk, type Micros, type NodeId, type Settings } from "#sdk";
 import { LEASE_EXPIRY } from "./rules.ts";
 
-/** The lock as it is lent. Times are the service's own monotonic clock. */
+/** A granted lease. `term` and `expires` are in µs on the service's monotonic clock. */
 export interface Lease {
   readonly client: NodeId;
-  /** The client's turn that it was lent for. */
+  /** The client's turn that the lease was granted for. */
   readonly op: number;
   readonly token: number;
-  /** What the client's clock showed when it last asked for it. */
+  /** The client's clock when it last requested the lock. */
   readonly asked: Micros;
   readonly term: Micros;
   readonly expires: Micros;
@@ -18,11 +18,11 @@ export interface Lease {
 export interface Waiting {
   readonly client: NodeId;
   readonly op: number;
-  /** What its own clock showed when it last asked. */
+  /** The client's clock when it last requested the lock. */
   readonly asked: Micros;
 }
 
-/** What survives a crash, where the rule has it written. */
+/** The fields that survive a crash, if the `durable-lease` rule is on. */
 export interface ServiceDisk extends Disk {
   readonly lastToken?: number;
   readonly lease?: Lease | null;
@@ -31,37 +31,37 @@ export interface ServiceDisk extends Disk {
 export interface ServiceContext extends Settings {
   readonly lastToken: number;
   readonly lease: Lease | null;
-  /** The oldest first; in memory only, since those who wait ask again. */
+  /** The waiting clients, oldest first. The queue isn't durable, because clients resend their requests. */
   readonly waiting: readonly Waiting[];
 }
 
-/** What it knows when it starts: what stands on its disk. */
+/** Returns the service's context at boot. */
 export function initialContext(disk: Disk, { rules, parameters }: Settings): ServiceContext {
   const { lastToken = 0, lease = null } = disk as ServiceDisk;
   return { rules, parameters, lastToken, lease, waiting: [] };
 }
 
-/** How long a lease is that is granted now. */
+/** Returns the duration of a new lease. */
 export function termOf({ parameters }: Pick<ServiceContext, "parameters">): Micros {
   return parseDuration(parameters["lease"] ?? "") ?? 0;
 }
 
-/** Whether leases end by themselves. */
+/** Returns whether leases expire. */
 export function expires({ rules }: ServiceContext): boolean {
   return rules[LEASE_EXPIRY] !== false;
 }
 
-/** Whether the lease has ended by the service's clock. */
+/** Returns whether the lease has expired on the service's clock. */
 export function isOver(context: ServiceContext, now: Micros): boolean {
   return expires(context) && context.lease !== null && now >= context.lease.expires;
 }
 
-/** Whether this request is of the turn that the lock is lent for. */
+/** Returns whether a request belongs to the turn that holds the lock. */
 export function isOfHolder({ lease }: ServiceContext, { client, op }: Waiting): boolean {
   return lease !== null && lease.client === client && lease.op === op;
 }
 
-/** In the queue, at its end if it is new there. A client waits for one turn at a time: its latest. */
+/** Adds a client to the end of the queue, or updates its entry if it's already waiting. */
 export function enqueue(context: ServiceContext, one: Waiting): Partial<ServiceContext> {
   const { waiting } = context;
   const index = waiting.findIndex(({ client }) => client === one.client);
@@ -69,7 +69,7 @@ export function enqueue(context: ServiceContext, one: Waiting): Partial<ServiceC
   return waiting[index]!.op > one.op ? {} : { waiting: waiting.with(index, one) };
 }
 
-/** The first of the queue gets the lock, with a token that nobody had before. */
+/** Grants the lock to the first client in the queue, with a new token. */
 export function grantNext(context: ServiceContext, now: Micros): Partial<ServiceContext> {
   const [next, ...waiting] = context.waiting;
   if (next === undefined) return {};

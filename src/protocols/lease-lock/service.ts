@@ -1,16 +1,16 @@
 /**
- * A lock service that lends one lock: a lease (Gray and Cheriton 1989). A node that asks gets it if it is free, or waits in a queue. A
- * lease ends when its holder gives it back, or when its term is over by the service's own monotonic clock, whatever has become of the
- * holder. Each grant bears a fencing token, one greater than the last (Burrows 2006 calls it the lock generation number in a sequencer).
+ * A lock service that grants one lock as a lease (Gray and Cheriton 1989). Clients wait in a queue while the lock is
+ * held. A lease ends when its holder releases it or when it expires on the service's monotonic clock. Each grant
+ * carries a fencing token that is one higher than the last (the lock generation number in Burrows 2006).
  *
- * This variant is one node that survives by its disk: lease and token are written before they are granted. Chubby, ZooKeeper and
- * etcd replicate both, so that somebody answers while one of them is down; what clients may rely on is the same. Leases are not
- * renewed. Those who wait ask again, so the queue is kept in memory only.
+ * This variant is a single node that writes the lease and token to disk before granting them. Chubby, ZooKeeper, and
+ * etcd replicate both instead, with the same guarantees for clients. Leases aren't renewed.
  */
 import {
-  listProtocol,
-  type EffectParams,
+  protocol,
+  ruleOn,
   type Micros,
+  type ProtocolNode,
   type Received,
   type Settings,
   type StepInput,
@@ -27,18 +27,24 @@ const requestIn = ({ from, op, asked }: Received<Acquire>): Waiting => ({
   asked,
 });
 
-const builder = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
+const { machine, action, applySettings } = protocol<
+  LeaseMessage,
+  typeof logEvents,
+  ServiceContext
+>()({
+  initialContext: ({ disk, settings }) => state.initialContext(disk, settings),
+  durable: ["lastToken", "lease"],
   guards: {
     "has a lease": ({ lease }) => lease !== null,
-    "somebody waits": ({ waiting }) => waiting.length > 0,
-    "is the holder’s": (service, request: Received<Acquire>) =>
+    "a client is waiting": ({ waiting }) => waiting.length > 0,
+    "from the holder": (service, request: Received<Acquire>) =>
       state.isOfHolder(service, requestIn(request)),
-    "gives it back": ({ lease }, { from, token }: Received<Release>) =>
+    "releases this lease": ({ lease }, { from, token }: Received<Release>) =>
       lease?.token === token && lease.client === from,
-    "lease expiry: over": (service, { monotonic }: StepInput) => isOver(service, monotonic),
-    "lease expiry: not yet": (service, { monotonic }: StepInput) =>
+    "lease expired": (service, { monotonic }: StepInput) => isOver(service, monotonic),
+    "lease has time left": (service, { monotonic }: StepInput) =>
       expires(service) && !isOver(service, monotonic),
-    "lease expiry on, and over": (
+    "expired under new settings": (
       service,
       { settings, monotonic }: StepInput & { readonly settings: Settings },
     ) => isOver({ ...service, rules: settings.rules }, monotonic),
@@ -47,33 +53,54 @@ const builder = listProtocol<ServiceContext, typeof logEvents, LeaseMessage>()({
     leaseTerm: ({ lease }, _, { monotonic }) => Math.max(1, (lease?.expires ?? 0) - monotonic),
   },
 });
-const { assign, applySettings, log, reply, send } = builder;
 
-const enqueue = assign((service, request: Received<Acquire>) =>
-  state.enqueue(service, requestIn(request)),
-);
+type Service = ProtocolNode<LeaseMessage, typeof logEvents, ServiceContext>;
 
-/** Written to disk; not while the rule is off. */
-const persist = (what: (service: ServiceContext) => EffectParams["persist"]) =>
-  builder.persist((service) => (service.rules[DURABLE_LEASE] === false ? null : what(service)));
-
-/** The lease of now as its holder is told of it. */
-function grantOf(service: ServiceContext, asked: Micros, now: Micros): Grant {
-  const { op, token, expires: end } = service.lease!;
-  return { type: "Grant", op, token, lease: expires(service) ? end - now : null, asked };
+/** Updates the context, and writes the given fields to disk unless the `durable-lease` rule is off. */
+function save(
+  node: Service,
+  changes: Partial<ServiceContext>,
+  ...fields: ("lastToken" | "lease")[]
+): void {
+  node.assign(changes, { persist: false });
+  if (ruleOn(node.context, DURABLE_LEASE)) node.persist(...fields);
 }
 
-const end = (how: "released" | "expired") => [
-  log(how, ({ lease }) => ({ client: lease!.client, token: lease!.token })),
-  persist(() => ({ lease: null })),
-  assign(() => ({ lease: null })),
-];
+/** Builds the `Grant` message for the current lease. */
+function currentGrant({ context, monotonic }: Service, asked: Micros): Grant {
+  const { op, token, expires: end } = context.lease!;
+  return { type: "Grant", op, token, lease: expires(context) ? end - monotonic : null, asked };
+}
+
+const logStart = action((node) => {
+  const { lastToken, lease } = node.context;
+  node.log("started", { lastToken, holder: lease?.client ?? null });
+});
+
+const enqueue = action((node, request: Received<Acquire>) => {
+  node.assign(state.enqueue(node.context, requestIn(request)));
+});
+
+const grantNext = action((node) => {
+  save(node, state.grantNext(node.context, node.monotonic), "lastToken", "lease");
+  const lease = node.context.lease!;
+  node.send(lease.client, currentGrant(node, lease.asked));
+  node.log("granted", { ...lease, endless: !expires(node.context) });
+});
+
+const resendGrant = action((node, { asked }: Acquire) => node.reply(currentGrant(node, asked)));
+
+const endLease = (how: "released" | "expired") =>
+  action((node) => {
+    const { client, token } = node.context.lease!;
+    node.log(how, { client, token });
+    save(node, { lease: null }, "lease");
+  });
 
 /** The lock service. */
-export const serviceNode = builder.machine({
+export const serviceNode = machine({
   id: "service",
-  context: ({ input }) => ({ ...state.initialContext(input.disk, input.settings) }),
-  entry: log("started", ({ lastToken, lease }) => ({ lastToken, holder: lease?.client ?? null })),
+  entry: logStart,
   initial: "waking",
   states: {
     waking: {
@@ -81,46 +108,37 @@ export const serviceNode = builder.machine({
     },
     free: {
       always: {
-        guard: "somebody waits",
+        guard: "a client is waiting",
         target: "held",
-        // Written down before it is granted.
-        actions: [
-          assign((service, { monotonic }) => state.grantNext(service, monotonic)),
-          persist(({ lastToken, lease }) => ({ lastToken, lease })),
-          send((service, { monotonic }) => {
-            const { client, asked } = service.lease!;
-            return { to: client, message: grantOf(service, asked, monotonic) };
-          }),
-          log("granted", (service) => ({ ...service.lease!, endless: !expires(service) })),
-        ],
+        actions: grantNext,
       },
       on: { Acquire: { actions: enqueue } },
     },
     held: {
       on: {
         Acquire: [
-          { guard: "lease expiry: over", target: "free", actions: [enqueue, ...end("expired")] },
+          { guard: "lease expired", target: "free", actions: [enqueue, endLease("expired")] },
           {
-            guard: "is the holder’s",
-            actions: reply((service, { asked, monotonic }) => grantOf(service, asked, monotonic)),
+            guard: "from the holder",
+            actions: resendGrant,
           },
           { actions: enqueue },
         ],
-        Release: { guard: "gives it back", target: "free", actions: end("released") },
+        Release: { guard: "releases this lease", target: "free", actions: endLease("released") },
         settings: [
           {
-            guard: "lease expiry on, and over",
+            guard: "expired under new settings",
             target: "free",
-            actions: [...applySettings(), ...end("expired")],
+            actions: [...applySettings(), endLease("expired")],
           },
           { actions: applySettings() },
         ],
       },
       after: {
         leaseTerm: [
-          { guard: "lease expiry: over", target: "free", actions: end("expired") },
-          // A hand has rung the timer early: the rest is waited for.
-          { guard: "lease expiry: not yet", target: "held", reenter: true },
+          { guard: "lease expired", target: "free", actions: endLease("expired") },
+          // The user fired the timer early, so wait for the rest of the lease.
+          { guard: "lease has time left", target: "held", reenter: true },
         ],
       },
     },

@@ -1,4 +1,4 @@
-/** The pure parts: what the fence lets through, the queue, and what a holder may believe. */
+/** Tests the pure functions: the token check, the queue, and the holder's lease calculation. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
@@ -18,7 +18,7 @@ import {
 
 const CLIENTS = ["alice", "bob", "carol"];
 
-/** Requests of any client, with any token and turn, in any order: what a network and late holders may bring. */
+/** Requests from any client, with any token and turn, in any order. */
 const requests = fc.array(
   fc.record({
     client: fc.constantFrom(...CLIENTS),
@@ -38,7 +38,7 @@ interface Coming {
   readonly value: number;
 }
 
-/** What the storage takes of them. */
+/** Serves the requests in order and returns the accepted writes. */
 function played(all: readonly Coming[], fenced: boolean) {
   let storage: StorageContext = initialStorageContext(
     {},
@@ -62,7 +62,7 @@ function played(all: readonly Coming[], fenced: boolean) {
 }
 
 describe("the storage", () => {
-  test("with the fence, the tokens of what it takes never go back", () => {
+  test("with fencing, the tokens of accepted writes never decrease", () => {
     fc.assert(
       fc.property(requests, (all) => {
         const tokens = played(all, true).map(({ token }) => token);
@@ -71,7 +71,7 @@ describe("the storage", () => {
     );
   });
 
-  test("no turn of a client is taken twice, fence or not", () => {
+  test("never applies a write twice, with or without fencing", () => {
     fc.assert(
       fc.property(requests, fc.boolean(), (all, fenced) => {
         const turns = played(all, fenced).map(({ client, op }) => `${client} ${op}`);
@@ -87,7 +87,7 @@ describe("the lock service", () => {
     { parameters: { lease: "3s" }, rules: {} },
   );
 
-  test("grants in the order in which clients first asked, with tokens one greater each", () => {
+  test("grants in the order in which clients first asked, with consecutive tokens", () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...CLIENTS), { maxLength: 20 }), (requesters) => {
         let one = service;
@@ -98,7 +98,7 @@ describe("the lock service", () => {
         expect(one.waiting.map(({ client }) => client)).toEqual(order);
         order.forEach((client, i) => {
           one = { ...one, ...grantNext(one, i * SECOND) };
-          // What counts is the last copy: the lease cannot have begun before it arrived.
+          // The lease counts from the latest copy of the request.
           const lastRequest = requesters.lastIndexOf(client);
           expect(one.lease).toMatchObject({ client, token: 33 + i, asked: lastRequest });
           expect(one.lease!.expires).toBe(i * SECOND + 3 * SECOND);
@@ -116,12 +116,12 @@ describe("the lock service", () => {
 describe("a holder", () => {
   const config = { allowance: 0.1 } as HolderConfig;
 
-  test("believes no longer than the service lends, whatever both clocks do within 5 %", () => {
+  test("stops before its lease expires if both clocks drift by at most 5%", () => {
     const rate = fc.integer({ min: 950, max: 1050 }).map((value) => value / 1_000);
     const span = fc.integer({ min: 0, max: 10 * SECOND });
     fc.assert(
       fc.property(rate, rate, span, span, (own, theirs, requestTime, way) => {
-        // True times: it asks, the lease begins when the request has arrived, or later.
+        // In true time, the lease starts no earlier than the request's arrival.
         const term = 3 * SECOND;
         const ends = requestTime + way + term / theirs;
         const requestedAt = Math.round(requestTime * own);
@@ -134,7 +134,7 @@ describe("a holder", () => {
     );
   });
 
-  test("without expiry it believes for ever", () => {
+  test("keeps the lock forever if leases don’t expire", () => {
     expect(
       believedUntil({ type: "Grant", op: 1, token: 33, lease: null, asked: 0 }, config),
     ).toBeNull();

@@ -1,31 +1,31 @@
-/** The storage's state and the pure functions that move it. */
+/** The storage's context and the pure functions on it. */
 import type { Disk, Micros, NodeId, Settings } from "#sdk";
 import type { StorageAnswer, StorageRequest } from "./messages.ts";
 import { FENCING_TOKEN } from "./rules.ts";
 
 /** The storage's parameters. */
 export interface StorageConfig {
-  /** How long it takes for one request, its write to disk included; local µs. */
+  /** The time to serve one request, including its disk write, in local µs. */
   readonly serviceTime: Micros;
 }
 
-/** A write that was taken. */
-export interface Taken {
+/** A write that the storage accepted. */
+export interface AcceptedWrite {
   readonly client: NodeId;
   readonly token: number;
   readonly value: number;
-  /** What stood there before. */
+  /** The count before this write. */
   readonly before: number;
-  /** The greatest token seen before it. */
+  /** The highest token seen before this write. */
   readonly newest: number;
 }
 
-/** What is on disk. */
+/** The storage's durable fields. */
 export interface StorageDisk extends Disk {
   readonly value?: number;
   readonly newest?: number;
   readonly done?: Readonly<Record<NodeId, number>>;
-  readonly writes?: readonly Taken[];
+  readonly writes?: readonly AcceptedWrite[];
 }
 
 /** A request and who sent it. */
@@ -37,40 +37,42 @@ export interface IncomingRequest {
 export interface StorageContext {
   readonly config: StorageConfig;
   readonly rules: Settings["rules"];
-  /** What is stored: a count. */
+  /** The stored count. */
   readonly value: number;
-  /** The fence: the greatest token that has come with a request. */
+  /** The highest token that any request has carried. */
   readonly newest: number;
-  /** The turn of each client whose write was taken last: a copy of it is answered and not taken again. */
+  /** Each client's latest turn whose write was accepted. A duplicate is acknowledged but not applied. */
   readonly done: Readonly<Record<NodeId, number>>;
-  /** The latest writes, the oldest first. */
-  readonly writes: readonly Taken[];
+  /** The latest writes, oldest first. */
+  readonly writes: readonly AcceptedWrite[];
   readonly queue: readonly IncomingRequest[];
+  /** The token of the latest request, if the storage rejected it. Only the view uses it. */
+  readonly rejected: number | null;
 }
 
-/** How many writes it remembers, to be shown. */
-export const REMEMBERED = 6;
+/** The number of writes that the storage keeps for display. */
+const REMEMBERED = 6;
 
-/** What it knows when it starts. */
+/** Returns the storage's context at boot. */
 export function initialContext(
   disk: Disk,
   config: StorageConfig,
   rules: Settings["rules"],
 ): StorageContext {
   const { value = 0, newest = 0, done = {}, writes = [] } = disk as StorageDisk;
-  return { config, rules, value, newest, done, writes, queue: [] };
+  return { config, rules, value, newest, done, writes, queue: [], rejected: null };
 }
 
-/** What comes of a request. */
+/** The result of serving a request. */
 export interface Served {
-  /** What is different afterwards, all of it on disk; nothing where nothing is. */
+  /** The fields that change, all of which are durable. */
   readonly changes: Pick<Partial<StorageContext>, "value" | "newest" | "done" | "writes">;
-  /** Null: nobody waits for an answer any more. */
+  /** The reply, or null if the client is no longer waiting for one. */
   readonly answer: StorageAnswer | null;
   readonly note: "read" | "wrote" | "refused" | "copy";
 }
 
-/** Serves one request, as things stand. */
+/** Serves one request without changing the context. */
 export function serve(context: StorageContext, { client, request }: IncomingRequest): Served {
   const { rules, value, newest, done, writes } = context;
   const { op, token } = request;
@@ -82,13 +84,13 @@ export function serve(context: StorageContext, { client, request }: IncomingRequ
   const fence = token > newest ? { newest: token } : {};
   if (request.type === "Read")
     return { changes: fence, answer: { type: "Contents", op, value }, note: "read" };
-  const taken: Taken = { client, token, value: request.value, before: value, newest };
+  const accepted: AcceptedWrite = { client, token, value: request.value, before: value, newest };
   return {
     changes: {
       ...fence,
       value: request.value,
       done: { ...done, [client]: op },
-      writes: [...writes, taken].slice(-REMEMBERED),
+      writes: [...writes, accepted].slice(-REMEMBERED),
     },
     answer: { type: "Done", op },
     note: "wrote",

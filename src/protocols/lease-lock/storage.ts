@@ -1,78 +1,51 @@
 /**
- * The storage that the lock protects: one count, which holders read and write. It serves one request after another. With each comes a
- * fencing token (Kleppmann 2016); the greatest that it has seen is the fence, and a node that comes with a smaller one is refused.
+ * The storage that the lock protects. It holds one count and serves requests one at a time. Each request carries a
+ * fencing token (Kleppmann 2016), and the storage rejects any token lower than the highest it has seen.
  *
- * In this variant reads bear the token, too. So from the moment on at which a holder has read, nothing of an older holder is taken,
- * and what it writes rests on what still stands there; with tokens on writes alone, an older holder’s write could still fall between the two.
- * The fence is on disk. A copy of a write that was taken is answered and not taken again.
+ * In this variant, reads carry the token too. Otherwise, an old holder's write could land between a new holder's read
+ * and write. The highest token is durable, and a duplicate write is acknowledged but not applied again.
  */
-import { listProtocol } from "#sdk";
-import type { LeaseMessage } from "./messages.ts";
-import type { logEvents, Served } from "./text.ts";
+import { protocol, type Received } from "#sdk";
+import type { LeaseMessage, StorageRequest } from "./messages.ts";
+import type { logEvents } from "./text.ts";
 import { serve, initialContext, type StorageConfig, type StorageContext } from "./storage-state.ts";
 
-const { assign, machine, log, persist, send } = listProtocol<
-  StorageContext,
-  typeof logEvents,
-  LeaseMessage
->()({
+const { machine, action } = protocol<LeaseMessage, typeof logEvents, StorageContext>()({
+  initialContext: ({ disk, config, settings }) =>
+    initialContext(disk, config as StorageConfig, settings.rules),
+  durable: ["newest", "value", "done", "writes"],
+  writeUnchanged: true,
   guards: { "has a request": ({ queue }) => queue.length > 0 },
   delays: { serviceTime: ({ config }) => config.serviceTime },
 });
 
-const served = (storage: StorageContext) => serve(storage, storage.queue[0]!);
+const enqueue = action((node, event: Received<StorageRequest>) => {
+  const { from: client, op, token } = event;
+  const request: StorageRequest =
+    event.type === "Read"
+      ? { type: "Read", op, token }
+      : { type: "Write", op, token, value: event.value };
+  node.assign({ queue: [...node.context.queue, { client, request }] });
+});
 
-/** Before what it changes: it tells what stood there. */
-const logServed = (["read", "wrote", "refused", "copy"] as const).map((name) =>
-  log(name, (storage): Served | null => {
-    if (served(storage).note !== name) return null;
-    const { client, request } = storage.queue[0]!;
-    const { op, token } = request;
-    const { newest, value: before } = storage;
-    const write = request.type === "Write" ? { value: request.value } : {};
-    return { client, op, token, newest, before, ...write };
-  }),
-);
+const serveNext = action((node) => {
+  const { queue, newest, value: before } = node.context;
+  const { client, request } = queue[0]!;
+  const { op, token } = request;
+  const { changes, answer, note } = serve(node.context, { client, request });
+  node.assign({ ...changes, queue: queue.slice(1), rejected: note === "refused" ? token : null });
+  if (answer) node.send(client, answer);
+  const write = request.type === "Write" ? { value: request.value } : {};
+  node.log(note, { client, op, token, newest, before, ...write });
+});
 
-/** The storage. `config` of its node is {@link StorageConfig}. */
+/** The storage. Its node's `config` is a {@link StorageConfig}. */
 export const storageNode = machine({
   id: "storage",
-  context: ({ input }) => ({
-    ...initialContext(input.disk, input.config as StorageConfig, input.settings.rules),
-  }),
   initial: "ready",
-  on: {
-    Read: {
-      actions: assign(({ queue }, { from: client, op, token }) => ({
-        queue: [...queue, { client, request: { type: "Read", op, token } }],
-      })),
-    },
-    Write: {
-      actions: assign(({ queue }, { from: client, op, token, value }) => ({
-        queue: [...queue, { client, request: { type: "Write", op, token, value } }],
-      })),
-    },
-  },
+  on: { Read: { actions: enqueue }, Write: { actions: enqueue } },
   states: {
     ready: { always: { guard: "has a request", target: "serving" } },
-    serving: {
-      after: {
-        serviceTime: {
-          target: "ready",
-          actions: [
-            persist((storage) => {
-              const { changes } = served(storage);
-              return Object.keys(changes).length === 0 ? null : changes;
-            }),
-            send((storage) => {
-              const { answer: message } = served(storage);
-              return message && { to: storage.queue[0]!.client, message };
-            }),
-            ...logServed,
-            assign((storage) => ({ ...served(storage).changes, queue: storage.queue.slice(1) })),
-          ],
-        },
-      },
-    },
+    serving: { after: { serviceTime: { target: "ready", actions: serveNext } } },
   },
 });

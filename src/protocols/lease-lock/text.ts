@@ -1,25 +1,24 @@
 /** The text that this protocol shows to learners. */
 import { formatSpan, type LogEvents, type Micros, type NodeId } from "#sdk";
-import { named } from "./names.ts";
 import type { Lease } from "./service-state.ts";
 
-// Each note as a sentence: to a child (Grandmother lends the turn with an hourglass and a numbered ribbon, an owl keeps the number of lambs on the barn door, swallows carry the messages), and to an expert with the source.
+// In the child's story, Mom gives out numbered turns, and Grandpa keeps a note of the coins in a jar.
 
-/** A lease that ends: whose it was, by its token. */
+/** The lease that just ended. */
 type Ended = Pick<Lease, "client" | "token">;
 
-/** What the storage tells of a request that it has served. `newest`: the greatest token before, `before`: what stood there. */
+/** A request that the storage served. `newest` and `before` are the highest token and the count before it. */
 export interface Served {
   readonly client: NodeId;
   readonly op: number;
   readonly token: number;
   readonly newest: number;
   readonly before: number;
-  /** What a write brings; none in a read. */
+  /** The value to write. Reads don't have one. */
   readonly value?: number;
 }
 
-/** How a client's turn stands. `left`: of its lease by its own clock, null without an end. */
+/** The state of a client's turn. `left` is the lease time left on its clock, or null if leases don't expire. */
 export interface Turn {
   readonly op: number;
   readonly token: number | null;
@@ -28,24 +27,19 @@ export interface Turn {
 }
 
 export const logEvents = {
-  // ── The lock service ────────────────────────────────────────────────────────────────────────────────────────
   granted: (_, { endless, client, token, term }: Lease & { readonly endless: boolean }) => ({
-    eli5: endless
-      ? `Grandmother lends ${named(client)} the turn and ties on ribbon number ${token}. She has put her hourglass away.`
-      : `Grandmother lends ${named(client)} the turn, ties on ribbon number ${token} and turns her hourglass over.`,
-    expert: endless
-      ? `The lock is lent to ${named(client)} with token ${token}, and the lease has no end.`
-      : `The lock is lent to ${named(client)} with token ${token} for ${formatSpan(term)} of the service’s clock.`,
+    eli5: `Mom gives ${client} turn number ${token}${endless ? ", with no time limit" : " and starts her timer"}.`,
+    expert: `The service grants ${client} the lock with token ${token}, ${endless ? "with no time limit" : `for ${formatSpan(term)}`}.`,
     source: "Gray & Cheriton 1989 §2",
   }),
   released: (_, { client, token }: Ended) => ({
-    eli5: `${named(client)} has given the turn back before the sand ran out.`,
-    expert: `${named(client)} releases the lock (token ${token}) before its lease is over.`,
+    eli5: `${client} tells Mom, “I’m done!”`,
+    expert: `${client} releases the lock (token ${token}).`,
     source: "Kleppmann 2016",
   }),
   expired: (_, { client, token }: Ended) => ({
-    eli5: `The sand has run out, and ${named(client)} has not come back. The turn is free again.`,
-    expert: `${named(client)}’s lease (token ${token}) has ended by the service’s clock; whether the holder knows, the service cannot tell.`,
+    eli5: `Ding! Mom’s timer rings, so ${client}’s turn is over.`,
+    expert: `${client}’s lease (token ${token}) expires on the service’s clock. The holder might not know.`,
     source: "Gray & Cheriton 1989 §2",
     weight: "turn",
   }),
@@ -53,197 +47,167 @@ export const logEvents = {
     _,
     { holder, lastToken }: { readonly lastToken: number; readonly holder: NodeId | null },
   ) => ({
-    eli5:
-      holder === null
-        ? `Grandmother opens her book: the last number was ${lastToken}, and nobody has the turn.`
-        : `Grandmother opens her book: the last number was ${lastToken}, and ${named(holder)} has the turn.`,
-    expert:
-      holder === null
-        ? `The lock service starts from its disk: last token ${lastToken}, no lease.`
-        : `The lock service starts from its disk: last token ${lastToken}, lent to ${named(holder)}.`,
+    eli5: `Mom checks her notebook. The last number was ${lastToken}, and it’s ${holder ?? "no one"}’s turn.`,
+    expert: `The service loads its state from disk: the last token is ${lastToken}, and ${holder ?? "no one"} holds the lock.`,
     source: "Burrows 2006 §2.9",
   }),
 
-  // ── The storage ─────────────────────────────────────────────────────────────────────────────────────────────
   read: (_, { client, token, before, newest }: Served) => ({
-    eli5: `${named(client)} with ribbon ${token} asks the owl for the number on the door: ${before}.`,
-    expert:
-      token > newest
-        ? `${named(client)} reads ${before} with token ${token}, the greatest that the storage has seen.`
-        : `${named(client)} reads ${before} with token ${token}.`,
+    eli5: `${client} asks how many coins there are. Grandpa says, “${before}.”`,
+    expert: `${client} reads ${before} with token ${token}${token > newest ? ", the highest so far" : ""}.`,
     source: "Kleppmann 2016",
     weight: "detail",
   }),
   wrote: (_, { token, newest, value, client, before }: Served) => ({
     eli5:
       token < newest
-        ? `The owl writes ${value} for ${named(client)}, whose ribbon says ${token}. There had been a ${newest} already!`
-        : `The owl wipes off ${before} and writes ${value}, for ${named(client)} with ribbon ${token}.`,
+        ? `Grandpa writes ${value} for ${client}, even though that turn is over!`
+        : `Grandpa erases ${before} and writes ${value} for ${client}.`,
     expert:
       token < newest
-        ? `A write with token ${token} is taken although ${newest} has been seen: ${value} over ${before}.`
-        : `${named(client)}’s write with token ${token} is taken: ${value} over ${before}.`,
+        ? `The storage accepts stale token ${token} after seeing ${newest}, and ${value} overwrites ${before}.`
+        : `The storage accepts ${client}’s write with token ${token}, and ${value} replaces ${before}.`,
     source: "Kleppmann 2016",
   }),
   refused: (_, { token, newest, client }: Served) => ({
-    eli5: `“Number ${token}? I have seen ${newest}.” The owl shakes its head at ${named(client)}.`,
-    expert: `A request of ${named(client)} with token ${token} is refused: the storage has seen ${newest}.`,
+    eli5: `Grandpa tells ${client}, “Number ${token} is too late. I’ve already seen ${newest}.”`,
+    expert: `The storage rejects ${client}’s request, because token ${token} is lower than ${newest}.`,
     source: "Kleppmann 2016",
     weight: "turn",
   }),
   copy: (_, { client, op }: Served) => ({
-    eli5: `“That one I have written already, ${named(client)}.” The owl changes nothing.`,
-    expert: `A copy of ${named(client)}’s write of turn ${op}: it was taken before, and is not taken again.`,
+    eli5: `Grandpa tells ${client}, “I already wrote that down.”`,
+    expert: `The storage ignores a duplicate of ${client}’s write from turn ${op}.`,
     source: "Birrell & Nelson 1984 §3",
     weight: "detail",
   }),
 
-  // ── Clients of the lock ─────────────────────────────────────────────────────────────────────────────────────
-  holds: (c, { left, token }: Turn) => ({
-    eli5:
-      left === null
-        ? `${named(c)} has the turn, with ribbon number ${token}.`
-        : `${named(c)} has the turn, with ribbon number ${token}, and turns a little hourglass over: ${formatSpan(left)} of sand.`,
-    expert:
-      left === null
-        ? `${named(c)} holds the lock with token ${token}, without an end.`
-        : `${named(c)} holds the lock with token ${token}; by its own clock, counted from when it asked, ${formatSpan(left)} are left.`,
+  holds: (client, { left, token }: Turn) => ({
+    eli5: `It’s ${client}’s turn, number ${token}.`,
+    expert: `${client} holds the lock with token ${token}${left === null ? " and no time limit" : `, with ${formatSpan(left)} left on the local clock`}.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
-  checked: (c, { left, read }: Turn) => ({
-    eli5:
-      left === null
-        ? `${named(c)} has counted and writes a slip: ${read! + 1}.`
-        : `${named(c)} has counted, looks at the little hourglass (${formatSpan(left)} of sand left) and writes a slip: ${read! + 1}.`,
+  checked: (client, { left, read }: Turn) => ({
+    eli5: `${client} thinks there’s still time, and gets ready to say, “Write ${read! + 1}!”`,
     expert:
       left === null
-        ? `${named(c)} is about to write ${read! + 1}.`
-        : `${named(c)} looks at its clock a last time: ${formatSpan(left)} left, so it is going to write ${read! + 1}. From here on it does not look again.`,
+        ? `${client} is about to write ${read! + 1}.`
+        : `${client} checks the lease one last time, finds ${formatSpan(left)} left, and prepares to write ${read! + 1}.`,
     source: "Kleppmann 2016",
   }),
-  done: (c, { token }: Turn) => ({
-    eli5: `“Written!” ${named(c)} gives the turn back to Grandmother.`,
-    expert: `${named(c)}’s write is acknowledged; it releases the lock (token ${token}).`,
+  done: (client, { token }: Turn) => ({
+    eli5: `Grandpa wrote it down, so ${client} is done.`,
+    expert: `${client} gets an acknowledgment and releases the lock (token ${token}).`,
     source: "Kleppmann 2016",
     weight: "detail",
   }),
-  "lease-over": (c, { token }: Turn) => ({
-    eli5: `${named(c)}’s sand has run out before the slip was written. Better to throw it away.`,
-    expert: `${named(c)} sees by its own clock that its lease (token ${token}) is over, and gives the turn up before it has written.`,
+  "lease-over": (client, { token }: Turn) => ({
+    eli5: `${client} runs out of time and stops without adding a coin.`,
+    expert: `${client} sees that the lease (token ${token}) has expired and gives up without writing.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
-  unanswered: (c) => ({
-    eli5: `${named(c)}’s sand has run out, and no answer has come. Is it written on the door? Nobody here can tell.`,
-    expert: `${named(c)}’s lease is over before its write was answered: the outcome is unknown, and it sends no more copies.`,
+  unanswered: (client) => ({
+    eli5: `${client} runs out of time and can’t tell whether Grandpa heard.`,
+    expert: `${client}’s lease expires before the write is acknowledged. The retries stop, and the outcome is unknown.`,
     source: "Spector 1982",
   }),
-  fenced: (c, { newest, token }: { readonly token: number | null; readonly newest: number }) => ({
-    eli5: `The owl has sent ${named(c)} away: somebody with ribbon ${newest} was there before.`,
-    expert: `${named(c)} learns that its token ${token} is old (${newest} has been seen): its turn has failed, and nothing was overwritten.`,
+  fenced: (
+    client,
+    { newest, token }: { readonly token: number | null; readonly newest: number },
+  ) => ({
+    eli5: `${client} finds out that number ${newest} already had a turn.`,
+    expert: `${client} learns that token ${token} is stale, because the storage has seen ${newest}. The turn fails without overwriting anything.`,
     source: "Kleppmann 2016",
     weight: "turn",
   }),
-  "granted-too-late": (c, { token }: { readonly token: number }) => ({
-    eli5: `Ribbon ${token} reaches ${named(c)} when the sand must have run out already. ${named(c)} asks again.`,
-    expert: `A grant with token ${token} reaches ${named(c)} when it is over, counted from when ${named(c)} asked: not believed.`,
+  "granted-too-late": (client, { token }: { readonly token: number }) => ({
+    eli5: `${client} hears about turn ${token} too late and asks again.`,
+    expert: `${client} ignores the grant with token ${token}, because its lease may already have expired.`,
     source: "Gray & Cheriton 1989 §3.1",
   }),
 } satisfies LogEvents;
-
-// What each promise is called, and what is said when it is broken.
 
 export const invariantInfo = {
   fencing: {
     id: "fencing",
     title: "No write from an older holder",
-    eli5: "Once somebody with a greater number has come, no smaller number writes any more.",
+    eli5: "Once Grandpa has seen a bigger number, a smaller number can’t change the note.",
     source: "Kleppmann 2016; Burrows 2006 §2.4",
   },
   noLostUpdate: {
     id: "lost-update",
     title: "No lost update",
-    eli5: "Each lamb is counted: each writer has seen the number that stands there.",
+    eli5: "Every coin gets counted.",
     source: "Berenson et al. 1995, P4",
   },
   oneLease: {
     id: "one-lease",
     title: "One lease at a time, by the service’s clock",
-    eli5: "She lends the turn to nobody while somebody else’s sand is still running in her own hourglass.",
+    eli5: "Mom doesn’t start a new turn until the last one is over.",
     source: "Gray & Cheriton 1989 §2",
   },
   tokensGrow: {
     id: "tokens",
-    title: "Tokens only grow",
-    eli5: "No number is given twice, and each is greater than the one before.",
+    title: "Tokens always increase",
+    eli5: "Every turn gets a bigger number than the one before.",
     source: "Kleppmann 2016",
   },
   boundedWait: {
     id: "bounded-wait",
-    title: "A holder keeps others out for a lease at most",
-    eli5: "A shepherd who falls ill with the turn in hand keeps the others waiting for one hourglass, not for ever.",
+    title: "A holder blocks others for at most one lease",
+    eli5: "A child who leaves in the middle of a turn can’t keep everyone waiting forever.",
     source: "Gray & Cheriton 1989 §2",
   },
 };
 
 export const verdicts = {
-  staleToken: (client: string, token: number, newest: { client: string; token: number }) => ({
-    eli5: `${named(client)}’s number was ${token}, and ${named(newest.client)} had been here with ${newest.token}. It was written all the same.`,
-    expert: `The storage took a write of ${named(client)} with token ${token} after a request of ${named(newest.client)} with token ${newest.token}.`,
+  staleToken: (client: NodeId, token: number, newest: Ended) => ({
+    eli5: `Grandpa listened to ${client}’s number ${token}, even though he had seen ${newest.client}’s ${newest.token}.`,
+    expert: `The storage accepted ${client}’s write with token ${token} after ${newest.client}’s request with token ${newest.token}.`,
   }),
   lostUpdate: (
-    last: { client: string } | null,
-    client: string,
+    last: { client: NodeId } | null,
+    client: NodeId,
     value: number,
     before: number,
     token: number,
   ) => ({
-    eli5:
-      last === null
-        ? `${named(client)} wrote ${value} where ${before} stood.`
-        : `${named(client)} had seen ${value - 1}, and wrote ${value}. But ${before} stood there by then: what ${named(last.client)} had added is lost.`,
-    expert: `${named(client)} (token ${token}) wrote ${value}, computed from ${value - 1}, over ${before}: an update was lost.`,
+    eli5: `${client} said to write ${value}, but the note already said ${before}.${last === null ? "" : ` ${last.client}’s coin didn’t get counted.`}`,
+    expert: `${client} (token ${token}) wrote ${value}, computed from ${value - 1}, over ${before}: an update was lost.`,
   }),
-  twoLeases: (one: string, other: string, token: number, left: Micros, oldToken: number) => ({
-    eli5: `${one}’s sand had not run out, and yet ${other} got a turn.`,
-    expert: `The service granted token ${token} to ${other}, ${formatSpan(left)} before ${one}’s lease (token ${oldToken}) ends by its own clock.`,
+  twoLeases: (one: NodeId, other: NodeId, token: number, left: Micros, oldToken: number) => ({
+    eli5: `${other} got a turn before ${one}’s turn was over.`,
+    expert: `The service granted token ${token} to ${other} with ${formatSpan(left)} left on ${one}’s lease (token ${oldToken}).`,
   }),
-  tokenWentBack: (
-    lease: { client: string; token: number },
-    last: { client: string; token: number },
-  ) => ({
-    eli5: `${named(lease.client)} got number ${lease.token}, and ${named(last.client)} had got ${last.token} before.`,
-    expert: `The service granted token ${lease.token} to ${named(lease.client)} after token ${last.token} to ${named(last.client)}: the storage cannot tell who is newer.`,
+  tokenWentBack: (lease: Ended, last: Ended) => ({
+    eli5: `${lease.client} got number ${lease.token}, but ${last.client} already had ${last.token}.`,
+    expert: `The service granted token ${lease.token} to ${lease.client} after token ${last.token} to ${last.client}, so the storage can’t tell which is newer.`,
   }),
-  endlessWait: (
-    client: string,
-    lease: { client: string; token: number; term: number },
-    waited: Micros,
-  ) => ({
-    eli5: `${named(client)} waits and waits: ${named(lease.client)} has had the turn for longer than an hourglass, and nobody takes it back.`,
-    expert: `The service has been up for ${formatSpan(waited)} with ${named(lease.client)}’s lease (token ${lease.token}) of ${formatSpan(lease.term)}, which has not ended; ${named(client)} waits.`,
+  endlessWait: (client: NodeId, lease: Lease, waited: Micros) => ({
+    eli5: `${client} waits and waits, because ${lease.client}’s turn never ends.`,
+    expert: `${client} is still waiting, because ${lease.client}’s lease of ${formatSpan(lease.term)} (token ${lease.token}) hasn’t ended after ${formatSpan(waited)}.`,
   }),
 };
 
-// What the meters point out on the stage.
-
+/** The remarks that metrics attach to nodes. */
 export const annotations = {
-  outlived: (lease: { client: string; token: number }, old: string) => ({
-    word: `lock is ${lease.client}’s`,
-    eli5: `${named(old)} still believes to have the turn. It has been given to ${named(lease.client)}.`,
-    expert: `${named(old)} still believes that it holds the lock. But the service has lent it to ${named(lease.client)} with token ${lease.token}.`,
+  outlived: (lease: Ended, old: NodeId) => ({
+    word: "lost the lock",
+    eli5: `${old} doesn’t know that it’s ${lease.client}’s turn now.`,
+    expert: `${old} is still acting as the holder, but the service has granted the lock to ${lease.client} with token ${lease.token}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for each inspector row. */
 export const help = {
-  "last token": "The fencing token of the latest grant. The next one is greater.",
-  "lent to": "Who has the lock by the service’s books. What its clients believe is another matter.",
-  lease: "For how long the lock is lent, by the service’s clock.",
-  waiting: "Who is next, the first first. In memory only: those who wait ask again.",
-  count: "What is stored.",
-  "greatest token": "The fence: a request with a smaller token is refused.",
-  turn: "The number of its last turn. It is kept, so that no number is used twice.",
-  token: "The number that goes with all that it asks of the storage.",
-  "believes until": "When its lease is over, by its own clock.",
-  "has read": "The count that it is going to add one to.",
+  "last token": "The fencing token of the latest grant. The next one will be higher.",
+  holder: "Who holds the lock according to the service. Clients may believe otherwise.",
+  lease: "How long the lease lasts on the service’s clock.",
+  waiting: "The waiting clients, in order. After a crash, they have to ask again.",
+  count: "The stored value.",
+  "highest token": "With fencing on, a request with a lower token is rejected.",
+  turn: "The number of the client’s latest turn. It’s on disk so that no number is reused.",
+  token: "The fencing token that the client sends with each read and write.",
+  "lease ends": "When the lease expires on the client’s own clock.",
+  "value read": "The count that the client will add 1 to.",
 };

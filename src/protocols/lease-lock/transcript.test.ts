@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the lock, its clients and the storage, reviewed as text: the good path, the faults that the lesson is about, and each
- * rule off. `npx vitest run src/protocols/lease-lock --update` writes them anew.
+ * Golden transcripts of the normal case, the lesson's faults, and each rule turned off. Regenerate them with `npx
+ * vitest run src/protocols/lease-lock --update`.
  */
 import { expect, test } from "vitest";
 import { lesson, MILLISECOND, type NodeSpec } from "#sdk";
@@ -62,30 +62,26 @@ const scenario = lesson({
 const ALICE = "at 1s fire alice nextTurn";
 const BOTH = [ALICE, "at 1.1s fire bob nextTurn"];
 
-/** Alice stands still after her last look at the clock, and Bob has his turn meanwhile. */
+/** Alice is paused after her last lease check, and Bob takes his turn in the meantime. */
 const PAUSED = [...BOTH, "at 1.9s pause alice", "at 5s resume alice"];
 
 test.each<[string, readonly string[], number]>([
   ["one turn", [ALICE], 4],
   ["two turns one after the other", BOTH, 5],
-  ["a holder stands still after its last look", PAUSED, 7],
+  ["a holder pauses after its last check", PAUSED, 7],
+  ["fencing off a holder pauses after its last check", ["rule fencing-token off", ...PAUSED], 7],
+  ["a holder pauses while it works", [...BOTH, "at 1.6s pause alice", "at 5s resume alice"], 7],
   [
-    "fencing off a holder stands still after its last look",
-    ["rule fencing-token off", ...PAUSED],
-    7,
-  ],
-  [
-    "a holder stands still while it works",
-    [...BOTH, "at 1.6s pause alice", "at 5s resume alice"],
-    7,
-  ],
-  [
-    "a waiter stands still while it is granted the lock",
+    "a waiter pauses while it is granted the lock",
     [...BOTH, "at 1.3s pause bob", "at 6s resume bob"],
     9,
   ],
-  ["a holder dies", [...BOTH, "at 1.6s crash alice"], 6],
-  ["lease expiry off a holder dies", ["rule lease-expiry off", ...BOTH, "at 1.6s crash alice"], 6],
+  ["a holder crashes", [...BOTH, "at 1.6s crash alice"], 6],
+  [
+    "lease expiry off a holder crashes",
+    ["rule lease-expiry off", ...BOTH, "at 1.6s crash alice"],
+    6,
+  ],
   [
     "lease expiry off and on again",
     ["rule lease-expiry off", ...BOTH, "at 1.6s crash alice", "at 5s rule lease-expiry on"],
@@ -97,19 +93,19 @@ test.each<[string, readonly string[], number]>([
   ["a grant gets lost", [ALICE, "at 1.15s drop m2"], 5],
   ["a release gets lost", [...BOTH, "at 2.31s cut alice>lock", "at 2.5s heal"], 6],
   [
-    "the service restarts while the lock is lent",
+    "the service restarts while the lock is held",
     [...BOTH, "at 1.6s crash lock", "at 1.8s restart lock"],
     6,
   ],
   [
-    "durable lease off the service restarts while the lock is lent",
+    "durable lease off the service restarts while the lock is held",
     ["rule durable-lease off", ...BOTH, "at 1.6s crash lock", "at 1.8s restart lock"],
     6,
   ],
   ["the storage restarts", [ALICE, "at 1.5s crash storage", "at 1.9s restart storage"], 6],
   ["the holder’s clock is slow", ["at 0s drift alice 0.2", ...BOTH], 9],
   ["the service’s clock is set back", [...BOTH, "at 1.6s crash alice", "at 2s clock lock -1s"], 8],
-  ["a copy of a write comes late", [ALICE, "at 2.1s duplicate m5", "at 2.1s delay m6 1s"], 5],
+  ["a copy of a write arrives late", [ALICE, "at 2.1s duplicate m5", "at 2.1s delay m6 1s"], 5],
 ])("%s", async (name, lines, seconds) => {
   await expect(transcriptOf(scenario, lines, seconds)).toMatchFileSnapshot(
     `./golden/${name.replaceAll("’", "").replaceAll(" ", "-")}.golden.txt`,

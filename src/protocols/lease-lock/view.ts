@@ -1,4 +1,4 @@
-/** How the lock service, its clients, the storage and what goes between them show. */
+/** Draws the lock service, its clients, the storage, and their messages. */
 import {
   formatSpan,
   inMemory,
@@ -7,7 +7,6 @@ import {
   createMessageRenderer,
   onDisk,
   createRenderer,
-  type Badge,
   type Cell,
   type Field,
   type Message,
@@ -19,7 +18,6 @@ import {
 import { help, logEvents } from "./text.ts";
 import type { HolderContext } from "./holder-state.ts";
 import type { LeaseMessage } from "./messages.ts";
-import { named } from "./names.ts";
 import { DURABLE_LEASE, FENCING_TOKEN } from "./rules.ts";
 import {
   expires,
@@ -28,7 +26,7 @@ import {
   type ServiceContext,
   type ServiceDisk,
 } from "./service-state.ts";
-import type { StorageContext, StorageDisk, Taken } from "./storage-state.ts";
+import type { StorageContext, StorageDisk, AcceptedWrite } from "./storage-state.ts";
 
 const messages: MessageStyles<LeaseMessage> = {
   Acquire: { glyph: "triangle", tone: "candidate", label: "Acquire", legend: "Acquire" },
@@ -50,7 +48,7 @@ const messages: MessageStyles<LeaseMessage> = {
     label: ({ token }) => `Read #${token}`,
     legend: "Read and its answer",
   },
-  Contents: { glyph: "diamond", tone: "follower", label: ({ value }) => `Contents ${value}` },
+  Contents: { glyph: "diamond", tone: "follower", label: ({ value }) => `Count is ${value}` },
   Write: {
     glyph: "square",
     tone: "leader",
@@ -61,8 +59,8 @@ const messages: MessageStyles<LeaseMessage> = {
   Refused: {
     glyph: "cross",
     tone: "crashed",
-    label: ({ newest }) => `Refused, #${newest}`,
-    legend: "Refused",
+    label: ({ newest }) => `Rejected: seen #${newest}`,
+    legend: "Rejected",
   },
 };
 
@@ -70,14 +68,10 @@ const shown = createMessageRenderer(messages);
 
 function message(sent: Message): MessageView {
   const fields = messageFields(sent).map(({ name, value }) => {
-    if (value === "null") return { name, value: "no end" };
+    if (value === "null") return { name, value: "never expires" };
     return { name, value: /^(asked|lease)$/.test(name) ? formatSpan(Number(value)) : value };
   });
   return { ...shown(sent), fields };
-}
-
-function tokenBadge(token: number): Badge {
-  return { text: `#${token}`, epoch: token, title: `token ${token}` };
 }
 
 // ── The lock service ──────────────────────────────────────────────────────────────────────────────────────────
@@ -90,15 +84,28 @@ const service: StateStyle = {
 };
 const serviceStyles = { waking: service, free: service, held: service };
 
-function bookFields(durable: boolean, lastToken: number, lease: Lease | null): Field[] {
+function leaseFields(durable: boolean, lastToken: number, lease: Lease | null): Field[] {
   return (durable ? onDisk : inMemory)({
     "last token": lastToken,
-    "lent to": lease === null ? "nobody" : named(lease.client),
+    holder: lease === null ? "none" : lease.client,
   });
+}
+
+function leaseParts(lease: Lease | null, timed: boolean): Pick<NodeView, "lock"> {
+  if (lease === null) return { lock: { holder: null } };
+  const countdown = { until: lease.expires, span: lease.term };
+  return { lock: { holder: lease.client, token: lease.token, ...(timed && { lease: countdown }) } };
+}
+
+function describeQueue({ waiting }: ServiceContext): string {
+  const [next] = waiting;
+  if (next === undefined) return "no one is waiting";
+  return waiting.length === 1 ? `${next.client} is waiting` : `${waiting.length} are waiting`;
 }
 
 export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
   body: "server",
+  room: { lock: true },
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -107,27 +114,26 @@ export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
     const { lease, lastToken, waiting, rules } = context;
     const durable = rules[DURABLE_LEASE] !== false;
     return {
-      badge: tokenBadge(lastToken),
-      caption: lease === null ? "free" : `lent to ${lease.client}`,
-      ...(lease && expires(context) ? { ring: "leaseTerm", ringSpan: termOf(context) } : {}),
-      // Who waits, the next first.
+      ...leaseParts(lease, expires(context)),
+      caption: describeQueue(context),
       cells: waiting.map(({ client }) => ({
-        text: named(client).charAt(0),
+        text: client.charAt(0).toUpperCase(),
         settled: true,
-        title: `${named(client)} waits for the lock`,
+        title: `${client} is waiting for the lock`,
       })),
       fields: [
-        ...bookFields(durable, lastToken, lease),
+        ...leaseFields(durable, lastToken, lease),
         ...(durable ? onDisk : inMemory)({
-          lease: lease === null ? "none" : expires(context) ? formatSpan(lease.term) : "no end",
+          lease:
+            lease === null ? "none" : expires(context) ? formatSpan(lease.term) : "never expires",
         }),
-        ...inMemory({ waiting: waiting.map(({ client }) => named(client)).join(", ") || "nobody" }),
+        ...inMemory({ waiting: waiting.map(({ client }) => client).join(", ") || "none" }),
       ],
     };
   },
   down: ({ lastToken = 0, lease = null }) => ({
-    badge: tokenBadge(lastToken),
-    fields: bookFields(true, lastToken, lease),
+    ...leaseParts(lease, false),
+    fields: leaseFields(true, lastToken, lease),
   }),
 });
 
@@ -138,45 +144,67 @@ const storageStyles = {
   serving: { role: "fenced", tone: "follower", shape: "square", ring: "serviceTime" },
 } satisfies Record<string, StateStyle>;
 
-/** A cell each write, in the colour of its token; what went wrong with it stands out. */
-function cellsOf(writes: readonly Taken[]): Cell[] {
-  return writes.map(({ client, token, value, before, newest }) => {
-    const wrong = token < newest || value !== before + 1;
-    return {
-      text: String(value),
-      epoch: token,
+/** Returns whether a write came from an old holder or replaced a value that its client hadn't read. */
+const isWrong = ({ token, newest, value, before }: AcceptedWrite): boolean =>
+  token < newest || value !== before + 1;
+
+/** Shows the count and the latest writes, with wrong writes in red. */
+function contents(value: number, writes: readonly AcceptedWrite[]) {
+  const last = writes.at(-1);
+  return {
+    rows: [{ key: "count", value: String(value), conflict: last !== undefined && isWrong(last) }],
+    tickets: writes.slice(-2).map((write) => ({
+      text: `${write.client} ${write.value}`,
+      severity: isWrong(write) ? ("bad" as const) : ("plain" as const),
+    })),
+    cells: writes.map((write): Cell => ({
+      text: String(write.value),
+      epoch: write.token,
       settled: true,
-      title: wrong
-        ? `${named(client)} wrote ${value} over ${before} with token ${token}; ${newest} had been seen`
-        : `${named(client)} wrote ${value} with token ${token}`,
-      ...(wrong ? { conflict: true } : {}),
-    };
-  });
+      title: `${write.client} wrote ${write.value} over ${write.before} with token ${write.token}`,
+      ...(isWrong(write) && { conflict: true }),
+    })),
+  };
+}
+
+function storageStatus({ writes, rejected }: StorageContext): Partial<NodeView> {
+  if (rejected !== null) return { caption: `rejected #${rejected}`, severity: "good" };
+  const last = writes.at(-1);
+  return last && isWrong(last)
+    ? { caption: `${last.value} overwrote ${last.before}`, severity: "bad" }
+    : {};
 }
 
 function storageFields({ value, newest }: Pick<StorageContext, "value" | "newest">): Field[] {
-  return onDisk({ count: value, "greatest token": newest === 0 ? "none" : newest });
+  return onDisk({ count: value, "highest token": newest === 0 ? "none" : newest });
 }
 
 export const storageRenderer = createRenderer<StorageContext, StorageDisk>({
   body: "database",
+  room: { rows: 2, tickets: true },
   stateStyles: storageStyles,
   logEvents,
   help,
   message,
-  view: ({ rules, value, newest, writes }) => ({
-    ...(rules[FENCING_TOKEN] === false
-      ? { role: "database" }
-      : newest > 0
-        ? { badge: tokenBadge(newest) }
-        : {}),
-    caption: `holds ${value}`,
-    cells: cellsOf(writes),
-    fields: storageFields({ value, newest }),
-  }),
+  view(storage) {
+    const { rules, value, newest, writes } = storage;
+    const fenced = rules[FENCING_TOKEN] !== false;
+    const { rows, ...parts } = contents(value, writes);
+    const fence = {
+      value: String(newest),
+      text: `seen #${newest}`,
+      title: "The highest token so far",
+    };
+    return {
+      ...parts,
+      ...storageStatus(storage),
+      ...(!fenced && { role: "database" }),
+      rows: fenced && newest > 0 ? [...rows, fence] : rows,
+      fields: storageFields(storage),
+    };
+  },
   down: ({ value = 0, newest = 0, writes = [] }) => ({
-    badge: tokenBadge(newest),
-    cells: cellsOf(writes),
+    ...contents(value, writes),
     fields: storageFields({ value, newest }),
   }),
 });
@@ -187,8 +215,7 @@ const holder: StateStyle = {
   role: "holder",
   tone: "leader",
   shape: "rounded",
-  isLeader: true,
-  legend: "believes that it holds the lock",
+  legend: "believes it holds the lock",
 };
 
 const holderStyles = {
@@ -206,12 +233,12 @@ const holderStyles = {
   "holding.writing": holder,
 } satisfies Record<string, StateStyle>;
 
-/** A holder’s ring is what it believes to be left of its lease, for as long as it looks at the clock. */
-function leaseRing(stateName: string, holder: HolderContext): Partial<NodeView> {
-  const { token, until } = holder;
-  if (token === null || until === null) return {};
-  if (stateName === "holding.sending" || stateName === "holding.writing") return {};
-  return { ring: "leaseOver", ringSpan: termOf(holder) };
+/** Draws a padlock beside a client that believes it holds the lock, with the lease as its own clock measures it. */
+function heldLock(context: HolderContext): Partial<NodeView> {
+  const { id, token, until } = context;
+  if (token === null) return {};
+  const lease = until === null ? {} : { lease: { until, span: termOf(context) } };
+  return { lock: { holder: id, label: "“Mine”", token, ...lease } };
 }
 
 function describeActivity(stateName: string, { read, last }: HolderContext): string {
@@ -219,23 +246,24 @@ function describeActivity(stateName: string, { read, last }: HolderContext): str
     case "waiting":
       return "wants the lock";
     case "holding.reading":
-      return "reads";
+      return "reading";
     case "holding.working":
-      return `has read ${read!}`;
+      return `read ${read!}`;
     case "holding.sending":
-      return `has checked, will write ${read! + 1}`;
+      return `about to write ${read! + 1}`;
     case "holding.writing":
-      return `writes ${read! + 1}`;
+      return `writing ${read! + 1}`;
     default:
       if (last === null) return "";
-      return last === "ok" ? "done" : last === "fail" ? "failed" : "does not know";
+      return last === "ok" ? "done" : last === "fail" ? "not saved" : "gave up";
   }
 }
 
 const turnField = (op: number): Field[] => onDisk({ turn: op });
 
 export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, "op">>({
-  body: "server",
+  body: "user",
+  room: { lock: true, status: 1 },
   stateStyles: holderStyles,
   logEvents,
   help,
@@ -243,18 +271,19 @@ export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, 
   view(context, stateName) {
     const { token, until, read, op } = context;
     return {
-      ...(token === null ? {} : { badge: tokenBadge(token) }),
       ...(op === 0 && stateName === "idle"
         ? {}
         : { caption: describeActivity(stateName, context) }),
-      ...leaseRing(stateName, context),
+      ...heldLock(context),
+      ...(stateName === "idle" &&
+        context.last !== null &&
+        context.last !== "ok" && { severity: "warning" }),
       fields: [
         ...turnField(op),
         ...inMemory({
           token: token ?? "none",
-          "believes until":
-            token === null ? "not at all" : until === null ? "for ever" : formatSpan(until),
-          "has read": read ?? "nothing",
+          "lease ends": token === null ? "no lease" : until === null ? "never" : formatSpan(until),
+          "value read": read ?? "nothing",
         }),
       ],
     };
