@@ -12,7 +12,7 @@ test("two leaders across one cut link are a violation that wasn't guaranteed", (
   expect(result.expert).toMatch(/Leaders: n5, n6.*the link from n5 to n6 is cut/);
 });
 
-test("the check names a fault at once, and resumes after the repair", () => {
+test("the check names a fault immediately, and resumes after the repair", () => {
   expect(leadership("at 3s loss all 1%", 4).verdict).toBe("not-checked");
   expect(leadership("at 3s cut n5-n6; at 20s heal", 25).verdict).toBe("holds");
 });

@@ -5,7 +5,7 @@ import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-/** The promises that a ring breaks within three minutes. */
+/** Returns the invariants that a ring violates within three minutes. */
 function broken(lines: string): string[] {
   const text = `scenario leader-election; set algorithm ring; ${lines}`.replaceAll("; ", "\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
@@ -23,10 +23,10 @@ test.each([
   "at 1.01s delay m1 30s",
   "order all any; at 1.01s delay m3 30s",
   "slow n3 20s; at 5s slow n3 0ms",
-])("a late message breaks no promise: %s", (lines) => {
+])("a late message violates no invariant: %s", (lines) => {
   expect(broken(lines)).toEqual([]);
 });
 
-test("a ring that ends without one leader is accused", () => {
+test("a ring that ends without one leader violates one-leader", () => {
   expect(broken("rule swallow-smaller off")).toContain("one-leader");
 });

@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends need a captain, and they want the tallest one who’s awake. The bigger a friend’s number, the taller that friend is.",
+    five: "Some animal friends need a captain, and they want the tallest one who’s awake. Can they all agree on who that is?",
     student:
       "The nodes want the one with the highest ID as their [leader](term:leader). The bully algorithm contacts every higher node directly, while the ring algorithm passes candidates around a circle.",
   },

@@ -1,4 +1,4 @@
-/** Elections as they run here, counted against the formulas. */
+/** Compares the simulated message counts with the published formulas. */
 import { expect, test } from "vitest";
 import { MINUTE, SECOND, type Micros } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
@@ -48,7 +48,7 @@ test("in the worst order they need 5,050, in the best 199", () => {
   expect(ringBest(100)).toBe(199);
 });
 
-test("if one node calls, they need about 150", () => {
+test("with one initiator, they need about 150", () => {
   const counts = SEEDS.map((seed) =>
     metricValueOf(
       played([...HUNDRED, "at 10ms hold timers", "at 20ms fire n50 call"], 8 * SECOND, seed),
@@ -58,7 +58,15 @@ test("if one node calls, they need about 150", () => {
   expect(Math.abs(mean(counts) - 150)).toBeLessThan(10);
 });
 
-test("ten bullies of which the strongest is down need 89 when the weakest notices", () => {
+test("one initiator needs at most 2n - 1 messages before the announcement, so 3n - 1 in all", () => {
+  const counts = [1, 2, 3, 4, 5, 6].map((n) => {
+    const lines = ["set algorithm ring", "at 10ms hold timers", `at 20ms fire n${n} call`];
+    return played(lines, 5 * SECOND).world.counters.sent;
+  });
+  expect([Math.min(...counts), Math.max(...counts), counts[3]]).toEqual([12, 17, 17]);
+});
+
+test("ten bully nodes need 89 messages when the lowest notices that the highest is down", () => {
   const run = played(
     ["set nodes 10", "at 1.5s crash n10", "at 2s fire n1 leaderTimeout"],
     3.5 * SECOND,
@@ -67,7 +75,7 @@ test("ten bullies of which the strongest is down need 89 when the weakest notice
   expect(bullyWorst(10)).toBe(89);
 });
 
-test("a strongest node that restarts each minute deposes a healthy leader each minute", () => {
+test("a highest node that restarts each minute deposes a healthy leader each minute", () => {
   const lines = Array.from({ length: 60 }, (_, i) => [
     `at ${60 * i + 10}s crash n6`,
     `at ${60 * i + 30}s restart n6`,
@@ -75,7 +83,7 @@ test("a strongest node that restarts each minute deposes a healthy leader each m
   expect(metricValueOf(played(lines.flat(), 60 * MINUTE), "deposed")).toBe(60);
 });
 
-test("bullies that call again during an election do not restart the count", () => {
+test("a repeated candidacy during a bully election doesn't restart the count", () => {
   const run = played([], 0.9 * SECOND);
   expect(metricValueOf(run, "messages")).toBe(run.world.counters.sent);
 });

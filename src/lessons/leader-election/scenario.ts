@@ -1,4 +1,4 @@
-/** Two ways to elect a leader: the bully, in which everybody may ask everybody, and the ring, in which each asks the next one. */
+/** Two ways to elect a leader: the bully algorithm on a full mesh, and the ring algorithm. */
 import {
   drawAgain,
   circleLayout,
@@ -14,16 +14,16 @@ import {
 } from "#sdk";
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/election.ts";
-import { cost, sent, takeovers } from "../../protocols/leader-election/metrics.ts";
-import { oneLeader, strongestWins } from "../../protocols/leader-election/invariants.ts";
+import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
+import { cost, leaders, sent, takeovers } from "../../protocols/leader-election/metrics.ts";
+import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
 import { legend, renderer } from "../../protocols/leader-election/view.ts";
 import { presets } from "./text.ts";
 import { parameters, rules } from "../../protocols/leader-election/text.ts";
 import { lab } from "./lab.ts";
 
-/** The nodes as they sit on the ring, each beside the one that it sends to. */
+/** Returns the node IDs in ring order. */
 function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
   const left = Array.from({ length: count }, (_, i) => `n${i + 1}`);
   if (order === "rising") return left;
@@ -35,11 +35,14 @@ function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
   });
 }
 
+/** The child's names for six nodes, from shortest to tallest. */
+const ANIMALS = { n1: "Ant", n2: "Frog", n3: "Cat", n4: "Pig", n5: "Cow", n6: "Camel" };
+
 function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
   const count = numberOf(nodes);
   const isRing = algorithm === "ring";
   const ids = seatsOf(count, isRing ? seats! : "rising", seed);
-  // A round of a hundred hops should not take longer than one can watch.
+  // Large rings get faster links, so that one lap is short enough to watch.
   const [low, high] = count > 10 ? [16, 24] : [80, 120];
   const latency = { type: "uniform", low: low! * MILLISECOND, high: high! * MILLISECOND } as const;
   const config: ElectionConfig = { timeout: 4 * count * latency.high };
@@ -49,9 +52,17 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
     nodes: ids.map((id) => ({ id, kind: ELECTOR, behavior: isRing ? ring : bully, config })),
     links: (from: NodeSpec, to: NodeSpec) => {
       if (!isRing) return { latency };
-      // A late candidacy of a weaker node would call for another election.
+      // Links are FIFO, because a late message with a lower ID would start another election.
       return isNext(from, to) ? { latency, order: "fifo" as const } : null;
     },
+    names: Object.fromEntries(ids.map((id) => [id, id.replace("n", "P")])),
+    childNames: {
+      ...(count === 6 && ANIMALS),
+      leader: "captain",
+      Leader: "Captain",
+      "Split brain": "Two captains!",
+    },
+    portrait: circleLayout(ids, { y: 0.5, rx: 0.4, ry: 0.4 }),
     layout: circleLayout(ids, { y: 0.48, rx: 0.36, ry: 0.36 }),
   };
 }
@@ -72,8 +83,8 @@ export const scenario = lesson({
       ? `${nodes} bullies start with too many messages to watch; choose at most ${MAX_BULLIES} nodes, or the ring`
       : null,
   rules,
-  monitors: [strongestWins, oneLeader],
-  metrics: [cost, sent, takeovers],
+  monitors: [highestWins, oneLeader],
+  metrics: [cost, sent, takeovers, leaders],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

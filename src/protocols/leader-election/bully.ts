@@ -1,111 +1,92 @@
 /**
- * The bully (Garcia-Molina 1982). A node that misses the leader asks all stronger nodes. If one of them answers, it takes over and does the
- * same; if none does, the asker leads. So the strongest node that runs always wins, also against a healthy leader.
+ * The bully algorithm (Garcia-Molina 1982). A node that stops hearing from the leader contacts every node with a higher
+ * ID. Any node that answers takes over the election, and a candidate that gets no answer becomes the leader. The highest
+ * running node always wins, even against a healthy leader.
  *
- * These are the three messages of the textbooks. In the paper a winner also halts the weaker nodes and gives them their work anew.
+ * This is the textbook variant with three messages. In the paper, the winner also halts the lower nodes and reassigns
+ * their work.
  */
-import { between, listProtocol, MILLISECOND, SECOND, type Received } from "#sdk";
-import {
-  electorOf,
-  OK_SILENCES,
-  strengthOf,
-  type Coordinator,
-  type Elector,
-  type ElectionMessage,
-} from "./election.ts";
+import { between, MILLISECOND, protocol, ruleOn, SECOND, type Received } from "#sdk";
+import type { Coordinator, ElectionMessage, Ok } from "./messages.ts";
+import { initialContext, OK_SILENCES, rankOf, type Elector } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
-const stronger = ({ id, seats }: Elector) =>
-  seats.filter((other) => strengthOf(other) > strengthOf(id));
-const weaker = ({ id, seats }: Elector) =>
-  seats.filter((other) => strengthOf(other) < strengthOf(id));
+const higher = ({ id, seats }: Elector) => seats.filter((other) => rankOf(other) > rankOf(id));
+const lower = ({ id, seats }: Elector) => seats.filter((other) => rankOf(other) < rankOf(id));
 
-const { machine, assign, broadcast, reply, log, restart } = listProtocol<
-  Elector,
-  typeof logEvents,
-  ElectionMessage
->()({
+const { machine, action } = protocol<ElectionMessage, typeof logEvents, Elector>()({
+  initialContext,
   guards: {
-    "nobody is stronger": (node) => stronger(node).length === 0,
-    "OK silences": ({ rules }) => rules[OK_SILENCES] !== false,
+    "has the highest ID": (elector) => higher(elector).length === 0,
+    "yields to OK": (elector) => ruleOn(elector, OK_SILENCES),
   },
   delays: {
     heartbeat: () => SECOND,
     leaderTimeout: (_, random) => between(random, 2.5 * SECOND, 3.5 * SECOND),
-    // Longer than a question and its answer take together.
+    // This timeout must be longer than a round trip.
     answerTimeout: () => 400 * MILLISECOND,
     coordinatorTimeout: () => 1.5 * SECOND,
   },
 });
 
-type Led = Pick<Coordinator, "leader">;
-const learn = [
-  log("followed", (node, { leader }: Led) => (leader === node.leader ? null : { leader })),
-  assign((_, { leader }: Led) => ({ leader })),
-];
-const led = { target: "#bully.follower", actions: learn };
-const deposed = {
-  target: "#bully.follower",
-  actions: [log("deposed", (_, { leader: by }: Led) => ({ by })), ...learn],
-};
-const ok = reply(() => ({ type: "OK" }));
+type Announcement = Pick<Coordinator, "leader">;
+
+const follow = action((node, { leader }: Announcement) => {
+  if (leader !== node.context.leader) node.log("followed", { leader });
+  node.assign({ leader });
+});
+
+const logDeposed = action((node, { leader }: Announcement) => node.log("deposed", { by: leader }));
+
+const logYield = action((node, { from }: Received<Ok>) => node.log("silenced", { by: from }));
+
+const replyOk = action((node) => node.reply({ type: "OK" }));
+
+const replyAsLeader = action((node) =>
+  node.reply({ type: "Coordinator", leader: node.context.id }),
+);
+
+const startElection = action((node) => {
+  node.assign({ leader: null });
+  node.log("called", {});
+  node.send(higher(node.context), { type: "Election", candidate: node.context.id });
+});
+
+const announceWin = action((node) => {
+  const { id } = node.context;
+  node.assign({ leader: id });
+  node.log("won", {});
+  node.send(lower(node.context), { type: "Coordinator", leader: id });
+});
+
+const sendHeartbeat = action((node) => {
+  node.send(lower(node.context), { type: "Alive", leader: node.context.id });
+  node.restartTimer("heartbeat");
+});
+
+const acceptLeader = { target: "#bully.follower", actions: follow };
+const stepDown = { target: "#bully.follower", actions: [logDeposed, follow] };
 
 export const bully = machine({
   id: "bully",
-  context: ({ input }) => ({ ...electorOf(input) }),
   initial: "candidate",
-  on: { Coordinator: led, Alive: led, Election: { actions: ok } },
+  on: { Coordinator: acceptLeader, Alive: acceptLeader, Election: { actions: replyOk } },
   states: {
     follower: {
       after: { leaderTimeout: "candidate" },
-      on: { Election: { target: "candidate", actions: ok } },
+      on: { Election: { target: "candidate", actions: replyOk } },
     },
     candidate: {
-      entry: [
-        assign(() => ({ leader: null })),
-        log("called", () => ({})),
-        broadcast((node) => ({
-          to: stronger(node),
-          message: { type: "Election", candidate: node.id },
-        })),
-      ],
-      always: { guard: "nobody is stronger", target: "leader" },
+      entry: startElection,
+      always: { guard: "has the highest ID", target: "leader" },
       after: { answerTimeout: "leader" },
-      on: {
-        OK: {
-          guard: "OK silences",
-          target: "silenced",
-          actions: log("silenced", (_, { from }: Received<ElectionMessage>) => ({ by: from })),
-        },
-      },
+      on: { OK: { guard: "yields to OK", target: "silenced", actions: logYield } },
     },
     silenced: { after: { coordinatorTimeout: "candidate" } },
     leader: {
-      entry: [
-        assign(({ id }) => ({ leader: id })),
-        log("won", () => ({})),
-        broadcast((node) => ({
-          to: weaker(node),
-          message: { type: "Coordinator", leader: node.id },
-        })),
-      ],
-      after: {
-        heartbeat: {
-          actions: [
-            broadcast((node) => ({
-              to: weaker(node),
-              message: { type: "Alive", leader: node.id },
-            })),
-            restart("heartbeat"),
-          ],
-        },
-      },
-      on: {
-        // A node that asks learns at once who leads.
-        Election: { actions: reply(({ id }) => ({ type: "Coordinator", leader: id })) },
-        Coordinator: deposed,
-        Alive: deposed,
-      },
+      entry: announceWin,
+      after: { heartbeat: { actions: sendHeartbeat } },
+      on: { Election: { actions: replyAsLeader }, Coordinator: stepDown, Alive: stepDown },
     },
   },
 });

@@ -1,4 +1,4 @@
-/** What an election promises, judged by what nodes announce. Both papers assume that messages arrive, and in time. */
+/** The safety and liveness properties of an election. Both papers assume that every message arrives on time. */
 import {
   firstEventId,
   defineChecks,
@@ -21,18 +21,18 @@ import {
   type CheckResult,
   type EventId,
 } from "#sdk";
-import { ELECTOR, strengthOf, type ElectionConfig, type Elector } from "./election.ts";
+import { ELECTOR, rankOf, type ElectionConfig, type Elector } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 const { getContext } = nodeSelectors<Elector>(ELECTOR);
 
-// ── The strongest wins ────────────────────────────────────────────────────────────────────────────────────────
+// ── The highest ID wins ───────────────────────────────────────────────────────────────────────────────────────
 
 interface Contest {
-  /** When each node has called its last election. */
+  /** When each node started its latest election. */
   readonly called: Readonly<Record<NodeId, Micros>>;
-  /** When something last happened to a node, or to a message between two. */
+  /** The time of the latest fault at each node and between each pair of nodes. */
   readonly disturbed: Readonly<Record<string, Micros>>;
 }
 
@@ -47,16 +47,16 @@ const touch = (
   { node, time }: { readonly node: NodeId; readonly time: Micros },
 ) => disturb(contest, node, time);
 
-/** Whether a message between the two is still on its way. */
+/** Returns whether a message between the two nodes is in flight. */
 const hasMessageInFlight = ({ packets }: World, a: NodeState, b: NodeState): boolean =>
   [...packets.values()].some(
     ({ from, to }) => (from === a.index && to === b.index) || (from === b.index && to === a.index),
   );
 
-export const strongestWins = defineInvariant<Contest>({
+export const highestWins = defineInvariant<Contest>({
   id: "strongest-wins",
-  title: "Nobody wins against a stronger node that it could ask",
-  eli5: "The tallest friend who is awake becomes captain, and no other.",
+  title: "No node wins while a higher node is reachable",
+  eli5: "Only the tallest friend who’s awake becomes captain.",
   source: "Garcia-Molina 1982; Chang & Roberts 1979",
   start: () => ({ called: {}, disturbed: {} }),
   on: {
@@ -75,7 +75,7 @@ export const strongestWins = defineInvariant<Contest>({
         const winner = world.node(node);
         const passedOver = world.nodes.find(
           (other) =>
-            strengthOf(other.spec.id) > strengthOf(node) &&
+            rankOf(other.spec.id) > rankOf(node) &&
             other.status === "up" &&
             [node, other.spec.id, pairKey(node, other.spec.id)].every(
               (where) => (disturbed[where] ?? -1) < since,
@@ -86,7 +86,7 @@ export const strongestWins = defineInvariant<Contest>({
         const { id: other } = passedOver.spec;
         return violated({
           eli5: `${node} calls itself captain, though ${other} is awake and taller.`,
-          expert: `${node} has called an election at ${formatSeconds(since)} and declares itself leader, though ${other} is stronger and could be asked all the time.`,
+          expert: `${node} declares itself the leader, although ${other} has a higher ID and has been reachable since the election started at ${formatSeconds(since)}.`,
           nodes: [node, other],
           events: [id],
         });
@@ -97,7 +97,7 @@ export const strongestWins = defineInvariant<Contest>({
 
 // ── One leader in each connected group ────────────────────────────────────────────────────────────────────────
 
-/** Longer than a message may take for the timeouts to be right. */
+/** The longest message delay that the bully's timeouts allow for. */
 const LATE = 180 * MILLISECOND;
 
 const timeoutIn = ({ nodes }: World): Micros => (nodes[0]!.spec.config as ElectionConfig).timeout;
@@ -151,7 +151,7 @@ function faultIn(world: World, members: readonly NodeState[]): string | null {
 const isLinked = ({ network }: World, a: NodeState, b: NodeState): boolean =>
   network.link(a.index, b.index)?.cut === false || network.link(b.index, a.index)?.cut === false;
 
-/** Whether exactly one leads, and all know it. */
+/** Returns whether the group has exactly one leader and every member knows it. */
 function isLed(group: readonly NodeState[]): boolean {
   const leaders = group.filter(({ stateName }) => stateName === "leader");
   return (
@@ -168,7 +168,7 @@ interface Leadership {
   readonly result: CheckResult;
 }
 
-/** An election that is lost with a crash is held again after the nodes' patience. */
+/** Returns how long a group may take to agree, which includes retrying an election that a crash interrupted. */
 const longestIn = (world: World): Micros => Math.max(10 * SECOND, 3 * timeoutIn(world));
 
 const ELECTING = notChecked("the nodes still have time to agree on a leader");
@@ -187,7 +187,7 @@ function disagreement({ members }: Group, since: Micros, event: EventId) {
 export const oneLeader = defineMonitor<Leadership>({
   id: "one-leader",
   title: "Each connected group gets exactly one leader",
-  eli5: "Friends who can all talk to each other soon have one captain, and not two.",
+  eli5: "Friends who can all talk to each other soon have exactly one captain.",
   source: "Garcia-Molina 1982; Chang & Roberts 1979",
   start: () => ({ unledSince: null, dueSince: null, checked: 0, result: ELECTING }),
   step(state, step, world) {

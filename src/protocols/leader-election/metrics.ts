@@ -1,6 +1,7 @@
-/** What an election costs in messages, beside what the formulas say. */
+/** Counts an election's messages and compares the count with the published formulas. */
 import {
   axis,
+  badAbove,
   defineChecks,
   errorCount,
   measuredSeries,
@@ -19,14 +20,15 @@ import {
   type NodeId,
   type TraceEvent,
 } from "#sdk";
-import { OK_SILENCES, SWALLOW_SMALLER, type ElectionMessage } from "./election.ts";
+import type { ElectionMessage } from "./messages.ts";
+import { OK_SILENCES, SWALLOW_SMALLER } from "./state.ts";
 import { isRing, maxDelayIn } from "./invariants.ts";
 import type { logEvents } from "./text.ts";
 
 interface Count {
-  /** Of the latest election: on the ring without the round that tells the result, as the formulas have it. */
+  /** The messages of the latest election. Like the formulas, the ring's count omits the announcement lap. */
   readonly messages: number;
-  /** No node or message takes part in it any more. The next call begins another. */
+  /** Whether the election has finished, so that the next candidate starts a new count. */
   readonly over: boolean;
   readonly deposed: number;
   readonly restarts: number;
@@ -34,17 +36,19 @@ interface Count {
   readonly fault: string | null;
 }
 
-/** n·Hₙ: all call at once, in random order (Chang & Roberts 1979). */
+/** The ring's average cost, n·Hₙ, when all nodes start together in random order (Chang & Roberts 1979). */
 export function ringMean(n: number): number {
   let sum = 0;
   for (let k = 1; k <= n; k++) sum += 1 / k;
   return n * sum;
 }
-/** All call at once, and each is stronger than the next on the way. */
+/** The ring's cost when all nodes start together and the IDs descend. */
 export const ringWorst = (n: number): number => (n * (n + 1)) / 2;
-/** All call at once, and each is weaker than the next. */
+/** The ring's cost when all nodes start together and the IDs ascend. */
 export const ringBest = (n: number): number => 2 * n - 1;
-/** The strongest node is down, and the weakest notices: each of the others calls once. */
+/**
+ * The bully's worst case: the highest node has crashed, the lowest notices, and every other node starts one election.
+ */
 export const bullyWorst = (n: number): number => (n - 1) ** 2 + n - 2;
 
 const isOver = ({ nodes, packets }: World): boolean =>
@@ -54,22 +58,22 @@ const isOver = ({ nodes, packets }: World): boolean =>
   ) && [...packets.values()].every(({ message }) => message.type === "Alive");
 const countMessage = (count: Count): Count => ({ ...count, messages: count.messages + 1 });
 
-/** The ring's formulas assume that there are no faults. The bully's assumes that only the strongest node is down. */
+/** The ring's formulas assume that there are no faults. The bully's assumes that only the highest node is down. */
 function formulaFault(world: World): string | null {
   const limits = { maxDelay: maxDelayIn(world), maxDuplication: 0 };
   const rule = isRing(world) ? SWALLOW_SMALLER : OK_SILENCES;
   if (!ruleOn(world.settings, rule)) return `the rule ${rule} is off`;
   if (isRing(world)) return anyFault(world, limits);
   const ids = world.nodes.map(({ spec }) => spec.id);
-  const strongest = ids.pop()!;
-  return world.node(strongest).status === "crashed"
+  const highest = ids.pop()!;
+  return world.node(highest).status === "crashed"
     ? groupFault(world, ids, limits)
-    : `${strongest} isn’t down`;
+    : `${highest} isn’t down`;
 }
 
 /** Starts counting an election that `caller` starts, after the one in which all nodes took part at startup. */
 function nextElection(count: Count, caller: NodeId, world: World): Count {
-  const expected = isRing(world) ? "all nodes at once" : "n1";
+  const expected = isRing(world) ? "all nodes together" : "n1";
   const start = caller === expected ? null : `${caller} started this election, not ${expected}`;
   return { ...count, messages: 0, over: false, fault: formulaFault(world) ?? start };
 }
@@ -84,7 +88,7 @@ const isNoticing = (event: TraceEvent): boolean =>
 const SIZES = [2, 5, 10, 20, 40, 60, 80, 100];
 const curve = (f: (n: number) => number) => SIZES.map((n) => [n, Math.round(f(n))] as const);
 
-/** The same count, as a meter that shows this of it. */
+/** Creates a metric that keeps a `Count` and displays it in the given way. */
 const counting = (
   own: Pick<VisualMetric<Count>, "id" | "read" | "plots" | "figure">,
 ): VisualMetric<Count> =>
@@ -95,7 +99,7 @@ const counting = (
       over: false,
       deposed: 0,
       restarts: 0,
-      fault: isRing(world) ? formulaFault(world) : "all nodes started this election at once",
+      fault: isRing(world) ? formulaFault(world) : "all nodes started this election together",
     }),
     on: {
       restart: (count) => ({ ...count, restarts: count.restarts + 1 }),
@@ -119,7 +123,7 @@ const counting = (
     },
   });
 
-/** The first row stands out. */
+/** Creates a table of numbers with its first row highlighted. */
 const table = (title: string, rows: Readonly<Record<string, number>>, note?: string): Figure => ({
   type: "table",
   title,
@@ -130,7 +134,7 @@ const table = (title: string, rows: Readonly<Record<string, number>>, note?: str
   })),
 });
 
-/** Without the formulas, which would give away the answer to a question. */
+/** Shows the count without the formulas, which would give away the answer to a question. */
 export const sent = counting({
   id: "sent",
   read: () => [],
@@ -193,7 +197,36 @@ export const cost = counting({
             "on average": Math.round(ringMean(n)),
             "worst order": ringWorst(n),
           }
-        : { computed: bullyWorst(n) }),
+        : { "by the formula": bullyWorst(n) }),
     });
   },
 });
+
+const leadersIn = ({ nodes }: World): NodeId[] =>
+  nodes
+    .filter(({ status, stateName }) => status !== "crashed" && stateName === "leader")
+    .map(({ spec }) => spec.id);
+
+/** Lists the nodes that act as the leader, in red if there is more than one. */
+export const leaders: VisualMetric<null> = {
+  id: "leaders",
+  start: () => null,
+  observe: () => null,
+  read: (_, world) => [
+    metricValue("leaders", "leaders", leadersIn(world).length, { ...badAbove(1), kind: "current" }),
+  ],
+  figure(_, world) {
+    const ids = leadersIn(world);
+    const split = ids.length > 1;
+    return {
+      type: "table",
+      title: split ? "Split brain" : "Leader",
+      rows: [
+        {
+          label: "In charge",
+          cells: ids.map((text) => ({ text, tone: split ? "traitor" : "leader" })),
+        },
+      ],
+    };
+  },
+};

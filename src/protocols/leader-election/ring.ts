@@ -1,29 +1,24 @@
 /**
- * The ring (Chang and Roberts 1979). Each node can talk to the next one only. A candidacy travels round; a stronger node takes it off
- * the ring and sends its own instead. A node leads when its own candidacy comes back, and announces that in a second round.
+ * The ring algorithm (Chang and Roberts 1979). Each node sends only to the next one. It forwards higher IDs and replaces
+ * lower IDs with its own. A node whose own ID comes back is the leader, and it announces that in a second lap.
  *
- * The paper assumes that nobody crashes. Here a node that hears no result calls again, so that the ring recovers once it is whole.
+ * The paper assumes that no node crashes. Here a node that gets no result starts another election, so the ring recovers
+ * once it's repaired.
  */
-import { listProtocol, SECOND } from "#sdk";
-import {
-  electorOf,
-  strengthOf,
-  SWALLOW_SMALLER,
-  type Coordinator,
-  type Election,
-  type Elector,
-  type ElectionMessage,
-} from "./election.ts";
+import { protocol, ruleOn, SECOND } from "#sdk";
+import type { Coordinator, Election, ElectionMessage } from "./messages.ts";
+import { initialContext, rankOf, SWALLOW_SMALLER, type Elector } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 const next = ({ id, seats }: Elector) => seats[(seats.indexOf(id) + 1) % seats.length]!;
 
-const { machine, assign, send, log } = listProtocol<Elector, typeof logEvents, ElectionMessage>()({
+const { machine, action } = protocol<ElectionMessage, typeof logEvents, Elector>()({
+  initialContext,
   guards: {
-    "it is my own": ({ id }, { candidate }: Election) => candidate === id,
-    "is smaller": ({ id, rules }, { candidate }: Election) =>
-      rules[SWALLOW_SMALLER] !== false && strengthOf(candidate) < strengthOf(id),
-    "I have won": ({ id }, { leader }: Coordinator) => leader === id,
+    "own ID": ({ id }, { candidate }: Election) => candidate === id,
+    "lower ID": (elector, { candidate }: Election) =>
+      ruleOn(elector, SWALLOW_SMALLER) && rankOf(candidate) < rankOf(elector.id),
+    "own announcement": ({ id }, { leader }: Coordinator) => leader === id,
   },
   delays: {
     call: () => SECOND,
@@ -31,52 +26,58 @@ const { machine, assign, send, log } = listProtocol<Elector, typeof logEvents, E
   },
 });
 
-const startElection = [
-  log("called", () => ({})),
-  send((node) => ({ to: next(node), message: { type: "Election", candidate: node.id } })),
-];
-const swallow = log("swallowed", (_, { candidate }: Election) => ({ candidate }));
-const pass = send((node, { candidate }: Election) => ({
-  to: next(node),
-  message: { type: "Election", candidate },
-}));
+const startElection = action((node) => {
+  node.log("called", {});
+  node.send(next(node.context), { type: "Election", candidate: node.context.id });
+});
 
-/** For a node that has not taken part in this election yet. */
+const discard = action((node, { candidate }: Election) => node.log("swallowed", { candidate }));
+
+const forward = action((node, { candidate }: Election) => {
+  node.send(next(node.context), { type: "Election", candidate });
+});
+
+const follow = action((node, { leader }: Coordinator) => {
+  node.log("followed", { leader });
+  node.assign({ leader });
+  node.send(next(node.context), { type: "Coordinator", leader });
+});
+
+const announceWin = action((node) => {
+  const { id } = node.context;
+  node.assign({ leader: id });
+  node.log("won", {});
+  node.send(next(node.context), { type: "Coordinator", leader: id });
+});
+
+/** The transitions of a node that hasn't joined this election yet. */
 const fresh = [
-  { guard: "it is my own", target: "leader" },
-  { guard: "is smaller", target: "candidate", actions: [swallow, ...startElection] },
-  { target: "relaying", actions: pass },
+  { guard: "own ID", target: "leader" },
+  { guard: "lower ID", target: "candidate", actions: [discard, startElection] },
+  { target: "relaying", actions: forward },
 ] as const;
 
-/** A node that has sent a candidacy, its own or a stronger one, need not answer a weaker one with its own. */
+/** A node that has already sent an ID discards lower IDs without sending its own. */
 const participant = {
   after: { patience: { target: "candidate", reenter: true, actions: startElection } },
   on: {
     Election: [
-      { guard: "it is my own", target: "leader" },
-      { guard: "is smaller", actions: swallow },
-      { actions: pass },
+      { guard: "own ID", target: "leader" },
+      { guard: "lower ID", actions: discard },
+      { actions: forward },
     ],
   },
 } as const;
 
 export const ring = machine({
   id: "ring",
-  context: ({ input }) => ({ ...electorOf(input) }),
   initial: "starting",
   on: {
     Coordinator: [
-      { guard: "I have won" },
+      { guard: "own announcement" },
       {
         target: ".follower",
-        actions: [
-          log("followed", (_, { leader }: Coordinator) => ({ leader })),
-          assign((_, { leader }: Coordinator) => ({ leader })),
-          send((node, { leader }: Coordinator) => ({
-            to: next(node),
-            message: { type: "Coordinator", leader },
-          })),
-        ],
+        actions: follow,
       },
     ],
   },
@@ -89,11 +90,7 @@ export const ring = machine({
     candidate: participant,
     relaying: participant,
     leader: {
-      entry: [
-        assign(({ id }) => ({ leader: id })),
-        log("won", () => ({})),
-        send((node) => ({ to: next(node), message: { type: "Coordinator", leader: node.id } })),
-      ],
+      entry: announceWin,
       on: { Election: fresh },
     },
   },

@@ -1,89 +1,85 @@
 /** The text that this protocol shows to learners. */
 import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
-import { OK_SILENCES, SWALLOW_SMALLER } from "./election.ts";
+import { OK_SILENCES, SWALLOW_SMALLER } from "./state.ts";
 
-// What nodes tell of themselves. For a child, they are friends who choose a captain: the tallest one.
+// In the child's story, animals choose the tallest one as their captain.
 
 const BULLY = "Garcia-Molina 1982";
 const RING = "Chang & Roberts 1979";
 
 export const logEvents = {
   called: (node) => ({
-    eli5: `${node} asks: “Who is our captain?”`,
-    expert: `${node} calls an election.`,
+    eli5: `${node} asks, “Who’s our captain?”`,
+    expert: `${node} starts an election.`,
     source: `${BULLY}; ${RING}`,
   }),
   silenced: (node, { by }: { readonly by: NodeId }) => ({
-    eli5: `${by} is taller and says: “I will see to it.” So ${node} keeps quiet.`,
-    expert: `${node} has an OK from ${by}, which is stronger. It gives up and waits for the result.`,
+    eli5: `${by} is taller and says, “I’ll take it from here.” So ${node} waits.`,
+    expert: `${node} gets an OK from ${by}, which has a higher ID, and waits for the result.`,
     source: BULLY,
   }),
   swallowed: (node, { candidate }: { readonly candidate: NodeId }) => ({
-    eli5: `${node} is taller than ${candidate} and throws its card away.`,
-    expert: `${node} discards the candidacy of ${candidate}, which is weaker.`,
+    eli5: `${node} is taller than ${candidate} and throws that card away.`,
+    expert: `${node} discards the message for ${candidate}, which has a lower ID.`,
     source: RING,
   }),
   won: (node) => ({
-    eli5: `${node} says: “I am the captain!”`,
-    expert: `${node} becomes leader and announces it.`,
+    eli5: `${node} says, “I’m the captain!”`,
+    expert: `${node} becomes the leader and announces it.`,
     source: `${BULLY}; ${RING}`,
     weight: "turn",
   }),
   followed: (node, { leader }: { readonly leader: NodeId }) => ({
-    eli5: `${node} hears that ${leader} is captain.`,
-    expert: `${node} accepts ${leader} as leader.`,
+    eli5: `${node} hears that ${leader} is the captain.`,
+    expert: `${node} accepts ${leader} as the leader.`,
     weight: "detail",
   }),
   deposed: (node, { by }: { readonly by: NodeId }) => ({
-    eli5: `${node} was a good captain, but ${by} is taller. So ${node} is captain no more.`,
-    expert: `${by} deposes ${node}, which was leading and healthy.`,
+    eli5: `${by} is taller, so ${node} has to stop being captain.`,
+    expert: `${node} was a healthy leader, but it steps down for ${by}.`,
     source: BULLY,
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: OK_SILENCES,
-    label: "OK silences",
-    eli5: "If a taller friend answers, you keep quiet. Without it you call yourself captain all the same.",
+    label: "yield to OK",
+    eli5: "If someone taller answers, you wait. Without this rule, you call yourself captain anyway.",
     expert:
-      "Bully: an OK from a stronger node ends one’s own candidacy. Off: the node ignores it and declares itself leader when its timeout ends.",
+      "In the bully algorithm, a candidate gives up when a higher node replies OK. Without this rule, it declares itself the leader when its timeout expires.",
     source: "Garcia-Molina 1982",
     realWorld:
-      "VRRP keeps it: a router that hears of a higher priority stays a backup. If these messages do not get through, the backup becomes a second master.",
+      "In VRRP, a router that hears from a higher-priority router stays a backup. If those messages don’t get through, it becomes a second master.",
   },
   {
     id: SWALLOW_SMALLER,
-    label: "swallow smaller",
-    eli5: "A tall friend throws the cards of shorter ones away. Without it every card comes back, and everybody is captain.",
+    label: "discard lower IDs",
+    eli5: "You throw away a shorter friend’s card. Without this rule, every card comes back, and everyone is captain.",
     expert:
-      "Ring: a node takes weaker candidates off the ring. Off: every candidacy comes back to its sender, and each declares itself leader.",
+      "On the ring, a node discards candidates with lower IDs. Without this rule, every message returns to its sender, and every candidate declares itself the leader.",
     source: "Chang & Roberts 1979",
     realWorld:
-      "Token Ring keeps it: where several adapters claim to be the active monitor, one with a higher address puts its own in place of a lower one that comes by (IEEE 802.5, monitor contention).",
+      "When several Token Ring adapters compete to be the active monitor, each one replaces a lower address with its own (IEEE 802.5, monitor contention).",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "algorithm",
     label: "Algorithm",
-    help: "Whom a node asks: all that are stronger, or only the next one on the ring.",
+    help: "Whether a candidate contacts every higher node or only the next node on a ring.",
     values: [
-      { value: "bully", label: "Bully", help: "Everybody may ask everybody." },
-      { value: "ring", label: "Ring", help: "Each node sends to the next one only." },
+      { value: "bully", label: "Bully", help: "Any node can contact any other." },
+      { value: "ring", label: "Ring", help: "Each node sends only to the next one." },
     ],
     atStart: true,
   },
   {
     id: "nodes",
     label: "Nodes",
-    help: "How many nodes there are. The higher its number, the stronger a node.",
+    help: "The number of nodes. The one with the highest ID should win.",
     values: ["6", "10", "100"].map((value) => ({ value, label: value })),
     range: integerRange(2, 100),
     atStart: true,
@@ -91,11 +87,19 @@ export const parameters: readonly Parameter[] = [
   {
     id: "seats",
     label: "Ring order",
-    help: "In which order the nodes sit on the ring. The bully does not care.",
+    help: "The order of the IDs around the ring. It doesn’t affect the bully algorithm.",
     values: [
-      { value: "mixed", label: "Random", help: "The seed deals the seats." },
-      { value: "falling", label: "Descending", help: "Each is stronger than the next: the worst." },
-      { value: "rising", label: "Ascending", help: "Each is weaker than the next: the best." },
+      { value: "mixed", label: "Random", help: "The seed determines the order." },
+      {
+        value: "falling",
+        label: "Descending",
+        help: "Each ID is higher than the next, which is the worst case.",
+      },
+      {
+        value: "rising",
+        label: "Ascending",
+        help: "Each ID is lower than the next, which is the best case.",
+      },
     ],
     atStart: true,
   },

@@ -1,21 +1,26 @@
-/** How nodes and their messages show. */
+/** Draws each node with the leader that it follows, and each message in its candidate's color. */
 import {
   inMemory,
   createLegend,
   createMessageRenderer,
   createRenderer,
   type MessageStyles,
+  type NodeId,
   type StateStyle,
 } from "#sdk";
-import type { Elector, ElectionMessage } from "./election.ts";
+import type { ElectionMessage } from "./messages.ts";
+import { rankOf, type Elector } from "./state.ts";
 import { logEvents } from "./text.ts";
+
+/** Returns the value that gives a candidate the same color in messages and in other nodes. */
+const colorOf = (id: NodeId): string => String(rankOf(id));
 
 const candidate: StateStyle = {
   role: "candidate",
   tone: "candidate",
   shape: "dashed",
   ring: "answerTimeout",
-  legend: "takes part in an election",
+  legend: "in an election",
 };
 
 const stateStyles = {
@@ -27,8 +32,8 @@ const stateStyles = {
     legend: "follower",
   },
   candidate,
-  silenced: { ...candidate, role: "waits", ring: "coordinatorTimeout" },
-  relaying: { ...candidate, role: "waits" },
+  silenced: { ...candidate, role: "waiting", ring: "coordinatorTimeout" },
+  relaying: { ...candidate, role: "waiting" },
   starting: { role: "starting", tone: "plain", shape: "circle" },
   leader: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
 } satisfies Record<string, StateStyle>;
@@ -38,14 +43,16 @@ const messages: MessageStyles<ElectionMessage> = {
     glyph: "triangle",
     tone: "candidate",
     label: ({ candidate }) => `election ${candidate}`,
+    varies: ({ candidate }) => ({ value: colorOf(candidate) }),
     legend: "election, with its candidate",
   },
-  OK: { glyph: "circle", tone: "follower", label: "OK", legend: "OK: I am stronger" },
+  OK: { glyph: "circle", tone: "follower", label: "OK", legend: "OK, from a higher ID" },
   Coordinator: {
     glyph: "star",
     tone: "leader",
     label: ({ leader }) => `${leader} leads`,
-    legend: "tells who leads",
+    varies: ({ leader }) => ({ value: colorOf(leader) }),
+    legend: "announces the leader",
   },
   Alive: { glyph: "bar", tone: "leader", label: "alive", legend: "heartbeat" },
 };
@@ -54,12 +61,19 @@ export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Elector>({
   body: "server",
+  room: { rows: 1 },
   stateStyles,
   logEvents,
-  help: { leader: "Whom it takes for the leader. A crash takes that away." },
+  help: { leader: "The leader, as far as this node knows. A crash erases it." },
   message: createMessageRenderer(messages),
-  view: ({ id, leader }) => ({
-    ...(leader !== null && leader !== id && { caption: `follows ${leader}` }),
+  view: ({ leader }, stateName) => ({
+    rows: [
+      leader === null
+        ? { value: "none", text: "no leader", pending: true }
+        : { value: colorOf(leader), text: `${leader} leads` },
+    ],
+    ...(stateName === "candidate" && { caption: "candidate" }),
+    ...((stateName === "silenced" || stateName === "relaying") && { caption: "waiting" }),
     fields: inMemory({ leader: leader ?? "unknown" }),
   }),
 });
