@@ -27,6 +27,8 @@ export const lab: LabGuide = {
         five: "Nobody can knock to say, “I’m asleep.” You have to wait and notice that the knocks are missing.",
         student:
           "A node can’t announce that it’s down. Its peers only notice when their timeouts expire, and they trust it again when its next heartbeat arrives.",
+        expert:
+          "Any finite timeout gives [strong completeness](term:strong-completeness). The worst-case [detection time](term:detection-time) is the timeout plus the delay of the last heartbeat.",
       },
     },
     {
@@ -35,6 +37,8 @@ export const lab: LabGuide = {
         five: "A friend you can’t hear sounds just like a friend who’s asleep. You can guess wrong about someone who’s still knocking.",
         student:
           "A cut link looks exactly like a crash. Each node decides from the heartbeats it receives, so nodes can disagree about who’s alive.",
+        expert:
+          "A detector sees only arrival times, so it can’t distinguish loss or delay from a crash. Without a bound on silences, it can’t guarantee [accuracy](term:detector-accuracy).",
       },
     },
     {
@@ -42,6 +46,8 @@ export const lab: LabGuide = {
         five: "After every knock, you start counting again. The longer you count, the less often you’re wrong, but the later you notice.",
         student:
           "Each heartbeat restarts the timeout for its sender. A healthy node is only suspected if its heartbeats are lost or late for longer than that timeout.",
+        expert:
+          "With n nodes, independent loss p, and a timeout of k missed heartbeats, expect n(n − 1)(1 − p)pᵏ false positives per second.",
       },
     },
   ],

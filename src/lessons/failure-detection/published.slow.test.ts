@@ -1,4 +1,4 @@
-/** False alarms, counted against the formula and against what the lesson says of them. */
+/** Compares the number of false alarms with the formula and with the lesson's text. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { drawAgain, MILLISECOND, SECOND } from "#sdk";
@@ -24,7 +24,7 @@ function played(text: string, seconds: number): Run {
 }
 const countsOf = ({ world }: Run) => (world.metrics[0] as Tally).scores.map(({ count }) => count);
 
-// Up to 400 million heartbeats are too many for the kernel. So these cases draw runs of arrivals and losses, and apply the timeout.
+// The simulator can't deliver 400 million heartbeats, so these cases sample streaks of arrivals and losses directly.
 test.each([
   { nodes: 100, loss: 0.01, missed: 3, seconds: 40_000, every: 102.03, tolerance: 21 },
   { nodes: 100, loss: 0.05, missed: 3, seconds: 2_000, every: 0.850611, tolerance: 0.08 },
@@ -67,7 +67,7 @@ test.each([
   "the curve counts the mistakes that nodes really make with $detector",
   ({ detector, place, count }) => {
     const run = played(prepared("6-uneven").replace("phi-3", detector), 300);
-    // The wait for the very first heartbeat is no gap.
+    // The wait for the very first heartbeat doesn't count as a gap.
     const withdrawn = run
       .events(1, run.trace.last)
       .filter(
@@ -94,7 +94,7 @@ test.each([1, 3, 8, 20] as const)(
   },
 );
 
-test("looking ahead finds exactly the alarms that the nodes then raise", () => {
+test("the forecast predicts exactly the alarms that the nodes then raise", () => {
   const run = played(prepared("3-ten").replace("10%", "40%"), 0.01);
   const due: number[] = [];
   // The timeout ends half a period after the third heartbeat should have arrived.
@@ -104,7 +104,7 @@ test("looking ahead finds exactly the alarms that the nodes then raise", () => {
     .events(1, run.trace.last)
     .filter((event) => event.type === "log" && event.data.name === "suspected")
     .map(({ time }) => time);
-  // The first timeout of all runs from the start, not from a heartbeat.
+  // The first timeout starts at boot instead of at a heartbeat, so leave it out.
   const later = (times: number[]) =>
     times.filter((time) => time > 4 * SECOND && time < run.time).toSorted((a, b) => a - b);
   expect(later(raised).length).toBeGreaterThan(50);
@@ -118,7 +118,7 @@ test("the hundred nodes have 38 false alarms in their first hour", () => {
   expect(hour!.series.map(({ points }) => Math.round(points.at(-1)![1]))).toEqual([38, 35]);
 });
 
-test("a disturbed run has no forecast", () => {
+test("a run with a crash has no forecast", () => {
   expect(forecastOf(played("scenario failure-detection\nloss all 10%\nat 1s crash n1", 2))).toEqual(
     [],
   );

@@ -1,9 +1,9 @@
-/** Nodes that all watch each other by heartbeats. */
+/** A cluster in which every node monitors all the others with heartbeats. */
 import { circleLayout, lesson, MILLISECOND, SECOND, numberOf } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
-import { presets } from "./text.ts";
+import { presets } from "./presets.ts";
 import { forecast } from "../../protocols/failure-detection/forecast.ts";
 import { lab } from "./lab.ts";
 import {
@@ -26,9 +26,29 @@ function inGrid(ids: readonly string[]) {
   );
 }
 
+const FRIENDS = "Amy Bo Cy Di Ed Flo Gus Hal Ivy Jo Kim Lou Max Ned Oz Pam Quy Ray Sam Ty".split(
+  " ",
+);
+
+const CHILD_WORDS = {
+  Timeout: "How long to count",
+  down: "asleep",
+  peers: "friends",
+  running: "awake",
+  paused: "daydreaming",
+  crashed: "asleep",
+  trusts: "“Awake!”",
+  suspects: "“Asleep!”",
+  "false alarm": "wrong!",
+};
+
 function cluster(size: number) {
   const ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+  // A large cluster keeps its numbers, because there aren't enough letters.
+  const named = size > MAX_IN_CIRCLE ? [] : ids;
   return {
+    names: Object.fromEntries(named.map((id, i) => [id, String.fromCodePoint(65 + i)])),
+    childNames: { ...Object.fromEntries(named.map((id, i) => [id, FRIENDS[i]!])), ...CHILD_WORDS },
     nodes: ids.map((id) => ({ id, kind: MEMBER, behavior: member })),
     layout:
       size > MAX_IN_CIRCLE ? inGrid(ids) : circleLayout(ids, size > 3 ? { y: 0.5, rx: 0.42 } : {}),
@@ -47,6 +67,7 @@ export const scenario = lesson({
   metrics: [alarms, timeline, forecast],
   presets,
   renderers: { [MEMBER]: renderer },
+  board: { figure: "timeline", side: "below" },
   legend,
   pace: 1,
   recovery: 5 * SECOND,

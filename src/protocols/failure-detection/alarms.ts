@@ -1,7 +1,7 @@
 /**
- * Fixed timeouts and phi accrual over the same heartbeats. Each gap between two heartbeats of a live node is put to every detector: a
- * gap that reaches its timeout is one false alarm, counted when the gap ends. A new loss rate starts a new count.
- * The selected detector's false alarms are also counted as the nodes raise them.
+ * Compares fixed timeouts and phi accrual on the same heartbeats. Every gap between two heartbeats from a live node is
+ * tested against each detector. A gap that reaches the timeout is one false alarm, counted when the gap ends. Changing
+ * the loss rate restarts the count. The selected detector's false alarms are also counted as the nodes raise them.
  */
 import {
   axis,
@@ -26,7 +26,7 @@ import { afterMissing, DETECTORS, PERIOD, secondsBetweenAlarms } from "./detecto
 import { members, TRUST_AGAIN, watchOf } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
-/** In the order of missed heartbeats: one, two, three. */
+/** The timeouts for one, two, and three missed heartbeats. */
 const FIXED = ["1.5s", "2.5s", "3.5s"] as const;
 const COMPARED = [...FIXED, "phi-1", "phi-3", "phi-8", "phi-20"] as const;
 
@@ -97,8 +97,13 @@ function plots({ gaps, scores }: Tally): Plot[] {
     y: axis("false alarms", { from: 0 }),
   };
   return [
-    { id: "trade-off", title: "False alarms against detection time", ...axes, series: [fixed] },
-    { id: "compared", title: "Two detectors, the same heartbeats", ...axes, series: [fixed, phi] },
+    { id: "trade-off", title: "False alarms vs. detection time", ...axes, series: [fixed] },
+    {
+      id: "compared",
+      title: "Two detectors on the same heartbeats",
+      ...axes,
+      series: [fixed, phi],
+    },
   ];
 }
 
@@ -146,7 +151,9 @@ export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
   staleAfter: 10 * SECOND,
   read(tally, world) {
     const { settings } = world;
-    const count = metricValue("alarms", "false alarms", tally.raised.count);
+    const count = metricValue("alarms", "false alarms", tally.raised.count, {
+      tone: (value) => (value > 0 ? "bad" : "plain"),
+    });
     const timeout = numberOf(settings.parameters["detector"]);
     if (Number.isNaN(timeout)) return [count];
     const { counted, computed } = intervals(tally, world, timeout, tally.raised);
@@ -155,8 +162,8 @@ export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
       : "suspicions are never withdrawn";
     return [
       count,
-      metricValue("between", "seconds between them", counted),
-      computedValue("formula", "computed", computed, fault),
+      metricValue("between", "seconds between alarms", counted),
+      computedValue("formula", "predicted", computed, fault),
     ];
   },
   plots,
@@ -165,7 +172,7 @@ export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
     return {
       type: "table",
       title: "False alarms, by heartbeats missed in a row",
-      columns: ["alarms", "every", "computed"],
+      columns: ["alarms", "one every", "formula"],
       rows: FIXED.map((_, i) => {
         const { count } = tally.scores[i]!;
         const { counted, computed } = intervals(tally, world, afterMissing(i + 1), {

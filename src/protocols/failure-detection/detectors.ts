@@ -1,14 +1,17 @@
-/** How long a silence may last: a fixed time, a time that grows with each mistake, or what recent heartbeats suggest. All in local µs. */
+/**
+ * The ways to choose a timeout: fixed, growing with each mistake, or estimated from recent heartbeats. Times are µs on
+ * the node's clock.
+ */
 import { MILLISECOND, SECOND, numberOf, type Micros, type Settings } from "#sdk";
 import { deviationsFor } from "./normal-tail.ts";
 
 /** The time from one heartbeat to the next. */
 export const PERIOD = SECOND;
-const LARGEST_SAMPLE = 100;
+const MAX_SAMPLE_SIZE = 100;
 /** Without a floor, a very regular link would make the smallest delay suspicious. */
-const LEAST_DEVIATION = 100 * MILLISECOND;
+const MIN_DEVIATION = 100 * MILLISECOND;
 
-/** The gaps between a peer's heartbeats: how many count, their mean and their standard deviation. */
+/** The count, mean, and standard deviation of the gaps between a peer's heartbeats. */
 export interface Sample {
   readonly size: number;
   readonly mean: Micros;
@@ -16,11 +19,11 @@ export interface Sample {
 }
 
 /**
- * The sample with one more gap. From 100 gaps on, older ones fade exponentially. The paper keeps a window instead, but with 100 nodes
- * that would put a million numbers into every checkpoint.
+ * Adds a gap to the sample. After 100 gaps, older ones decay exponentially. The paper keeps a sliding window instead,
+ * but with 100 nodes that would put a million numbers in every checkpoint.
  */
 export function withGap(old: Sample, gap: Micros): Sample {
-  const size = Math.min(LARGEST_SAMPLE, old.size + 1);
+  const size = Math.min(MAX_SAMPLE_SIZE, old.size + 1);
   const error = gap - old.mean;
   const variance = (1 - 1 / size) * (old.deviation * old.deviation + (error * error) / size);
   return {
@@ -33,10 +36,10 @@ export function withGap(old: Sample, gap: Micros): Sample {
 /** What a node assumes before it has seen a gap. */
 export const FIRST_GUESS: Sample = { size: 2, mean: PERIOD, deviation: PERIOD / 4 };
 
-/** The timeout for a peer, from its gaps and from how many suspicions of it were withdrawn. */
+/** Computes a peer's timeout from its gaps and the number of times that it was wrongly suspected. */
 export type Detector = (sample: Sample, mistakes: number) => Micros;
 
-/** The timeout that ends after so many missed heartbeats. Half a period allows for delays. */
+/** Returns the timeout that expires after `missed` missed heartbeats. The extra half period allows for delays. */
 export const afterMissing = (missed: number): Micros => (missed + 0.5) * PERIOD;
 
 /**
@@ -45,10 +48,10 @@ export const afterMissing = (missed: number): Micros => (missed + 0.5) * PERIOD;
  */
 function phi(threshold: number): (sample: Sample) => Micros {
   const z = deviationsFor(threshold);
-  return ({ mean, deviation }) => Math.round(mean + z * Math.max(LEAST_DEVIATION, deviation));
+  return ({ mean, deviation }) => Math.round(mean + z * Math.max(MIN_DEVIATION, deviation));
 }
 
-/** By the values of the knob `detector`. */
+/** The built-in detectors, keyed by the values of the `detector` parameter. */
 export const DETECTORS = {
   "1.5s": () => afterMissing(1),
   "2.5s": () => afterMissing(2),
@@ -76,6 +79,9 @@ export function detectorOf({ parameters }: Settings): Detector {
   return detector;
 }
 
-/** Mean seconds between false alarms when all nodes watch all others and the share `loss` of heartbeats is lost independently. */
+/**
+ * Returns the mean seconds between false alarms in all-to-all heartbeating, if each heartbeat is lost independently
+ * with probability `loss`.
+ */
 export const secondsBetweenAlarms = (nodes: number, loss: number, missed: number): number =>
   PERIOD / SECOND / (nodes * (nodes - 1) * loss ** missed * (1 - loss));

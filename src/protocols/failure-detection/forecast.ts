@@ -1,6 +1,7 @@
 /**
- * The false alarms of a run's first hour, found without playing it. A hundred nodes send 36 million heartbeats in that time, far too
- * many to deliver. But their times are known, and the network can tell which of them it will lose.
+ * Predicts the false alarms in a run's first hour without simulating it. A hundred nodes send 36 million heartbeats in
+ * that time, which is far too many to deliver. However, their send times are known, and the network can tell which
+ * ones it will lose.
  */
 import {
   axis,
@@ -38,7 +39,7 @@ export function findLosses(
     for (const to of nodes) {
       if (from === to) continue;
       const link = network.link(from.index, to.index)!;
-      // It is enough to look at every third heartbeat, and around those that are lost.
+      // Any three consecutive losses include one of every third heartbeat, so check only those and their neighbors.
       for (let time = phase; time < until; time += MISSED * PERIOD) {
         if (!lost(link, time)) continue;
         let first = time;
@@ -63,16 +64,16 @@ function plotsOf(world: World): Plot[] {
   return [
     {
       id: "hour",
-      title: "Looking ahead: three heartbeats lost in a row",
+      title: "Forecast: three heartbeats lost in a row",
       x: axis("minutes", { from: 0, to: MINUTES }),
-      y: axis("cases so far", { from: 0 }),
+      y: axis("false alarms so far", { from: 0 }),
       ...(fault !== null && { note: formulaNote(fault) }),
       series: [
         measuredSeries("counted", "counted", "steps", points),
         ...(fault !== null
           ? []
           : [
-              publishedSeries("computed", "computed", "line", [
+              publishedSeries("computed", "formula", "line", [
                 [0, 0],
                 [MINUTES, computed],
               ]),
@@ -82,10 +83,13 @@ function plotsOf(world: World): Plot[] {
   ];
 }
 
-/** The page asks for plots again and again. */
+/** Caches the plots, because the page requests them repeatedly. */
 const plotCache = new WeakMap<Network, Plot[]>();
 
-/** Remembers whether the run is undisturbed: otherwise heartbeats may be sent at other times, and there is no forecast. */
+/**
+ * Tracks whether the run is free of interventions. One could change when heartbeats are sent, which rules out a
+ * forecast.
+ */
 export const forecast = defineChecks().defineMetric<boolean>({
   id: "forecast",
   start: () => true,

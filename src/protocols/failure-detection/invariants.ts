@@ -1,4 +1,7 @@
-/** Completeness and accuracy, in forms that a finite run can break. Each is judged at the watching node's own steps, by its own clock. */
+/**
+ * Completeness and accuracy, in forms that a finite run can violate. Each is checked at the monitoring node's own
+ * steps, using its clock.
+ */
 import {
   defineChecks,
   formatSpan,
@@ -18,7 +21,7 @@ const crashesAreSuspected = defineInvariant<null>({
   ...common,
   id: "completeness",
   title: "Completeness: a crashed node is suspected",
-  eli5: "If a friend has fallen asleep, everybody notices.",
+  eli5: "If a friend has fallen asleep, everyone notices.",
   on: {
     timer(_, { node, id }, world) {
       const watcher = world.node(node);
@@ -32,8 +35,8 @@ const crashesAreSuspected = defineInvariant<null>({
       );
       if (!missed) return null;
       return violated({
-        eli5: `${missed.peer} is asleep, and ${node} does not notice.`,
-        expert: `${missed.peer} has crashed. ${node} still trusts it after ${formatSpan(now - missed.last)} of silence.`,
+        eli5: `${missed.peer} is asleep, and ${node} hasn’t noticed.`,
+        expert: `${missed.peer} has crashed, but ${node} still trusts it after ${formatSpan(now - missed.last)} of silence.`,
         nodes: [node, missed.peer],
         events: [id],
       });
@@ -54,26 +57,26 @@ function watcherFault(world: World): string | null {
 
 export const completeness = checkedUnless(crashesAreSuspected, watcherFault);
 
-/** Without it, suspecting every node for ever would keep all promises. */
+/** Without this invariant, a detector that suspects every node forever would pass. */
 export const mistakesEnd = defineInvariant<null>({
   ...common,
   id: "mistakes-end",
   title: "A heartbeat ends a suspicion",
-  eli5: "If you hear a friend knock, you no longer think they are asleep.",
+  eli5: "If you hear a friend knock, you stop thinking they’re asleep.",
   step(_, { node, events }) {
     const context = members.getContext(node);
     const arrival = events.find(({ type }) => type === "deliver");
     if (!context || !arrival || !watchOf(context, arrival.peer!).suspected) return null;
     return violated({
-      eli5: `${arrival.peer} has knocked, but ${arrival.node} still says “asleep”.`,
-      expert: `${arrival.node} has received a heartbeat from ${arrival.peer} and still suspects it.`,
+      eli5: `${arrival.peer} just knocked, but ${arrival.node} still says, “Asleep!”`,
+      expert: `${arrival.node} received a heartbeat from ${arrival.peer} but still suspects it.`,
       nodes: [arrival.node!, arrival.peer!],
       events: [arrival.id],
     });
   },
 });
 
-/** No complete detector can promise it while delays have no bound. */
+/** No complete detector can guarantee accuracy if delays are unbounded. */
 export const accuracy = defineInvariant<null>({
   ...common,
   id: "accuracy",

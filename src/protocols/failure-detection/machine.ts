@@ -19,12 +19,12 @@ export interface Heartbeat {
   readonly type: "Heartbeat";
 }
 
-/** What a node knows of one peer. */
+/** One row of a node's heartbeat table. */
 export interface Watch {
   readonly peer: NodeId;
   /** Whether any heartbeat has arrived since this node started. */
   readonly heard: boolean;
-  /** When the last one arrived, or else when this node started, on its monotonic clock. */
+  /** When the last heartbeat arrived (or this node started, if none has), on the monotonic clock. */
   readonly last: Micros;
   readonly sample: Sample;
   readonly suspected: boolean;
@@ -32,21 +32,21 @@ export interface Watch {
   readonly mistakes: number;
 }
 
-/** What a node has in memory. */
+/** A node's context. */
 export interface Member extends Settings {
   readonly peers: readonly NodeId[];
-  /** In the order of `peers`. */
+  /** The heartbeat table, in the same order as `peers`. */
   readonly watches: readonly Watch[];
-  /** From its start to its first heartbeat: nodes send in turn. */
+  /** The delay before the first heartbeat, which staggers the nodes. */
   readonly phase: Micros;
 }
 
 export const MEMBER = "member";
 export const members = nodeSelectors<Member>(MEMBER);
 
-/** Off: a peer's timeout starts only with its first heartbeat. */
+/** With this rule off, a peer's timeout doesn't start until its first heartbeat. */
 export const WATCH_FROM_START = "watch-from-start";
-/** Off: a suspicion is never withdrawn. */
+/** With this rule off, a suspicion is never withdrawn. */
 export const TRUST_AGAIN = "trust-again";
 
 function initialContext({ id, peers, members: all, settings, monotonic: last }: Boot): Member {
@@ -59,16 +59,16 @@ function initialContext({ id, peers, members: all, settings, monotonic: last }: 
   };
 }
 
-/** What a node knows of this peer. */
+/** Returns the node's table row for a peer. */
 export const watchOf = ({ peers, watches }: Member, peer: NodeId): Watch =>
   watches[peers.indexOf(peer)]!;
 
-/** For how long this peer may be silent, in local µs. */
+/** Returns how long a peer can be silent before it's suspected, in µs on the node's clock. */
 export const timeoutOf = (node: Member, { sample, mistakes }: Watch): Micros =>
   detectorOf(node)(sample, mistakes);
 
-/** When a peer will be suspected; Infinity where no timeout runs. */
-function deadlinesOf(node: Member): (watch: Watch) => Micros {
+/** Returns a function that gives the time at which a peer will be suspected, or Infinity if no timeout is running. */
+export function deadlinesOf(node: Member): (watch: Watch) => Micros {
   const detector = detectorOf(node);
   const fromStart = ruleOn(node, WATCH_FROM_START);
   return ({ suspected, heard, last, sample, mistakes }) =>
@@ -87,7 +87,7 @@ const { machine, action, restartTimer, applySettings } = protocol<
   },
   delays: {
     heartbeat: ({ phase }) => phase,
-    // One timer serves all peers: it runs to the earliest deadline.
+    // All peers share one timer, which is set to the earliest deadline.
     timeout(node, _, { monotonic }) {
       const deadlineOf = deadlinesOf(node);
       let first = Infinity;

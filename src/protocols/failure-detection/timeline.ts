@@ -1,15 +1,18 @@
-/** The textbook's figure: what n2 really does, when its heartbeats reach n1, and what n1 makes of them. */
+/** A timeline of what n2 is really doing, when its heartbeats reach n1, and what n1 concludes. */
 import { defineChecks, SECOND, type Micros, type Timeline } from "#sdk";
 import { members } from "./machine.ts";
 
 const SHOWN = 10 * SECOND;
+/** The empty time to the right of the playhead, which keeps the newest span inside the figure. */
+const MARGIN = SECOND;
 const KEPT = 30;
 const TONES = {
-  up: "follower",
+  running: "client",
   paused: "leader",
   crashed: "crashed",
-  trusts: "follower",
+  trusts: "client",
   suspects: "candidate",
+  "false alarm": "traitor",
 } as const;
 
 type Spans = Timeline["spans"];
@@ -36,8 +39,9 @@ export const timeline = defineChecks().defineMetric<Lines>({
   },
   step(lines, _, { nodes: [n1, n2], time }) {
     const watch = members.getContext(n1!)?.watches[0];
-    const belief = watch?.suspected ? "suspects" : "trusts";
-    const truth = continued(lines.truth, n2!.status, time);
+    const isRight = n2!.status === "crashed" || lines.opinion.at(-1)?.text === "suspects";
+    const belief = !watch?.suspected ? "trusts" : isRight ? "suspects" : "false alarm";
+    const truth = continued(lines.truth, n2!.status === "up" ? "running" : n2!.status, time);
     const opinion = continued(lines.opinion, watch ? belief : "crashed", time);
     return truth === lines.truth && opinion === lines.opinion
       ? lines
@@ -45,12 +49,12 @@ export const timeline = defineChecks().defineMetric<Lines>({
   },
   read: () => [],
   figure({ truth, opinion, arrivals }, { time }) {
-    const from = Math.max(0, time - SHOWN);
+    const from = Math.max(0, time + MARGIN - SHOWN);
     const visible = (spans: Spans): Spans => spans.filter(({ to }) => (to ?? time) > from);
     const marks = arrivals.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
     return {
       type: "times",
-      title: "What n2 does, and what n1 thinks of it",
+      title: "What n2 is doing, and what n1 thinks",
       from,
       to: from + SHOWN,
       lines: [

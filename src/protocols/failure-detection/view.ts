@@ -1,4 +1,4 @@
-/** How nodes and their heartbeats show. */
+/** Draws each node as a server with its heartbeat table: one row per peer, with the time left until it is suspected. */
 import {
   inMemory,
   createLegend,
@@ -7,17 +7,17 @@ import {
   SECOND,
   type MessageStyles,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { logEvents } from "./text.ts";
-import { timeoutOf, type Heartbeat, type Member, type Watch } from "./machine.ts";
+import { deadlinesOf, timeoutOf, type Heartbeat, type Member, type Watch } from "./machine.ts";
 
 const stateStyles = {
   up: {
     role: "node",
     tone: "follower",
     shape: "circle",
-    ring: "timeout",
-    legend: "trusts all others",
+    legend: "trusts every peer",
   },
   "up.suspecting": {
     role: "node",
@@ -28,30 +28,64 @@ const stateStyles = {
 } satisfies Record<string, StateStyle>;
 
 const messages: MessageStyles<Heartbeat> = {
-  Heartbeat: { glyph: "circle", tone: "follower", label: "heartbeat", legend: "heartbeat" },
+  Heartbeat: { glyph: "circle", tone: "follower", label: "♥", legend: "heartbeat" },
 };
 
 /** The most peers that a node lists by name. */
 const FEW = 2;
 
+function rowsOf(node: Member, suspects: readonly Watch[]): StoredRow[] {
+  const deadlineOf = deadlinesOf(node);
+  const rowOf = (watch: Watch): StoredRow => {
+    if (watch.suspected) return { value: "suspect", text: `${watch.peer} down?`, pending: true };
+    const until = deadlineOf(watch);
+    return {
+      value: "trusted",
+      text: `${watch.peer} ✓`,
+      title: `Trusts ${watch.peer} until its timeout expires`,
+      ...(until !== Infinity && { expires: { until, span: until - watch.last } }),
+    };
+  };
+  if (node.peers.length <= FEW) return node.watches.map(rowOf);
+  const trusted = { value: "trusted", text: `${node.peers.length - suspects.length} peers ✓` };
+  if (suspects.length <= 1) return [trusted, ...suspects.map(rowOf)];
+  return [trusted, { value: "suspect", text: `${suspects.length} down?`, pending: true }];
+}
+
+const timeoutText = (node: Member, watch: Watch): string =>
+  `${(timeoutOf(node, watch) / SECOND).toFixed(1)} s`;
+
+/** Returns the status line of a node that trusts all of its peers, or undefined if there are too many to list. */
+function timeoutCaption(node: Member): string | undefined {
+  if (node.peers.length > FEW) return undefined;
+  const texts = node.watches.map((watch) => timeoutText(node, watch));
+  if (texts.every((text) => text === texts[0])) return `timeout ${texts[0]}`;
+  return node.peers.map((peer, i) => `${peer} ${texts[i]}`).join(", ");
+}
+
 export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Member>({
   body: "server",
+  room: { rows: FEW },
   stateStyles,
   logEvents,
   help: { suspects: "The peers that have been silent for longer than their timeout." },
   message: createMessageRenderer(messages),
   view(node) {
-    const suspects = node.watches.filter(({ suspected }) => suspected).map(({ peer }) => peer);
+    const suspected = node.watches.filter((watch) => watch.suspected);
+    const suspects = suspected.map(({ peer }) => peer);
     const named = suspects.length > FEW ? `${suspects.length} nodes` : suspects.join(", ");
+    const caption = named === "" ? timeoutCaption(node) : `suspects ${named}`;
     const cellOf = (watch: Watch) => ({
-      text: `${watch.peer}: ${(timeoutOf(node, watch) / SECOND).toFixed(1)} s`,
+      text: `${watch.peer}: ${timeoutText(node, watch)}`,
       settled: !watch.suspected,
       title: `The timeout for ${watch.peer}`,
     });
     return {
-      ...(named !== "" && { caption: `suspects ${named}` }),
+      ...(caption !== undefined && { caption }),
+      severity: named === "" ? "plain" : "warning",
+      rows: rowsOf(node, suspected),
       cells: node.peers.length > FEW ? [] : node.watches.map(cellOf),
       fields: inMemory({ suspects: suspects.join(", ") || "nobody" }),
     };
