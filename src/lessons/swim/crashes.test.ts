@@ -6,7 +6,7 @@ import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { believedStatus } from "../../protocols/swim/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-test("a crash is confirmed by everybody, whichever member crashes and whenever", () => {
+test("every member confirms a crash, no matter which member crashes or when", () => {
   for (let seed = 1; seed <= 10; seed++) {
     const node = `n${(seed % 8) + 1}`;
     const crash: TimedIntervention = {

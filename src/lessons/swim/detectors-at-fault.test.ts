@@ -1,4 +1,6 @@
-/** A member that accuses others may be at fault itself, or too hasty: what the group does then, and what the judges say of it. */
+/**
+ * Tests what the group does, and what the invariants report, when the accuser is faulty or its timeout is too short.
+ */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -17,7 +19,7 @@ function played(lines: readonly string[], seconds: number): Run {
   return run;
 }
 
-/** Who has done this to whom. */
+/** Returns the accuser and the accused for each log event with this name. */
 function logsNamed(run: Run, eventName: string): string[] {
   return [...run.events(1, run.trace.last)].flatMap((event) =>
     event.type === "log" && event.data.name === eventName
@@ -37,7 +39,7 @@ test("a member that reads acks too late accuses others (Lifeguard)", () => {
 
 const HASTY = ["set multiplier 1", "rule incarnation off", "at 2s pause n4", "at 3s resume n4"];
 
-test("a healthy member that is struck off after a short time-out is told, though nothing is promised then", () => {
+test("a false positive after a short timeout is reported, even though accuracy isn't guaranteed", () => {
   const run = played(HASTY, 12);
   expect(logsNamed(run, "confirms").some((line) => line.endsWith(" n4"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("violated");
@@ -45,14 +47,14 @@ test("a healthy member that is struck off after a short time-out is told, though
   expect(accuracy.guaranteed!(run.world.settings)).toBe(false);
 });
 
-test("a deaf member has a healthy one struck off: nothing was guaranteed, and why", () => {
+test("a false positive from a member that can't receive is reported as not guaranteed", () => {
   const deaf = ["n1", "n2", "n3", "n4", "n6", "n7", "n8"].map((id) => `at 2s cut ${id}>n5`);
   const { verdict, eli5 } = accuracyOf(played(deaf, 25));
   expect(verdict).toBe("unknown");
   expect(eli5).toContain("Nothing was guaranteed");
 });
 
-test("no timer of a suspicion runs on when nobody is suspected", () => {
+test("the suspicion timer stops when there are no suspects", () => {
   const run = played(["at 2s pause n4", "at 4s resume n4"], 4);
   let calm = 0;
   for (let time = 4; time < 12; time += 0.25) {
@@ -68,26 +70,26 @@ test("no timer of a suspicion runs on when nobody is suspected", () => {
   expect(calm).toBeGreaterThan(100);
 });
 
-test("a wall clock that is set back delays no verdict", () => {
+test("setting a wall clock back doesn't delay a confirmation", () => {
   const run = played(["at 2s crash n6", "at 3s clock n1 -60s"], 24);
   expect([...logsNamed(run, "confirms"), ...logsNamed(run, "hears-failure")]).toContain("n1 n6");
 });
 
-test("a suspicion that began under a short time-out is not judged by a long one", () => {
+test("a suspicion that began under a short timeout isn't checked against a long one", () => {
   const short = ["set multiplier 1", "set period 1s", "at 2s pause n8"];
   const run = played([...short, "at 5.5s set multiplier 8", "at 14s resume n8"], 13);
   expect(logsNamed(run, "confirms").some((line) => line.endsWith(" n8"))).toBe(true);
   expect(accuracyOf(run).verdict).toBe("unknown");
 });
 
-test("a member that still works off what came while it was slow is not well yet", () => {
+test("a member counts as faulty until it clears its backlog", () => {
   const lines = ["seed 8486", "set order random", "at 5s slow n8 264ms", "at 7s slow n8 0s"];
   const { world } = played(lines, 9.6);
   const monitorIndex = scenario.monitors.findIndex(({ id }) => id === "no-false-suspicion");
   expect(world.results[monitorIndex]!.verdict).not.toBe("violated");
 });
 
-/** A probe of two seconds, most of which n2 was cut off; the period is shortened meanwhile. */
+/** n2 is cut off for most of a two-second probe, during which the period is shortened. */
 const SHORTENED = [
   ...["set multiplier 1", "set period 2s", "set helpers 5", "set order random", "set members 12"],
   ...["at 1.949168s pause n6", "at 2.178065s crash n1", "at 2.933133s cut n2-n4"],
@@ -97,7 +99,7 @@ const SHORTENED = [
   ...["at 5.127415s pause n9", "at 5.634898s heal", "at 5.855695s resume n9"],
 ];
 
-test("a probe that began under a longer period is judged by all that disturbed it", () => {
+test("a probe that began under a longer period is checked against every fault during it", () => {
   const text = ["scenario swim", "seed 132", ...SHORTENED].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(6.7 * SECOND);

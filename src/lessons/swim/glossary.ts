@@ -7,18 +7,18 @@ export const terms: readonly Term[] = [
     id: "failure-detector",
     term: "failure detector",
     about: TOPIC,
-    eli5: "Somebody who says who is gone. It may be wrong: silence is all that it has.",
+    eli5: "A way to guess who’s asleep. It can be wrong, because quiet is its only clue.",
     expert:
-      "A module that names the processes that it suspects (Chandra and Toueg 1996). In an asynchronous system none is both complete and accurate for certain: a crashed process and a slow one look alike.",
+      "A module that reports which processes it suspects have crashed (Chandra and Toueg 1996). In an asynchronous system, it can’t be both complete and accurate, because a crashed process looks like a slow one.",
     related: ["strong-completeness", "detector-accuracy", "asynchronous-model", "heartbeat"],
   },
   {
     id: "strong-completeness",
     term: "strong completeness",
     about: TOPIC,
-    eli5: "Who has really gone is crossed out by everybody in the end.",
+    eli5: "If a friend really is asleep, everyone finds out sooner or later.",
     expert:
-      "Every process that crashes is in the end suspected for good by every correct process. SWIM’s round-robin order bounds the time until each member has probed it.",
+      "Every process that crashes is eventually and permanently suspected by every correct process. SWIM’s round-robin order bounds the time until each member probes it.",
     related: ["failure-detector", "detector-accuracy"],
   },
   {
@@ -26,9 +26,9 @@ export const terms: readonly Term[] = [
     term: "accuracy",
     also: ["false positive"],
     about: TOPIC,
-    eli5: "Nobody is crossed out who is there.",
+    eli5: "You never say that a friend is asleep when they’re awake.",
     expert:
-      "Processes that have not crashed are not suspected. What breaks it is a false positive. SWIM buys it with other ways (k helpers) and with time (the suspicion time-out).",
+      "No process is suspected unless it has crashed. A violation is a false positive. SWIM makes those rare with extra paths (k helpers) and extra time (the suspicion timeout).",
     related: ["failure-detector", "strong-completeness", "suspicion"],
   },
   {
@@ -36,9 +36,9 @@ export const terms: readonly Term[] = [
     term: "protocol period",
     also: ["T′"],
     about: TOPIC,
-    eli5: "From one call to the next.",
+    eli5: "The time from one call to the next.",
     expert:
-      "T′: in each, a member probes one other. It must be at least three round trips long, so that helpers can answer within it. Members’ periods need not be in step.",
+      "The interval T′ in which a member probes one other member. It must last at least three round trips, so that helpers have time to answer. Members’ periods don’t have to be synchronized.",
     related: ["indirect-probe"],
   },
   {
@@ -46,27 +46,27 @@ export const terms: readonly Term[] = [
     term: "indirect probe",
     also: ["ping-req"],
     about: TOPIC,
-    eli5: "“I hear nothing. Can you call, too?”",
+    eli5: "“My friend isn’t answering. Can you try calling?”",
     expert:
-      "After a round trip without an ack, k members are asked to ping the target and pass the ack on. A single bad link no longer decides.",
+      "If no ack arrives within a round trip, a member asks k helpers to ping the target and forward its ack. One bad link then can’t cause a suspicion.",
     related: ["protocol-period", "partial-partition", "one-way-fault"],
   },
   {
     id: "suspicion",
     term: "suspicion",
     about: TOPIC,
-    eli5: "A question mark behind a name, and a candle: until it has burnt down, the name may be cleared.",
+    eli5: "A question mark next to a name. The friend still has time to say, “I’m awake!”",
     expert:
-      "The state between alive and confirmed as failed. A suspect stays a member and is probed like the others; after a time-out without a refutation it is confirmed.",
+      "The state between alive and failed. A suspect remains a member and is still probed. It’s declared failed unless it refutes the suspicion before a timeout.",
     related: ["incarnation-number", "detector-accuracy"],
   },
   {
     id: "incarnation-number",
     term: "incarnation number",
     about: TOPIC,
-    eli5: "The lamps in front of a tent: one more means “I have heard that you miss me, and I am here”.",
+    eli5: "A number that you put on “I’m awake!” so that everyone can tell which news is newest.",
     expert:
-      "A counter that only its member raises, when it hears of its own suspicion in the present incarnation. It orders Alive and Suspect messages about it.",
+      "A counter that a member raises when it learns that its current incarnation is suspected. No other member can raise it. It orders the Alive and Suspect updates about that member.",
     related: ["suspicion", "infection-style"],
   },
   {
@@ -74,18 +74,18 @@ export const terms: readonly Term[] = [
     term: "infection-style dissemination",
     also: ["piggybacking"],
     about: TOPIC,
-    eli5: "News that are whispered along with calls that are made anyway.",
+    eli5: "Passing news along during calls that you were making anyway.",
     expert:
-      "Updates ride on pings, ping-reqs and acks, each on some λ log n messages of each member. They spread like an epidemic, at no message of their own.",
+      "Spreading updates by attaching them to pings, ping-reqs, and acks. Each member sends an update about λ log n times, so it spreads like an epidemic without any extra messages.",
     related: ["incarnation-number"],
   },
   {
     id: "flapping",
     term: "flapping",
     about: TOPIC,
-    eli5: "Crossed out, written down again, crossed out: over and over.",
+    eli5: "Getting crossed off the list and put back on, over and over.",
     expert:
-      "A member that is declared failed and alive by turns. Often the accuser is the slow one: it handles acks too late and blames others. Lifeguard (2017) makes a member that fails at its own probes slower to accuse.",
+      "A member repeatedly switching between failed and alive. Often the accuser is the slow one and processes acks too late. Lifeguard (2017) makes a member slower to accuse when its own probes fail.",
     related: ["detector-accuracy", "suspicion"],
   },
 ];

@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Old friends check on each other by phone. Each one calls just one friend at a time and passes along any news about the others.",
+    five: "Campers check who’s still awake, using phones made of cups and string. Each one calls just one friend at a time and passes along any news about the others.",
     student:
-      "In SWIM, each member pings one other member per [protocol period](term:protocol-period) to check that it’s alive. News about failures rides along on those pings, so nobody has to watch the whole group.",
+      "In SWIM, each member pings one other member per [protocol period](term:protocol-period) to check that it’s alive. News about failures rides along on those pings, so no one has to monitor the whole group.",
   },
   mainSetting: { rule: "indirect-probe" },
   window: 5 * SECOND,
@@ -22,26 +22,38 @@ export const lab: LabGuide = {
       },
     },
     {
+      settings: { incarnation: "off" },
+      text: {
+        five: "These friends don’t number their news. Once you have a question mark, no one believes you when you say, “I’m awake!”",
+        student:
+          "Without [incarnation numbers](term:incarnation-number), a suspect can’t show that its “alive” is newer than the suspicion, so it has no way to refute it.",
+      },
+    },
+    {
       fault: "crash",
       text: {
-        five: "A friend who doesn’t pick up gets a question mark, and the news spreads. If nobody hears from that friend for a long time, everyone crosses them off.",
+        five: "A friend who doesn’t answer gets a question mark, and the news spreads. If nobody hears from that friend for a long time, everyone crosses them off.",
         student:
           "A member that fails a probe becomes a [suspect](term:suspicion), and the news spreads by gossip. Unless it refutes the suspicion in time, it’s declared failed.",
+        expert:
+          "Detection takes a period or two, and dissemination takes O(log n) periods. Most of the delay is the suspicion timeout, which is λ⌈log₂(n + 1)⌉ periods.",
       },
     },
     {
       settings: { "indirect-probe": "on" },
       fault: "network",
       text: {
-        five: "If a friend doesn’t pick up, you ask others to try. You only worry when they can’t bring back an answer either.",
+        five: "If a friend doesn’t answer, you ask others to try. You only worry when they can’t bring back an answer either.",
         student:
           "After an unanswered ping, a member asks others to ping for it. This [indirect probe](term:indirect-probe) can route around a cut link, but not across a partition.",
+        expert:
+          "A probe fails only if all k + 1 paths do. SWIM has no quorum, so in a long partition, each side declares the other failed.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "Nobody asks for help with a call. One broken phone line is enough to give a friend a question mark.",
+        five: "Nobody asks for help with a call. One broken string is enough to give a friend a question mark.",
         student:
           "Without indirect probes, one unanswered ping makes a member a suspect. A single cut link can cast suspicion on a healthy member again and again.",
       },
@@ -58,14 +70,14 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Cut the line between two friends. What happens when one calls the other?",
+        five: "Snip the string between two friends. What happens when one calls the other?",
         student: "Cut a link and wait for one end to ping the other. How does it get an answer?",
       },
     },
     {
       done: "rule indirect-probe off",
       text: {
-        five: "Turn off “indirect probe” with the line still cut. Who gets a question mark?",
+        five: "Turn off “ask for help” with the string still snipped. Who gets a question mark?",
         student: "Turn off “indirect probe” with the link still cut. Who gets suspected?",
       },
     },

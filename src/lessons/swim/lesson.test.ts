@@ -4,7 +4,7 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
 testLesson(scenario, {
-  // Suspicions that end soon make many confirmations, and many returns.
+  // A short suspicion timeout causes many confirmations and rejoins.
   settings: (seed) => (seed % 10 === 0 ? { multiplier: "1" } : {}),
   recovered({ world }, seed) {
     const doubts = world.nodes.flatMap((node) =>

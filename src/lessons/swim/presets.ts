@@ -1,9 +1,9 @@
-/** What goes wrong with single members of the ring, as lines of script from now on. */
+/** The scripts behind the lab's presets. */
 import { later, definePresets, SECOND, type World } from "#sdk";
 import { suspicionTimeout } from "../../protocols/swim/parameters.ts";
 import { presetTexts } from "./text.ts";
 
-/** Long enough to be missed, short enough to refute. */
+/** This pause is long enough to cause a suspicion but short enough to refute it. */
 const SHORT_PAUSE_SECONDS = 2.5;
 
 /** Returns the member with this number, or the last one if the group is smaller. */
@@ -20,7 +20,7 @@ export function shortPause(world: World): readonly string[] {
   return pauseFor(world, SHORT_PAUSE_SECONDS);
 }
 
-/** In seconds: a suspicion that began at once would be over, and some seconds more. */
+/** Returns a duration in seconds that comfortably outlasts the suspicion timeout. */
 function longerThanSuspicion(world: World): number {
   return suspicionTimeout(world.settings, world.nodes.length) / SECOND + 5;
 }

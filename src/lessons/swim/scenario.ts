@@ -1,4 +1,4 @@
-/** SWIM: a ring of members, none of which watches all others, and news that ride on pings. */
+/** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
@@ -12,10 +12,50 @@ import { presets } from "./presets.ts";
 import { rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
+const CAMPERS = ["Amy", "Bo", "Cy", "Di", "Ed", "Flo", "Gus", "Hal", "Ivy", "Jo", "Kim", "Lou"];
+const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
+
+const CHILD_WORDS = {
+  alive: "awake",
+  running: "awake",
+  failed: "asleep",
+  crashed: "asleep",
+  paused: "daydreaming",
+  suspected: "not sure",
+  "wrongly failed": "wrong!",
+  "indirect probe": "ask for help",
+  i0: "#0",
+  i1: "#1",
+  i2: "#2",
+  i3: "#3",
+};
+
+/** On a phone, eight members sit around the edge of a 3 × 3 grid. */
+const PORTRAIT_OF_EIGHT = {
+  n1: { x: 0.5, y: 0 },
+  n2: { x: 1, y: 0.06 },
+  n3: { x: 1, y: 0.5 },
+  n4: { x: 1, y: 0.94 },
+  n5: { x: 0.5, y: 1 },
+  n6: { x: 0, y: 0.94 },
+  n7: { x: 0, y: 0.5 },
+  n8: { x: 0, y: 0.06 },
+};
+
 function variantFor(members: number) {
   const nodes = groupOf(members);
   const ids = nodes.map(({ id }) => id);
-  return { nodes, layout: circleLayout(ids, { y: 0.45, rx: 0.4, ry: 0.34 }) };
+  const layout = circleLayout(ids, { y: 0.45, rx: 0.4, ry: 0.34 });
+  // A list of names is used only if it covers the whole group.
+  const namesFrom = (names: readonly string[]) =>
+    members > names.length ? {} : Object.fromEntries(ids.map((id, i) => [id, names[i]!]));
+  return {
+    nodes,
+    layout,
+    portrait: members === 8 ? PORTRAIT_OF_EIGHT : layout,
+    names: namesFrom(LETTERS),
+    childNames: { ...namesFrom(CAMPERS), ...CHILD_WORDS },
+  };
 }
 
 export const scenario = lesson({

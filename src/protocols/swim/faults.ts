@@ -1,7 +1,8 @@
 /**
- * What was not in order, where and when: the onlooker's record, against which promises about accuracy are held. A member is disturbed
- * while it is down, paused, slow, or its clock runs wrong; a link while a direction of it is cut, held, slow or loses messages. What hands
- * do to single messages, timers and clocks counts, too. A disturbance lasts until everything that it can have delayed is over.
+ * Records where and when faults occurred, so that the accuracy invariants can tell which mistakes were avoidable. A
+ * member is faulty while it's down, paused, or slow, or its clock drifts. A link is faulty while either direction is
+ * cut, held, slow, or lossy. Interventions on single messages, timers, and clocks count too. A fault lasts until
+ * everything that it could have delayed has finished.
  */
 import {
   maxLatency,
@@ -18,7 +19,7 @@ import {
 import { suspicionTimeout } from "./parameters.ts";
 import type { MemberConfig } from "./state.ts";
 
-/** A member, a link (`n1|n2`), or everything at once. */
+/** The location of a fault: a member, a link (`n1|n2`), or the whole system. */
 type Where = string;
 const EVERYWHERE: Where = "*";
 
@@ -31,7 +32,7 @@ interface Fault {
 export interface FaultHistory {
   readonly network: Network;
   readonly holdTimers: boolean;
-  /** Since when what is disturbed now has been. */
+  /** The start time of each ongoing fault. */
   readonly present: ReadonlyMap<Where, Micros>;
   readonly past: readonly Fault[];
 }
@@ -44,7 +45,7 @@ export function linkOf(a: NodeId, b: NodeId): Where {
   return a < b ? `${a}|${b}` : `${b}|${a}`;
 }
 
-/** After a step. The same one when it changed nothing. */
+/** Returns the history after a step, or the same object if nothing changed. */
 export function afterStep(before: FaultHistory, { events }: StepView, world: World): FaultHistory {
   let next = before;
   const changes = events.some(({ type }) =>
@@ -78,7 +79,7 @@ function during(before: FaultHistory, where: Where, from: Micros, to: Micros): F
   return { ...before, past: [...before.past, { where, from, to }] };
 }
 
-/** What a hand does at one moment. */
+/** Records an intervention that takes effect at a single moment. */
 function afterIntervention(before: FaultHistory, what: Intervention, world: World): FaultHistory {
   const { time } = world;
   switch (what.type) {
@@ -89,17 +90,17 @@ function afterIntervention(before: FaultHistory, what: Intervention, world: Worl
       const ends = packet && [packet.from, packet.to].map((index) => world.nodes[index]!.spec.id);
       return during(before, ends ? linkOf(ends[0]!, ends[1]!) : EVERYWHERE, time, time);
     }
-    // A timer that has rung too early, a clock that has jumped: suspicions may end before their time.
+    // A timer that fires early or a clock that jumps can end a suspicion too soon.
     case "fire":
     case "clock":
     case "drift": {
       const span = Math.max(LONG_SUSPICION, suspicionTimeout(world.settings, world.nodes.length));
       return during(before, what.node, time - span, time + span);
     }
-    // It still works off what has come while it was slow.
+    // The member still has to process the backlog from when it was slow.
     case "slow":
       return during(before, what.node, time, world.node(what.node).busyUntil);
-    // What was learned without a rule, or under other times, is not held against the rules in force.
+    // Beliefs formed under earlier settings aren't checked against the current ones.
     case "set":
       return during(before, EVERYWHERE, Number.MIN_SAFE_INTEGER, time + MAX_PERIOD);
     case "rule":
@@ -109,13 +110,13 @@ function afterIntervention(before: FaultHistory, what: Intervention, world: Worl
   }
 }
 
-/** A probe that has begun under another period goes on for so long. */
+/** The longest that a probe can last if it started under a different period. */
 const MAX_PERIOD: Micros = 5_000_000;
 
 /** A changed timer or clock counts as a fault for at least this long, in case the suspicion timeout is raised later. */
 const LONG_SUSPICION: Micros = 120_000_000;
 
-/** Everything that is disturbed at this moment. */
+/** Returns the location of every ongoing fault. */
 function currentFaults(world: World): Map<Where, Micros> {
   const now = new Map<Where, Micros>();
   for (const node of world.nodes) if (!isHealthy(node)) now.set(node.spec.id, world.time);
@@ -139,7 +140,7 @@ export function faultAmong(world: World, members: readonly NodeState[]): string 
   return groupFault(world, ids, { maxDelay: maxDelayIn(world) });
 }
 
-/** A network is immutable and stands for many steps. */
+/** Caches the faulty links of each network, which is immutable and rarely replaced. */
 const known = new WeakMap<Network, readonly Where[]>();
 
 function brokenLinks(world: World): readonly Where[] {
@@ -158,9 +159,9 @@ function brokenLinks(world: World): readonly Where[] {
   return broken;
 }
 
-// ── Asking ────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Queries ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Disturbances that reach into a span, each with `linger` behind its end: until what it delayed is over. */
+/** Returns the faults that overlap a time range, after extending each by `linger` to cover what it delayed. */
 function within(
   { present, past }: FaultHistory,
   from: Micros,
@@ -173,7 +174,7 @@ function within(
     .filter((fault) => fault.to >= from && fault.from <= to);
 }
 
-/** The longest stretch of a span in which none of these places was disturbed. */
+/** Returns the length of the longest part of a time range with no fault at these locations. */
 export function longestFaultFreeSpan(
   faults: FaultHistory,
   locations: readonly Where[],
@@ -194,8 +195,8 @@ export function longestFaultFreeSpan(
 }
 
 /**
- * How many ways between two members may have been disturbed at one time or another in a span; null when one of the two was disturbed itself.
- * Each disturbance spoils one way at most: the link between the two, or the way by one other member.
+ * Returns how many paths between two members had a fault during a time range, or null if either member had one itself.
+ * Each fault affects at most one path: the direct link or the path through one helper.
  */
 export function faultyPathCount(
   faults: FaultHistory,
@@ -204,19 +205,19 @@ export function faultyPathCount(
   to: Micros,
   linger: Micros,
 ): number | null {
-  const spoilt = new Set<Where>();
+  const faulty = new Set<Where>();
   for (const { where } of within(faults, from, to, linger)) {
     if (where === EVERYWHERE || where === one || where === other) return null;
     const ends = where.split("|");
     const touches = ends.some((end) => end === one || end === other);
-    // The way by a member is spoilt once, however many of its links are.
-    if (ends.length === 1) spoilt.add(where);
-    else if (touches) spoilt.add(ends.find((end) => end !== one && end !== other) ?? "direct");
+    // The path through a helper counts once, even if both of its links are faulty.
+    if (ends.length === 1) faulty.add(where);
+    else if (touches) faulty.add(ends.find((end) => end !== one && end !== other) ?? "direct");
   }
-  return spoilt.size;
+  return faulty.size;
 }
 
-/** Since when nothing has been disturbed but for these members being down; null while something is. */
+/** Returns when the last fault ended, ignoring locations for which `isDown` is true, or null if one is ongoing. */
 export function faultFreeSince(
   { present, past }: FaultHistory,
   isDown: (where: Where) => boolean,

@@ -1,68 +1,100 @@
-/** What each member thinks of the one that was first suspected, and since when. */
-import { SECOND, type Micros, type NodeId, type VisualMetric } from "#sdk";
+/** A timeline that compares what one member is really doing with what the rest of the group believes about it. */
+import { defineChecks, SECOND, type Micros, type NodeId, type Timeline, type World } from "#sdk";
 import type { Status } from "./messages.ts";
-import { getContext } from "./selectors.ts";
+import { believedStatus } from "./selectors.ts";
+import type { logEvents } from "./text.ts";
 
-/** The lines get longer by so much at a time. */
+/** The time axis grows by this much at a time, up to `MAX_SHOWN`. */
 const STEP = 5 * SECOND;
+const MAX_SHOWN = 30 * SECOND;
+const MAX_SPANS = 30;
 
-interface Opinion {
-  readonly of: NodeId;
-  readonly status: Exclude<Status, "alive">;
-  readonly from: Micros;
-  /** Null: it thinks so still. */
-  readonly to: Micros | null;
-}
-
-interface Opinions {
-  /** The member that was first suspected; null while all are well. */
-  readonly about: NodeId | null;
-  readonly opinions: readonly Opinion[];
-}
-
-const STYLES = {
-  suspect: { text: "suspected", tone: "candidate" },
-  confirm: { text: "✕", tone: "traitor" },
+const TONES = {
+  running: "client",
+  paused: "leader",
+  crashed: "crashed",
+  alive: "client",
+  suspected: "candidate",
+  failed: "crashed",
+  "wrongly failed": "traitor",
 } as const;
 
-export const opinions: VisualMetric<Opinions> = {
+type Label = keyof typeof TONES;
+type Spans = Timeline["spans"];
+
+interface Opinions {
+  /** The member that last crashed or paused, or else the first to miss a ping. Null until then. */
+  readonly about: NodeId | null;
+  readonly truth: Spans;
+  /** The worst status that any other member has for it. */
+  readonly anyone: Spans;
+  /** The worst status that all the other members have reached. */
+  readonly everyone: Spans;
+}
+
+const NONE = { truth: [], anyone: [], everyone: [] };
+const BEST_FIRST: readonly Status[] = ["alive", "suspect", "confirm"];
+
+function continued(spans: Spans, text: Label, time: Micros): Spans {
+  if (spans.at(-1)?.text === text) return spans;
+  const ended = spans.slice(-MAX_SPANS).map((span) => ({ ...span, to: span.to ?? time }));
+  return [...ended, { from: time, to: null, text, tone: TONES[text] }];
+}
+
+function follow(state: Opinions, { node }: { readonly node: NodeId }): Opinions {
+  return state.about === node ? state : { ...NONE, about: node };
+}
+
+function followIfFirst(state: Opinions, { member }: { readonly member: NodeId }): Opinions {
+  return state.about === null ? { ...NONE, about: member } : state;
+}
+
+function withBelief(spans: Spans, belief: Status | undefined, about: NodeId, world: World): Spans {
+  if (belief === undefined) return spans;
+  if (belief !== "confirm")
+    return continued(spans, belief === "alive" ? "alive" : "suspected", world.time);
+  // A correct verdict doesn't become a mistake when the member restarts.
+  const isRight = world.node(about).status === "crashed" || spans.at(-1)?.text === "failed";
+  return continued(spans, isRight ? "failed" : "wrongly failed", world.time);
+}
+
+export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>({
   id: "opinions",
-  start: () => ({ about: null, opinions: [] }),
-  observe(state, { node }, { time }) {
-    const members = node ? getContext(node)?.members : undefined;
-    if (!node || !members) return state;
-    const { id } = node.spec;
-    const subject =
-      state.about ??
-      Object.keys(members).find((member) => members[member]!.status !== "alive") ??
-      null;
-    if (subject === null || subject === id) return state;
-    const status = members[subject]!.status;
-    const last = state.opinions.find(({ of, to }) => of === id && to === null);
-    if ((last?.status ?? "alive") === status) return state;
-    const past = state.opinions.map((opinion) =>
-      opinion === last ? { ...opinion, to: time } : opinion,
-    );
-    const now = status === "alive" ? [] : [{ of: id, status, from: time, to: null }];
-    return { about: subject, opinions: [...past, ...now] };
+  start: () => ({ ...NONE, about: null }),
+  on: {
+    crash: follow,
+    pause: follow,
+    log: { "asks-others": followIfFirst, suspects: followIfFirst, confirms: followIfFirst },
+  },
+  step(state, _, world) {
+    const { about } = state;
+    if (about === null) return state;
+    const beliefs = world.nodes.map(({ spec }) => believedStatus(world, spec.id, about));
+    const held = BEST_FIRST.filter((belief) => beliefs.includes(belief));
+    const { status } = world.node(about);
+    const truth = continued(state.truth, status === "up" ? "running" : status, world.time);
+    const anyone = withBelief(state.anyone, held.at(-1), about, world);
+    const everyone = withBelief(state.everyone, held[0], about, world);
+    return truth === state.truth && anyone === state.anyone && everyone === state.everyone
+      ? state
+      : { about, truth, anyone, everyone };
   },
   read: () => [],
-  figure({ about, opinions: all }, { nodes, time }) {
-    const [first] = all;
-    if (!first) return null;
+  figure({ about, truth, anyone, everyone }, { time }) {
+    if (about === null) return null;
+    const to = STEP * Math.max(1, Math.ceil(time / STEP));
+    const from = Math.max(0, to - MAX_SHOWN);
+    const visible = (spans: Spans): Spans => spans.filter((span) => (span.to ?? time) > from);
     return {
       type: "times",
-      title: `What each member thinks of ${about} (✕: failed)`,
-      from: first.from,
-      to: first.from + STEP * Math.max(1, Math.ceil((time - first.from) / STEP)),
-      lines: nodes
-        .filter(({ spec }) => spec.id !== about)
-        .map(({ spec }) => ({
-          label: spec.id,
-          spans: all
-            .filter(({ of }) => of === spec.id)
-            .map(({ status, from, to }) => ({ from, to, ...STYLES[status] })),
-        })),
+      title: `What any or all of the others think of ${about}`,
+      from,
+      to,
+      lines: [
+        { label: about, spans: visible(truth) },
+        { label: "any", spans: visible(anyone) },
+        { label: "all", spans: visible(everyone) },
+      ],
     };
   },
-};
+});

@@ -1,7 +1,7 @@
 /**
- * What a membership service promises. Chandra & Toueg's terms (1996) are completeness, that who has failed is found out, and accuracy, that
- * nobody else is. No detector has both for certain in a network that may be slow; what is promised here holds as far as the disturbances
- * that the onlooker has seen (`disturbances.ts`) leave the protocol a chance that its rules secure.
+ * SWIM's guarantees, in Chandra & Toueg's terms (1996). Completeness means that every crash is detected, and accuracy
+ * means that no live member is accused. No detector can guarantee both if delays are unbounded, so each invariant
+ * applies only when the recorded faults (see `faults.ts`) leave the protocol a chance.
  */
 import {
   HOLDS,
@@ -42,7 +42,7 @@ interface Checked {
   readonly result: CheckResult;
 }
 
-/** A fold that judges each step by all that was disturbed until then. `judge`: what is wrong with it; null when nothing is. */
+/** Builds a monitor that checks each step against the fault history. `check` returns null if nothing is wrong. */
 function defineChecks(
   check: (step: StepView, faults: FaultHistory, world: World) => CheckResult | null,
 ): Pick<Monitor<Checked>, "start" | "observe" | "check"> {
@@ -59,13 +59,13 @@ function defineChecks(
   };
 }
 
-/** What a member notes when it suspects or confirms another by itself. */
+/** The events that a member logs when it decides on its own to suspect or confirm another. */
 type Accusations = Pick<typeof logEvents, "suspects" | "confirms">;
 type Accusation = LogDataOf<Accusations[keyof Accusations]>;
 
 const accusationIn = logEventMatcher<Accusations>();
 
-/** Judges what members note of others that have not crashed. */
+/** Checks each accusation against a member that hasn't crashed. */
 function checkAccusations(
   names: readonly (keyof Accusations)[],
   check: (
@@ -91,7 +91,7 @@ function membersOf({ parameters }: Settings): number {
   return numberOf(parameters["members"]);
 }
 
-/** In how many periods everybody has probed everybody, in the order of §4.3. */
+/** Returns the time in which every member probes every other in round-robin order (§4.3). */
 function reach(settings: Settings): Micros {
   return parameters.roundsToReach(membersOf(settings)) * parameters.protocolPeriod(settings);
 }
@@ -99,8 +99,8 @@ function reach(settings: Settings): Micros {
 // ── Accuracy ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * Whether a suspicion lasts long enough for its member to probe the suspect once more, and some to spare for a short pause.
- * At random (§3.1) no time is long enough for certain.
+ * Returns whether the suspicion timeout leaves time to probe the suspect again, even after a short pause. With random
+ * targets (§3.1), no timeout guarantees that.
  */
 export function isLongEnough(settings: Settings): boolean {
   const n = membersOf(settings);
@@ -110,10 +110,10 @@ export function isLongEnough(settings: Settings): boolean {
   );
 }
 
-/** A pause of so many periods, or a break of that length between two members, makes nobody confirmed. */
+/** A pause or a cut link that lasts this many periods never gets a member confirmed as failed. */
 export const PAUSE_SPARED = 2;
 
-/** Nobody is confirmed as failed who could have refuted it. */
+/** A member that could have refuted a suspicion is never confirmed as failed. */
 export const accuracy: Monitor<Checked> = {
   ...invariantInfo.accuracy,
   guaranteed: isLongEnough,
@@ -121,12 +121,13 @@ export const accuracy: Monitor<Checked> = {
     const { settings, time } = world;
     const timeout = parameters.suspicionTimeout(settings, membersOf(settings));
     const period = parameters.protocolPeriod(settings);
-    // Within one suspicion time-out, the longest that the two could talk to each other. Before the run began all was well.
+    // Find the longest time that the two could communicate during the last suspicion timeout. The time before the
+    // run counts as fault-free.
     const locations = [node, whom, linkOf(node, whom)];
     const undisturbed = longestFaultFreeSpan(faults, locations, time - timeout, time, period);
     const periods = Math.floor(undisturbed / period);
     const proof = { nodes: [node, whom], events: [event] };
-    // A time-out that is too short for a probe by each promises nothing: what it breaks is told all the same.
+    // A timeout that is too short for a full round guarantees nothing, but its mistakes are still reported.
     if (undisturbed < Math.min(reach(settings), timeout - PAUSE_SPARED * period))
       return {
         verdict: "unknown",
@@ -149,37 +150,37 @@ export const accuracy: Monitor<Checked> = {
   }),
 };
 
-/** With k helpers there are k + 1 ways to a member: it takes more than k disturbances to make a healthy one look silent. */
+/** With k helpers there are k + 1 paths, so it takes more than k faults to make a healthy member look silent. */
 export const noFalseSuspicion: Monitor<Checked> = {
   ...invariantInfo.noFalseSuspicion,
   ...checkAccusations(["suspects", "confirms"], (accusation, faults, world) => {
     const { settings, time } = world;
     const { member: whom, by: node, event, asked = [] } = accusation;
-    // A suspicion that has lasted too long is not about a probe.
+    // An expired suspicion isn't the result of a single probe.
     if ("hasty" in accusation && !accusation.hasty) return null;
     const period = parameters.protocolPeriod(settings);
-    const spoilt = faultyPathCount(faults, [node, whom], time - period, time, period);
-    // The rule promises as many detours as it has helpers.
+    const faulty = faultyPathCount(faults, [node, whom], time - period, time, period);
+    // The rule guarantees one extra path per helper.
     const detours = ruleOn(settings, parameters.INDIRECT_PROBE)
       ? asked.length
       : parameters.indirectProbeCount(settings);
-    if (spoilt === null || spoilt > detours)
+    if (faulty === null || faulty > detours)
       return outOfModel(
         {
           verdict: "violated",
-          eli5: `${node} thought that ${whom} was gone, but ${whom} was still there.`,
+          eli5: `${node} thought that ${whom} was asleep, but ${whom} was awake.`,
           expert: `${node} suspected ${whom} at ${formatSeconds(time)}, although ${whom} hadn’t crashed.`,
           nodes: [node, whom],
           events: [event],
         },
-        spoilt === null
+        faulty === null
           ? "But one of the two wasn’t running normally, or the settings had just changed, so nothing was guaranteed."
           : "But faults may have blocked every path that the probe tried, so nothing was guaranteed.",
       );
-    const helpers = `k = ${parameters.indirectProbeCount(settings)} helpers make ${parameters.indirectProbeCount(settings)} ways more than the direct one`;
+    const helpers = parameters.indirectProbeCount(settings);
     return {
       verdict: "violated",
-      ...verdicts.falselySuspected(whom, node, spoilt, helpers),
+      ...verdicts.falselySuspected(whom, node, faulty, helpers),
       nodes: [node, whom],
       events: [event],
     };
@@ -188,7 +189,10 @@ export const noFalseSuspicion: Monitor<Checked> = {
 
 // ── Completeness ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** How long it may take until everybody has confirmed a crash, in calm: a probe by each, a suspicion, and as long again for late news. */
+/**
+ * Returns how long all members can take to confirm a crash without other faults: a round of probes, a suspicion
+ * timeout, and another round for late updates.
+ */
 export function completenessBound(settings: Settings): Micros {
   return 2 * reach(settings) + parameters.suspicionTimeout(settings, membersOf(settings));
 }
@@ -199,7 +203,7 @@ interface Completeness extends Checked {
   readonly changed: Micros;
 }
 
-/** When nothing else happens, everybody has confirmed a crashed member after a bounded time. */
+/** Without other faults, every member confirms a crash within a bounded time. */
 export const strongCompleteness: Monitor<Completeness> = {
   ...invariantInfo.strongCompleteness,
   guaranteed: (settings) => parameters.probeOrder(settings) === "round-robin",

@@ -1,15 +1,17 @@
 /**
- * A member of a group that watches itself (SWIM: Das, Gupta & Motivala 2002). Once in a protocol period each member pings one other. If no
- * acknowledgement comes within a round trip, it asks k others to ping in its place. If that brings none before the period is over, it
- * suspects the member, and tells the others so by letting a rumour ride on its pings and acknowledgements. A member that hears itself
- * suspected raises its incarnation number and lets that ride along, too: it overrides the suspicion. A member that is suspected for longer
- * than the suspicion time-out is confirmed as failed.
+ * A member of a SWIM group (Das, Gupta & Motivala 2002). In each protocol period, it pings one other member. If no ack
+ * arrives within a round trip, it asks k others to ping for it. If there is still no ack at the end of the period, it
+ * suspects the target and piggybacks that update on its pings and acks. A member that learns it's suspected refutes
+ * the suspicion by raising its incarnation number. A suspect that doesn't do so before the suspicion timeout is
+ * confirmed as failed.
  *
- * This is SWIM+Inf.+Susp. of the paper's §5 with the round-robin order of §4.3, and three things from practice. Each message says how its
- * sender is, and tells its receiver what it is suspected of (Lifeguard's “buddy system”, 2017): so a probe that is answered brings the
- * refutation. A member that was confirmed as failed and is not joins again in another life, for which the paper has no word. And once in a
- * round one of those confirmed as failed is pinged (Serf's reconnect): two halves of a group find each other again. Everybody's name is
- * known from the start.
+ * This is SWIM+Inf.+Susp. from §5, with the round-robin order of §4.3, a fixed set of member names, and three
+ * additions from practice:
+ * - Every message carries the sender's status and any suspicion of the receiver (Lifeguard's “buddy system,” 2017), so
+ * the ack to a probe brings the refutation.
+ * - A member that was wrongly confirmed as failed rejoins with a higher `life` number, which the paper doesn't have.
+ * - Once per round, a member pings one failed member (Serf's reconnect), so that the two sides of a partition can
+ * merge.
  */
 import { protocol, ruleOn, type Received } from "#sdk";
 import type { Ack, SwimMessage } from "./messages.ts";
@@ -33,7 +35,7 @@ const { machine, action } = protocol<SwimMessage, typeof logEvents, MemberContex
       probe !== null && !probe.knock && ruleOn(settings, INDIRECT_PROBE),
     "suspicion: no answer": (member) => ruleOn(member.settings, SUSPICION) && isSilent(member),
     "no suspicion: no answer": (member) => !ruleOn(member.settings, SUSPICION) && isSilent(member),
-    "nobody to ping": ({ probe }) => probe === null,
+    "no one to ping": ({ probe }) => probe === null,
   },
   delays: {
     firstPeriod: state.untilFirstPeriod,
@@ -42,7 +44,10 @@ const { machine, action } = protocol<SwimMessage, typeof logEvents, MemberContex
   },
 });
 
-/** Takes in a message. `refutes`: what it says of its receiver is answered by a higher incarnation number. */
+/**
+ * Returns an action that handles a message. If `refutes` is set, it answers a suspicion by raising the incarnation
+ * number.
+ */
 const receive = (refutes: boolean) =>
   action((node, message: Received<SwimMessage>) => state.receive(node, message, refutes));
 
@@ -51,7 +56,7 @@ const received = [
   { actions: receive(false) },
 ] as const;
 
-/** In the states that wait for this period's member. */
+/** The transitions for the ack that the current probe is waiting for. */
 const awaited = [
   { guard: "awaited, incarnation: suspected", target: "answered", actions: receive(true) },
   { guard: "awaited", target: "answered", actions: receive(false) },
@@ -63,7 +68,7 @@ const nextPeriod = {
   actions: action(state.nextPeriod),
 } as const;
 
-/** A member. `config` of its node is `MemberConfig`. */
+/** The member's statechart. Its node's `config` is a `MemberConfig`. */
 export const memberNode = machine({
   id: "member",
   entry: action(state.join),
@@ -72,7 +77,7 @@ export const memberNode = machine({
     Ping: received,
     PingReq: received,
     Ack: received,
-    SuspicionTimeout: { actions: action(state.timeOut) },
+    SuspicionTimeout: { actions: action(state.expireSuspicions) },
   },
   states: {
     joining: { after: { firstPeriod: nextPeriod } },
@@ -88,7 +93,7 @@ export const memberNode = machine({
       },
       states: {
         pinging: {
-          always: { guard: "nobody to ping", target: "answered" },
+          always: { guard: "no one to ping", target: "answered" },
           on: { Ack: awaited },
           after: {
             ackTimeout: [

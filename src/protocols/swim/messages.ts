@@ -1,34 +1,34 @@
-/** What members say to each other, by the paper's names (Das, Gupta & Motivala 2002, Figure 1 and §4). */
+/** SWIM's messages, named as in the paper (Das, Gupta & Motivala 2002, Figure 1 and §4). */
 import type { NodeId } from "#sdk";
 
-/** What one member holds of another. `confirm`: confirmed as failed. */
+/** One member's belief about another. `confirm` means confirmed as failed. */
 export type Status = "alive" | "suspect" | "confirm";
 
-/** How a member stands. */
+/** A member's status, with the numbers that order updates about it. */
 export interface MemberStatus {
   readonly status: Status;
-  /** How often it has joined: the part of its identity that is new whenever it comes back. */
+  /** The number of times that the member has joined. Each new life counts as a new identity. */
   readonly life: number;
   /** Counts its refutations in this life. Only the member itself raises it. */
   readonly incarnation: number;
 }
 
-/** A membership update: the rumour that rides on pings and acknowledgements. */
+/** A membership update, which is piggybacked on other messages. */
 export interface Update extends MemberStatus {
   readonly member: NodeId;
 }
 
-/** Are you there? */
+/** Asks the receiver for an ack. */
 export interface Ping {
   readonly type: "Ping";
-  /** The prober's number of the probe. */
+  /** The probe's sequence number at the member that started it. */
   readonly seq: number;
-  /** On whose behalf; null: the sender's own. */
+  /** The member that requested this ping, or null for the sender's own probe. */
   readonly for: NodeId | null;
   readonly updates: readonly Update[];
 }
 
-/** Ping that member for me. */
+/** Asks the receiver to ping `target` and forward the ack. */
 export interface PingReq {
   readonly type: "PingReq";
   readonly seq: number;
@@ -36,13 +36,13 @@ export interface PingReq {
   readonly updates: readonly Update[];
 }
 
-/** It is there. */
+/** Reports that a member answered a ping. */
 export interface Ack {
   readonly type: "Ack";
   readonly seq: number;
-  /** The member that is there: the sender, or, where it is passed on, the one that was asked about. */
+  /** The member that answered. It's the sender, unless a helper is forwarding the ack. */
   readonly of: NodeId;
-  /** To whom it has to be passed on; null: it is meant for its receiver. */
+  /** The member to forward the ack to, or null if it's for the receiver. */
   readonly for: NodeId | null;
   readonly updates: readonly Update[];
 }

@@ -1,4 +1,7 @@
-/** How quickly failures are noticed and told, and how often somebody is accused who is well: measured, beside what is published. */
+/**
+ * Measures how quickly failures are detected and disseminated, and how often live members are accused. Published
+ * values appear next to the measurements.
+ */
 import {
   axis,
   defineChecks,
@@ -33,15 +36,18 @@ const { defineMetric } = defineChecks<typeof logEvents, SwimMessage>();
 const MAX_PERIODS = 8;
 
 interface FirstPings {
-  /** What measurements of before cannot be laid beside. */
+  /** The settings that the measurements depend on. Changing them restarts the measurement. */
   readonly setting: string;
-  /** Moments from then on count: everybody is up and has begun. */
+  /** The time from which samples count, once every member is up and probing. */
   readonly since: Micros;
-  /** When each member was last pinged by anybody on its own behalf. */
+  /** When each member last received a direct ping. */
   readonly pinged: Readonly<Record<NodeId, Micros>>;
-  /** Waits that have ended, of moments of which others may still go on: when each began, and in which period it ended. */
+  /**
+   * Finished waits that aren't counted yet, because others from the same moment might still be running. Each has its
+   * start time and its length in periods.
+   */
   readonly fresh: readonly (readonly [at: Micros, periods: number])[];
-  /** How often a wait came to i + 1 periods. */
+  /** Entry i is the number of waits that took i + 1 periods. */
   readonly waits: readonly number[];
   /** When the latest ping was counted, or null if none was. */
   readonly latest: Micros | null;
@@ -49,10 +55,7 @@ interface FirstPings {
   readonly fault: string | null;
 }
 
-/**
- * Waits count so many periods after they began, when hardly any of that moment still goes on: otherwise those that are long would be
- * missing.
- */
+/** A wait is counted this many periods after it began. Counting sooner would leave out the long ones. */
 const ENDED = 10;
 
 function settingOf({ settings: { parameters } }: World): string {
@@ -60,8 +63,8 @@ function settingOf({ settings: { parameters } }: World): string {
 }
 
 /**
- * If a member crashed at this moment, when would the next ping come to it? Asked of every member once in a period, at the same moments for
- * all, while everybody is up: a member need not crash for the wait to be known.
+ * Measures how long a member would wait for its next ping if it crashed right now. Every member is sampled once per
+ * period while all of them are up, so no real crash is needed.
  */
 export const firstPings = defineMetric<FirstPings>({
   id: "first-ping",
@@ -73,10 +76,10 @@ export const firstPings = defineMetric<FirstPings>({
         state.fault ?? faultInStep([event], world, () => faultAmong(world, world.nodes));
       return fault === state.fault ? state : { ...state, fault };
     },
-    crash: measureAnew,
-    pause: measureAnew,
-    restart: measureAnew,
-    resume: measureAnew,
+    crash: restartSampling,
+    pause: restartSampling,
+    restart: restartSampling,
+    resume: restartSampling,
     send: {
       Ping: (state, ping, { peer, time }, world) =>
         ping.for === null ? pingTo(state, peer, time, world) : state,
@@ -94,7 +97,7 @@ export const firstPings = defineMetric<FirstPings>({
     const wait = (periods: number) =>
       count === 0 ? null : periods * protocolPeriod(world.settings);
     return [
-      durationValue("first-ping", "to the next ping", wait(sum / count)),
+      durationValue("first-ping", "wait for next ping", wait(sum / count)),
       computedValue(
         "first-ping-published",
         "published",
@@ -119,7 +122,7 @@ function sumOf(counts: readonly number[]): number {
 }
 
 function measureFromNow(world: World): FirstPings {
-  // A member that starts now begins within a period.
+  // A member that boots now starts probing within one period.
   const since = world.time + protocolPeriod(world.settings);
   return {
     setting: settingOf(world),
@@ -132,12 +135,16 @@ function measureFromNow(world: World): FirstPings {
   };
 }
 
-/** What was measured before somebody came or went still counts. */
-function measureAnew({ waits, latest, fault }: FirstPings, _: unknown, world: World): FirstPings {
+/** Restarts the sampling after a member stops or returns, but keeps the earlier measurements. */
+function restartSampling(
+  { waits, latest, fault }: FirstPings,
+  _: unknown,
+  world: World,
+): FirstPings {
   return { ...measureFromNow(world), waits, latest, fault };
 }
 
-/** Of each of the moments since the last ping, the wait ends now. */
+/** Ends the wait for every sample taken since the last ping to this member. */
 function pingTo(state: FirstPings, to: NodeId, time: Micros, world: World): FirstPings {
   const period = protocolPeriod(world.settings);
   if (time < state.since || world.nodes.some(({ status }) => status !== "up")) return state;
@@ -167,9 +174,9 @@ function distribution(waits: readonly number[], world: World): Plot {
     Array.from({ length: MAX_PERIODS }, (_, i) => [i + 1, hundredths(100 * share(i + 1))]);
   return {
     id: "first-ping",
-    title: "How many periods pass until a member is pinged",
+    title: "Periods until a member is pinged",
     x: axis("periods"),
-    y: axis("share of moments", { unit: "%", from: 0 }),
+    y: axis("samples", { unit: "%", from: 0 }),
     series: [
       measuredSeries(
         "measured",
@@ -179,7 +186,7 @@ function distribution(waits: readonly number[], world: World): Plot {
       ),
       publishedSeries(
         "random",
-        "at random: geometric (§3.1)",
+        "random: geometric (§3.1)",
         "points",
         shares((period) => formulas.geometricShare(n, period)),
       ),
@@ -197,9 +204,9 @@ function hundredths(value: number): number {
   return Math.round(100 * value) / 100;
 }
 
-// ── A crash, and who knows ────────────────────────────────────────────────────────────────────────────────────
+// ── Detecting a crash ─────────────────────────────────────────────────────────────────────────────────────────
 
-/** When each member knew, in µs after the crash, in the order of happening. */
+/** When each member found out, in µs after the crash and in chronological order. */
 type Times = ReadonlyMap<NodeId, Micros>;
 
 interface Failure {
@@ -214,12 +221,15 @@ interface Failure {
 interface Failures {
   /** The last crash. */
   readonly last: Failure | null;
-  /** Suspicions and confirmations of members that had not crashed, each counted where it arose. */
+  /** Suspicions and confirmations of members that hadn't crashed, counted only at the member that started them. */
   readonly falseSuspicions: number;
   readonly falseConfirmations: number;
 }
 
-/** A member knows of the suspicion or the confirmation of another. `mistakes`: what it counts as where that one has not crashed. */
+/**
+ * Returns a handler that records a suspicion or confirmation. If its subject is alive, it increments the counter
+ * `mistakes`.
+ */
 const knows =
   (what: "suspected" | "confirmed", mistakes?: "falseSuspicions" | "falseConfirmations") =>
   (
@@ -236,7 +246,7 @@ const knows =
     return { ...state, last: { ...last, [what]: times } };
   };
 
-/** When the last crash was suspected and confirmed, by the first and by all; and how often somebody was accused wrongly. */
+/** Measures when the last crash was first suspected and when everyone confirmed it, and counts false accusations. */
 export const failures = defineMetric<Failures>({
   id: "failures",
   start: () => ({ last: null, falseSuspicions: 0, falseConfirmations: 0 }),
@@ -261,9 +271,9 @@ export const failures = defineMetric<Failures>({
   read({ last, falseSuspicions, falseConfirmations }, world) {
     return [
       durationValue("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
-      durationValue("confirmed", "confirmed by all", last && confirmedByAll(last, world)),
+      durationValue("confirmed", "declared failed by all", last && confirmedByAll(last, world)),
       errorCount("false-suspicions", "falsely suspected", falseSuspicions),
-      errorCount("false-confirmations", "falsely confirmed", falseConfirmations),
+      errorCount("false-confirmations", "falsely declared failed", falseConfirmations),
     ];
   },
   plots: ({ last }, world) =>
@@ -303,10 +313,10 @@ function timesOf(times: Times | undefined): readonly Micros[] {
   return [...(times?.values() ?? [])];
 }
 
-/** The curves of infection are drawn for so many periods. */
+/** The number of periods that the infection curve covers. */
 const SPREADING = 8;
 
-/** How many know it after how many ms; nothing before the first crash. */
+/** Returns points of (ms since the crash, members that know), or none before the first crash. */
 function stepsOf(times: Times | undefined): Series["points"] {
   if (!times) return [];
   return [[0, 0], ...timesOf(times).map((time, i) => [ms(time), i + 1] as const)];
@@ -323,14 +333,14 @@ function spread(last: Failure | null, world: World): Plot {
   });
   return {
     id: "spread",
-    title: "How the news of the last crash spreads",
-    x: axis("since the crash", { unit: "ms", from: 0 }),
+    title: "How news of the last crash spreads",
+    x: axis("time since the crash", { unit: "ms", from: 0 }),
     y: axis("members that have heard", { from: 0, to: n - 1 }),
     series: [
       measuredSeries("suspected", "measured", "steps", stepsOf(last?.suspected)),
       publishedSeries(
         "model",
-        "infection, by the paper’s model (§4.1)",
+        "the paper’s infection model (§4.1)",
         "line",
         first === undefined ? [] : model,
       ),
@@ -352,13 +362,13 @@ function timeoutPlot(last: Failure | null, world: World): Plot {
   };
   return {
     id: "patience",
-    title: "How long the last crash was only suspected",
-    x: axis("since the crash", { unit: "ms", from: 0 }),
-    y: axis("members that have confirmed it", { from: 0, to: n - 1 }),
+    title: "Time to declare the last crash",
+    x: axis("time since the crash", { unit: "ms", from: 0 }),
+    y: axis("members that declared it", { from: 0, to: n - 1 }),
     series: [
       measuredSeries("confirmed", "measured", "steps", stepsOf(last?.confirmed)),
-      mark("timeout", "time-out of the first suspicion", suspicionPeriods(settings, n)),
-      mark("memberlist", "memberlist’s, multiplier 4", formulas.memberlistSuspicion(4, n)),
+      mark("timeout", "first suspicion expires", suspicionPeriods(settings, n)),
+      mark("memberlist", "memberlist (multiplier 4)", formulas.memberlistSuspicion(4, n)),
     ],
   };
 }

@@ -1,10 +1,10 @@
-/** The group as lessons and tests put it together: members that all know each other's names. */
+/** Builds the group for lessons and tests. Every member knows all the others from the start. */
 import { MILLISECOND, type NodeSpec } from "#sdk";
 import { memberNode } from "./machine.ts";
 import type { MemberConfig } from "./state.ts";
 import { MEMBER } from "./selectors.ts";
 
-/** Two slowest messages, and a little. */
+/** The ack timeout is slightly longer than the slowest round trip. */
 const config: MemberConfig = { ackTimeout: 120 * MILLISECOND };
 
 export const swimLatency = {
@@ -13,10 +13,10 @@ export const swimLatency = {
   high: 55 * MILLISECOND,
 } as const;
 
-/** One of them no chart shows. */
+/** The timers that the user can fire. `suspicion` isn't in the statechart. */
 export const swimTimers = ["firstPeriod", "protocolPeriod", "ackTimeout", "suspicion"];
 
-/** `n1` to `nN`. */
+/** Returns the members `n1` to `nN`. */
 export function groupOf(members: number): NodeSpec[] {
   return Array.from({ length: members }, (_, i) => ({
     id: `n${i + 1}`,

@@ -1,4 +1,4 @@
-/** The table of §4.2, row by row, and what it comes to: however news are ordered on their way, all hold the same of a member in the end. */
+/** Tests the override rules of §4.2, and that members converge no matter what order the updates arrive in. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { MemberStatus, Status } from "./messages.ts";
@@ -27,7 +27,7 @@ describe("the table of §4.2", () => {
         );
   });
 
-  test("a node that comes back is another member", () => {
+  test("a member that rejoins counts as new", () => {
     for (const status of ["alive", "suspect", "confirm"] as const) {
       expect(overrides(memberStatus("alive", 0, 2), memberStatus(status, 5, 1))).toBe(true);
       expect(overrides(memberStatus(status, 5, 1), memberStatus("alive", 0, 2))).toBe(false);
@@ -35,7 +35,7 @@ describe("the table of §4.2", () => {
   });
 });
 
-test("the order in which news come does not matter", () => {
+test("the order of updates doesn't matter", () => {
   const any = fc.record({
     status: fc.constantFrom<Status>("alive", "suspect", "confirm"),
     incarnation: fc.nat(3),
@@ -46,7 +46,7 @@ test("the order in which news come does not matter", () => {
       (known, status) => (overrides(status, known) ? status : known),
       memberStatus("alive", 0),
     );
-  // A confirmation is one whatever incarnation it speaks of.
+  // A confirmation means the same thing at any incarnation number.
   const meaning = ({ status, incarnation, life }: MemberStatus) => ({
     status,
     life,

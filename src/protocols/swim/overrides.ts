@@ -1,13 +1,13 @@
 import type { MemberStatus } from "./messages.ts";
 
 /**
- * Whether news of a member takes the place of what is known of it: the table of §4.2. Within one life
+ * Returns whether an update replaces the known status of a member, following §4.2. Within one life:
  *
  * - `alive` with incarnation i overrides `suspect` and `alive` with j where i > j;
  * - `suspect` with i overrides `suspect` with j where i > j, and `alive` with j where i ≥ j;
  * - `confirm` overrides `alive` and `suspect` with any j; nothing overrides `confirm`.
  *
- * A member that comes back is a new one: its next life overrides everything of the one before.
+ * A member that rejoins counts as new, so any update from a later life overrides one from an earlier life.
  */
 export function overrides(news: MemberStatus, known: MemberStatus): boolean {
   if (news.life !== known.life) return news.life > known.life;

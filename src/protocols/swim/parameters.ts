@@ -1,19 +1,19 @@
-/** What the protocol's numbers come to under the settings: times in local µs. */
+/** Derives the protocol's constants from the settings. Times are µs on the member's clock. */
 import { numberOf, type Micros, type Settings } from "#sdk";
 
 export const SUSPICION = "suspicion";
 export const INDIRECT_PROBE = "indirect-probe";
 export const INCARNATION = "incarnation";
 
-/** How the next member to ping is found: §4.3, or §3.1. */
+/** How the next target is chosen: round robin (§4.3) or at random (§3.1). */
 export type ProbeOrder = "round-robin" | "random";
 
-/** T′: a member pings another once in so long. */
+/** Returns T′, the time from one probe to the next. */
 export function protocolPeriod({ parameters }: Settings): Micros {
   return numberOf(parameters["period"]);
 }
 
-/** k: how many members are asked to ping in one's place. */
+/** Returns k, the number of helpers in an indirect probe. */
 export function indirectProbeCount({ parameters }: Settings): number {
   return numberOf(parameters["helpers"]);
 }
@@ -22,14 +22,14 @@ export function probeOrder({ parameters }: Settings): ProbeOrder {
   return parameters["order"] as ProbeOrder;
 }
 
-/** ⌈log₂(n + 1)⌉, by counting: logarithms may differ in the last digit from engine to engine. */
+/** Returns ⌈log₂(n + 1)⌉. It counts, because logarithms can differ in the last digit between engines. */
 export function logOf(members: number): number {
   let log = 0;
   while (2 ** log < members + 1) log++;
   return log;
 }
 
-/** In how many protocol periods a suspicion becomes a verdict: λ⌈log₂(n + 1)⌉. */
+/** Returns the suspicion timeout in protocol periods: λ⌈log₂(n + 1)⌉. */
 export function suspicionPeriods(settings: Settings, members: number): number {
   return numberOf(settings.parameters["multiplier"]) * logOf(members);
 }
@@ -41,14 +41,14 @@ export function suspicionTimeout(settings: Settings, members: number): Micros {
 /** The λ of dissemination, as in the paper's experiments (§5). */
 const SPREAD = 3;
 
-/** On how many messages a member sends a rumour along: 3⌈log₂(n + 1)⌉. */
+/** Returns how many times a member piggybacks each update: 3⌈log₂(n + 1)⌉. */
 export function retransmitLimit(members: number): number {
   return SPREAD * logOf(members);
 }
 
 /**
- * So many periods are enough for anybody to have begun and ended a probe of anybody else: by §4.3 at most 2n − 1 lie between two pings to
- * the same member, counted here with the one in which the answer comes.
+ * Returns the number of periods in which any member completes a probe of any other. By §4.3, pings to the same target
+ * are at most 2n − 1 periods apart, and the ack takes one more.
  */
 export function roundsToReach(members: number): number {
   return 2 * members;

@@ -1,8 +1,7 @@
 /**
- * The group against what is published: the time to the first ping, the bound of §4.3, and memberlist's formulas.
- *
- * Each measured figure is the mean of independent runs and must lie within four of its own standard errors, as the runs scatter among
- * themselves.
+ * Compares the simulation with published results: the time to the first ping, the bound in §4.3, and memberlist's
+ * formulas. Each measurement is the mean of independent runs and must be within four standard errors of the published
+ * value.
  */
 import { describe, expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
@@ -30,7 +29,7 @@ describe("the formulas give the published figures", () => {
     expect(expectedFirstDetection(1_000_000)).toBeCloseTo(fixture.swim.limit, 5);
   });
 
-  test("memberlist’s suspicion time-out and retransmit limit", () => {
+  test("memberlist’s suspicion timeout and retransmit limit", () => {
     const { suspicionTimeout_mult3_interval1s_div3_ms: times, retransmitLimit_mult3: limits } =
       fixture.memberlist;
     for (const [n, ms] of Object.entries(times))
@@ -49,7 +48,7 @@ test("the formulas are distributions, and agree with each other", () => {
     expect(sum((p) => p * geometricShare(n, p))).toBeCloseTo(expectedFirstDetection(n), 9);
     expect(sum((p) => roundRobinShare(n, p))).toBeCloseTo(1, 9);
     expect(sum((p) => p * roundRobinShare(n, p))).toBeCloseTo(expectedRoundRobin(n), 9);
-    // Who goes round has rather asked those that have waited longest.
+    // Round robin favors the members that have waited longest.
     expect(expectedRoundRobin(n)).toBeLessThan(expectedFirstDetection(n));
   }
 });
@@ -60,7 +59,7 @@ test("the paper’s model of infection: all but n^−(2λ−2) after λ ln n per
     expect(n - infectedAfter(n, lambda * Math.log(n))).toBeCloseTo(n ** (2 - 2 * lambda), 0);
 });
 
-/** Mean periods to the first ping in one run, and the share of waits of one period in per cent. */
+/** Returns one run's mean periods to the first ping, and the percentage of waits that took one period. */
 function measure(members: number, order: string, seed: number) {
   const scenario = group(members, { metrics: [firstPings] });
   const run = new Run(scenario, { ...emptyScript(scenario.id, seed), parameters: { order } });
@@ -91,14 +90,14 @@ describe.each([
     console.log(
       `${order}, ${members}: ${mean.mean.toFixed(3)} ± ${mean.error.toFixed(3)} measured, ${expected(members).toFixed(4)} published`,
     );
-    expect(mean.error, "the runs tell something").toBeLessThan(0.03);
+    expect(mean.error, "the measurement is precise enough").toBeLessThan(0.03);
     expect(Math.abs(mean.mean - expected(members))).toBeLessThan(4 * mean.error);
     const first = pooled(runs.map((run) => run.first));
     expect(Math.abs(first.mean - 100 * share(members, 1))).toBeLessThan(4 * first.error);
   });
 });
 
-test("round robin: at most 2n − 1 periods from one ping to the next of the same pair, and no rumour more often than its limit", () => {
+test("round robin pings each target within 2n − 1 periods, and no update exceeds its retransmit limit", () => {
   for (let seed = 1; seed <= 6; seed++) {
     const scenario = group(8);
     const run = new Run(scenario, {
@@ -116,7 +115,7 @@ test("round robin: at most 2n − 1 periods from one ping to the next of the sam
       if (event.type !== "send") continue;
       const { updates } = event.data.message as Ping;
       for (const { member, status, incarnation } of updates) {
-        // Beside the rumours there is what concerns sender and receiver.
+        // Updates about the sender and receiver are exempt from the limit.
         if (member === event.node || member === event.peer || status !== "suspect") continue;
         const rumor = `${event.node} tells ${member} ${incarnation}`;
         if ((event.data.message.type as string) !== "PingReq")

@@ -1,24 +1,24 @@
-/** What papers and other people's programs say in numbers. */
+/** Formulas from the SWIM paper and from memberlist. */
 
 /**
- * In how many protocol periods a crashed member is pinged for the first time, in the mean, when each of the others picks one at random in
- * each period (§3.1): the mean of a geometric distribution. Its limit for many members is e/(e − 1).
+ * Returns the mean number of periods until a crashed member is first pinged, if targets are chosen at random (§3.1).
+ * The distribution is geometric, and its mean approaches e/(e − 1) in a large group.
  */
 export function expectedFirstDetection(members: number): number {
   return 1 / (1 - unpickedAtRandom(members, 1));
 }
 
-/** How likely a member is pinged for the first time in the i-th period, i from 1, where each picks at random. */
+/** Returns the probability that a member is first pinged in this period (counting from 1), with random targets. */
 export function geometricShare(members: number, period: number): number {
   return unpickedAtRandom(members, period - 1) - unpickedAtRandom(members, period);
 }
 
-/** The same where each goes round (§4.3), in an order drawn anew for each round, and is anywhere in it when the member crashes. */
+/** Returns the same probability for round robin (§4.3), with each member at a random point in its round. */
 export function roundRobinShare(members: number, period: number): number {
   return unpickedInRounds(members, period - 1) - unpickedInRounds(members, period);
 }
 
-/** The mean where each goes round. */
+/** Returns the mean number of periods for round robin. */
 export function expectedRoundRobin(members: number): number {
   let mean = 0;
   for (let periods = 0; periods <= 2 * members; periods++)
@@ -31,7 +31,10 @@ function unpickedAtRandom(members: number, periods: number): number {
   return power(1 - 1 / others, others * periods);
 }
 
-/** One of the others has so many places of its round before it; the member is at any of the places, also in the round after. */
+/**
+ * Averages over how many targets a member has left in its round. The crashed member can be in any slot of this round
+ * and the next.
+ */
 function unpickedInRounds(members: number, periods: number): number {
   const others = members - 1;
   let sum = 0;
@@ -43,7 +46,7 @@ function unpickedInRounds(members: number, periods: number): number {
   return power(sum / others, others);
 }
 
-/** By multiplication alone, the same in every engine. */
+/** Uses only multiplication, so that every engine gets the same result. */
 function power(base: number, exponent: number): number {
   let product = 1;
   for (let i = 0; i < exponent; i++) product *= base;
@@ -51,8 +54,9 @@ function power(base: number, exponent: number): number {
 }
 
 /**
- * How many of a group have heard a rumour after so many periods, by the paper's model (§4.1): in each period an infected member meets two
- * others, one whom it pings and one who pings it. The logistic curve, stepped finely.
+ * Returns how many members have an update after `periods`, in the paper's model (§4.1). In each period, an infected
+ * member contacts two others: one that it pings and one that pings it. This integrates the logistic curve in small
+ * steps.
  */
 export function infectedAfter(members: number, periods: number): number {
   const STEPS = 200;
@@ -62,12 +66,15 @@ export function infectedAfter(members: number, periods: number): number {
   return infected;
 }
 
-/** HashiCorp memberlist's suspicion time-out in probe intervals: mult · max(1, log₁₀ n), its logarithm cut to thousandths. */
+/**
+ * Returns memberlist's suspicion timeout in probe intervals: mult · max(1, log₁₀ n), with the logarithm truncated to
+ * three decimals.
+ */
 export function memberlistSuspicion(multiplier: number, members: number): number {
   return (multiplier * Math.trunc(1_000 * Math.max(1, Math.log10(Math.max(1, members))))) / 1_000;
 }
 
-/** On how many messages memberlist sends a rumour along: mult · ⌈log₁₀(n + 1)⌉. */
+/** Returns how many times memberlist sends each update: mult · ⌈log₁₀(n + 1)⌉. */
 export function memberlistRetransmits(multiplier: number, members: number): number {
   return multiplier * Math.ceil(Math.log10(members + 1));
 }

@@ -19,22 +19,22 @@ import { overrides } from "./overrides.ts";
 import * as parameters from "./parameters.ts";
 
 export interface MemberConfig {
-  /** How long a direct ping is waited for: about a round trip. */
+  /** How long to wait for a direct ack, which is about one round trip. */
   readonly ackTimeout: Micros;
 }
 
-/** What survives a crash: how often this member has joined. */
+/** The durable state: the number of times that this member has joined. */
 export interface MemberDisk {
   readonly life?: number;
 }
 
-/** What is known of another member. */
+/** One entry in the membership list. */
 export interface Entry extends MemberStatus {
-  /** When its suspicion becomes a verdict, by the local clock; null when it is not suspected. */
+  /** When the suspicion expires on the local clock, or null if the member isn't suspected. */
   readonly until: Micros | null;
 }
 
-/** Something worth telling, and on how many more messages. */
+/** An update to piggyback, and the number of messages that should still carry it. */
 interface Rumor {
   readonly update: Update;
   readonly left: number;
@@ -43,16 +43,16 @@ interface Rumor {
 export interface Probe {
   readonly seq: number;
   readonly target: NodeId;
-  /** It is a member that was confirmed as failed: has it come back? Silence says nothing new. */
+  /** Whether the target was already confirmed as failed. If so, the probe only checks whether it has come back. */
   readonly knock: boolean;
-  /** The members that were asked to ping in its place. */
+  /** The helpers that were asked to ping the target. */
   readonly asked: readonly NodeId[];
-  /** Until when an acknowledgement counts: the period's end, also for a member that reads it later than it came. */
+  /** The end of the period. An ack that is processed later doesn't count, even if it arrived in time. */
   readonly until: Micros;
   readonly answered: boolean;
 }
 
-/** What a member remembers. */
+/** A member's context. */
 export interface MemberContext {
   readonly id: NodeId;
   readonly config: MemberConfig;
@@ -60,13 +60,13 @@ export interface MemberContext {
   readonly life: number;
   readonly incarnation: number;
   readonly members: Readonly<Record<NodeId, Entry>>;
-  /** Whom it will ping in this round, in this order. */
+  /** The remaining probe targets in this round, in order. */
   readonly round: readonly NodeId[];
   readonly probe: Probe | null;
   readonly seq: number;
-  /** What it tells along, the freshest first. */
+  /** The updates to piggyback, newest first. */
   readonly rumors: readonly Rumor[];
-  /** The suspicion of itself that it has spoken of last, so that it does so once. */
+  /** The last suspicion of this member that it couldn't refute, so that each one is logged only once. */
   readonly accused: string;
 }
 
@@ -75,10 +75,10 @@ type MemberNode = ProtocolNode<SwimMessage, typeof logEvents, MemberContext>;
 /** A change of opinion about a member, if there was one. It is logged after the messages that spread it. */
 type News = LoggedEvent<typeof logEvents> | null;
 
-/** On one message, beside what concerns sender, receiver and target. */
+/** The most updates on one message, in addition to those about its sender, receiver, and target. */
 const MAX_PIGGYBACKED = 4;
 
-/** How many members there are, with oneself. */
+/** Returns the size of the group, including this member. */
 export function sizeOf({ members }: Pick<MemberContext, "members">): number {
   return Object.keys(members).length + 1;
 }
@@ -106,7 +106,7 @@ export function initialContext({ id, peers, settings, config }: Boot): MemberCon
 export function join(node: MemberNode): void {
   const life = node.context.life + 1;
   node.assign({ life });
-  // At the first start everybody knows everybody.
+  // At the first boot, the other members already know about this one.
   if (life === 1) return;
   spread(node, ownUpdate(node.context));
   node.log("came-back", { life });
@@ -114,7 +114,7 @@ export function join(node: MemberNode): void {
 
 // ── Timers and messages ───────────────────────────────────────────────────────────────────────────────────────
 
-/** When the suspicion that ends first is over; null when nobody is suspected. */
+/** Returns when the earliest suspicion expires, or null if there are no suspects. */
 function nextDue({ members }: MemberContext): Micros | null {
   let first: Micros | null = null;
   for (const { until } of Object.values(members))
@@ -144,8 +144,8 @@ function logNews(node: MemberNode, news: News): void {
 type Unsent<M = SwimMessage> = M extends SwimMessage ? Omit<M, "updates"> : never;
 
 /**
- * What rides on a message: always how its sender is, what the receiver is held for if that is bad, and what is known of the member that it
- * is about; then the rumours that have been told least. `about`: whom it concerns beside the two.
+ * Sends a message with piggybacked updates: the sender's status, the receiver's status unless it's `alive`, the status
+ * of `subject` (a third member that the message is about), and then the rumors that have been sent least often.
  */
 function send(node: MemberNode, to: NodeId, message: Unsent, subject: NodeId | null = null): void {
   const member = node.context;
@@ -165,7 +165,7 @@ function send(node: MemberNode, to: NodeId, message: Unsent, subject: NodeId | n
 
 // ── News ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A rumour takes the place of an older one about the same member. */
+/** Queues an update for piggybacking. It replaces any older rumor about the same member. */
 function spread(node: MemberNode, update: Update): void {
   const others = node.context.rumors.filter((rumor) => rumor.update.member !== update.member);
   const left = parameters.retransmitLimit(sizeOf(node.context));
@@ -181,7 +181,7 @@ function updateOn({ members }: MemberContext, other: NodeId): Update {
   return { member: other, status, life, incarnation };
 }
 
-/** Takes over how another member stands, and spreads it. */
+/** Stores an update about another member and spreads it. */
 function adoptUpdate(node: MemberNode, update: Update): void {
   const { members, settings } = node.context;
   const { member: other, status, life, incarnation } = update;
@@ -193,22 +193,22 @@ function adoptUpdate(node: MemberNode, update: Update): void {
   spread(node, update);
 }
 
-/** Whether an update holds its receiver, who is there, for suspect or failed. */
+/** Returns whether an update marks this member as suspected or failed and is still current. */
 function isAccusation({ id, life, incarnation }: MemberContext, update: Update): boolean {
   if (update.member !== id || update.status === "alive" || update.life !== life) return false;
   return update.status === "confirm" || update.incarnation >= incarnation;
 }
 
-/** Whether a message brings a suspicion of its receiver that its incarnation number could refute. */
+/** Returns whether the updates include a suspicion that this member could refute. */
 export function isSuspected(member: MemberContext, updates: readonly Update[]): boolean {
   return updates.some((update) => update.status === "suspect" && isAccusation(member, update));
 }
 
-/** Takes in what is said of the member itself. */
+/** Applies an update about this member. */
 function applyOwnUpdate(node: MemberNode, update: Update, from: NodeId, refutes: boolean): News {
   const member = node.context;
   const { status, life, incarnation } = update;
-  // After a loss of its disk it may be told of lives that it does not remember.
+  // After losing its disk, a member can hear about earlier lives that it doesn't remember.
   if (life > member.life || (life === member.life && status === "confirm")) {
     node.assign({ life: life + 1, incarnation: 0 });
     spread(node, ownUpdate(node.context));
@@ -228,7 +228,7 @@ function applyOwnUpdate(node: MemberNode, update: Update, from: NodeId, refutes:
   return { name: "cannot-refute", data: { from } };
 }
 
-/** Takes in what is said of another member. */
+/** Applies an update about another member. */
 function applyUpdate(node: MemberNode, update: Update, from: NodeId): News {
   const { member: other, status, life, incarnation } = update;
   const known = node.context.members[other]!;
@@ -242,8 +242,8 @@ function applyUpdate(node: MemberNode, update: Update, from: NodeId): News {
 }
 
 /**
- * A message: takes in what rides on it, and answers it, passes it on or counts it. `refutes`: what it says of its receiver is answered by a
- * higher incarnation number.
+ * Applies a message's updates, and then answers it, forwards it, or records the ack. If `refutes` is set, the member
+ * answers a suspicion by raising its incarnation number.
  */
 export function receive(node: MemberNode, message: Received<SwimMessage>, refutes: boolean): void {
   const before = node.context;
@@ -266,7 +266,7 @@ export function receive(node: MemberNode, message: Received<SwimMessage>, refute
 
 // ── Probes ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether an acknowledgement is the one that this period waits for. */
+/** Returns whether an ack answers the current probe in time. */
 export function isAwaited({ probe }: MemberContext, ack: Received<Ack>): boolean {
   return (
     probe !== null &&
@@ -277,7 +277,7 @@ export function isAwaited({ probe }: MemberContext, ack: Received<Ack>): boolean
   );
 }
 
-/** No answer within the round-trip time: k others are asked, those confirmed as failed only if too few are left. */
+/** Asks k helpers to ping the target. Failed members are chosen only if there are too few others. */
 export function probeIndirectly(node: MemberNode): void {
   const { members, settings } = node.context;
   const probe = node.context.probe!;
@@ -293,13 +293,13 @@ export function probeIndirectly(node: MemberNode): void {
   node.log("asks-others", { member: target, asked: helpers, suspected });
 }
 
-/** Whether this period's member has to answer for its silence. */
+/** Returns whether the current probe is unanswered and its target hasn't been confirmed as failed. */
 export function isSilent({ probe, members }: MemberContext): boolean {
   if (probe === null || probe.knock || probe.answered) return false;
   return members[probe.target]!.status !== "confirm";
 }
 
-/** Nobody has heard from this period's member: suspect it, or, without suspicions, declare it failed. */
+/** Suspects the target of a failed probe, or declares it failed if the suspicion rule is off. */
 function checkSilence(node: MemberNode): News {
   const member = node.context;
   const { target, asked } = member.probe!;
@@ -314,7 +314,7 @@ function checkSilence(node: MemberNode): News {
   return hasty ? { name: "confirms", data: { ...data, hasty } } : { name: "suspects", data };
 }
 
-/** The period is over. The next one begins with a ping. */
+/** Ends the current period and starts the next probe. */
 export function nextPeriod(node: MemberNode): void {
   const before = node.context;
   const news = isSilent(before) ? checkSilence(node) : null;
@@ -337,8 +337,9 @@ function startProbe(node: MemberNode, target: NodeId): void {
 }
 
 /**
- * Whom to ping next. Round robin (§4.3): everybody once in a round, in an order that is drawn anew for each. At random (§3.1): anybody.
- * The last place of a round is for one of those confirmed as failed: it may have come back, or have been cut off.
+ * Chooses the next target. Round robin (§4.3) visits every member once and reshuffles after each round, and random
+ * order (§3.1) picks any member. The last slot in a round goes to a failed member, which might have restarted or been
+ * cut off.
  */
 function nextTarget(node: MemberNode): NodeId | null {
   const { members, round, settings } = node.context;
@@ -356,7 +357,7 @@ function nextTarget(node: MemberNode): NodeId | null {
   return isDrawn ? pick(drawAgain(node.random, 3), present) : first;
 }
 
-/** Fisher and Yates's shuffle. */
+/** Returns a copy in random order (Fisher–Yates shuffle). */
 function shuffled<T>(items: readonly T[], random: RandomValue): T[] {
   const order = [...items];
   for (let i = order.length - 1; i > 0; i--) {
@@ -366,8 +367,8 @@ function shuffled<T>(items: readonly T[], random: RandomValue): T[] {
   return order;
 }
 
-/** Those whose suspicion has lasted long enough are declared failed. */
-export function timeOut(node: MemberNode): void {
+/** Declares every member whose suspicion has expired as failed. */
+export function expireSuspicions(node: MemberNode): void {
   const expired = Object.entries(node.context.members).filter(
     ([, { until }]) => until !== null && until <= node.monotonic,
   );
@@ -380,7 +381,7 @@ export function timeOut(node: MemberNode): void {
     node.log("confirms", { member, life, incarnation, hasty: false });
 }
 
-/** Members do not ping in step. */
+/** Returns a random delay before the first period, so that members don't all ping at the same time. */
 export function untilFirstPeriod({ settings }: MemberContext, random: RandomValue): Micros {
   return between(random, 1, parameters.protocolPeriod(settings));
 }

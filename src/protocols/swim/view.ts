@@ -1,4 +1,6 @@
-/** How a member and what goes between members show. */
+/**
+ * Draws each member as a server with a summary of its membership list, and each message with its piggybacked updates.
+ */
 import {
   inMemory,
   createLegend,
@@ -10,6 +12,7 @@ import {
   type MessageStyles,
   type MessageView,
   type StateStyle,
+  type StoredRow,
   type Tone,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
@@ -28,8 +31,8 @@ const messages: MessageStyles<SwimMessage> = {
   Ack: {
     glyph: "circle",
     tone: "follower",
-    label: ({ of }) => `Ack of ${of}`,
-    legend: "Ack: here!",
+    label: ({ of }) => `Ack from ${of}`,
+    legend: "Ack: I’m here",
   },
   PingReq: {
     glyph: "star",
@@ -41,13 +44,17 @@ const messages: MessageStyles<SwimMessage> = {
 
 const viewBare = createMessageRenderer(messages);
 
-/** A message with what rides on it. */
+/** Returns whether an update says more than every member assumes at the start. */
+const isNews = ({ status, incarnation, life }: Update): boolean =>
+  status !== "alive" || incarnation > 0 || life > 1;
+
+/** Describes a message and its piggybacked updates. */
 function viewMessage(message: Message): MessageView {
   const sent = message as SwimMessage;
   const { glyph, tone, label } = viewBare(message);
   const plain = "for" in sent && sent.for !== null ? "client" : tone;
-  // How the sender is stands first, and is no news.
-  const news = sent.updates.slice(1).map(signOf).join(" ");
+  // The first update is always the sender's own status, so the label omits it.
+  const news = sent.updates.slice(1).filter(isNews).map(signOf).join(" ");
   return {
     glyph,
     tone: toneOf(sent.updates) ?? plain,
@@ -61,13 +68,13 @@ function viewMessage(message: Message): MessageView {
   };
 }
 
-/** By the worst that is told of anybody; null where all are well. */
+/** Returns the tone of the worst status among the updates, or null if they all say `alive`. */
 function toneOf(updates: readonly Update[]): Tone | null {
   if (updates.some(({ status }) => status === "confirm")) return "traitor";
   return updates.some(({ status }) => status === "suspect") ? "candidate" : null;
 }
 
-/** `n3?` suspected, `n3✕` confirmed, `n3 i2` alive. */
+/** Formats an update as `n3?` (suspected), `n3✕` (failed), or `n3 i2` (alive). */
 function signOf({ member, status, incarnation }: Update): string {
   return `${member}${{ alive: ` i${incarnation}`, suspect: "?", confirm: "✕" }[status]}`;
 }
@@ -84,7 +91,7 @@ const calm: StateStyle = {
 const suspicious: StateStyle = {
   ...calm,
   tone: "candidate",
-  legend: "member that suspects somebody",
+  legend: "member that suspects another member",
 };
 
 const stateStyles = {
@@ -97,11 +104,12 @@ const stateStyles = {
 export const swimLegend = createLegend([stateStyles], {
   ...messages,
   suspicion: { ...messages.Ping, tone: "candidate", legend: "carries a suspicion" },
-  failure: { ...messages.Ping, tone: "traitor", legend: "carries a confirmed failure" },
+  failure: { ...messages.Ping, tone: "traitor", legend: "carries a failure" },
 });
 
 export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
   body: "server",
+  room: { rows: 2 },
   stateStyles,
   logEvents,
   help,
@@ -118,9 +126,11 @@ export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
       badge: {
         text: `i${incarnation}`,
         epoch: incarnation,
-        title: `incarnation ${incarnation}: how often it has refuted in this life`,
+        title: `incarnation ${incarnation}: the number of suspicions refuted since it joined`,
       },
       caption: captionOf(member),
+      severity: member.probe?.asked.length && !member.probe.answered ? "warning" : "plain",
+      rows: rowsOf(member),
       cells: cellsOf(member),
       fields: [
         ...inMemory({ incarnation }),
@@ -129,7 +139,7 @@ export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
           suspected: suspected || "–",
           confirmed: listed("confirm") || "–",
           "this round": round.join(" ") || "–",
-          "tells along":
+          piggybacks:
             rumors.map(({ update, left }) => `${signOf(update)} ×${left}`).join(", ") || "–",
         }),
       ],
@@ -138,17 +148,54 @@ export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
   down: ({ life = 0 }) => ({ fields: lifeField(life) }),
 });
 
+/** The most suspects that fit in a row by name. */
+const MAX_NAMED = 3;
+
 const lifeField = (life: number) => onDisk({ life });
 
-function captionOf({ probe }: MemberContext): string {
-  if (probe === null) return "is just starting";
-  const { target, asked, answered, knock } = probe;
-  if (answered) return `${target} is there`;
-  if (knock) return `knocks at ${target}`;
-  return asked.length > 0 ? `asks others about ${target}` : `pings ${target}`;
+/** Summarizes the membership list in two rows. Bad news takes priority over the count of live members. */
+function rowsOf({ members }: MemberContext): StoredRow[] {
+  const withStatus = (status: Status) =>
+    Object.entries(members).filter(([, entry]) => entry.status === status);
+  const [alive, suspects, failed] = [
+    withStatus("alive"),
+    withStatus("suspect"),
+    withStatus("confirm"),
+  ];
+  const rows: StoredRow[] = [{ value: "trusted", text: `${alive.length + 1} alive` }];
+  if (suspects.length > 0) {
+    const ids = suspects.map(([id]) => id);
+    const only = `${ids[0]}? i${suspects[0]![1].incarnation}`;
+    rows.push({
+      value: "suspect",
+      text: ids.length === 1 ? only : `${ids.length > MAX_NAMED ? ids.length : ids.join(" ")}?`,
+      pending: true,
+      title: `Suspects ${ids.join(", ")}`,
+      ...(ids.length === 1 && { expires: "suspicion" }),
+    });
+  }
+  if (failed.length > 0)
+    rows.push({
+      value: "failed",
+      text: `${failed.length === 1 ? failed[0]![0] : failed.length} failed`,
+      conflict: true,
+      title: `Declared ${failed.map(([id]) => id).join(", ")} failed`,
+    });
+  const refuted = alive.findLast(([, { incarnation }]) => incarnation > 0);
+  if (refuted && rows.length === 1)
+    rows.push({ value: "trusted", text: `${refuted[0]} ✓ i${refuted[1].incarnation}` });
+  return rows.slice(-2);
 }
 
-/** The members it suspects, and those it has confirmed; nothing of those that are well. */
+function captionOf({ probe }: MemberContext): string {
+  if (probe === null) return "starting";
+  const { target, asked, answered, knock } = probe;
+  if (answered) return `${target} answered`;
+  if (knock) return `retries ${target}`;
+  return asked.length > 0 ? `asks others: ${target}?` : `pings ${target}`;
+}
+
+/** Returns a cell for each member that is suspected or declared failed. */
 function cellsOf({ members }: MemberContext): Cell[] {
   return Object.entries(members).flatMap(([column, { status, incarnation }]): Cell[] => {
     if (status === "alive") return [];
@@ -167,7 +214,7 @@ function cellsOf({ members }: MemberContext): Cell[] {
             column,
             settled: true,
             conflict: true,
-            title: `has confirmed ${column} as failed`,
+            title: `declared ${column} failed`,
           },
         ];
   });

@@ -1,4 +1,4 @@
-/** A bare group for tests of the protocol: members, knobs and promises, nothing that a lesson adds. */
+/** A minimal scenario for testing the protocol, with only its members, parameters, and invariants. */
 import type { LessonScenario } from "#sdk";
 import { bareRule } from "../../../sim/testing/bare.ts";
 import { bareLesson } from "../../../sdk/testing/bare-lesson.ts";
