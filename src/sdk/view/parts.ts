@@ -138,8 +138,12 @@ export interface Parts {
     readonly token?: number;
     readonly lease?: Countdown;
   };
-  /** Key ranges. `heat` is each range's load from 0 to 1, where 1 means overloaded. */
-  readonly ranges?: readonly { readonly label: string; readonly heat: number }[];
+  /** Key ranges. `heat` is each range's load from 0 to 1, where 1 means overloaded. `title` replaces the description. */
+  readonly ranges?: readonly {
+    readonly label: string;
+    readonly heat: number;
+    readonly title?: string;
+  }[];
   readonly certificate?: {
     readonly value: string;
     readonly signers: readonly NodeId[];

@@ -40,7 +40,9 @@ export function describeParts(frame: NodeFrame, nameOf: (id: string) => string):
     breaker && `circuit breaker ${breaker.state}`,
     bucket && `${Math.floor(bucket.tokens)} of ${bucket.size} tokens`,
     lock && describeLock(lock, nameOf),
-    ...ranges.map(({ label, heat }) => `${label} at ${Math.round(heat * 100)}% load`),
+    ...ranges.map(
+      ({ label, heat, title }) => title ?? `${label} at ${Math.round(heat * 100)}% load`,
+    ),
     certificate && describeCertificate(certificate),
     tickets?.length && `tickets ${tickets.map(({ text }) => text).join("; ")}`,
     frame.overdue && "has waited too long for a response",

@@ -93,7 +93,7 @@ export function drawRanges(pen: Pen, slot: Box, ranges: Part<"ranges">): void {
   const left = -(step * ranges.length) / 2;
   const base = slot.y + slot.height - 23;
   pen.plate({ ...slot, x: left, y: slot.y + 2, width: -2 * left, height: slot.height - 2 });
-  ranges.forEach(({ label, heat }, i) => {
+  ranges.forEach(({ label, heat, title }, i) => {
     const x = left + i * step;
     const height = 3 + Math.min(1, heat) * (slot.height - 33);
     pen.rect({ x: x + 5, y: base - 3 - height, width: step - 10, height }, 3, {
@@ -102,7 +102,7 @@ export function drawRanges(pen: Pen, slot: Box, ranges: Part<"ranges">): void {
     const box = { x: x + 1, y: base, width: step - 2, height: 22 };
     pen.rect(box, 5, { fill: pen.tint(blue, 0.15), stroke: edge, width: 1.4 });
     pen.text(label, x + step / 2, base + 11, { max: step - 5 });
-    pen.sign(box, `${label}: ${Math.round(heat * 100)}% load`);
+    pen.sign(box, title ?? `${label}: ${Math.round(heat * 100)}% load`);
   });
 }
 
