@@ -132,7 +132,7 @@ export function holds(text: string, parameters: Settings["parameters"]): boolean
 }
 
 function valueOf(term: string, parameters: Settings["parameters"]): number {
-  const value = Number(parameters[term] ?? term);
+  const value = Number((parameters[term] ?? term).replace(/%$/, ""));
   if (Number.isNaN(value)) throw new Error(`“${term}” is neither a number nor a numeric setting`);
   return value;
 }
