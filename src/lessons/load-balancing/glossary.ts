@@ -8,18 +8,18 @@ export const terms: readonly Term[] = [
     term: "load balancer",
     also: ["balancer", "reverse proxy"],
     about: TOPIC,
-    eli5: "The assistant at the entrance who shows each shopper to a till.",
+    eli5: "A waiter who decides which cook gets each order.",
     expert:
-      "Takes requests in the name of a service and passes each to one of several servers. It sees what it has sent and what has come back; a server’s true queue it does not see.",
+      "A proxy that accepts a service’s requests and forwards each to one of several servers. It can count its own open requests, but it can’t see a server’s actual queue.",
     related: ["round-robin", "least-connections", "health-check"],
   },
   {
     id: "round-robin",
     term: "round robin",
     about: TOPIC,
-    eli5: "In turn: first till one, then till two, and so on, then from the beginning.",
+    eli5: "Taking turns: first one cook, then the next, and then back to the start.",
     expert:
-      "Each server gets every n-th request. Needs no state but whose turn it was. Right where servers and requests are equal; blind to queues. Weighted: servers get turns by fixed shares.",
+      "An algorithm that sends each of n servers every nth request, regardless of its queue. It works well if servers and requests are uniform. Weighted round robin gives out turns in fixed proportions.",
     related: ["load-balancer", "least-connections"],
   },
   {
@@ -27,9 +27,9 @@ export const terms: readonly Term[] = [
     term: "least connections",
     also: ["least request", "join the shortest queue"],
     about: TOPIC,
-    eli5: "To the till where the fewest stand.",
+    eli5: "Giving the order to the cook with the smallest pile.",
     expert:
-      "The server with fewest outstanding requests gets the next one. The count is feedback about speed as well as about queues. Several balancers that each know only their own counts may rush to the same server.",
+      "An algorithm that picks the server with the fewest open requests, which reflects both its speed and its queue. Several balancers that see only their own counts can all rush to the same server.",
     related: ["power-of-two-choices", "round-robin"],
   },
   {
@@ -37,9 +37,9 @@ export const terms: readonly Term[] = [
     term: "power of two choices",
     also: ["two choices", "supermarket model"],
     about: TOPIC,
-    eli5: "Roll dice for two tills and take the shorter queue: nearly as good as looking at all of them.",
+    eli5: "Point at any two cooks and pick the one with the smaller pile. It’s almost as good as checking them all.",
     expert:
-      "Two servers drawn at random, the less loaded one chosen. In the limit of many servers the share with at least i requests is λ^(2^i − 1) instead of λ^i (Vvedenskaya et al. 1996, Mitzenmacher 1996).",
+      "Sampling two servers at random and picking the less loaded one. With many servers at utilization ρ, the fraction that have at least i requests falls from ρ^i to ρ^(2^i − 1) (Vvedenskaya et al. 1996; Mitzenmacher 1996).",
     related: ["least-connections", "m-m-1-queue"],
   },
   {
@@ -47,9 +47,9 @@ export const terms: readonly Term[] = [
     term: "health check",
     also: ["health checks", "probe"],
     about: TOPIC,
-    eli5: "“Are you there?”, called to each till again and again.",
+    eli5: "Asking “Are you there?” over and over.",
     expert:
-      "A failure detector with fixed timeouts. Active: probes at an interval, thresholds for out (fall) and back (rise). Passive: failures of users’ requests are counted. It may err both ways: a slow or paused server is taken for dead, a dead one for up until it has failed often enough.",
+      "A failure detector with fixed timeouts. An active check sends periodic probes, and a passive one counts users’ failed requests. Either can mistake a slow server for a dead one, and both take time to notice a crash.",
     related: ["heartbeat", "load-balancer"],
   },
   {
@@ -57,9 +57,9 @@ export const terms: readonly Term[] = [
     term: "M/M/1 queue",
     also: ["M/M/1"],
     about: TOPIC,
-    eli5: "One till, shoppers who come when they please, baskets large and small.",
+    eli5: "One cook, with big and small orders that can show up at any time.",
     expert:
-      "Kendall’s notation: Poisson arrivals, exponential times of service, one server. At a load ρ < 1 it has at least i requests for the share ρ^i of the time, and a request spends 1/(1 − ρ) times of service in it.",
+      "A queue with Poisson arrivals, exponential service times, and one server. At utilization ρ < 1, it holds at least i requests a fraction ρ^i of the time, and a request spends 1/(1 − ρ) service times in it.",
     related: ["poisson-process", "littles-law"],
   },
   {
@@ -67,18 +67,18 @@ export const terms: readonly Term[] = [
     term: "Poisson process",
     also: ["Poisson arrivals", "open loop"],
     about: TOPIC,
-    eli5: "People who come without having agreed on it: sometimes three at once, sometimes nobody for a while.",
+    eli5: "People showing up whenever they like: sometimes three together, and sometimes no one for a while.",
     expert:
-      "Arrivals whose gaps are independent and exponentially distributed: the limit of many independent users. Open loop: they keep coming however slow the answers are, so a queue can grow without bound.",
+      "Arrivals with independent, exponentially distributed gaps, which models many independent users. They keep coming however slow the responses are (an open loop), so a queue can grow without limit.",
     related: ["m-m-1-queue"],
   },
   {
     id: "littles-law",
     term: "Little’s law",
     about: TOPIC,
-    eli5: "How many stand in the shop is how many come in a minute, times how many minutes each stays.",
+    eli5: "If two kids come in every minute and each stays five minutes, there are about ten kids in the shop.",
     expert:
-      "L = λW in every stable system, whatever the distributions (Little 1961). The reading “× service, measured” is measured by it: mean number over rate of arrival.",
+      "In any stable system, the mean number of requests is the arrival rate times the mean time that each one stays: L = λW (Little 1961). It holds for any distribution.",
     related: ["m-m-1-queue", "percentile"],
   },
   {
@@ -86,9 +86,9 @@ export const terms: readonly Term[] = [
     term: "percentile",
     also: ["p99", "p50", "tail latency"],
     about: TOPIC,
-    eli5: "p99: of a hundred people, ninety-nine waited no longer than this.",
+    eli5: "Line up 100 kids by how long they waited. The 99th kid’s wait is called p99.",
     expert:
-      "p50 is the median; p99 the latency that one request in a hundred exceeds. Who makes a hundred requests meets the p99 with probability 63 %, so the tail is what users feel (Dean & Barroso 2013).",
+      "p50 is the median, and p99 is the latency that one request in 100 exceeds. A user who makes 100 requests has a 63% chance of exceeding p99 at least once, so the tail matters (Dean and Barroso 2013).",
     related: ["latency", "littles-law"],
   },
 ];

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Several cooks bake pizzas, and one waiter decides who gets each order. If he picks badly, your order waits while other cooks have nothing to do.",
     student:
-      "A [load balancer](term:load-balancer), lb, sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
+      "A [load balancer](term:load-balancer) sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
   },
   mainSetting: { parameter: "algorithm" },
   traffic: {
@@ -16,7 +16,7 @@ export const lab: LabGuide = {
   requests: { "*": ["request"] },
   window: 4 * SECOND,
   stuckAfter: 8 * SECOND,
-  metrics: [{ type: "latency" }, { type: "gauge", metric: "longest", label: "longest queue" }],
+  metrics: [{ type: "latency" }, { type: "gauge", metric: "longest", label: "most at one server" }],
   explanations: [
     {
       down: "balancer",
@@ -47,7 +47,7 @@ export const lab: LabGuide = {
       text: {
         five: "The waiter skips any cook he can’t hear. But you can’t order at all unless you can reach the waiter.",
         student:
-          "A server that’s cut off fails its health checks, just like one that crashed. The client has no such fallback, because it can only reach the servers through lb.",
+          "A server that’s cut off fails its health checks, just like one that crashed. Customers have no such fallback, because they can only reach the servers through the balancer.",
       },
     },
     {
@@ -56,6 +56,14 @@ export const lab: LabGuide = {
         five: "The waiter gives your order to the cook with the smallest pile.",
         student:
           "Least connections picks the server with the fewest unanswered requests, so it steers around slow servers and long queues.",
+      },
+    },
+    {
+      settings: { algorithm: "weighted" },
+      text: {
+        five: "The cooks take turns, but Ann can get more or fewer turns than the others.",
+        student:
+          "Weighted round robin gives each server turns in proportion to its weight. It only helps if the weights match the servers’ real speeds.",
       },
     },
     {
@@ -79,13 +87,13 @@ export const lab: LabGuide = {
       done: "crash",
       text: {
         five: "Click one of the cooks to start a nap. Who gets those orders now?",
-        student: "Crash one of the servers. How soon does lb stop sending it requests?",
+        student: "Crash one of the servers. How soon does the balancer stop sending it requests?",
       },
     },
     {
       done: "set algorithm least-connections",
       text: {
-        five: "Switch to “Least connections.” Do the piles even out?",
+        five: "Switch to “Smallest pile.” Do the piles even out?",
         student: "Switch to “Least connections” and watch the queues. Do they even out?",
       },
     },
@@ -99,8 +107,8 @@ export const lab: LabGuide = {
     {
       done: "crash lb",
       text: {
-        five: "Put the waiter, lb, to sleep. Does anyone get a pizza?",
-        student: "Crash lb. Does it matter how many servers are still up?",
+        five: "Put the waiter to sleep. Does anyone get a pizza?",
+        student: "Crash the balancer. Does it matter how many servers are still up?",
       },
     },
   ],

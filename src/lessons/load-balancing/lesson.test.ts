@@ -14,16 +14,16 @@ testLesson(scenario, {
   quietFrom: FAULT_DURATION,
   recovered(run, seed) {
     const busy = () => serversIn(run.world).some((server) => queueAt(server) > 0);
-    // A server that was alone for a while may have much to work off.
+    // A server that ran alone for a while may have a long backlog.
     while (busy() && run.time < FAULT_DURATION + 60 * SECOND)
       expect(violatedInvariant(run, run.time + 4 * SECOND), `seed ${seed}`).toBe(null);
     for (const server of serversIn(run.world)) {
       expect(server.status, `seed ${seed}: ${server.spec.id}`).toBe("up");
-      expect(queueAt(server), `seed ${seed}: ${server.spec.id} has served all`).toBe(0);
+      expect(queueAt(server), `seed ${seed}: ${server.spec.id} has an empty queue`).toBe(0);
     }
     expect(
       balancerOf(run.world)!.servers.every(({ up }) => up),
-      `seed ${seed}: all in the rotation`,
+      `seed ${seed}: every server is in rotation`,
     ).toBe(true);
   },
 });

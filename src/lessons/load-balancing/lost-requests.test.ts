@@ -1,4 +1,4 @@
-/** What becomes of requests that a link or a pause has taken, and of the counts by which the balancer chooses. */
+/** Tests how the balancer counts requests that are lost on a link or delayed by a pause. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -17,7 +17,7 @@ function played(seconds: number, ...lines: readonly string[]): Run {
   return run;
 }
 
-/** The share of requests that s1 has got from a time on. */
+/** Returns the fraction of requests that were sent to s1, starting at `from` seconds. */
 function shareOfS1(run: Run, from: number): number {
   const sent = run
     .events(1, run.trace.last)
@@ -38,7 +38,7 @@ const SHORT_CUT = [
   "at 5.3s heal",
 ];
 
-test("a request that a short cut has taken does not keep others away from its server for ever", () => {
+test("a request lost in a brief cut doesn't count against its server forever", () => {
   expect(shareOfS1(played(75, ...SHORT_CUT), 25)).toBeGreaterThan(0.17);
   const leaking = played(75, "rule request-timeout off", ...SHORT_CUT);
   expect(shareOfS1(leaking, 25)).toBeLessThan(0.1);
@@ -58,19 +58,19 @@ test("without redispatch, the late answer of a paused server reaches its client"
   expect(returns).toMatchObject([{ data: { outcome: "ok" } }]);
 });
 
-test("a broken promise stays broken when health checks are switched on again", () => {
+test("a violation remains after health checks are turned back on", () => {
   const run = played(10, "rule health-check off", "at 2s crash s2", "at 6s rule health-check on");
   const index = scenario.monitors.findIndex(({ id }) => id === "no-traffic-to-the-dead");
   expect(run.world.results[index]?.verdict).toBe("violated");
 });
 
-test("a server that is back with an empty disk cannot tell that it has started anew: nothing is promised", () => {
+test("resending isn't guaranteed if a wiped disk hides a server's restart", () => {
   const run = played(2.8, "seed 2992", "at 1s crash s4", "at 1.5s restart s4 wiped");
   const answered = scenario.monitors.findIndex(({ id }) => id === "answered");
   expect(run.world.results[answered]).toMatchObject({ verdict: "unknown", guaranteed: false });
 });
 
-test("clients that have lost their disk give no request an id that was given before", () => {
+test("clients never reuse a request ID after their disk is wiped", () => {
   const request = "client c1 request";
   const run = played(
     9,

@@ -1,16 +1,16 @@
-/** What goes wrong behind a balancer, one key each. */
+/** The lab's presets, which inject faults and traffic spikes. */
 import { afterMs, ifFound, later, definePresets, type NodeId, type World } from "#sdk";
 import { queueAt, serversIn } from "../../protocols/load-balancing/selectors.ts";
 import { presetTexts } from "./text.ts";
 
-/** The server that is up and has most to do; the first of several. */
+/** Returns the running server with the most requests. The first one wins a tie. */
 function busiest(world: World): NodeId | null {
   const up = serversIn(world).filter(({ status }) => status === "up");
   const most = Math.max(...up.map(queueAt));
   return up.find((node) => queueAt(node) === most)?.spec.id ?? null;
 }
 
-/** So many come at once. */
+/** The number of requests in a traffic spike. */
 const RUSH = 20;
 
 export const faultPresets = definePresets(presetTexts, {

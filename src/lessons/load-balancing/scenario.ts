@@ -1,6 +1,6 @@
 /**
- * Load balancing: clients that ask at random moments, a balancer, and servers with a queue each. Requests and services are real queues
- * (Poisson arrivals, exponential times of service), so that what is measured can be laid beside what is published.
+ * The load-balancing lesson: a crowd of clients, a balancer, and servers that each have a queue. Arrivals are
+ * Poisson and service times are exponential, so the measurements can be compared with queueing theory.
  */
 import {
   lesson,
@@ -19,14 +19,18 @@ import {
   balancedNodes,
   balancedOperations,
   balancedTimers,
-} from "../../protocols/load-balancing/lesson.ts";
+} from "../../protocols/load-balancing/nodes.ts";
 import { latencyPercentiles, queueLengths } from "../../protocols/load-balancing/metrics.ts";
 import { requestsServed } from "../../protocols/load-balancing/progress.ts";
 import { queueHistory } from "../../protocols/load-balancing/queue-history.ts";
-import { balancingLegend, balancingRenderers } from "../../protocols/load-balancing/view.ts";
+import {
+  balancingLegend,
+  balancingRenderers,
+  serverName,
+} from "../../protocols/load-balancing/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
-import { parameters, rules } from "./text.ts";
+import { MAX_SERVERS, parameters, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
 const TIMES = { service: 500 * MILLISECOND, interval: 500 * MILLISECOND, timeout: 15 * SECOND };
@@ -35,35 +39,57 @@ function nodesFor(servers: number): NodeSpec[] {
   return balancedNodes({ servers, ...TIMES });
 }
 
-/** Clients and balancer above, the servers in rows under them. */
-function layoutFor(servers: number): Readonly<Record<NodeId, Position>> {
-  const row = servers > 10 ? 10 : Math.min(5, servers);
-  const rows = Math.ceil(servers / row);
+/** The cooks in the child's story. Their initials match the servers' letters. */
+const COOKS = ["Ann", "Ben", "Cora", "Dan", "Eva"];
+
+/** Puts the servers to the right of the balancer, in columns of five, or in columns of ten if there are over 20. */
+function layoutFor(servers: number, phone = false): Readonly<Record<NodeId, Position>> {
+  const rows = Math.min(servers, servers > 20 ? 10 : 5);
+  const columns = Math.ceil(servers / rows);
   const position = (i: number): Position => ({
-    x: row === 1 ? 0.5 : 0.1 + (0.8 * (i % row)) / (row - 1),
-    // A few stand in a zigzag: long queues hang under them.
-    y:
-      rows === 1
-        ? 0.62 + (i % 2 === 0 ? 0.2 : 0)
-        : 0.44 + ((rows === 2 ? 0.36 : 0.46) * Math.floor(i / row)) / (rows - 1),
+    x: columns === 1 ? 0.9 : 0.55 + (0.4 * Math.floor(i / rows)) / (columns - 1),
+    y: rows === 1 ? 0.5 : 0.06 + (0.88 * (i % rows)) / (rows - 1),
   });
   return {
-    c1: { x: 0.1, y: rows === 1 ? 0.18 : 0.12 },
-    lb: { x: 0.5, y: rows === 1 ? 0.18 : 0.16 },
+    c1: phone ? { x: 0.15, y: 0.08 } : { x: 0.06, y: 0.5 },
+    lb: phone ? { x: 0.15, y: 0.6 } : { x: columns === 1 ? 0.38 : 0.28, y: 0.5 },
     ...Object.fromEntries(Array.from({ length: servers }, (_, i) => [`s${i + 1}`, position(i)])),
   };
 }
 
 function variantFor(servers: number): LessonVariant {
-  return { nodes: nodesFor(servers), layout: layoutFor(servers) };
+  return {
+    nodes: nodesFor(servers),
+    layout: layoutFor(servers),
+    portrait: layoutFor(servers, true),
+  };
 }
 
 export const scenario = lesson({
   id: "load-balancing",
   nodes: nodesFor(5),
   layout: layoutFor(5),
+  portrait: layoutFor(5, true),
+  names: {
+    c1: "Crowd",
+    lb: "Balancer",
+    ...Object.fromEntries(
+      Array.from({ length: MAX_SERVERS }, (_, i) => [`s${i + 1}`, serverName(i)]),
+    ),
+  },
+  childNames: {
+    c1: "Class",
+    lb: "Waiter",
+    ...Object.fromEntries(COOKS.map((name, i) => [`s${i + 1}`, name])),
+    request: "pizza",
+    Algorithm: "How the waiter picks",
+    "Round robin": "Take turns",
+    "Two choices": "Look at two",
+    "Least connections": "Smallest pile",
+    Weighted: "Uneven turns",
+  },
   variant: ({ servers }) => variantFor(numberOf(servers)),
-  // In order, as TCP has it: a node that answers a probe has had all that was sent before.
+  // Links deliver in order, like TCP, so a server that answers a probe has received everything sent before it.
   links: (from, to) =>
     [from, to].some(({ kind }) => kind === "balancer")
       ? { latency: uniformMs(80, 120), order: "fifo" }

@@ -2,42 +2,41 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { HEALTH_CHECK, REDISPATCH, REQUEST_TIMEOUT } from "../../protocols/load-balancing/state.ts";
 
-// What each rule is for, and what history knows it by.
+/** The most servers that a run can have. */
+export const MAX_SERVERS = 50;
 
 export const rules: readonly Rule[] = [
   {
     id: HEALTH_CHECK,
-    label: "health check",
-    eli5: "Every half second the assistant calls “Are you there?” to each till. Who does not answer twice in a row gets no more shoppers. Without it, shoppers are sent to a till where nobody sits.",
+    label: "health checks",
+    eli5: "The waiter keeps asking each cook, “Are you there?” Without this, he takes orders to cooks who have gone home.",
     expert:
-      "Active health checks: a probe to each server at a fixed interval, out after `fall` failures in a row, back after `rise` successes. Off: requests go to servers that are down or cut off, as often as the algorithm says.",
+      "The balancer probes each server at a fixed interval. It removes a server after two failures in a row and restores it after two successes. Without this rule, requests keep going to servers that are down or cut off.",
     source: "HAProxy Configuration Manual, check, inter, fall, rise",
     realWorld:
-      "Open-source nginx has no active checks: a server is left out for 10 s (fail_timeout) after one request has failed at it (max_fails), so users’ requests are the probes; active ones are part of NGINX Plus. HAProxy has checked every 2 s, out after 3 failures and back after 2 successes, since its early versions (defaults in 1.1.27).",
+      "Open-source nginx has no active checks, which are part of NGINX Plus. Instead, it skips a server for 10 s (fail_timeout) after one failed request (max_fails). HAProxy’s defaults date back to version 1.1.27: check every 2 s, remove after 3 failures, and restore after 2 successes.",
   },
   {
     id: REDISPATCH,
-    label: "redispatch",
-    eli5: "People who stood at a till when its cashier left are shown to another till. Without it, they stand there until they go home.",
+    label: "resend lost requests",
+    eli5: "When a cook goes home, the waiter gives those orders to other cooks. Without this, some kids never get their pizza.",
     expert:
-      "When a server is taken out, or tells that it has started anew, requests that it has not answered are dispatched to others. Off: nobody else gets them. The price is at-least-once: a server that only paused may have served them, too.",
+      "When a server is removed or reports a restart, its open requests are resent to other servers. Without this rule, they’re lost. With it, a request can be processed twice if the server was only paused.",
     source: "HAProxy Configuration Manual, option redispatch",
     realWorld:
-      "nginx passes a request on to the next server after an error or a timeout; since 1.9.13 (2016) no longer a POST, LOCK or PATCH that was sent already, because it might take effect twice. HAProxy retries elsewhere only with “option redispatch”.",
+      "nginx tries the next server after an error or a timeout. Since 1.9.13 (2016), it doesn’t resend a POST, LOCK, or PATCH, which could take effect twice. HAProxy retries on another server only with “option redispatch.”",
   },
   {
     id: REQUEST_TIMEOUT,
     label: "request timeout",
-    eli5: "The assistant keeps a tally of who was sent to which till. If nothing has been heard of a shopper for 15 seconds, the stroke is crossed out. Without it, a till looks busy for ever because of shoppers who got lost on the way.",
+    eli5: "If a pizza never shows up, the waiter stops counting it. Without this, a cook looks busy forever because of lost orders.",
     expert:
-      "A request that has had no answer for 15 s, as long as clients wait, counts against its server no more. Off: each request that a cut takes stays in the count for ever, and algorithms that look at counts avoid an idle server.",
+      "After 15 s without a response, a request stops counting against its server. Without this rule, a request that’s lost on a cut link counts forever, so algorithms that use the counts avoid an idle server.",
     source: "nginx, proxy_read_timeout; HAProxy Configuration Manual, timeout server",
     realWorld:
-      "nginx closes a connection on which a server has sent nothing for 60 s (the default of proxy_read_timeout), and until then the request counts in least_conn.",
+      "nginx closes a connection after the server has been silent for 60 s (the default proxy_read_timeout). Until then, the request counts toward least_conn.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
@@ -45,29 +44,29 @@ export const parameters: readonly Parameter[] = [
     label: "Algorithm",
     help: "Which server gets the next request.",
     values: [
-      { value: "round-robin", label: "Round robin", help: "Each in turn." },
-      { value: "random", label: "Random", help: "One drawn at random." },
+      { value: "round-robin", label: "Round robin", help: "The servers take turns." },
+      { value: "random", label: "Random", help: "Picks any server at random." },
       {
         value: "two-choices",
         label: "Two choices",
-        help: "Of two drawn at random, the one with fewer requests.",
+        help: "Picks two servers at random and uses the one with fewer open requests.",
       },
       {
         value: "least-connections",
         label: "Least connections",
-        help: "The one of all with the fewest requests.",
+        help: "Picks the server with the fewest open requests.",
       },
       {
         value: "weighted",
         label: "Weighted",
-        help: "In turn, but s1 as often as its weight says.",
+        help: "Like round robin, but s1 gets turns in proportion to its weight.",
       },
     ],
   },
   {
     id: "load",
     label: "Load (ρ)",
-    help: "How much the clients ask, as a share of what all servers can do at full speed.",
+    help: "The incoming work, as a percentage of what all the servers can handle at full speed.",
     values: [
       { value: "70%", label: "70%" },
       { value: "30%", label: "30%" },
@@ -81,7 +80,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "speed",
     label: "Speed of s1",
-    help: "How fast server s1 works. The others work at full speed.",
+    help: "How fast server s1 works. The others run at full speed.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
@@ -92,7 +91,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "weight",
     label: "Weight of s1",
-    help: "How much of a full share s1 gets under “Weighted.” Nothing else looks at it.",
+    help: "How many turns s1 gets compared with each other server. Only the weighted algorithm uses this.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
@@ -103,10 +102,10 @@ export const parameters: readonly Parameter[] = [
   {
     id: "servers",
     label: "Servers",
-    help: "How many servers stand behind the balancer. The load grows with them. Chosen before a run starts.",
+    help: "The number of servers behind the balancer. Traffic scales with it.",
     values: ["5", "10", "20", "50"].map((value) => ({ value, label: value })),
     atStart: true,
-    range: integerRange(1, 50),
+    range: integerRange(1, MAX_SERVERS),
   },
   // The load setting controls the request rate, so this one is only a switch.
   {
@@ -119,31 +118,31 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button, by ID. */
 export const presetTexts = {
   "slow-server": {
     label: "Slow down s1",
     key: "S",
-    help: "s1 works at a quarter of its speed, or at full speed again.",
+    help: "Switches server s1 between quarter speed and full speed.",
   },
   kill: {
     label: "Crash the busiest server",
     key: "K",
-    help: "The server with most requests crashes, and restarts after six seconds.",
+    help: "Crashes the server with the most requests, and restarts it after six seconds.",
   },
   nap: {
     label: "Pause the busiest server",
     key: "N",
-    help: "The server with most requests is paused for three seconds: longer than a health check waits.",
+    help: "Pauses the server with the most requests for three seconds, which is long enough to fail its health checks.",
   },
   blip: {
     label: "Cut off s1 briefly",
     key: "Q",
-    help: "Balancer and s1 do not hear each other for 0.4 seconds: too short for a health check, and long enough to lose a request.",
+    help: "Cuts the link to s1 for 0.4 seconds. That can lose a request, but it’s too brief to take the server out of rotation.",
   },
   rush: {
     label: "Traffic spike",
     key: "R",
-    help: "Twenty requests at once.",
+    help: "Sends 20 requests at the same time.",
   },
 };

@@ -8,8 +8,8 @@ import {
   type RotationState,
 } from "./algorithms.ts";
 
-/** Servers of which some are up, with what they have to do. */
-const fields = fc
+/** Generates server pools in which at least one server is up. */
+const pools = fc
   .array(
     fc.record({ up: fc.boolean(), active: fc.nat(9), weight: fc.integer({ min: 1, max: 4 }) }),
     {
@@ -24,34 +24,43 @@ const fields = fc
     weight: (index) => servers[index]!.weight,
   }));
 
-const lucks = fc.array(fc.integer({ min: 0, max: 0xffffffff }), { minLength: 1, maxLength: 60 });
+const randomValues = fc.array(fc.integer({ min: 0, max: 0xffffffff }), {
+  minLength: 1,
+  maxLength: 60,
+});
 
-/** The places chosen one after the other. */
+/** Returns the indexes that an algorithm picks, one for each random value. */
 function series(
   algorithm: (typeof ALGORITHMS)[number],
   pool: ServerPool,
   random: readonly number[],
 ) {
-  let rota: RotationState = INITIAL_ROTATION;
+  let rotation: RotationState = INITIAL_ROTATION;
   return random.map((value) => {
-    const choice = choose(algorithm, pool, rota, value);
-    rota = choice.rota;
+    const choice = choose(algorithm, pool, rotation, value);
+    rotation = choice.rotation;
     return choice.index;
   });
 }
 
 describe("algorithms", () => {
-  test("every one chooses a server that is up", () => {
+  test("every algorithm picks a server that is up", () => {
     fc.assert(
-      fc.property(fields, lucks, fc.constantFrom(...ALGORITHMS), (pool, random, algorithm) => {
-        for (const index of series(algorithm, pool, random)) expect(pool.indexes).toContain(index);
-      }),
+      fc.property(
+        pools,
+        randomValues,
+        fc.constantFrom(...ALGORITHMS),
+        (pool, random, algorithm) => {
+          for (const index of series(algorithm, pool, random))
+            expect(pool.indexes).toContain(index);
+        },
+      ),
     );
   });
 
-  test("round robin gives everybody a turn before anybody has a second", () => {
+  test("round robin picks every server once before it picks any twice", () => {
     fc.assert(
-      fc.property(fields, (pool) => {
+      fc.property(pools, (pool) => {
         const size = pool.indexes.length;
         const chosen = series(
           "round-robin",
@@ -64,9 +73,9 @@ describe("algorithms", () => {
     );
   });
 
-  test("least connections never chooses one that has more to do than another", () => {
+  test("least connections always picks a server with the fewest open requests", () => {
     fc.assert(
-      fc.property(fields, lucks, (pool, random) => {
+      fc.property(pools, randomValues, (pool, random) => {
         const fewest = Math.min(...pool.indexes.map((index) => pool.active[index]!));
         for (const index of series("least-connections", pool, random))
           expect(pool.active[index]).toBe(fewest);
@@ -74,17 +83,17 @@ describe("algorithms", () => {
     );
   });
 
-  test("two choices never choose the one server that has most to do, but for drawing it twice", () => {
+  test("two choices picks the busiest server only if it draws that server twice", () => {
     const pool: ServerPool = { indexes: [0, 1, 2, 3], active: [0, 0, 0, 5], weight: () => 1 };
     const draws = Array.from({ length: 4_000 }, (_, i) => Math.imul(i, 0x9e3779b1) >>> 0);
     const worst = series("two-choices", pool, draws).filter((index) => index === 3).length;
-    // A sixteenth; four standard deviations of 4,000 draws.
+    // The expected fraction is 1/16. Allow four standard deviations for 4,000 draws.
     expect(Math.abs(worst - 250)).toBeLessThan(4 * Math.sqrt(4_000 * (1 / 16) * (15 / 16)));
   });
 
-  test("weights are kept to the request over every whole round", () => {
+  test("every full round matches the weights exactly", () => {
     fc.assert(
-      fc.property(fields, (pool) => {
+      fc.property(pools, (pool) => {
         const total = pool.indexes.reduce((sum, index) => sum + pool.weight(index), 0);
         const chosen = series(
           "weighted",
@@ -100,7 +109,7 @@ describe("algorithms", () => {
     );
   });
 
-  test("smooth: nginx's example of weights 5, 1, 1", () => {
+  test("weights 5, 1, 1 are interleaved as in nginx's example", () => {
     const weights = [5, 1, 1];
     const pool: ServerPool = {
       indexes: [0, 1, 2],

@@ -1,6 +1,6 @@
 /**
- * Which server gets the next request. Each algorithm is a pure function of the servers that may be chosen, of what it remembers and of
- * one draw of chance.
+ * The algorithms that pick a server for the next request. Each is a pure function of the available servers, its own
+ * state, and one random value.
  */
 import { drawAgain, pick, type RandomValue } from "#sdk";
 
@@ -14,21 +14,21 @@ export const ALGORITHMS = [
 
 export type Algorithm = (typeof ALGORITHMS)[number];
 
-/** The servers as the balancer knows them, each by its place in the balancer's list. */
+/** The balancer's view of the servers, indexed by their position in its list. */
 export interface ServerPool {
-  /** Those that may be chosen, in order; at least one. */
+  /** The indexes of the servers in rotation, in ascending order. There is at least one. */
   readonly indexes: readonly number[];
-  /** Requests that were sent to each server of the list and are not answered. */
+  /** The number of unanswered requests at each server. */
   readonly active: readonly number[];
-  /** How much a server is taken to be able to do, beside the others. */
+  /** Returns a server's configured capacity, relative to the others. */
   readonly weight: (index: number) => number;
 }
 
-/** What the algorithms remember from one choice to the next. */
+/** The state that the algorithms keep between requests. */
 export interface RotationState {
-  /** Whose turn it was last, by place; -1 before the first. */
+  /** The index of the server that round robin picked last, or -1 before the first request. */
   readonly turn: number;
-  /** Smooth weighted round robin: how much each server, by place, is owed. */
+  /** Each server's credit in smooth weighted round robin. */
   readonly owed: readonly number[];
 }
 
@@ -36,7 +36,7 @@ export const INITIAL_ROTATION: RotationState = { turn: -1, owed: [] };
 
 export interface Choice {
   readonly index: number;
-  readonly rota: RotationState;
+  readonly rotation: RotationState;
 }
 
 /** Chooses a server for the next request. */
@@ -50,26 +50,29 @@ export function choose(
   switch (algorithm) {
     case "round-robin": {
       const index = indexes.find((next) => next > rotation.turn) ?? indexes[0]!;
-      return { index, rota: { ...rotation, turn: index } };
+      return { index, rotation: { ...rotation, turn: index } };
     }
     case "random":
-      return { index: pick(random, indexes), rota: rotation };
+      return { index: pick(random, indexes), rotation };
     case "least-connections": {
       const fewest = Math.min(...indexes.map((index) => active[index]!));
       const idlest = indexes.filter((index) => active[index] === fewest);
-      return { index: pick(random, idlest), rota: rotation };
+      return { index: pick(random, idlest), rotation };
     }
     case "two-choices": {
-      // Two independent draws, which may fall on the same server (Mitzenmacher 2001).
+      // The draws are independent, so both can pick the same server (Mitzenmacher 2001).
       const [a, b] = [pick(drawAgain(random, 1), indexes), pick(drawAgain(random, 2), indexes)];
-      return { index: active[b]! < active[a]! ? b : a, rota: rotation };
+      return { index: active[b]! < active[a]! ? b : a, rotation };
     }
     case "weighted":
       return weighted(pool, rotation);
   }
 }
 
-/** Smooth weighted round robin, as nginx has it: each is owed its weight, who is owed most is chosen and pays for all. */
+/**
+ * Smooth weighted round robin, as in nginx. Every server earns its weight in credit. The server with the most credit
+ * is picked and pays the total weight.
+ */
 function weighted({ indexes, active, weight }: ServerPool, rotation: RotationState): Choice {
   const owed = active.map((_, index) => rotation.owed[index] ?? 0);
   let total = 0;
@@ -80,5 +83,5 @@ function weighted({ indexes, active, weight }: ServerPool, rotation: RotationSta
     if (owed[index]! > owed[most]!) most = index;
   }
   owed[most]! -= total;
-  return { index: most, rota: { ...rotation, owed } };
+  return { index: most, rotation: { ...rotation, owed } };
 }

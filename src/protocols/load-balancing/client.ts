@@ -17,12 +17,12 @@ import type { Refused, BalancerMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { SERVER } from "./state.ts";
 
-/** Times in local µs. */
+/** The clients' configuration. Times are in µs on their own clock. */
 export interface ClientPoolConfig {
   readonly balancer: NodeId;
-  /** Mean time of service of one request. */
+  /** The mean service time of one request. */
   readonly service: Micros;
-  /** How long one waits for an answer. */
+  /** How long a client waits for a response. */
   readonly timeout: Micros;
 }
 
@@ -35,25 +35,27 @@ export interface ClientPoolContext {
   readonly id: NodeId;
   readonly config: ClientPoolConfig;
   readonly parameters: Readonly<Record<string, string>>;
-  /** How many servers the load is for. */
+  /** The number of servers, which scales the request rate. */
   readonly servers: number;
-  /** The last request; on disk, so that no id is used twice. */
+  /** The number of the latest request. It's durable, so that no ID is used twice. */
   readonly op: number;
-  /** Who waits, the longest first. */
+  /** The unanswered requests, oldest first. */
   readonly waiting: readonly Waiting[];
   readonly answered: number;
   readonly refused: number;
-  readonly gone: number;
+  readonly timedOut: number;
 }
 
-/** The offered load that a knob's value means: `70%` is 0.7 of what all servers can do at full speed. */
+/** Returns the offered load as a fraction of the servers' total capacity at full speed, such as 0.7 for `70%`. */
 export function loadIn(parameters: Readonly<Record<string, string>>): number {
   return numberOf(parameters["load"] ?? "0");
 }
 
 type Reply = Response | Refused;
 
-/** The request that a message is about, `c1.17`, as this client's number; 0 when it waits for no such. */
+/**
+ * Returns the number of the request that a reply answers, such as 17 for `c1.17`, or 0 if no one is waiting for it.
+ */
 function opIn({ id, waiting }: ClientPoolContext, reply: Reply): number {
   const op = Number(reply.id.slice(id.length + 1));
   return waiting.some((entry) => entry.op === op) ? op : 0;
@@ -86,12 +88,12 @@ const { machine, action, restartTimer } = protocol<
     waiting: [],
     answered: 0,
     refused: 0,
-    gone: 0,
+    timedOut: 0,
   }),
   durable: ["op"],
   guards: {
-    "is waited for": (pool, reply: Reply) => opIn(pool, reply) > 0,
-    "the first has waited for long enough": ({ waiting }, { monotonic }: NodeEvent) =>
+    "is pending": (pool, reply: Reply) => opIn(pool, reply) > 0,
+    "oldest request timed out": ({ waiting }, { monotonic }: NodeEvent) =>
       waiting.length > 0 && waiting[0]!.until <= monotonic,
     busy: ({ parameters }) => parameters["workload"] !== "off",
     quiet: ({ parameters }) => parameters["workload"] === "off",
@@ -127,9 +129,9 @@ const receiveRejection = action((node, reply: Reply) => {
 });
 
 const giveUp = action((node) => {
-  const { waiting, gone } = node.context;
+  const { waiting, timedOut } = node.context;
   const { op } = waiting[0]!;
-  node.assign({ waiting: waiting.slice(1), gone: gone + 1 });
+  node.assign({ waiting: waiting.slice(1), timedOut: timedOut + 1 });
   node.return({
     op,
     outcome: "unknown",
@@ -144,10 +146,10 @@ export const clientPoolNode = machine({
   id: "clients",
   on: {
     command: { actions: sendRequest },
-    Response: { guard: "is waited for", actions: receiveResponse },
-    Refused: { guard: "is waited for", actions: receiveRejection },
+    Response: { guard: "is pending", actions: receiveResponse },
+    Refused: { guard: "is pending", actions: receiveRejection },
     patience: [
-      { guard: "the first has waited for long enough", actions: giveUp },
+      { guard: "oldest request timed out", actions: giveUp },
       { actions: action(startTimeout) },
     ],
   },

@@ -1,6 +1,6 @@
 /**
- * What a balancer that checks its servers' health promises. The first two promises are bounded by the time that a check takes to notice:
- * a server that dies right after an answer has `fall` probes to fail, each until the next one.
+ * The guarantees of a load balancer with health checks. The first two allow time to detect a failure: a server that
+ * crashes right after a reply has to miss `fall` probes, and each miss takes a full interval to confirm.
  */
 import {
   defineChecks,
@@ -34,7 +34,7 @@ function detectionTime(world: World): Micros {
   return Math.ceil(((fall + 1) * interval * TRUE_RATE) / clock.rate);
 }
 
-/** Since when the balancer has been able to check: it runs, at one rate, and the rule is on. */
+/** Tracks how long the balancer has been running at a steady clock rate with health checks on. */
 interface Watch {
   readonly since: Micros;
   readonly rate: number;
@@ -47,8 +47,8 @@ function startWatch(world: World): Watch {
 }
 
 /**
- * The watch after a step; the same one while nothing has changed. That checks are switched off excuses nothing; only when they are
- * switched on again does the time to notice begin anew.
+ * Updates the watch after a step, and returns the same object if nothing changed. Turning health checks off doesn't
+ * excuse a violation, but turning them back on restarts the detection time.
  */
 function watching(watch: Watch, world: World): Watch {
   const { status, slow, busyUntil, clock } = balancerIn(world);
@@ -56,15 +56,15 @@ function watching(watch: Watch, world: World): Watch {
   const checks = world.settings.rules[HEALTH_CHECK] !== false;
   const { rate } = clock;
   if (able === watch.able && checks === watch.checks && rate === watch.rate) return watch;
-  const anew = rate !== watch.rate || (able && !watch.able) || (checks && !watch.checks);
-  return { since: anew ? world.time : watch.since, rate, able, checks };
+  const restarts = rate !== watch.rate || (able && !watch.able) || (checks && !watch.checks);
+  return { since: restarts ? world.time : watch.since, rate, able, checks };
 }
 
-// ── No traffic to the dead ────────────────────────────────────────────────────────────────────────────────────
+// ── No traffic to dead servers────────────────────────────────────────────────────────────────────────────────
 
 interface Dead {
   readonly since: Micros;
-  /** What took it away. */
+  /** The event that made the server unreachable. */
   readonly event: EventId;
 }
 
@@ -127,17 +127,17 @@ const noTrafficToTheDead = defineInvariant<Targets>({
 interface Lost {
   readonly since: Micros;
   readonly server: NodeId;
-  /** What lost it. */
+  /** The event that destroyed the request. */
   readonly event: EventId;
 }
 
 interface Answers {
   readonly watch: Watch;
-  /** Requests that the balancer has taken and no live server has any more, by id. */
+  /** The requests that the balancer accepted but no running server has, by ID. */
   readonly lost: ReadonlyMap<string, Lost>;
 }
 
-/** These requests are lost with a server, those that were lost before excepted. */
+/** Records that these requests were lost at a server. A request that was already lost keeps its original time. */
 function lose(
   answers: Answers,
   ids: readonly string[],
@@ -151,7 +151,7 @@ function lose(
   return { ...answers, lost };
 }
 
-/** The requests that die with a server: sent there, and neither they nor their answers on their way. */
+/** Returns the IDs of the requests that a server's crash destroys. A request or response in flight survives. */
 function requestsLostWith(world: World, server: NodeId): string[] {
   const traveling = new Set(
     [...world.packets.values()].map(({ message }) => (message as Partial<Request>).id),
@@ -169,14 +169,14 @@ function afterCrash(
   world: World,
 ): Answers {
   const { node } = event;
-  // A node that forgets everything has promised nothing.
+  // The guarantee doesn't cover requests that the balancer forgets in its own crash.
   if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };
   return isServer(world.node(node))
     ? lose(answers, requestsLostWith(world, node), node, event)
     : answers;
 }
 
-/** The balancer has sent it to a server again, or has answered it. */
+/** Stops tracking a lost request once the balancer resends, answers, or refuses it. */
 function afterSending(
   answers: Answers,
   { id }: { readonly id: string },
@@ -201,7 +201,7 @@ const everyRequestAnswered = defineInvariant<Answers>({
     drop: {
       Request(answers, { id }, event, world) {
         if (event.data.reason !== "crashed") return answers;
-        // Its former server may be lost long after another one has answered.
+        // A copy can be dropped long after the request has moved to another server or been answered.
         const request = balancerOf(world)?.requests.find((entry) => entry.id === id);
         return request?.server === event.peer && !request.answered
           ? lose(answers, [id], event.peer, event)
@@ -226,7 +226,7 @@ const everyRequestAnswered = defineInvariant<Answers>({
 
 // ── No phantom requests ───────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether a request is anywhere still: at its server, or on its way to or from it. */
+/** Returns whether a request is still at its server, or in flight to or from it. */
 function exists(world: World, { id, server }: Pick<Dispatched, "id" | "server">): boolean {
   const at = queueOf(world.node(server));
   return (
@@ -235,13 +235,13 @@ function exists(world: World, { id, server }: Pick<Dispatched, "id" | "server">)
   );
 }
 
-/** What is lost counts against no server for longer than an answer is waited for. */
+/** A lost request doesn't count against its server for longer than the request timeout. */
 const noPhantoms = defineInvariant<null>({
   ...invariantInfo.noPhantoms,
   start: () => null,
   step(_, { node }, world) {
     const balancer = node === balancerIn(world) ? balancerOf(world) : null;
-    // The oldest come first; those that are not overdue have time.
+    // Only a request that has outlived the timeout can be a phantom.
     const phantom = balancer?.requests.find(
       ({ round, ...request }) =>
         balancer.round - 1 - round > balancer.config.timeout && !exists(world, request),

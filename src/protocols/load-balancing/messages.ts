@@ -1,7 +1,7 @@
-/** What clients, the balancer and its servers say to each other. */
+/** The messages between the clients, the balancer, and the servers. */
 import type { Alive, Probe, Request, Response } from "#sdk";
 
-/** The balancer knows no server that is up: “503 Service Unavailable”. */
+/** Tells a client that no server is in rotation, like HTTP's 503 Service Unavailable. */
 export interface Refused {
   readonly type: "Refused";
   readonly id: string;

@@ -1,6 +1,7 @@
 /**
- * What comes of the choices: latencies by algorithm, lengths of queues, and both beside what is published. Measuring begins anew when
- * the load, a speed or a weight is changed; what is published is shown only if nothing has failed since then.
+ * Measures latency by algorithm and the lengths of the queues, and compares them with published formulas.
+ * Measurement restarts when the load, speed, or weight changes. A formula is shown only if nothing has failed since
+ * then.
  */
 import {
   axis,
@@ -48,19 +49,22 @@ function algorithmIn({ settings }: World): Algorithm {
 
 // ── Latencies ─────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Percentiles are over so many of the last answers. */
+/** The number of recent requests that the percentiles cover. */
 const SAMPLE = 300;
-/** A percentile of fewer says little. */
+/** The fewest requests for which a tail percentile is shown. */
 const MIN_SAMPLES = 20;
 
 interface Latencies {
-  /** What measurements of before cannot be laid beside. */
+  /** The settings that were measured. Changing them discards the samples. */
   readonly setting: string;
-  /** Under which algorithm requests began, from when on; the last ones. */
+  /** The most recent changes of algorithm, oldest first. */
   readonly turns: readonly { readonly from: Micros; readonly algorithm: Algorithm }[];
-  /** How long answers took, by the algorithm under which their requests began; in ms, the latest last. A request that failed took forever. */
+  /**
+   * The latencies in ms, oldest first, grouped by the algorithm in use when the request began. A failure counts as
+   * Infinity.
+   */
   readonly taken: Partial<Readonly<Record<Algorithm, readonly number[]>>>;
-  /** Requests that died at a server that was down. */
+  /** The number of requests that were sent to a crashed server. */
   readonly dead: number;
   readonly answeredAt: Micros | null;
 }
@@ -83,7 +87,7 @@ function latencyValue(id: string, label: string, ms: number | null, bad = false)
   });
 }
 
-/** p50 and p99 of the last requests, and how many requests have died at a server that was down. */
+/** Measures the p50 and p99 of recent requests, and counts the requests that were sent to a crashed server. */
 export const latencyPercentiles = defineMetric<Latencies>({
   id: "latency",
   start: (world) => ({
@@ -129,7 +133,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
     return [
       latencyValue("p50", "median (p50)", half),
       latencyValue("p99", "p99", tail, bad),
-      errorCount("dead", "lost at dead servers", dead),
+      errorCount("dead", "sent to crashed servers", dead),
     ];
   },
   plots({ taken }) {
@@ -149,7 +153,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
     return [
       {
         id: "latencies",
-        title: "How long answers took, by algorithm",
+        title: "Latency by algorithm",
         x: axis("algorithm", { from: 0, to: names.length - 1, names }),
         y: axis("latency", { unit: "ms", from: 0 }),
         series: [bars("p50", 0.5), bars("p99", 0.99)],
@@ -163,7 +167,7 @@ export const latencyPercentiles = defineMetric<Latencies>({
 
 // ── Queues ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A number over time: what it is, since when, and the sum of it over time up to then. */
+/** A value that changes over time. `at` is its last change, and `area` is its integral up to then. */
 interface Level {
   readonly value: number;
   readonly at: Micros;
@@ -179,7 +183,7 @@ function moved(level: Level, value: number, time: Micros): Level {
 }
 
 interface Queues {
-  /** Under what it is measured, and since when. */
+  /** The settings that are being measured. `since` is when they took effect. */
   readonly setting: string;
   readonly since: Micros;
   readonly fault: LastFault | null;
@@ -189,12 +193,12 @@ interface Queues {
   readonly flaw: string | null;
   /** When a server last sent a response. */
   readonly servedAt: Micros | null;
-  /** Requests at each server. */
+  /** The number of requests at each server. */
   readonly lengths: readonly Level[];
-  /** How many servers have at least i + 1 requests. */
+  /** Entry i counts the servers that have at least i + 1 requests. */
   readonly least: readonly Level[];
-  /** Requests that came to a server and weren't lost in a crash. */
-  readonly came: number;
+  /** The number of requests that reached a server and weren't lost in a crash. */
+  readonly arrivals: number;
 }
 
 function queueSetting(world: World): string {
@@ -231,11 +235,11 @@ function startQueues(world: World, before?: Queues): Queues {
     least: Array.from({ length: Math.max(...lengths) }, (_, i) =>
       level(lengths.filter((length) => length > i).length),
     ),
-    came: 0,
+    arrivals: 0,
   };
 }
 
-/** A server has so many requests from now on. */
+/** Records that a server now has `length` requests. */
 function changed(queues: Queues, index: number, length: number, time: Micros): Queues {
   const level = queues.lengths[index]!;
   const more = length - level.value;
@@ -245,7 +249,7 @@ function changed(queues: Queues, index: number, length: number, time: Micros): Q
     least[i] = moved(servers, servers.value + Math.sign(more), time);
   }
   const lengths = queues.lengths.with(index, moved(level, length, time));
-  return { ...queues, lengths, least, came: queues.came + Math.max(0, more) };
+  return { ...queues, lengths, least, arrivals: queues.arrivals + Math.max(0, more) };
 }
 
 /**
@@ -255,7 +259,7 @@ function changed(queues: Queues, index: number, length: number, time: Micros): Q
 export function timeAtServer(queues: Queues, world: World): number | null {
   const { service } = serversIn(world)[0]!.spec.config as QueueConfig;
   const sum = queues.lengths.reduce((total, level) => total + areaOf(level, world.time), 0);
-  return queues.came <= 0 ? null : sum / queues.came / service;
+  return queues.arrivals <= 0 ? null : sum / queues.arrivals / service;
 }
 
 /** Names the assumption of the present algorithm's formula that fails, or returns null. */
@@ -286,11 +290,11 @@ function publishedTime(queues: Queues, world: World): readonly MetricValue[] {
   if (choices === null) return [];
   const fault = modelFault(queues, world);
   const time = fault === null ? timeByFormula(loadIn(world.settings.parameters), choices) : null;
-  const label = `× service, published (${choices === 1 ? "M/M/1" : "two choices"})`;
+  const label = `time at a server, in service times (${choices === 1 ? "M/M/1" : "two choices"})`;
   return [computedValue("published", label, time, fault)];
 }
 
-/** The share of servers with at least 0, 1, 2, … requests, in percent, over all of the time. */
+/** Returns the time-averaged percentage of servers that have at least 0, 1, 2, … requests. */
 export function measuredTail(queues: Queues, world: World): readonly number[] {
   const { least, since, lengths } = queues;
   const whole = (world.time - since) * lengths.length;
@@ -298,7 +302,7 @@ export function measuredTail(queues: Queues, world: World): readonly number[] {
   return whole <= 0 ? [] : [100, ...shares];
 }
 
-/** Lengths to show, where nobody needs more. */
+/** The longest queue that the tail plot shows. */
 const TAIL = 8;
 
 /** Returns the published mean time at a server, in mean service times, for loads from 0% to 95%. */
@@ -312,7 +316,10 @@ function points(values: readonly number[]): Series["points"] {
   return values.map((value, i) => [i, Math.round(10 * value) / 10] as const);
 }
 
-/** Maximum load, the mean time at a server, and the tail of queue lengths, beside what is published. */
+/**
+ * Measures the longest queue, the mean time at a server, and the tail of queue lengths, next to the published
+ * values.
+ */
 export const queueLengths = defineMetric<Queues>({
   id: "queues",
   start: (world) => startQueues(world),
@@ -330,7 +337,7 @@ export const queueLengths = defineMetric<Queues>({
     const delay = trackFault(state.delay, step, world, delayFault);
     let next = fault === state.fault && delay === state.delay ? state : { ...state, fault, delay };
     if (queueSetting(world) !== state.setting) next = startQueues(world, next);
-    // A server that has crashed is no node of a step: what it had is gone with a hand's action.
+    // A step in which the user crashes a server has no node, so check every server.
     const concerned = node === null ? serversIn(world) : isServer(node) ? [node] : [];
     for (const server of concerned) {
       const index = serverIndex(world, server.spec.id);
@@ -338,7 +345,7 @@ export const queueLengths = defineMetric<Queues>({
       const before = next.lengths[index]!.value;
       if (length === before) continue;
       next = changed(next, index, length, world.time);
-      if (server.status === "crashed") next = { ...next, came: next.came - before };
+      if (server.status === "crashed") next = { ...next, arrivals: next.arrivals - before };
     }
     return next;
   },
@@ -346,11 +353,16 @@ export const queueLengths = defineMetric<Queues>({
   read(state, world) {
     const longest = Math.max(...state.lengths.map(({ value }) => value));
     return [
-      metricValue("longest", "longest queue", longest, {
+      metricValue("longest", "most at one server", longest, {
         kind: "current",
         tone: longest >= LONG ? "bad" : "plain",
       }),
-      metricValue("time", "× service, measured", timeAtServer(state, world), { kind: "latency" }),
+      metricValue(
+        "time",
+        "time at a server, in service times (measured)",
+        timeAtServer(state, world),
+        { kind: "latency" },
+      ),
       ...publishedTime(state, world),
     ];
   },
@@ -363,10 +375,10 @@ export const queueLengths = defineMetric<Queues>({
       const label =
         count === 1
           ? "one choice (M/M/1): load to the power of i"
-          : "two choices, very many servers: load to the power of 2^i − 1";
+          : "two choices, many servers: load to the power of 2^i − 1";
       return publishedSeries(`published-${count}`, label, "line", points(tail));
     };
-    const formula = choices === 1 ? "1 / (1 − load)" : "two choices, very many servers";
+    const formula = choices === 1 ? "1 / (1 − load)" : "two choices, many servers";
     const note = fault === null ? {} : { note: formulaNote(fault) };
     const passed = world.time - state.since;
     const time = timeAtServer(state, world);
@@ -377,9 +389,9 @@ export const queueLengths = defineMetric<Queues>({
       {
         id: "tail",
         ...note,
-        title: "How many servers have so many requests or more",
-        x: axis("requests at a server, at least", { from: 0, to: TAIL }),
-        y: axis("share of servers, over time", { unit: "%", from: 0, to: 100 }),
+        title: "Distribution of queue lengths",
+        x: axis("at least this many requests", { from: 0, to: TAIL }),
+        y: axis("fraction of servers", { unit: "%", from: 0, to: 100 }),
         series: [
           measuredSeries(
             "measured",
@@ -395,7 +407,7 @@ export const queueLengths = defineMetric<Queues>({
         ...note,
         title: "Time at a server, by load",
         x: axis("load", { unit: "%", from: 0, to: Math.max(100, 100 * load) }),
-        y: axis("× service", { from: 0, to: 20 }),
+        y: axis("service times", { from: 0, to: 20 }),
         series: [
           ...(choices === null
             ? []
@@ -422,7 +434,7 @@ export const queueLengths = defineMetric<Queues>({
   },
 });
 
-/** Servers keep their places as long as a run lasts. */
+/** Caches each server's index, which never changes during a run. */
 const indexCache = new WeakMap<World["nodes"][number]["spec"], number>();
 
 function serverIndex(world: World, id: NodeId): number {

@@ -1,4 +1,4 @@
-/** When the balanced service has to answer: the balancer works, and most of the servers that it uses can keep up. */
+/** The progress check. Clients must be served while the balancer works and most servers in rotation can keep up. */
 import {
   clientsServed,
   formatSpan,
@@ -12,7 +12,7 @@ import {
   type World,
 } from "#sdk";
 import { loadIn } from "./client.ts";
-import type { BalancedService } from "./lesson.ts";
+import type { BalancedService } from "./nodes.ts";
 import { balancerIn, balancerOf, queueOf, serversIn } from "./selectors.ts";
 import { speedOf } from "./server.ts";
 import { isUp } from "./state.ts";

@@ -1,10 +1,10 @@
 /**
- * The balancer's queues against what is published of them. `time` is what the page shows: the mean time that a request spends at a
- * server, in mean times of service.
+ * Compares the simulated queues with published results. `time` is the mean time that a request spends at a server,
+ * in mean service times, as the page shows it.
  *
- * Each measured figure is the mean of independent runs after a warm-up. It must lie within four of its own standard errors, as the runs
- * scatter among themselves. For random choice the published figure (M/M/1) is exact for any number of servers; for two choices it is
- * the limit for very many. How far 100 servers are from it is of the order of 1/n, which is allowed beside the scatter.
+ * Each measurement is the mean of independent runs after a warm-up, and it must be within four standard errors of
+ * the formula. The M/M/1 formula for random choice is exact for any number of servers. The formula for two choices
+ * is a limit, so the test allows an extra error of 1/n for n servers.
  */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
@@ -31,20 +31,20 @@ describe("the formulas give the published figures", () => {
   });
 });
 
-/** What one run measures between its warm-up and its end. */
+/** Runs one seed and returns the measurements taken after its warm-up. */
 function measure(
   algorithm: "random" | "two-choices",
   load: number,
   { servers, warm, long }: { servers: number; warm: number; long: number },
   seed: number,
 ) {
-  // So short a way that what the balancer knows of a queue is true.
+  // The latency is negligible, so the balancer's counts are always current.
   const scenario = balanced({ ...SMALL, servers }, { type: "fixed", value: 1 });
   const run = new Run(scenario, {
     ...emptyScript(scenario.id, seed),
     parameters: { algorithm, load: `${100 * load}%` },
     rules: { "health-check": false },
-    // Measuring begins anew when a weight is turned, which neither algorithm looks at.
+    // Changing the weight restarts the measurement without affecting either algorithm.
     steps: [{ at: warm * SECOND, what: { type: "set", parameter: "weight", value: "50%" } }],
   });
   run.seek((warm + long) * SECOND);
@@ -54,7 +54,7 @@ function measure(
   return { time: timeAtServer(state, run.world)!, tail: measuredTail(state, run.world) };
 }
 
-/** Mean and standard error of independent figures. */
+/** Returns the mean and standard error of independent measurements. */
 function pooled(figures: readonly number[]): { mean: number; error: number } {
   const mean = figures.reduce((a, b) => a + b, 0) / figures.length;
   const squares = figures.reduce((sum, figure) => sum + (figure - mean) ** 2, 0);
@@ -67,7 +67,7 @@ describe.each([
   ["two-choices", 0.5, 2, { servers: 100, warm: 6, long: 12 }, 4],
   ["two-choices", 0.7, 2, { servers: 100, warm: 8, long: 12 }, 4],
 ] as const)("%s at a load of %d", (algorithm, load, choices, long, seeds) => {
-  test("waits and queue lengths are the published ones", () => {
+  test("waiting times and queue lengths match the formulas", () => {
     const runs = Array.from({ length: seeds }, (_, i) => measure(algorithm, load, long, i + 1));
     // With one choice nothing depends on the number of servers.
     const finite = choices === 1 ? 0 : 1 / long.servers;
@@ -76,7 +76,7 @@ describe.each([
     console.log(
       `${algorithm}, load ${load}: ${time.mean.toFixed(3)} ± ${time.error.toFixed(3)} measured, ${published.toFixed(4)} published`,
     );
-    expect(time.error / published, "the runs tell something").toBeLessThan(0.06);
+    expect(time.error / published, "the standard error is small enough").toBeLessThan(0.06);
     expect(Math.abs(time.mean - published)).toBeLessThan(4 * time.error + finite * published);
     for (let length = 1; length <= 3; length++) {
       const share = pooled(runs.map(({ tail }) => tail[length] ?? 0));

@@ -1,24 +1,27 @@
 /**
- * What is known of such queues when all servers are equal, work at full speed and nothing fails. Times in mean times of service,
- * `load` (ρ, λ) the share of its time that a server works, between 0 and 1.
+ * Results from queueing theory for identical servers that run at full speed and never fail. Times are in multiples
+ * of the mean service time, and `load` is the utilization ρ, from 0 to 1.
  */
 
-/** Time in an M/M/1 system, waiting and service: what each server is under random choice. */
+/** Returns the mean time in an M/M/1 system, including service. Under random choice, each server is such a system. */
 export function mm1Time(load: number): number {
   return 1 / (1 - load);
 }
 
 /**
- * Share of servers with at least `length` requests when each request joins the shorter of `choices` queues drawn at random: the
- * fixed point of the supermarket model as the number of servers grows (Vvedenskaya, Dobrushin & Karpelevich 1996; Mitzenmacher 2001,
- * theorem 4). With one choice it is the M/M/1 queue's.
+ * Returns the fraction of servers with at least `length` requests when each request joins the shortest of `choices`
+ * random queues. This is the limit of the supermarket model for many servers (Vvedenskaya, Dobrushin, and
+ * Karpelevich 1996; Mitzenmacher 2001, theorem 4). With one choice, it's the M/M/1 result.
  */
 export function tailOf(load: number, choices: number, length: number): number {
   if (choices === 1) return load ** length;
   return load ** ((choices ** length - 1) / (choices - 1));
 }
 
-/** Time in that system: by Little's law the mean length over the arrivals at one server. */
+/**
+ * Returns the mean time in the supermarket model. By Little's law, it's the mean queue length divided by the arrival
+ * rate.
+ */
 export function supermarketTime(load: number, choices: number): number {
   let length = 0;
   for (let i = 1; ; i++) {

@@ -1,4 +1,4 @@
-/** How long the queues were when: the longest, and the average of all servers. */
+/** Plots the longest and the average queue over time. */
 import {
   axis,
   measuredSeries,
@@ -10,10 +10,10 @@ import {
 } from "#sdk";
 import { queueAt, serversIn } from "./selectors.ts";
 
-/** So often it is looked at. */
-const EVERY = 250 * MILLISECOND;
-/** The last two minutes. */
-const KEPT = 480;
+/** The time between samples. */
+const SAMPLE_INTERVAL = 250 * MILLISECOND;
+/** The number of samples to keep, which covers two minutes. */
+const MAX_SAMPLES = 480;
 
 interface Sample {
   readonly at: Micros;
@@ -32,7 +32,9 @@ export const queueHistory: VisualMetric<readonly Sample[]> = {
   current: true,
   start: (world) => [sampleOf(world)],
   observe: (samples, _, world) =>
-    world.time - samples.at(-1)!.at < EVERY ? samples : [...samples, sampleOf(world)].slice(-KEPT),
+    world.time - samples.at(-1)!.at < SAMPLE_INTERVAL
+      ? samples
+      : [...samples, sampleOf(world)].slice(-MAX_SAMPLES),
   read: () => [],
   plots(samples, world) {
     const over = (what: "longest" | "average") =>

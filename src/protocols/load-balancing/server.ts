@@ -1,4 +1,4 @@
-/** A server behind the balancer: one worker, and a speed that the lesson's knob takes from one of them. */
+/** A server behind the balancer. It has one worker and an unbounded queue. */
 import {
   defineQueueServer,
   numberOf,
@@ -8,14 +8,14 @@ import {
 } from "#sdk";
 
 export interface ServerConfig extends QueueConfig {
-  /** The server that the knob slows down. */
+  /** The server that the `speed` parameter applies to. */
   readonly slow: NodeId;
 }
 
-/** The share of its full speed at which a server works now. */
+/** Returns a server's current speed as a fraction of full speed. */
 export function speedOf({ id, config, parameters }: QueueContext): number {
   return id === (config as ServerConfig).slow ? numberOf(parameters["speed"] ?? "100%") : 1;
 }
 
-/** A server. `config` of its node is {@link ServerConfig}. */
+/** A server. Its node's `config` is a {@link ServerConfig}. */
 export const serverNode = defineQueueServer(speedOf);

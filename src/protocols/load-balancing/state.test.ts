@@ -61,7 +61,7 @@ function withFailingServer() {
   return balancer;
 }
 
-test("a round's probes leave before what is dispatched again in it, so that a restart in between is seen", () => {
+test("probes are sent before the same round's resent requests, so a restart between them is detected", () => {
   const balancer = withFailingServer();
   const { sends, notes } = balancer.check();
   expect(notes).toMatchObject([{ name: "taken-out", data: { servers: "s1", moved: 1 } }]);
@@ -74,7 +74,7 @@ test("a round's probes leave before what is dispatched again in it, so that a re
   expect(balancer.alive("s2", 2).sends).toEqual([]);
 });
 
-test("the first answer counts, whichever server gives it", () => {
+test("the first response is forwarded, whichever server sends it", () => {
   const balancer = withFailingServer();
   balancer.check();
   expect(balancer.context().requests).toMatchObject([{ server: "s2", attempt: 2 }]);

@@ -2,55 +2,55 @@
 import { numberOf, type Boot, type Micros, type NodeId, type Settings } from "#sdk";
 import { INITIAL_ROTATION, type RotationState } from "./algorithms.ts";
 
-/** Servers that do not answer are taken out. */
+/** The rule that takes unresponsive servers out of rotation. */
 export const HEALTH_CHECK = "health-check";
-/** What a dead server had is sent to another. */
+/** The rule that resends a failed server's requests to other servers. */
 export const REDISPATCH = "redispatch";
-/** A request that gets no answer counts against its server for a while only. */
+/** The rule that eventually stops counting an unanswered request against its server. */
 export const REQUEST_TIMEOUT = "request-timeout";
 
-/** The kind of the node that asks for everybody. */
+/** The kind of the node that represents all the clients. */
 export const CLIENTS = "client";
-/** The kind of the nodes that serve. */
+/** The kind of the server nodes. */
 export const SERVER = "server";
-/** The kind of the node that chooses. */
+/** The kind of the load balancer's node. */
 export const BALANCER = "balancer";
 
 export interface BalancerConfig {
-  /** Between two probes of a server, in local µs. */
+  /** The time between health checks, in µs on the balancer's clock. */
   readonly interval: Micros;
-  /** So many probes in a row that are not answered by the next one take a server out. */
+  /** The number of consecutive missed probes that takes a server out of rotation. */
   readonly fall: number;
-  /** So many in a row that are answered bring it back. */
+  /** The number of consecutive answered probes that brings a server back. */
   readonly rise: number;
-  /** For how many intervals it waits for the answer to a request. Clients wait no longer. */
+  /** The request timeout, in intervals. Clients give up no later than this. */
   readonly timeout: number;
-  /** The server whose weight is the knob's; all others weigh 1. */
+  /** The server that the `weight` parameter applies to. Every other server has a weight of 1. */
   readonly weighed: NodeId;
 }
 
-/** What the balancer knows of one server. */
+/** The balancer's health record for one server. */
 export interface BackendHealth {
   readonly id: NodeId;
-  /** Whether it is in the rotation. */
+  /** Whether the server is in rotation. */
   readonly up: boolean;
   readonly fails: number;
   readonly passes: number;
-  /** The last round of probes that it has answered. */
+  /** The latest round of probes that the server answered. */
   readonly answered: number;
-  /** Which of its starts answered last; null before the first answer. */
+  /** The boot count in the server's latest reply, or null before its first reply. */
   readonly start: number | null;
 }
 
-/** A request that was sent to a server and has not come back from it. */
+/** A request whose server hasn't responded yet. */
 export interface Dispatched {
   readonly id: string;
   readonly client: NodeId;
   readonly server: NodeId;
   readonly attempt: number;
-  /** The last round of probes before it was sent. */
+  /** The latest round of probes when the request was sent. */
   readonly round: number;
-  /** Its client has had its answer from a server that was taken for dead. */
+  /** Whether the client already got a response from a server that was presumed dead. */
   readonly answered: boolean;
 }
 
@@ -58,15 +58,15 @@ export interface BalancerContext extends Settings {
   readonly id: NodeId;
   readonly config: BalancerConfig;
   readonly servers: readonly BackendHealth[];
-  /** For each server, the requests that were sent to it and are not answered. */
+  /** The number of unanswered requests at each server. */
   readonly active: readonly number[];
   readonly requests: readonly Dispatched[];
-  /** The last requests that two servers have had and one has answered: the other may answer, too. */
+  /** The IDs of recently resent requests that have been answered. A second response may still arrive. */
   readonly repeated: readonly string[];
-  readonly rota: RotationState;
-  /** The round of probes under way. */
+  readonly rotation: RotationState;
+  /** The current round of probes. */
   readonly round: number;
-  /** Whether that round was sent at all. */
+  /** Whether this round's probes were sent. They aren't while health checks are off. */
   readonly probing: boolean;
 }
 
@@ -82,18 +82,18 @@ export function initialContext(input: Boot): BalancerContext {
     active: servers.map(() => 0),
     requests: [],
     repeated: [],
-    rota: INITIAL_ROTATION,
+    rotation: INITIAL_ROTATION,
     round: 1,
     probing: rules[HEALTH_CHECK] !== false,
   };
 }
 
-/** A server is taken for up until it fails. */
+/** Returns the initial health record. A server is assumed to be healthy until it fails a check. */
 function initialHealth(id: NodeId): BackendHealth {
   return { id, up: true, fails: 0, passes: 0, answered: 0, start: null };
 }
 
-/** Whether a server may be chosen. */
+/** Returns whether a server is in rotation. */
 export function isUp({ rules }: Pick<BalancerContext, "rules">, { up }: BackendHealth): boolean {
   return up || rules[HEALTH_CHECK] === false;
 }
@@ -102,7 +102,7 @@ export function weightOf({ parameters, config }: BalancerContext, id: NodeId): n
   return id === config.weighed ? numberOf(parameters["weight"] ?? "100%") : 1;
 }
 
-/** The places of the servers that may be chosen. */
+/** Returns the indexes of the servers in rotation. */
 export function healthyIndexes(context: BalancerContext): readonly number[] {
   return context.servers.flatMap((server, index) => (isUp(context, server) ? [index] : []));
 }

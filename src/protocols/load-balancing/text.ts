@@ -1,9 +1,17 @@
 /** The text that this protocol shows to learners. */
-import { formatSeconds, formatSpan, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
+import {
+  formatSeconds,
+  formatSpan,
+  plural,
+  shortId,
+  type LogEvents,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 
-// Each note as a sentence: to a child (a supermarket: an assistant at the entrance shows every shopper to a till), and to an expert with its source.
+// Log events. The child's versions are set in a pizza shop, where a waiter takes orders to the cooks.
 
-/** An answer that comes late or again. */
+/** A late or duplicate response. */
 interface Answered {
   readonly server: NodeId;
   readonly id: string;
@@ -11,104 +19,103 @@ interface Answered {
 
 export const logEvents = {
   "taken-out": (_, { servers, moved }: { readonly servers: string; readonly moved: number }) => ({
-    eli5: `No answer from till ${servers} for the second time. From now on nobody is sent there, and those who stood there go to another till.`,
-    expert: `Taken out of the rotation: ${servers} failed as many probes in a row as “fall” says; ${plural(moved, "{n} request is", "{n} requests are")} dispatched again.`,
+    eli5: `No answer from ${servers}, twice in a row. The waiter will ask the other cooks instead.`,
+    expert: `The balancer takes ${servers} out of rotation after two failed health checks and resends ${plural(moved, "{n} request", "{n} requests")}.`,
     source: "HAProxy Configuration Manual, fall",
     weight: "turn",
   }),
   "brought-back": (_, { server }: { readonly server: NodeId }) => ({
-    eli5: `The cashier at till ${server} has answered twice in a row. The till is open again.`,
-    expert: `${server} passed as many probes in a row as “rise” says and is back in the rotation.`,
+    eli5: `${server} answered twice in a row and can take orders again.`,
+    expert: `${server} passed two health checks in a row and is back in rotation.`,
     source: "HAProxy Configuration Manual, rise",
     weight: "turn",
   }),
   "restart-seen": (_, { server, moved }: { readonly server: NodeId; readonly moved: number }) => ({
-    eli5: `The cashier at till ${server} is back from a break and has forgotten who stood there. ${plural(moved, "{n} shopper is", "{n} shoppers are")} shown to a till again.`,
-    expert: `${server} has started anew between two probes: ${plural(moved, "{n} request that it was sent before is", "{n} requests that it was sent before are")} dispatched again.`,
+    eli5: `${server} is back but forgot the orders. The waiter hands out ${plural(moved, "{n} order", "{n} orders")} again.`,
+    expert: `${server} restarted between health checks, so the balancer resends ${plural(moved, "{n} lost request", "{n} lost requests")}.`,
     source: "HAProxy Configuration Manual, option redispatch",
   }),
   refused: (_, __: { readonly count: number }) => ({
-    eli5: "No till is open. The assistant sends the shopper home.",
-    expert: "No server is up: the request is refused (503 Service Unavailable).",
+    eli5: "No cook is answering, so the waiter says, “Sorry, no pizza right now.”",
+    expert: "No server is in rotation, so the request is refused (503 Service Unavailable).",
     source: "RFC 9110 §15.6.4",
   }),
   "answered-late": (_, { server, id, by }: Answered & { readonly by: NodeId }) => ({
-    eli5: `The cashier at till ${server} was only dozing and has served the shopper after all. Till ${by} works on the same basket for nothing.`,
-    expert: `${server} was taken for dead and answers ${id} all the same; ${by} has it, too. The first answer counts.`,
+    eli5: `${server} was only napping and finished the pizza. ${by} is baking the same one for nothing.`,
+    expert: `${server} was presumed dead but responds to request ${shortId(id)}, which ${by} is also processing. The first response wins.`,
     source: "Chandra & Toueg 1996, accuracy",
   }),
   "answered-twice": (_, { server, id }: Answered) => ({
-    eli5: `Till ${server} has served a basket that another till had served already.`,
-    expert: `A second answer to ${id}, from ${server}: it was dispatched twice and served twice. Dropped.`,
+    eli5: `${server} baked a pizza that another cook already made.`,
+    expert: `The balancer discards a second response to request ${shortId(id)}, from ${server}. The request was processed twice.`,
     weight: "detail",
   }),
   "answered-too-late": (_, { server, id }: Answered) => ({
-    eli5: `Till ${server} has served a shopper for whom the assistant no longer waits.`,
-    expert: `${server} answers ${id}, on which the balancer has given up. Dropped.`,
+    eli5: `${server} finished a pizza, but the waiter had stopped waiting for it.`,
+    expert: `The balancer discards ${server}’s response to request ${shortId(id)}, which already timed out.`,
     weight: "detail",
   }),
   "started-empty": (server) => ({
-    eli5: `The cashier at till ${server} is back. Those who stood in the queue are gone from memory.`,
-    expert: `${server} starts with an empty queue: what it had was in memory.`,
+    eli5: `${server} is back but doesn’t remember any of the old orders.`,
+    expert: `${server} restarts with an empty queue, because the queue was only in memory.`,
     source: "Gray 1985, fail-fast modules",
   }),
   left: (_, { op }: { readonly op: number }) => ({
-    eli5: "A shopper has waited for too long and goes home.",
-    expert: `Request ${op} is given up: nobody answered within the client’s patience.`,
+    eli5: "A kid gets tired of waiting and goes home.",
+    expert: `Request ${op} times out.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The invariants' names, and the messages for their violations.
 
 export const invariantInfo = {
   noTrafficToTheDead: {
     id: "no-traffic-to-the-dead",
-    title: "No traffic to the dead",
-    eli5: "Nobody is sent to a till where nobody sits, once there was time to notice.",
+    title: "No traffic to dead servers",
+    eli5: "The waiter soon stops taking orders to a cook who isn’t there.",
     source: "Chandra & Toueg 1996, strong completeness; here with a bound",
   },
   everyRequestAnswered: {
     id: "answered",
     title: "Requests lost in a server crash are resent",
-    eli5: "People at a till whose cashier has gone are sent to another till.",
+    eli5: "If a cook goes home, another cook gets those orders.",
     source: "Lamport 1977, liveness; here with a bound",
   },
   noPhantoms: {
     id: "no-phantoms",
     title: "No phantom requests",
-    eli5: "The tally of a till has no strokes for shoppers who are not there.",
+    eli5: "The waiter doesn’t keep counting orders that got lost.",
     source: "nginx, proxy_read_timeout; HAProxy Configuration Manual, timeout server",
   },
 };
 
 export const verdicts = {
   sentToTheDead: (peer: string, waited: Micros, time: Micros, bound: Micros) => ({
-    eli5: `Somebody is sent to till ${peer}, where nobody has answered for ${formatSpan(waited)}.`,
-    expert: `At ${formatSeconds(time)} a request was sent to ${peer}, which had been dead for ${formatSpan(waited)}; a check notices within ${formatSpan(bound)}.`,
+    eli5: `The waiter took an order to ${peer}, who hasn’t answered for ${formatSpan(waited)}.`,
+    expert: `At ${formatSeconds(time)}, a request was sent to ${peer}, which had been unreachable for ${formatSpan(waited)}. Health checks would have noticed within ${formatSpan(bound)}.`,
   }),
   requestLost: (server: string, op: string, since: Micros, waited: Micros) => ({
-    eli5: `A shopper stood at till ${server} when its cashier went. Nobody has told the shopper to go elsewhere.`,
-    expert: `Request ${op} was lost with ${server} at ${formatSeconds(since)}; ${formatSpan(waited)} later nobody has it, and its client has no answer.`,
+    eli5: `${server} went home without baking a pizza, and no other cook got the order.`,
+    expert: `Request ${shortId(op)} was lost at ${server} at ${formatSeconds(since)}, and ${formatSpan(waited)} later it still hasn’t been resent.`,
   }),
   phantom: (server: string, op: string) => ({
-    eli5: `There is still a stroke for a shopper at till ${server} who got lost long ago. Till ${server} looks busier than it is.`,
-    expert: `Request ${op} was lost on its way and still counts against ${server}, although the balancer has waited for longer than its request timeout.`,
+    eli5: `The waiter is still counting an order that got lost long ago, so ${server} looks extra busy.`,
+    expert: `Request ${shortId(op)} was lost in transit but still counts against ${server}, even though the request timeout has passed.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, by name. */
 export const help = {
   algorithm: "Which server gets the next request.",
-  "under way": "Requests that were sent to a server and have not come back.",
-  waiting: "How many have asked and heard nothing yet.",
-  refused: "How many were told that no server is up.",
-  gone: "How many have left because nobody answered in time.",
+  "open requests": "Requests that were sent to a server and haven’t been answered.",
+  waiting: "The requests that are waiting for a response.",
+  refused: "The requests that were refused because no server was up.",
+  "timed out": "The requests that got no response in time.",
 };
 
-/** For rows that their name does not identify. */
+/** The help text for rows whose names vary or are ambiguous. */
 export const rowHelp = {
-  server:
-    "What the balancer knows of this server: requests that it has not answered, and how it does in health checks.",
-  waiting: "The queue, first come, first served. A crash forgets it.",
+  server: "This server’s open requests and recent health checks, as the balancer sees them.",
+  waiting: "The waiting requests, oldest first. A crash erases them.",
 };

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of the balancer, its servers and clients, reviewed as text. `npx vitest run src/protocols/load-balancing --update`
- * writes them anew.
+ * Golden transcripts of the balancer, its servers, and its clients. To regenerate them, run `npx vitest run
+ * src/protocols/load-balancing --update`.
  */
 import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
@@ -18,12 +18,12 @@ const QUIET = ["seed 3", "set workload off"];
 test.each<[string, readonly string[], number]>([
   ["a request and its answer", [...QUIET, requestAt(1)], 3],
   [
-    "round robin goes round",
+    "round robin wraps around",
     [...QUIET, requestAt(0.2), requestAt(0.25), requestAt(0.3), requestAt(0.35)],
     2,
   ],
   [
-    "a dead server is taken out and what it had is dispatched again",
+    "a crashed server is removed and its requests are resent",
     [
       ...QUIET,
       requestAt(1.05),
@@ -40,12 +40,12 @@ test.each<[string, readonly string[], number]>([
     4,
   ],
   [
-    "a server that only dozed answers late",
+    "a paused server responds late",
     [...QUIET, requestAt(1.05), "at 1.12s pause s1", "at 3.5s resume s1"],
     6,
   ],
   [
-    "nobody is up",
+    "no server is up",
     [...QUIET, "at 0.5s partition c1 lb | s1 s2 s3", requestAt(2.5), "at 3s heal"],
     5,
   ],

@@ -1,8 +1,7 @@
-/** How the clients, the balancer, its servers and what goes between them show. */
+/** Describes how the clients, the balancer, the servers, and their messages are drawn. */
 import {
   inMemory,
   createLegend,
-  outstandingRequests,
   createMessageRenderer,
   plural,
   queueView,
@@ -11,6 +10,7 @@ import {
   type Job,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type QueueContext,
   type Row,
   type StateStyle,
@@ -30,11 +30,29 @@ import {
   type BackendHealth,
 } from "./state.ts";
 
-/** A queue that is worth a warning colour. */
-const LONG = 6;
+/** The queue length that is drawn as full. A server with a longer queue is marked as overloaded. */
+const FULL_QUEUE = 10;
+/** The most servers whose counts fit under the balancer. */
+const MAX_BARS = 5;
+
+/** Returns the display name of the server at this index: A to Z, then AA, AB, and so on. */
+export function serverName(index: number): string {
+  const letter = String.fromCodePoint(65 + (index % 26));
+  return index < 26 ? letter : serverName(Math.floor(index / 26) - 1) + letter;
+}
+
+/** Gives a request and its response the color that the request has in a queue. */
+const requestColor = ({ id }: { readonly id: string }) => ({ value: queueView.shortId(id) });
 
 const messages: MessageStyles<BalancerMessage> = {
-  ...queueView.requestStyles,
+  Request: {
+    ...queueView.requestStyles.Request,
+    varies: (request) => ({
+      ...requestColor(request),
+      ...(request.attempt > 1 && { tone: "candidate" }),
+    }),
+  },
+  Response: { ...queueView.requestStyles.Response, varies: requestColor },
   Refused: {
     glyph: "cross",
     tone: "candidate",
@@ -55,29 +73,53 @@ const balancer = {
 
 const balancerRenderer = createRenderer<BalancerContext>({
   body: "balancer",
+  room: { ranges: true },
   stateStyles: balancer,
   logEvents,
   help,
   message,
   view(context) {
     const { servers, requests, parameters, round } = context;
-    const out = servers.filter((server) => !isUp(context, server)).map(({ id }) => id);
     const algorithm = ALGORITHM_NAMES[parameters["algorithm"] as Algorithm];
     return {
-      caption:
-        out.length === 0
-          ? algorithm
-          : out.length > 3
-            ? plural(out.length, "{n} server is out", "{n} servers are out")
-            : `${algorithm}, without ${out.join(", ")}`,
+      caption: algorithm,
+      ...healthWarning(context),
+      ranges: countBars(context),
       cells: servers.map((server, i) => cellOf(context, server, i)),
       fields: inMemory(
-        { algorithm, "under way": requests.length, "round of probes": round },
+        { algorithm, "open requests": requests.length, "round of probes": round },
         ...servers.map((server, i) => healthRow(context, server, i)),
       ),
     };
   },
 });
+
+/** Returns a status line about the servers that are failing their health checks, if there are any. */
+function healthWarning(context: BalancerContext): Pick<NodeView, "caption" | "severity"> {
+  const out = context.servers.filter((server) => !isUp(context, server));
+  if (out.length === context.servers.length) return { caption: "no server is up", severity: "bad" };
+  if (out.length > 1) return { caption: `${out.length} servers are out`, severity: "warning" };
+  if (out[0]) return { caption: `${out[0].id} is out`, severity: "warning" };
+  const late = context.servers.find(({ fails }) => fails > 0);
+  return late ? { caption: `${late.id} missed a check`, severity: "warning" } : {};
+}
+
+/** Returns a bar for each server's open requests, or just the two extremes if there are too many servers. */
+function countBars(context: BalancerContext): NonNullable<NodeView["ranges"]> {
+  const { servers, active } = context;
+  const bar = (name: string, count: number) => ({
+    label: `${name} ${count}`,
+    heat: count / (FULL_QUEUE + 2),
+    title: `${name}: ${plural(count, "{n} open request", "{n} open requests")}`,
+  });
+  if (servers.length > MAX_BARS)
+    return [bar("min", Math.min(...active)), bar("max", Math.max(...active))];
+  return servers.map((server, i) =>
+    isUp(context, server)
+      ? bar(serverName(i), active[i]!)
+      : { label: `${serverName(i)} ×`, heat: 0, title: `${serverName(i)}: out of rotation` },
+  );
+}
 
 function cellOf(context: BalancerContext, health: BackendHealth, index: number): Cell {
   const { id } = health;
@@ -90,8 +132,8 @@ function cellOf(context: BalancerContext, health: BackendHealth, index: number):
     settled: true,
     ...(up ? {} : { conflict: true }),
     title: up
-      ? `${id}: ${plural(active, "{n} request", "{n} requests")} not answered`
-      : `${id}: taken out`,
+      ? `${id}: ${plural(active, "{n} open request", "{n} open requests")}`
+      : `${id}: out of rotation`,
   };
 }
 
@@ -104,7 +146,7 @@ function healthRow(context: BalancerContext, health: BackendHealth, index: numbe
       ? `out, ${plural(passes, "{n} probe", "{n} probes")} passed`
       : fails === 0
         ? plural(active, "{n} request", "{n} requests")
-        : `${active} requests, ${plural(fails, "{n} probe", "{n} probes")} failed`,
+        : `${plural(active, "{n} request", "{n} requests")}, ${plural(fails, "{n} probe", "{n} probes")} failed`,
     rowHelp.server,
   ];
 }
@@ -116,9 +158,8 @@ const busy: StateStyle = {
   tone: "follower",
   shape: "square",
   ring: "serviceTime",
-  legend: "server at work",
+  legend: "server, busy",
 };
-const overloaded: StateStyle = { ...busy, tone: "candidate", legend: "server, long queue" };
 const idle: StateStyle = {
   role: "server",
   tone: "plain",
@@ -128,6 +169,7 @@ const idle: StateStyle = {
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
   body: "server",
+  room: { rows: 1, queue: FULL_QUEUE },
   stateStyles: { busy, idle },
   logEvents,
   help,
@@ -136,15 +178,24 @@ const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>
     const { queue, served } = server;
     const speed = speedOf(server);
     return {
-      ...(outstandingRequests(server) < LONG ? {} : { tone: overloaded.tone }),
+      overloaded: queue.length > FULL_QUEUE,
+      rows: served.flatMap((job) =>
+        job ? { ...requestColor(job), text: `request ${queueView.shortId(job.id)}` } : [],
+      ),
+      queue: {
+        length: queue.length,
+        items: queue.slice(0, FULL_QUEUE).map(({ id }) => queueView.shortId(id)),
+      },
       ...queueView.queueDecorations(server, speed),
+      // The queue has its own label, so the status line gives the total.
+      ...(queue.length > 0 && { caption: `${queue.length + 1} requests` }),
       cells: [
         ...served.flatMap((job) => (job ? [jobCell(job, true)] : [])),
         ...waitingCells(queue.map((job) => jobCell(job, false))),
       ],
       fields: queueView.queueFields(server, speed, [
         "waiting",
-        queue.map(({ id }) => id).join(", ") || "nobody",
+        queue.map(({ id }) => id).join(", ") || "nothing",
         rowHelp.waiting,
       ]),
     };
@@ -157,7 +208,7 @@ function jobCell({ id, attempt }: Job, inService: boolean): Cell {
     text: queueView.shortId(id),
     settled: inService,
     ...(attempt > 1 ? { epoch: 1 } : {}),
-    title: inService ? `${id} is being served` : `${id} waits`,
+    title: inService ? `${id} is being served` : `${id} is waiting`,
   };
 }
 
@@ -170,16 +221,17 @@ const clientPool = {
 
 const clientPoolRenderer = createRenderer<ClientPoolContext, Pick<ClientPoolContext, "op">>({
   body: "crowd",
+  room: { status: 1 },
   stateStyles: clientPool,
   logEvents,
   help,
   message,
-  view: ({ op, waiting, answered, refused, gone }) => ({
+  view: ({ op, waiting, answered, refused, timedOut }) => ({
     tone: "client",
-    caption: plural(waiting.length, "{n} waits", "{n} wait"),
+    caption: `${waiting.length} waiting`,
     fields: [
       ...queueView.requestCountField(op),
-      ...inMemory({ waiting: waiting.length, answered, refused, gone }),
+      ...inMemory({ waiting: waiting.length, answered, refused, "timed out": timedOut }),
     ],
   }),
   down: ({ op = 0 }) => ({ fields: queueView.requestCountField(op) }),
@@ -193,16 +245,16 @@ export const balancingRenderers: Readonly<Record<string, NodeRenderer>> = {
 
 const { Request: request, ...others } = messages;
 
-export const balancingLegend = createLegend([balancer, { busy, overloaded, idle }, clientPool], {
+export const balancingLegend = createLegend([balancer, { busy, idle }, clientPool], {
   request,
-  again: queueView.retryStyle("Request, dispatched again"),
+  again: queueView.retryStyle("Request, resent"),
   ...others,
 });
 
-/** A long queue shows its head and a count: more boxes would run into the next server's. */
+/** Shortens a long queue to its first request and a count. */
 function waitingCells(cells: readonly Cell[]): readonly Cell[] {
   const more = cells.length - 1;
   return more < 2
     ? cells
-    : [cells[0]!, { ...cells[1]!, text: `+${more}`, title: `${more} more requests wait` }];
+    : [cells[0]!, { ...cells[1]!, text: `+${more}`, title: `${more} more requests are waiting` }];
 }

@@ -1,4 +1,4 @@
-/** A balanced service without a lesson, for tests: so many servers, links as wished. */
+/** Builds a minimal load-balancing scenario for tests, with any number of servers and any link latency. */
 import {
   lesson,
   MILLISECOND,
@@ -14,7 +14,7 @@ import {
   balancedOperations,
   balancedTimers,
   type BalancedService,
-} from "../lesson.ts";
+} from "../nodes.ts";
 import { latencyPercentiles, queueLengths } from "../metrics.ts";
 import { HEALTH_CHECK, REDISPATCH, REQUEST_TIMEOUT } from "../state.ts";
 import { balancingRenderers } from "../view.ts";

@@ -1,27 +1,27 @@
-/** A balanced service as lessons and tests put it together: so many servers, a balancer and the clients. */
+/** Builds the nodes of a load-balanced service: the clients, the balancer, and the servers. */
 import type { Micros, NodeSpec, OperationSpec } from "#sdk";
 import { balancerNode } from "./balancer.ts";
 import { clientPoolNode, type ClientPoolConfig } from "./client.ts";
 import { serverNode, type ServerConfig } from "./server.ts";
 import { BALANCER, CLIENTS, SERVER, type BalancerConfig } from "./state.ts";
 
-/** Times in local µs. */
+/** The size and timing of the service. Times are in µs on each node's clock. */
 export interface BalancedService {
   readonly servers: number;
-  /** Mean time of service of one request at full speed. */
+  /** The mean service time of one request at full speed. */
   readonly service: Micros;
-  /** Between two probes of a server. */
+  /** The time between health checks. */
   readonly interval: Micros;
-  /** How long a client waits for an answer. */
+  /** How long a client waits for a response. */
   readonly timeout: Micros;
 }
 
 const BALANCER_ID = "lb";
 const CLIENT_POOL_ID = "c1";
-/** The server that the knobs slow down and weigh. */
+/** The server that the `speed` and `weight` parameters apply to. */
 const SLOW_SERVER = "s1";
 
-/** The servers `s1`, `s2`, …, the balancer `lb` and the clients `c1`. */
+/** Returns the clients `c1`, the balancer `lb`, and the servers `s1`, `s2`, and so on. */
 export function balancedNodes({
   servers,
   service,
@@ -50,7 +50,7 @@ export const balancedOperations: readonly OperationSpec[] = [
   { f: "request", label: "request", arguments: [] },
 ];
 
-/** Some run beside others of their name, so no chart shows them. */
+/** The timers that the user can fire. Some are started with `setTimer`, so they can't be derived from the charts. */
 export const balancedTimers: readonly string[] = [
   "arrival",
   "patience",
