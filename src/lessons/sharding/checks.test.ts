@@ -22,7 +22,7 @@ test.each([
   expect(resultOf(play(scenario, script, 4), "hot-shard-relieved").reason).toBe(reason);
 });
 
-test("a wiped shard has lost its writes, even if nobody reads them", () => {
+test("a wiped shard has lost its writes, even if no one reads them", () => {
   const script = `${UNBALANCED}; at 1s client c1 write 20 a; at 2s crash s1; at 3s restart s1 wiped`;
   expect(resultOf(play(scenario, script, 4), "no-write-lost").verdict).toBe("unknown");
 });
@@ -59,7 +59,7 @@ test("an overloaded shard serves as many reads as it can and sheds the rest", ()
 test("the formula takes any shard count and share, but no fault", () => {
   const script = `${UNBALANCED}; set traffic hot-key; set shards 16; set hot-share 20%`;
   expect(figureOf(play(scenario, script, 3), "capacity")).toMatchObject({
-    rows: [{ cells: [{}, { text: "25.0 %" }] }, {}, {}],
+    rows: [{ cells: [{}, { text: "25.0%" }] }, {}, {}],
   });
   expect(
     figureOf(play(scenario, `${script}; at 1s crash s2; at 2s restart s2`, 3), "capacity"),

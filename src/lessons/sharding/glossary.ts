@@ -30,16 +30,16 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "One computer gets much more work than the others.",
     expert:
-      "A shard or range with far more than its share of the load. It is saturated first and so limits the whole system.",
+      "A shard or range that gets far more load than the others. It saturates first, so it limits the whole system.",
     related: ["shard", "hot-key"],
   },
   {
     id: "hot-key",
     term: "hot key",
     about: TOPIC,
-    eli5: "One thing that very many people ask for.",
+    eli5: "One thing that lots of people ask for.",
     expert:
-      "A single key with a large share h of all requests. While one machine serves it, no number of shards carries more than 1/h times the load of one machine.",
+      "A single key that gets a large fraction h of all requests. As long as one machine serves it, no number of shards can handle more than 1/h times one machine’s load.",
     related: ["hot-spot"],
   },
 ];

@@ -2,13 +2,16 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "A toy store has too many price cards for one clerk, so each clerk gets one box. The manager keeps a list of who has which cards.",
+    five: "The post office has a card for every package. That’s too many for one clerk, so each clerk gets one box. The manager keeps a list of who has which cards.",
     student:
       "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. Its balancer can move ranges away from a [hot spot](term:hot-spot).",
   },
   mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
-  requests: { c1: ["write 20 {value}", "read 20"], c2: ["write 420 {value}", "read 420"] },
+  requests: {
+    c1: ["write 20 Oslo", "read 20", "write 20 Rome", "read 20"],
+    c2: ["write 420 Lima", "read 420", "write 420 Kyiv", "read 420"],
+  },
   window: 5 * SECOND,
   stuckAfter: 1_500 * MILLISECOND,
   metrics: [
@@ -35,7 +38,7 @@ export const lab: LabGuide = {
     {
       down: "web",
       text: {
-        five: "The big crowd has gone home, so the clerks only have a few shoppers to help.",
+        five: "The front door is closed, so the clerks only have Mia and Leo to help.",
         student:
           "The web server only generates read load. The clients talk to the shards and the directory without it.",
       },
@@ -51,14 +54,14 @@ export const lab: LabGuide = {
     {
       settings: { placement: "hash" },
       text: {
-        five: "The cards are shuffled before they go into boxes, so toys from the same shelf end up with different clerks.",
+        five: "The cards are shuffled before they go into boxes, so cards that were next to each other end up with different clerks.",
         student:
           "Hash sharding scatters neighboring keys across shards. That spreads out a popular range, but not a single [hot key](term:hot-key), and scans touch many shards.",
       },
     },
     {
       text: {
-        five: "Cards from the same shelf share a box. When that shelf goes on sale, one clerk gets a very long line.",
+        five: "The cards go into the boxes in order. When everyone asks about the same box, one clerk gets a very long line.",
         student:
           "Range sharding keeps neighboring keys together. Scans stay cheap, but a popular range overloads one shard until it’s split and moved.",
       },
@@ -76,15 +79,15 @@ export const lab: LabGuide = {
     {
       done: "crash dir",
       text: {
-        five: "Use “Heal all,” then click dir to put the manager to sleep. Can the shoppers still find their cards?",
+        five: "Use “Heal all,” then click the manager to start a nap. Can Mia and Leo still find their cards?",
         student:
-          "Use “Heal all,” then crash dir, the directory. Do the clients still find their shards?",
+          "Use “Heal all,” then crash the directory. Do the clients still find their shards?",
       },
     },
     {
       done: "set placement hash",
       text: {
-        five: "Switch to Hash. Does the manager still have to move as many cards?",
+        five: "Switch to “Shuffled.” Does the manager still have to move as many cards?",
         student: "Switch to Hash. Does the balancer still have to move as many ranges?",
       },
     },

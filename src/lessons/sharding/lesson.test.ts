@@ -11,7 +11,7 @@ import type { Shard } from "../../protocols/sharding/shard.ts";
 const TRAFFIC = ["hot-range", "even", "newest", "scan", "hot-key", "salted", "none"];
 const shards = nodeSelectors<Shard>(SHARD);
 
-/** A range moves away and back while it is written. Then the balancer stops, so that the map comes to rest. */
+/** Moves a range away and back during writes, and then stops the balancer so that the map settles. */
 const interventions = parseActions(
   `at 1s client c1 move 300 s3
    at 1.1s client c2 write 420 a

@@ -1,4 +1,7 @@
-/** A shop's table on up to 100 shards, with a directory, two clients and a web server that makes the load. */
+/**
+ * The sharding lesson: a package-tracking table on up to 100 shards, a directory, two clients, and a web server that
+ * generates the load.
+ */
 import {
   dataOperations,
   circleLayout,
@@ -38,15 +41,42 @@ function cluster(size: number) {
       config: clientConfig,
     })),
   ];
-  return { nodes, layout: layoutOf(ids) };
+  return { nodes, layout: layoutOf(ids), portrait: portraitOf(ids), names: namesOf(ids) };
 }
 
-/** A circle with the shards at the bottom; a grid for more than ten. */
+const OTHERS = ["c1", "web", DIRECTORY, "c2"];
+
+/** Names the shards with letters, or with numbers if there are more than 26. */
+function namesOf(shards: readonly string[]) {
+  const nameAt = (i: number) => (shards.length > 26 ? `#${i + 1}` : String.fromCodePoint(65 + i));
+  return {
+    c1: "Alice",
+    c2: "Bob",
+    web: "Website",
+    [DIRECTORY]: "Directory",
+    ...Object.fromEntries(shards.map((id, i) => [id, nameAt(i)])),
+  };
+}
+
+/** Arranges the nodes in a grid for a phone, with the shards at the bottom. */
+function portraitOf(shards: readonly string[]) {
+  const ids = ["c1", "c2", "web", DIRECTORY, ...shards];
+  const columns = shards.length <= 4 ? 2 : Math.ceil(Math.sqrt(ids.length));
+  const rows = Math.ceil(ids.length / columns);
+  const along = (i: number, count: number) => 0.05 + (0.9 * i) / (count - 1);
+  return Object.fromEntries(
+    ids.map((id, i) => [
+      id,
+      { x: along(i % columns, columns), y: along(Math.floor(i / columns), rows) },
+    ]),
+  );
+}
+
+/** Arranges the nodes in a circle with the shards at the bottom, or in a grid if there are more than ten shards. */
 function layoutOf(shards: readonly string[]) {
-  const others = ["c1", "web", DIRECTORY, "c2"];
   if (shards.length <= 10)
-    return circleLayout([...others, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
-  const top = others.map((id, i) => [id, { x: (i + 1) / 5, y: 0.08 }] as const);
+    return circleLayout([...OTHERS, ...shards.toReversed()], { rx: 0.42, offset: -1.5, ry: 0.38 });
+  const top = OTHERS.map((id, i) => [id, { x: (i + 1) / 5, y: 0.08 }] as const);
   const columns = shards.length > MAX_LABELED_SHARDS ? 20 : 8;
   const positionAt = (i: number) => ({
     x: (1 + (i % columns)) / (columns + 1),
@@ -60,7 +90,23 @@ const latency = { type: "uniform", low: 60 * MILLISECOND, high: 120 * MILLISECON
 
 export const scenario = lesson({
   id: "sharding",
-  version: 2,
+  version: 3,
+  childNames: {
+    c1: "Mia",
+    c2: "Leo",
+    web: "Front door",
+    [DIRECTORY]: "Manager",
+    s1: "Ann",
+    s2: "Ben",
+    s3: "Cora",
+    s4: "Dan",
+    ranges: "boxes",
+    shard: "clerk",
+    reads: "questions",
+    "Shard by": "Cards are",
+    Range: "In order",
+    Hash: "Shuffled",
+  },
   ...cluster(4),
   variant: (choices) => cluster(numberOf(choices["shards"])),
   links: (from, to) => (serves(from) || serves(to) ? { latency } : null),

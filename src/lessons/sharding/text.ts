@@ -1,11 +1,11 @@
-/** Prepared runs behind the lab’s buttons. */
+/** The lab's presets. */
 import type { Preset } from "#sdk";
 
 export const presets: readonly Preset[] = [
   {
     id: "moving-hot-spot",
     label: "A moving hot spot",
-    help: "All reads go to the newest keys. The balancer splits again and again, always too late.",
+    help: "All reads go to the newest keys. The balancer keeps splitting ranges, but it’s always a step behind.",
     opens: ["set traffic newest"],
   },
   {

@@ -1,11 +1,14 @@
-/** Which range to move: from the busiest shard to the idlest, so that their loads come as close as they can. */
+/**
+ * Picks a range to move from the busiest shard to the least busy one, so that their loads become as even as
+ * possible.
+ */
 import type { NodeId } from "#sdk";
 import type { Hits } from "./messages.ts";
 import { SLOTS, type Range, type RangeMap } from "./ranges.ts";
 
 /** A shard is hot above this multiple of the mean load. */
 export const HOT = 1.5;
-/** With fewer reads for each shard, differences may be chance. */
+/** The lowest mean number of reads per shard at which a difference is more than noise. */
 const ENOUGH_READS = 50;
 
 /** A hot shard. Loads are reads since the last poll. */
@@ -15,13 +18,13 @@ export interface HotSpot {
   readonly mean: number;
   /** The load of its most popular key. */
   readonly peak: number;
-  /** What it should give away, and to whom; null if nothing helps. */
+  /** The range that it should give up, with its new owner, or null if no move helps. */
   readonly relief: Range | null;
 }
 
 export const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
 
-/** The busiest of the shards that have reported, if it is hot. Reads count for the shard that has their slot now. */
+/** Returns the busiest shard that reported, if it's hot. Each read counts for its slot's current owner. */
 export function hotSpot(
   map: RangeMap,
   reports: Readonly<Record<NodeId, Hits>>,
@@ -40,7 +43,7 @@ export function hotSpot(
 
   let best = { gain: 0, relief: null as Range | null };
   const consider = (low: number, high: number, load: number) => {
-    // By so much the higher of the two loads would fall.
+    // The gain is how far the higher of the two loads would fall.
     const gain = Math.min(load, busiest.load - idlest.load - load);
     if (gain > best.gain) best = { gain, relief: { low, high, owner: idlest.shard } };
   };

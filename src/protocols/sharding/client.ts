@@ -1,8 +1,9 @@
-/** A client caches the ranges from which it has had answers. For other keys, and after silence, it asks the directory. */
+/** A client caches the ranges that have answered it. It asks the directory about other keys, and after a timeout. */
 import {
   defineClient,
   nextDataOperation,
   SECOND,
+  withPlace,
   type ClientConfig,
   type ClientContext,
   type Operation,
@@ -11,8 +12,8 @@ import { DIRECTORY, SHARD, type ReceivedMessage } from "./messages.ts";
 import { assign, rangeAt, slotOf, type RangeMap } from "./ranges.ts";
 
 export const keys = ["20", "80", "300", "420", "640", "900"];
-/** The workload stays in the hot range, so that its writes meet the moves. */
-const ON_SALE = ["20", "80"];
+/** The workload's keys. They're in the hot range, so that writes overlap with moves. */
+const HOT_KEYS = ["20", "80"];
 
 export const clientConfig: ClientConfig = {
   servers: SHARD,
@@ -35,7 +36,11 @@ function targetFor(client: ClientContext & Cache, { f, key }: Operation) {
 export const clientNode = defineClient<ClientConfig, Cache>({
   initialState: () => ({ cache: [] }),
   nextOperation: ({ op, id }, random) =>
-    nextDataOperation({ type: "data", keys: ON_SALE, reads: 0.4 }, random, op + 1, id),
+    withPlace(
+      nextDataOperation({ type: "data", keys: HOT_KEYS, reads: 0.4 }, random, op + 1, id),
+      op + 1,
+      id,
+    ),
   firstTarget: targetFor,
   selectableServers: () => [],
   retryTarget: (client) =>

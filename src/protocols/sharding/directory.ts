@@ -1,5 +1,8 @@
-/** The directory keeps the map, tells clients whom to ask, polls the shards for their load, and orders one move at a time. */
-import { listProtocol, ruleOn, SECOND, type NodeId, type Settings } from "#sdk";
+/**
+ * The directory stores the map and tells clients which shard owns a key. It also polls the shards for their load and
+ * orders one move at a time.
+ */
+import { protocol, ruleOn, SECOND, type NodeId, type Settings } from "#sdk";
 import { hotSpot, type HotSpot } from "./balancer.ts";
 import type { logEvents } from "./text.ts";
 import {
@@ -13,13 +16,13 @@ import {
 } from "./messages.ts";
 import { assign, evenMap, rangeAt, slotOf, type Range, type RangeMap } from "./ranges.ts";
 
-/** `map`, `version` and `move` are on disk. */
+/** The directory's context. `map`, `version`, and `move` are durable. */
 export interface Directory extends Settings {
   readonly shards: readonly NodeId[];
   readonly map: RangeMap;
   readonly version: number;
   readonly move: Move | null;
-  /** The client that has asked for the move, if any. */
+  /** The client that requested the move, if any. */
   readonly caller: { readonly to: NodeId; readonly op: number } | null;
   readonly round: number;
   readonly reports: Readonly<Record<NodeId, Hits>>;
@@ -39,7 +42,23 @@ function moveOf({ map, version }: Directory, range: Range): Move {
   return { version: version + 1, source: rangeAt(map, range.low)!.owner, range };
 }
 
-const builder = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
+const IDLE = { move: null, caller: null, hot: null };
+
+const { machine, action, restartTimer } = protocol<ShardingMessage, typeof logEvents, Directory>()({
+  initialContext({ members, settings, monotonic }) {
+    const shards = members[SHARD]!;
+    // Numbering rounds from the clock keeps a late report from matching a poll after a restart.
+    return {
+      ...settings,
+      ...IDLE,
+      shards,
+      map: evenMap(shards),
+      version: 0,
+      round: monotonic,
+      reports: {},
+    };
+  },
+  durable: ["map", "version", "move"],
   guards: {
     lookup: (_, { operation }: Request) => operation.f !== "move",
     "no such shard": ({ shards }, { operation }: Request) =>
@@ -55,66 +74,78 @@ const builder = listProtocol<Directory, typeof logEvents, ShardingMessage>()({
   },
   delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => POLL_TIMEOUT, resend: () => RESEND },
 });
-const { assign: change, reply, log } = builder;
 
-const save = builder.persist(({ map, version, move }) => ({ map, version, move }));
-const order = builder.send(
-  ({ move }) => move && { to: move.source, message: { type: "Move", move } },
-);
-const direct = reply((dir, request: Request) =>
-  answer(request.op, { ok: false, leader: lookUp(dir, request).owner }),
-);
-const refuse = reply((_, { op }: Request) => answer(op, { ok: false, reason: "no-such-shard" }));
-
-/** `move 420 s3` gives s3 the rest of a range, from that key on. */
-const moveManually = change((dir, request: Request) => {
-  const { key, value } = request.operation;
-  const range = { ...lookUp(dir, request), low: slotOf(key!, dir), owner: value as NodeId };
-  return { move: moveOf(dir, range), caller: { to: request.from, op: request.op } };
+const sendOwner = action((node, request: Request) => {
+  node.reply(answer(request.op, { ok: false, leader: lookUp(node.context, request).owner }));
 });
 
-const poll = [
-  change(({ round }) => ({ round: round + 1, reports: {} })),
-  builder.broadcast(({ shards, round }) => ({ to: shards, message: { type: "Poll", round } })),
-];
-const collect = change(({ reports }, { from, hits }: ReceivedMessage<"Load">) => ({
-  reports: { [from]: hits, ...reports },
-}));
-const balance = [
-  change((dir) => {
-    const hot = hotSpot(dir.map, dir.reports, ruleOn(dir, SPLIT));
-    return { hot, reports: {}, move: hot?.relief ? moveOf(dir, hot.relief) : null };
-  }),
-  log("hot", ({ hot }) => hot),
-  log("balanced", ({ hot }) => (hot ? null : {})),
-];
+const refuse = action((node, { op }: Request) => {
+  node.reply(answer(op, { ok: false, reason: "no-such-shard" }));
+});
 
-const finish = [
-  log("moved", ({ move }) => move),
-  change(({ map, move }) => ({ map: assign(map, move!.range), version: move!.version })),
-  builder.send(({ caller }) => caller && { to: caller.to, message: answer(caller.op) }),
-  change(() => ({ move: null, caller: null, hot: null })),
-  save,
-];
+const acknowledge = action((node, { op }: Request) => node.reply(answer(op)));
+
+const sendMap = action((node) => {
+  const { version, map } = node.context;
+  node.reply({ type: "Map", version, map });
+});
+
+/** Starts a client's move. For example, `move 420 s3` gives s3 key 420 and the rest of its range. */
+const moveManually = action((node, request: Request) => {
+  const dir = node.context;
+  const { key, value } = request.operation;
+  const range = { ...lookUp(dir, request), low: slotOf(key!, dir), owner: value as NodeId };
+  node.assign({ move: moveOf(dir, range), caller: { to: request.from, op: request.op } });
+});
+
+const poll = action((node) => {
+  const round = node.context.round + 1;
+  node.assign({ round, reports: {} });
+  node.send(node.context.shards, { type: "Poll", round });
+});
+
+const collect = action((node, { from, hits }: ReceivedMessage<"Load">) => {
+  node.assign({ reports: { [from]: hits, ...node.context.reports } });
+});
+
+/** Ends a poll, and plans a move if that would relieve a hot shard. */
+const balance = action((node) => {
+  const dir = node.context;
+  const hot = hotSpot(dir.map, dir.reports, ruleOn(dir, SPLIT));
+  node.assign({ hot, reports: {}, move: hot?.relief ? moveOf(dir, hot.relief) : null });
+  if (hot) node.log("hot", hot);
+  else node.log("balanced");
+});
+
+const logOrder = action((node) => node.log("ordered", node.context.move!));
+
+const sendOrder = action((node) => {
+  const move = node.context.move!;
+  node.send(move.source, { type: "Move", move });
+});
+
+const finishMove = action((node) => {
+  const { map, caller } = node.context;
+  const move = node.context.move!;
+  node.assign({ map: assign(map, move.range), version: move.version, ...IDLE });
+  node.log("moved", move);
+  if (caller) node.send(caller.to, answer(caller.op));
+});
 
 const startMove = { guard: "has a move", target: "moving" } as const;
-const IDLE = { move: null, caller: null, reports: {}, hot: null };
 
-export const directoryNode = builder.machine({
+export const directoryNode = machine({
   id: "directory",
-  context: ({ input: { members, settings, disk, monotonic: round } }) => {
-    const shards = members[SHARD]!;
-    return { ...settings, ...IDLE, shards, map: evenMap(shards), version: 0, round, ...disk };
-  },
+  entry: action((node) => node.persist()),
   on: {
-    // A client that asks for a move during another one gets no answer, and asks again.
+    // A move request that arrives during another move is ignored, so the client retries it.
     ClientRequest: [
-      { guard: "lookup", actions: direct },
+      { guard: "lookup", actions: sendOwner },
       { guard: "no such shard", actions: refuse },
-      { guard: "already there", actions: reply((_, { op }: Request) => answer(op)) },
+      { guard: "already there", actions: acknowledge },
       { guard: "has no move", actions: moveManually },
     ],
-    GetMap: { actions: reply(({ version, map }) => ({ type: "Map", version, map })) },
+    GetMap: { actions: sendMap },
   },
   initial: "idle",
   states: {
@@ -123,7 +154,7 @@ export const directoryNode = builder.machine({
       after: {
         nextPoll: [
           { guard: "balancer on", target: "polling" },
-          { actions: builder.restart("nextPoll") },
+          { actions: restartTimer("nextPoll") },
         ],
       },
     },
@@ -134,9 +165,9 @@ export const directoryNode = builder.machine({
       after: { pollTimeout: { target: "idle", actions: balance } },
     },
     moving: {
-      entry: [save, log("ordered", ({ move }) => move), order],
-      on: { Moved: { guard: "this move", target: "idle", actions: finish } },
-      after: { resend: { actions: [order, builder.restart("resend")] } },
+      entry: [logOrder, sendOrder],
+      on: { Moved: { guard: "this move", target: "idle", actions: finishMove } },
+      after: { resend: { actions: [sendOrder, restartTimer("resend")] } },
     },
   },
 });

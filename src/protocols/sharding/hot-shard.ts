@@ -28,7 +28,7 @@ const REVIEW_INTERVAL: Micros = SECOND / 2;
 interface Relief {
   /** The consecutive polls that found a hot shard and no helpful move. */
   readonly polls: readonly EventId[];
-  /** The violation that three such polls are. It’s permanent. */
+  /** The violation that results from three such polls. It's permanent. */
   readonly neglect: CheckResult | null;
   /** The hot shard that the current move is supposed to relieve. */
   readonly waiting: {
@@ -65,8 +65,8 @@ function review({ neglect, waiting, stableSince }: Relief, world: World): CheckR
       events: [event],
     };
     const isRecovering = world.time - stableSince <= MOVE_WITHIN;
-    const excuse = fault ?? (isRecovering ? "the system is still recovering" : null);
-    return excuse === null ? violated(evidence).result : notGuaranteed(evidence, excuse);
+    const reason = fault ?? (isRecovering ? "the system is still recovering" : null);
+    return reason === null ? violated(evidence).result : notGuaranteed(evidence, reason);
   }
   const obstacle = fault ?? pollFault(world);
   return obstacle === null ? HOLDS : notChecked(obstacle);

@@ -1,4 +1,4 @@
-/** What must hold while ranges split and move. */
+/** The invariants that must hold while ranges are split and moved. */
 import {
   defineChecks,
   disksSurvive,

@@ -1,4 +1,4 @@
-/** What directory, shards and clients send each other, and the names that they share. */
+/** The messages between the directory, the shards, and the clients, and the IDs that they share. */
 import type { ClientReply, ClientRequest, NodeId, Received } from "#sdk";
 import type { Range, RangeMap } from "./ranges.ts";
 
@@ -9,7 +9,10 @@ export const SPLIT = "split-hot-range";
 export const CATCH_UP = "send-changes";
 export const FENCE = "fence-old-owner";
 
-/** `writers`: each client's last write of this key. It moves with the row, so no shard applies a write twice. */
+/**
+ * A stored value. `writers` holds each client's last write, and it moves with the row so that no write is applied
+ * twice.
+ */
 interface Row {
   readonly value: unknown;
   readonly writers: Readonly<Record<NodeId, number>>;
@@ -26,7 +29,7 @@ export interface Move {
   readonly range: Range;
 }
 
-/** A shard names the range of the key, for the client's cache. */
+/** A shard's reply includes the key's range, for the client's cache. */
 type Reply = ClientReply & { readonly range?: Range };
 
 export type ShardingMessage = Readonly<
@@ -50,7 +53,7 @@ export type ShardingMessage = Readonly<
 /** A message of this type, as its receiver sees it. */
 export type ReceivedMessage<T> = Received<Extract<ShardingMessage, { type: T }>>;
 
-/** The answer to a client's operation: “done”, unless `more` says otherwise. */
+/** Returns the reply to a client's operation, which is a success unless `more` overrides it. */
 export function answer(op: number, more: Partial<Reply> = {}): ShardingMessage {
   return { type: "ClientReply", op, ok: true, value: null, leader: null, ...more };
 }

@@ -1,4 +1,4 @@
-/** How the reads spread over the shards, and the map as a figure. */
+/** Measures how the reads are spread over the shards, marks stale reads, and draws the map. */
 import {
   axis,
   defineChecks,
@@ -19,6 +19,7 @@ import {
   withSample,
   faultAtStart,
   MILLISECOND,
+  type Annotation,
   type NodeId,
   type Table,
   type World,
@@ -26,7 +27,7 @@ import {
   type Micros,
 } from "#sdk";
 import { sum } from "./balancer.ts";
-import type { logEvents } from "./text.ts";
+import { staleRead, type logEvents } from "./text.ts";
 import type { ShardingMessage } from "./messages.ts";
 import { formatRange, rangeAt, slotOf } from "./ranges.ts";
 import { directoryIn, mapIn, shards } from "./selectors.ts";
@@ -119,9 +120,9 @@ function formulaFault(loads: Loads, world: World): string | null {
 }
 
 const percent = (share: number | null) =>
-  share === null ? null : { text: `${(100 * share).toFixed(1)} %` };
+  share === null ? null : { text: `${(100 * share).toFixed(1)}%` };
 const times = (factor: number | null) =>
-  factor === null ? null : { text: `${factor.toFixed(1)} ×` };
+  factor === null ? null : { text: `${factor.toFixed(1)}×` };
 
 export const capacity = defineMetric<Loads>({
   id: "capacity",
@@ -175,7 +176,7 @@ export const capacity = defineMetric<Loads>({
       percentValue("busiest", "busiest shard", most(loads), total(loads), {
         measuredAt: loads.answeredAt,
       }),
-      percentValue("fair", "fair share", 1, shards.all(world).length, { kind: "computed" }),
+      percentValue("fair", "even split", 1, shards.all(world).length, { kind: "computed" }),
       metricValue("capacity", "capacity, in shards", factor && Number(factor.toFixed(1)), {
         kind: "capacity",
       }),
@@ -222,12 +223,15 @@ export const capacity = defineMetric<Loads>({
     const all = total(loads) || 1;
     const bars = names.map((id, i) => [i, (100 * (loads.reads[id] ?? 0)) / all] as const);
     const fair = [-0.4, names.length - 0.6].map((x) => [x, 100 / names.length] as const);
-    // A fixed scale, so that runs can be compared.
+    // The scale is fixed so that runs can be compared.
     const to = names.length > 4 && most(loads) <= all / 4 ? 25 : 100;
-    const [x, y] = [axis("shard", { names }), axis("share", { unit: "%", from: 0, to })];
+    const [x, y] = [
+      axis("shard", { names }),
+      axis("fraction of reads", { unit: "%", from: 0, to }),
+    ];
     const series = [
       measuredSeries("reads", "reads", "bars", bars),
-      publishedSeries("fair", "fair share", "line", fair),
+      publishedSeries("fair", "even split", "line", fair),
     ];
     return [{ id: "load", title: "Reads at each shard", x, y, series }];
   },
@@ -250,11 +254,42 @@ const neighbors = table("neighbours", (world) => {
   const slots = SCANNED.map((key) => slotOf(key, world.settings));
   const hashes = { label: "hash", cells: slots.map((slot) => ({ text: String(slot) })) };
   const owners = {
-    label: "at",
+    label: "shard",
     cells: slots.map((slot) => shardCell(rangeAt(mapIn(world), slot)!.owner)),
   };
   const rows = world.settings.parameters["placement"] === "hash" ? [hashes, owners] : [owners];
-  return { title: "Six keys in a row", columns: SCANNED.map(String), rows };
+  return { title: "Six consecutive keys", columns: SCANNED.map(String), rows };
 });
 
-export const metrics = [capacity, map, neighbors];
+interface StaleReads {
+  /** The value of the latest write to each key, at any shard. */
+  readonly latest: Readonly<Record<string, unknown>>;
+  /** The latest operation for which each client was sent an overwritten value. */
+  readonly stale: Readonly<Record<NodeId, number>>;
+  readonly annotation: Annotation | null;
+}
+
+/** Marks each read that misses an earlier write, at the client that gets it. */
+const staleReads = defineMetric<StaleReads>({
+  id: "stale-reads",
+  start: () => ({ latest: {}, stale: {}, annotation: null }),
+  on: {
+    log: {
+      stored: (state, { key, value }) => ({ ...state, latest: { ...state.latest, [key!]: value } }),
+    },
+    send: {
+      ClientReply: (state, { op, reads, value }, { peer }) =>
+        reads === undefined || (state.latest[reads] ?? null) === value
+          ? state
+          : { ...state, stale: { ...state.stale, [peer]: op } },
+    },
+    return: (state, { node, id, data }) =>
+      data.outcome === "ok" && state.stale[node] === data.op
+        ? { ...state, annotation: { node, word: "stale", cause: id, ...staleRead(node) } }
+        : state,
+  },
+  read: () => [],
+  annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
+});
+
+export const metrics = [capacity, map, neighbors, staleReads];

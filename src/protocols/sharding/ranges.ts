@@ -1,4 +1,4 @@
-/** Where a key is kept: it has a slot, slots form ranges, and a map gives each range to one shard. */
+/** Maps keys to shards. Each key has a slot, slots form ranges, and a map assigns each range to one shard. */
 import type { NodeId, Settings } from "#sdk";
 
 /** Keys and slots are the integers from 0 to 999. */
@@ -14,7 +14,9 @@ export interface Range {
 /** Sorted ranges that do not overlap. Only a complete map covers all slots. */
 export type RangeMap = readonly Range[];
 
-/** The key itself, or its multiplicative hash. 617 and 1,000 are coprime, so each slot has exactly one key. */
+/**
+ * Returns the key itself, or its multiplicative hash. 617 and 1,000 are coprime, so each slot has exactly one key.
+ */
 export function slotOf(key: number | string, { parameters }: Pick<Settings, "parameters">): number {
   return parameters["placement"] === "hash" ? (Number(key) * 617) % SLOTS : Number(key);
 }
@@ -29,7 +31,7 @@ export function evenMap(shards: readonly NodeId[]): RangeMap {
   return shards.map((owner, i) => ({ low: start(i), high: start(i + 1) - 1, owner }));
 }
 
-/** The map without the slots of `cut`. */
+/** Returns the map without the slots of `cut`. */
 export function without(map: RangeMap, cut: Range): RangeMap {
   return map
     .flatMap((range) => [
@@ -39,7 +41,7 @@ export function without(map: RangeMap, cut: Range): RangeMap {
     .filter(({ low, high }) => low <= high);
 }
 
-/** The map with this range in place of what it said about these slots. */
+/** Returns the map with these slots reassigned to the range's owner. */
 export function assign(map: RangeMap, range: Range): RangeMap {
   return [...without(map, range), range].toSorted((a, b) => a.low - b.low);
 }

@@ -1,9 +1,10 @@
 /**
- * A shard answers for its ranges and refuses all other keys. It gives a range away in the manner of Spanner's Movedir (Corbett et al.
- * 2012, §2.2): it sends a copy and keeps serving; then it stops serving and hands over what has changed since.
- * The directory repeats its order until the move is done. Reads and writes wait in a queue, which polls and moves bypass.
+ * A shard serves the keys in its ranges and refuses all others. It moves a range like Spanner's Movedir (Corbett et
+ * al. 2012, §2.2): it sends a copy while it keeps serving, and then it stops serving and hands over the changes. The
+ * directory repeats its order until the move is done. Reads and writes wait in a queue, which polls and moves
+ * bypass.
  */
-import { listProtocol, ruleOn, type Settings, type StepInput } from "#sdk";
+import { protocol, ruleOn, type ProtocolNode, type Settings } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
   answer,
@@ -23,14 +24,14 @@ import { assign, contains, rangeAt, slotOf, without, type RangeMap } from "./ran
 export interface Stored {
   readonly ranges: RangeMap;
   readonly rows: Rows;
-  /** The last move in which it has done its part. */
+  /** The version of the latest move that this shard completed. */
   readonly version: number;
   readonly outgoing: Move | null;
   /** Whether the new owner has confirmed the copy of the outgoing range. */
   readonly copied: boolean;
   /** Rows written since the outgoing move began. */
   readonly changes: Rows;
-  /** A copy that it does not serve yet. */
+  /** A copy of a range that this shard doesn't serve yet. */
   readonly incoming: { readonly move: Move; readonly rows: Rows } | null;
 }
 
@@ -41,7 +42,7 @@ export interface Shard extends Stored, Settings {
   readonly service: Service | null;
 }
 
-/** Bounds its memory while nobody polls. */
+/** The most batches of hits to keep, which bounds memory if the directory stops polling. */
 const BATCHES_KEPT = 8;
 const NOT_MOVING = { outgoing: null, copied: false, changes: {} };
 export const EMPTY: Stored = { ranges: [], rows: {}, version: 0, incoming: null, ...NOT_MOVING };
@@ -57,15 +58,11 @@ const leaves = (shard: Shard, key: string) => contains(shard.outgoing!.range, sl
 const rowsWhere = (rows: Rows, wanted: (key: string) => boolean): Rows =>
   Object.fromEntries(Object.entries(rows).filter(([key]) => wanted(key)));
 
-const {
-  machine,
-  assign: change,
-  persist,
-  reply,
-  send,
-  log,
-  setTimer,
-} = listProtocol<Shard, typeof logEvents, ShardingMessage>()({
+type ShardNode = ProtocolNode<ShardingMessage, typeof logEvents, Shard>;
+
+const { machine, action } = protocol<ShardingMessage, typeof logEvents, Shard>()({
+  initialContext: ({ settings }) => ({ ...EMPTY, ...settings, hits: [], queue: [], service: null }),
+  durable: ["ranges", "rows", "version", "outgoing", "copied", "changes", "incoming"],
   guards: {
     "not its key": (shard, { operation }: Request) => !rangeOf(shard, operation.key!),
     "work is waiting": ({ queue, service }) => service === null && queue.length > 0,
@@ -75,166 +72,163 @@ const {
       const { from, op, operation } = requestOf(shard);
       return operation.f === "write" && op > (shard.rows[operation.key!]?.writers[from] ?? 0);
     },
-    "done before": ({ version }, { move }: OfMove) => move.version <= version,
+    "already done": ({ version }, { move }: OfMove) => move.version <= version,
     "its range": ({ ranges }, { move }: OfMove) => rangeAt(ranges, move.range.low) !== undefined,
     "this move": ({ outgoing }, { move }: OfMove) => move.version === outgoing?.version,
     "has the copy": ({ incoming }, { move }: OfMove) => move.version === incoming?.move.version,
     "has a move": ({ outgoing }) => outgoing !== null,
     "copy confirmed": ({ copied }) => copied,
   },
-  delays: {},
 });
-
-/** Changes disk and memory alike. */
-const store = (next: (shard: Shard, message: never) => Partial<Stored>) => [
-  persist(next),
-  change(next),
-];
-
-const write = store((shard) => {
-  const { rows, changes, outgoing } = shard;
-  const { from, op, operation } = requestOf(shard);
-  const key = operation.key!;
-  const row = { value: operation.value, writers: { ...rows[key]?.writers, [from]: op } };
-  return { rows: { ...rows, [key]: row }, changes: outgoing ? { ...changes, [key]: row } : {} };
-});
-
-const enqueue = change(({ queue }, job: Job) => ({ queue: [...queue, job] }));
-
-/** The balancer needs the demand, so reads count when they arrive, even if they are shed later. */
-const countHits = change((shard, { keys }: ReceivedMessage<"Read">) => {
-  const slots = ownKeys(shard, keys).map((key) => slotOf(key, shard));
-  return { hits: [...shard.hits, slots].slice(-BATCHES_KEPT) };
-});
-
-const startService = [
-  change((shard, { monotonic }: StepInput) => {
-    const [job, ...queue] = shard.queue as [Job, ...Job[]];
-    const keys = job.type === "Read" ? ownKeys(shard, job.keys).length : 1;
-    return { queue, service: planService(shard, job, keys, monotonic) };
-  }),
-  setTimer((shard) => ({
-    id: "serviceTime",
-    label: "serviceTime",
-    delay: durationOf(shard, shard.service!),
-    event: { type: "served" },
-  })),
-];
-
-/** Returns the actions that answer the job in service and free the worker. */
-const finish = (message: (shard: Shard) => ShardingMessage) => [
-  send((shard) => ({ to: shard.service!.job.from, message: message(shard) })),
-  change(() => ({ service: null })),
-];
 
 const refusal = ({ op }: Request) => answer(op, { ok: false, leader: DIRECTORY });
 
-const respond = finish((shard) => {
+/** Answers the job in service and frees the worker. */
+function finish(node: ShardNode, message: ShardingMessage): void {
+  node.send(node.context.service!.job.from, message);
+  node.assign({ service: null });
+}
+
+const refuse = action((node, request: Request) => node.reply(refusal(request)));
+const refuseQueued = action((node) => finish(node, refusal(requestOf(node.context))));
+
+const enqueue = action((node, job: Job) => node.assign({ queue: [...node.context.queue, job] }));
+
+/** The balancer needs the demand, so reads count when they arrive, even if they are shed later. */
+const countHits = action((node, { keys }: ReceivedMessage<"Read">) => {
+  const shard = node.context;
+  const slots = ownKeys(shard, keys).map((key) => slotOf(key, shard));
+  node.assign({ hits: [...shard.hits, slots].slice(-BATCHES_KEPT) });
+});
+
+const startService = action((node) => {
+  const shard = node.context;
+  const [job, ...queue] = shard.queue as [Job, ...Job[]];
+  const keys = job.type === "Read" ? ownKeys(shard, job.keys).length : 1;
+  const service = planService(shard, job, keys, node.monotonic);
+  node.assign({ queue, service });
+  node.setTimer("serviceTime", durationOf(shard, service));
+});
+
+const write = action((node) => {
+  const { rows, changes, outgoing } = node.context;
+  const { from, op, operation } = requestOf(node.context);
+  const key = operation.key!;
+  const row = { value: operation.value, writers: { ...rows[key]?.writers, [from]: op } };
+  node.assign({
+    rows: { ...rows, [key]: row },
+    ...(outgoing && { changes: { ...changes, [key]: row } }),
+  });
+  node.log("stored", operation);
+});
+
+const respond = action((node) => {
+  const shard = node.context;
   const { op, operation } = requestOf(shard);
   const key = operation.key!;
   const read = operation.f === "read" && { reads: key, value: shard.rows[key]?.value ?? null };
-  return answer(op, { range: rangeOf(shard, key)!, ...read });
+  finish(node, answer(op, { range: rangeOf(shard, key)!, ...read }));
 });
 
-const respondToBatch = finish((shard) => {
+const respondToBatch = action((node) => {
+  const shard = node.context;
   const { id, keys } = shard.service!.job as ReceivedMessage<"Read">;
   const served = ownKeys(shard, keys).slice(0, shard.service!.count);
   const refused = keys.filter((key) => !rangeOf(shard, key));
   const rows = rowsWhere(shard.rows, (key) => served.includes(+key));
-  return { type: "Values", id, rows, served: served.length, refused };
+  finish(node, { type: "Values", id, rows, served: served.length, refused });
 });
 
-const sendRows = (type: "Copy" | "Handover", of: (shard: Shard) => Rows) =>
-  send((shard) => {
-    const move = shard.outgoing!;
-    const rows = rowsWhere(of(shard), (key) => leaves(shard, key));
-    return { to: move.range.owner, message: { type, move, rows } };
-  });
-const sendCopy = sendRows("Copy", ({ rows }) => rows);
-const handOver = sendRows("Handover", (shard) => (ruleOn(shard, CATCH_UP) ? shard.changes : {}));
-const accept = reply((_, { move }: OfMove) => ({ type: "Accepted", move }));
-const report = send((_, { move }: OfMove) => ({ to: DIRECTORY, message: { type: "Moved", move } }));
+const sendLoad = action((node, { round }: ReceivedMessage<"Poll">) => {
+  node.reply({ type: "Load", round, hits: node.context.hits });
+  node.assign({ hits: [] });
+});
 
-const begin = store((_, { move }: OfMove) => ({ outgoing: move }));
+/** Sends the new owner those of `source`'s rows that are in the outgoing range. */
+function sendRows(node: ShardNode, type: "Copy" | "Handover", source: Rows): void {
+  const move = node.context.outgoing!;
+  const rows = rowsWhere(source, (key) => leaves(node.context, key));
+  node.send(move.range.owner, { type, move, rows });
+}
 
-const keepCopy = [
-  ...store((_, { move, rows }: ReceivedMessage<"Copy">) => ({ incoming: { move, rows } })),
-  reply((_, { move }: OfMove) => ({ type: "Copied", move })),
-];
+const beginMove = action((node, { move }: OfMove) => node.assign({ outgoing: move }));
+const sendCopy = action((node) => sendRows(node, "Copy", node.context.rows));
 
-const fence = [
-  ...store((shard, { move }: OfMove) => ({
+const keepCopy = action((node, { move, rows }: ReceivedMessage<"Copy">) => {
+  node.assign({ incoming: { move, rows } });
+  node.reply({ type: "Copied", move });
+});
+
+/** Stops serving the outgoing range, unless that rule is off. */
+const fence = action((node, { move }: OfMove) => {
+  const fences = ruleOn(node.context, FENCE);
+  node.assign({
     copied: true,
-    ranges: ruleOn(shard, FENCE) ? without(shard.ranges, move.range) : shard.ranges,
-  })),
-  log("fenced", (shard) => (ruleOn(shard, FENCE) ? shard.outgoing : null)),
-];
+    ...(fences && { ranges: without(node.context.ranges, move.range) }),
+  });
+  if (fences) node.log("fenced", move);
+});
 
-const takeOver = [
-  ...store((shard, { move, rows }: ReceivedMessage<"Handover">) => ({
+const handOver = action((node) => {
+  sendRows(node, "Handover", ruleOn(node.context, CATCH_UP) ? node.context.changes : {});
+});
+
+const takeOver = action((node, { move, rows }: ReceivedMessage<"Handover">) => {
+  const shard = node.context;
+  node.assign({
     ranges: assign(shard.ranges, move.range),
     rows: { ...shard.rows, ...shard.incoming!.rows, ...rows },
     version: move.version,
     incoming: null,
-  })),
-  log("took-over", (_, { move }: OfMove) => move),
-];
+  });
+  node.log("took-over", move);
+});
 
-const release = [
-  ...store((shard, { move }: OfMove) => ({
+const accept = action((node, { move }: OfMove) => node.reply({ type: "Accepted", move }));
+
+/** Deletes the outgoing range's rows, now that the new owner has them. */
+const release = action((node, { move }: OfMove) => {
+  const shard = node.context;
+  node.assign({
     ranges: without(shard.ranges, move.range),
     rows: rowsWhere(shard.rows, (key) => !leaves(shard, key)),
     version: move.version,
     ...NOT_MOVING,
-  })),
-  log("released", (_, { move }: OfMove) => move),
-];
+  });
+  node.log("released", move);
+});
 
-const logWrite = log("stored", (shard) => requestOf(shard).operation);
-const refuse = reply((_, request: Request) => refusal(request));
-const sendLoad = reply(({ hits }, { round }: ReceivedMessage<"Poll">) => ({
-  type: "Load",
-  round,
-  hits,
-}));
+const report = action((node, { move }: OfMove) => node.send(DIRECTORY, { type: "Moved", move }));
 
 export const shardNode = machine({
   id: "shard",
-  context: ({ input }) => ({
-    ...EMPTY,
-    ...input.disk,
-    ...input.settings,
-    hits: [],
-    queue: [],
-    service: null,
-  }),
   always: { guard: "work is waiting", actions: startService },
   on: {
     ClientRequest: [{ guard: "not its key", actions: refuse }, { actions: enqueue }],
     Read: { actions: [countHits, enqueue] },
-    // A range can leave while a request waits, so the shard checks again before it answers.
-    served: [
+    // A range can move while a request waits, so the shard checks again before it answers.
+    serviceTime: [
       { guard: "serves a batch", actions: respondToBatch },
-      { guard: "key has left", actions: finish((shard) => refusal(requestOf(shard))) },
-      { guard: "new write", actions: [...write, logWrite, ...respond] },
+      { guard: "key has left", actions: refuseQueued },
+      { guard: "new write", actions: [write, respond] },
       { actions: respond },
     ],
-    Poll: { actions: [sendLoad, change(() => ({ hits: [] }))] },
-    Copy: [{ guard: "done before" }, { actions: keepCopy }],
+    Poll: { actions: sendLoad },
+    Copy: [{ guard: "already done" }, { actions: keepCopy }],
     Handover: [
-      { guard: "done before", actions: accept },
-      { guard: "has the copy", actions: [...takeOver, accept] },
+      { guard: "already done", actions: accept },
+      { guard: "has the copy", actions: [takeOver, accept] },
     ],
   },
   initial: "serving",
-  // The phase follows from the disk, so a restart continues the move.
+  // The phase is derived from durable fields, so a move continues after a restart.
   states: {
     serving: {
       always: { guard: "has a move", target: "copying" },
       on: {
         Move: [
-          { guard: "done before", actions: report },
-          { guard: "its range", actions: [...begin, sendCopy] },
+          { guard: "already done", actions: report },
+          { guard: "its range", actions: [beginMove, sendCopy] },
         ],
       },
     },
@@ -242,13 +236,13 @@ export const shardNode = machine({
       always: { guard: "copy confirmed", target: "handover" },
       on: {
         Move: { guard: "this move", actions: sendCopy },
-        Copied: { guard: "this move", actions: [...fence, handOver] },
+        Copied: { guard: "this move", actions: [fence, handOver] },
       },
     },
     handover: {
       on: {
         Move: { guard: "this move", actions: handOver },
-        Accepted: { guard: "this move", target: "serving", actions: [...release, report] },
+        Accepted: { guard: "this move", target: "serving", actions: [release, report] },
       },
     },
   },

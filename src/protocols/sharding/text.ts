@@ -17,7 +17,7 @@ import { CATCH_UP, FENCE, SPLIT, type Move } from "./messages.ts";
 import { formatRange, type Range } from "./ranges.ts";
 import type { LookupResult } from "./web.ts";
 
-// What shards and directory tell of themselves. For a child, clerks in a toy shop keep price cards, and a manager has the list.
+// Log events. The child's versions are set in a post office, where clerks keep a card for each package.
 
 export const SPANNER = "Corbett et al. 2012, §2.2";
 export const SLICER = "Adya et al. 2016";
@@ -40,7 +40,7 @@ export const logEvents = {
   }),
   balanced: (dir) => ({
     eli5: `${dir} sees no clerk with too much work.`,
-    expert: `${dir} finds no hot shard among those that have reported.`,
+    expert: `${dir} finds no hot spot among the shards that reported.`,
     weight: "detail",
   }),
   ordered: (dir, { source, range }: Move) => ({
@@ -54,13 +54,13 @@ export const logEvents = {
     source: SPANNER,
   }),
   "took-over": (shard, { range }: Move) => ({
-    eli5: `${shard} now looks after the cards ${formatRange(range)}.`,
-    expert: `${shard} has the handover and starts serving ${formatRange(range)}.`,
+    eli5: `${shard} is now in charge of cards ${formatRange(range)}.`,
+    expert: `${shard} receives the handover and starts serving ${formatRange(range)}.`,
     source: SPANNER,
   }),
   released: (shard, { range }: Move) => ({
-    eli5: `${shard} throws its old cards ${formatRange(range)} away.`,
-    expert: `${shard} deletes its rows of ${formatRange(range)}.`,
+    eli5: `${shard} throws away the old cards, ${formatRange(range)}.`,
+    expert: `${shard} deletes its copy of ${formatRange(range)}.`,
     weight: "detail",
   }),
   moved: (dir, { range, version }: Move) => ({
@@ -71,33 +71,38 @@ export const logEvents = {
   }),
 } satisfies LogEvents;
 
-// What the promises are called, and what is said when one breaks.
+// The invariants' names, and the messages for their violations.
 
 export const invariantInfo = {
   oneOwner: {
     id: "one-owner",
     title: "One owner",
-    eli5: "No key is served by two shards at the same time.",
+    eli5: "Only one clerk at a time is in charge of each card.",
     source: SPANNER,
   },
   noWriteLost: {
     id: "no-write-lost",
     title: "No write is lost",
-    eli5: "A key keeps its last value, wherever it moves.",
+    eli5: "A card keeps its newest news, even when it moves to another clerk.",
     source: SPANNER,
   },
   hotShardRelieved: {
     id: "hot-shard-relieved",
     title: "A hot shard gets help",
-    eli5: "If the balancer finds a hot shard, it moves some load away, unless a single key is the cause.",
+    eli5: "The manager gets help for a clerk with a long line, unless everyone wants the same card.",
     source: SLICER,
   },
 };
 
+export const staleRead = (client: NodeId) => ({
+  eli5: `${client} got old news, because the newer card was lost.`,
+  expert: `${client}’s read is stale: a later write to that key was lost.`,
+});
+
 export const results = {
   twoOwners: (shards: readonly NodeId[], range: Range) => ({
-    eli5: `${shards.join(" and ")} both look after the cards ${formatRange(range)}. They could tell you different prices.`,
-    expert: `${shards.join(" and ")} both own ${formatRange(range)}. A write at one does not reach the other.`,
+    eli5: `${shards.join(" and ")} are both in charge of cards ${formatRange(range)}. They could give different answers.`,
+    expert: `${shards.join(" and ")} both own ${formatRange(range)}, so a write to one doesn’t reach the other.`,
   }),
   lost: (shard: NodeId, key: string, last: string, found: string) => ({
     eli5: `Card ${key} should say ${last}, but at ${shard} it says ${found}.`,
@@ -113,42 +118,42 @@ export const results = {
   }),
 };
 
-// The rules of splitting and moving, and who keeps them.
+// The rules for splitting and moving ranges.
 
 export const rules: readonly Rule[] = [
   {
     id: SPLIT,
     label: "split a hot range",
-    eli5: "A busy clerk gives away a part of a box of cards. Giving away the whole box would only make another clerk too busy.",
+    eli5: "A busy clerk gives away part of a box of cards. Giving away the whole box would just make another clerk too busy.",
     expert:
-      "The balancer may cut a range in two and move one part. Off: it can only move whole ranges, so one hot range keeps its shard hot.",
+      "The balancer can split a range and move one part. Without this rule, it can only move whole ranges, so a hot range keeps its shard hot.",
     source: SLICER,
     realWorld:
-      "CockroachDB has split ranges by load since version 19.1. Amazon DynamoDB calls it “split for heat”.",
+      "CockroachDB has split ranges by load since version 19.1. Amazon DynamoDB calls it “split for heat.”",
   },
   {
     id: CATCH_UP,
     label: "send the changes",
-    eli5: "The old clerk tells the new one which prices have changed since the cards were copied. Without it the old prices come back.",
+    eli5: "The old clerk tells the new one what changed after the cards were copied. Without this, old news comes back.",
     expert:
-      "The handover carries all rows written since the copy began. Off: these writes are lost.",
+      "The handover includes every row that was written since the copy began. Without this rule, those writes are lost.",
     source: SPANNER,
     realWorld:
-      "Spanner’s Movedir moves nearly all data in the background, and the small rest in a transaction.",
+      "Spanner’s Movedir moves nearly all the data in the background, and the remainder in a transaction.",
   },
   {
     id: FENCE,
     label: "fence the old owner",
-    eli5: "The old clerk stops before the new one starts. Without it a new price may be written on a card that is thrown away.",
+    eli5: "The old clerk stops before the new one starts. Without this, news can go on a card that’s about to be thrown away.",
     expert:
-      "The old owner stops serving a range before it sends the handover. Off: it serves until the new owner has confirmed, and writes in that time are lost.",
+      "The old owner stops serving a range before it sends the handover. Without this rule, it keeps serving until the new owner confirms, and the writes that it accepts in between are lost.",
     source: SPANNER,
     realWorld:
       "Spanner changes the metadata of both owners in one transaction. Google’s Slicer lets assignments overlap unless an application asks for strong consistency.",
   },
 ];
 
-// What a learner may set: the traffic, and how the table is sharded.
+// The parameters, which control the traffic and how the table is sharded.
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
@@ -161,7 +166,7 @@ export const parameters: readonly Parameter[] = [
       {
         value: "hot-range",
         label: "Hot range",
-        help: "60 % of the reads go to keys 0 to 99, the rest to any key.",
+        help: "60% of the reads go to keys 0 to 99, the rest to any key.",
       },
       { value: "even", label: "Uniform", help: "All keys are equally popular." },
       {
@@ -191,7 +196,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "placement",
     label: "Shard by",
-    help: "Whether a shard has a range of keys, or a range of their hashes.",
+    help: "Whether each shard owns a range of keys or a range of their hashes.",
     values: [
       { value: "range", label: "Range" },
       { value: "hash", label: "Hash" },
@@ -201,7 +206,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "shards",
     label: "Shards",
-    help: "How many machines share the table.",
+    help: "How many machines the table is split across.",
     values: [...plain("4", "10"), { value: "100", label: "100", costly: true }],
     range: integerRange(1, 100),
     atStart: true,
@@ -223,8 +228,8 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "hot-share",
-    label: "Hot key’s share",
-    help: "The share of the reads that go to the hot key or the salted key.",
+    label: "Hot key’s traffic",
+    help: "The percentage of reads that go to the hot key or the salted key.",
     values: plain("10%", "20%", "50%"),
     range: { min: "0%", max: "100%" },
   },

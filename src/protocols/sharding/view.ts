@@ -1,4 +1,4 @@
-/** How shards, directory, web server and their messages show. */
+/** Describes how the shards, the directory, the web server, and their messages are drawn. */
 import {
   clientRenderer,
   clientStyle,
@@ -10,6 +10,8 @@ import {
   plural,
   createRenderer,
   numberOf,
+  valueColor,
+  type NodeView,
   type Cell,
   type MessageStyles,
   type NodeId,
@@ -18,19 +20,19 @@ import {
 import type { Directory } from "./directory.ts";
 import { logEvents } from "./text.ts";
 import { SHARD, type Rows, type ShardingMessage } from "./messages.ts";
-import { formatRange, type Range } from "./ranges.ts";
+import { formatRange, rangeAt, type Range } from "./ranges.ts";
 import { EMPTY, type Shard, type Stored } from "./shard.ts";
 import type { Web } from "./web.ts";
 
-export const colorOf = (shard: NodeId) => Number(shard.slice(1));
+export const colorOf = (shard: NodeId) => valueColor(shard.slice(1));
 
-/** More shards than this leave no room for a label under each. */
+/** The most shards that leave room for a label on each. */
 export const MAX_LABELED_SHARDS = 32;
 
 const listed = (rows: Rows) =>
   Object.entries(rows).map(([key, { value }]) => `${key} = ${formatValue(value)}`);
 
-/** A single row in full, more as a count. */
+/** Describes a single row in full, and more rows by their count. */
 function brief(rows: Rows): string {
   const all = listed(rows);
   return all.length > 1 ? `${all.length} rows` : all.join("");
@@ -38,12 +40,12 @@ function brief(rows: Rows): string {
 
 const readCount = (n: number) => plural(n, "{n} read", "{n} reads");
 const control = { glyph: "ring", tone: "leader", legend: "map, load, orders" } as const;
-const data = { glyph: "square", tone: "candidate", legend: "rows that move" } as const;
+const data = { glyph: "square", tone: "candidate", legend: "rows being moved" } as const;
 const reads = { glyph: "triangle", tone: "client", legend: "batch of reads" } as const;
 
 const messages: MessageStyles<ShardingMessage> = {
   Read: { ...reads, label: ({ keys }) => readCount(keys.length) },
-  Values: { ...reads, label: ({ refused }) => (refused.length > 0 ? "not all here" : "values") },
+  Values: { ...reads, label: ({ refused }) => (refused.length > 0 ? "wrong shard" : "values") },
   GetMap: { ...control, label: "map?" },
   Map: { ...control, label: "map" },
   Poll: { ...control, label: "load?" },
@@ -59,7 +61,7 @@ const shared = { logEvents, message: createMessageRenderer(messages) };
 
 const shardStyles = {
   serving: { role: "shard", tone: "follower", shape: "square", legend: "shard" },
-  copying: { role: "copying", tone: "candidate", shape: "square", legend: "gives a range away" },
+  copying: { role: "copying", tone: "candidate", shape: "square", legend: "shard, moving a range" },
   handover: { role: "handover", tone: "candidate", shape: "square" },
 } satisfies Record<string, StateStyle>;
 const dir: StateStyle = {
@@ -70,24 +72,72 @@ const dir: StateStyle = {
 };
 const web: StateStyle = { role: "server", tone: "client", shape: "rounded" };
 
+const rangeTitle = (served: boolean) =>
+  served ? "A range that it serves" : "A copy that it doesn’t serve yet";
+
 function cellOf(range: Range, settled: boolean): Cell {
-  const title = settled ? "a range that it serves" : "a copy that it does not serve yet";
-  return { text: formatRange(range), epoch: colorOf(range.owner), settled, title };
+  return {
+    text: formatRange(range),
+    epoch: colorOf(range.owner),
+    settled,
+    title: rangeTitle(settled),
+  };
 }
 
-const shardDisk = ({ ranges, rows, incoming, version }: Stored) => ({
+/** Returns a shard's ranges in the shard's color, followed by its data. A copy that isn't served yet is pending. */
+function rowsOf({ ranges, rows, incoming }: Stored) {
+  const rangeRow = (range: Range, pending: boolean) => ({
+    value: range.owner.slice(1),
+    text: formatRange(range),
+    pending,
+    title: rangeTitle(!pending),
+  });
+  const dataRows = (stored: Rows, pending: boolean) =>
+    Object.entries(stored).map(([key, { value }]) => ({ key, value: formatValue(value), pending }));
+  return [
+    ...ranges.map((range) => rangeRow(range, false)),
+    ...(incoming ? [rangeRow(incoming.move.range, true)] : []),
+    ...dataRows(rows, false),
+    ...dataRows(incoming?.rows ?? {}, true),
+  ];
+}
+
+const shardDisk = (stored: Stored) => ({
+  rows: rowsOf(stored),
   cells: [
-    ...ranges.map((range) => cellOf(range, true)),
-    ...(incoming ? [cellOf(incoming.move.range, false)] : []),
+    ...stored.ranges.map((range) => cellOf(range, true)),
+    ...(stored.incoming ? [cellOf(stored.incoming.move.range, false)] : []),
   ],
   fields: onDisk({
-    ranges: ranges.map(formatRange).join(", ") || "none",
-    rows: listed(rows).join(", ") || "none",
-    "last move": version,
+    ranges: stored.ranges.map(formatRange).join(", ") || "none",
+    rows: listed(stored.rows).join(", ") || "none",
+    "incoming copy": stored.incoming && (listed(stored.incoming.rows).join(", ") || "empty"),
+    "last move": stored.version,
   }),
 });
 
+/** Returns the status line for a shard's part in a move, if it has one. */
+function moveStatus({
+  ranges,
+  outgoing,
+  copied,
+  incoming,
+}: Shard): Pick<NodeView, "caption" | "severity"> {
+  if (!outgoing) return incoming ? { caption: "has a copy" } : {};
+  if (!copied) return { caption: `copying to ${outgoing.range.owner}` };
+  return rangeAt(ranges, outgoing.range.low)
+    ? { caption: "not fenced", severity: "bad" }
+    : { caption: "fenced", severity: "warning" };
+}
+
 const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
+  rows: [
+    {
+      value: "map",
+      text: plural(map.length, "{n} range", "{n} ranges"),
+      title: "The map of ranges to shards",
+    },
+  ],
   fields: onDisk({ version }, ...map.map((range) => [formatRange(range), range.owner] as const)),
 });
 
@@ -97,20 +147,32 @@ export const renderers = {
     body: "database",
     ...shared,
     stateStyles: shardStyles,
+    room: { rows: 3, queue: 200 },
     view(shard) {
-      const caption = brief({ ...shard.rows, ...shard.incoming?.rows });
-      const { cells, fields: stored } = shardDisk(shard);
+      const { cells, rows, fields: stored } = shardDisk(shard);
       const jobs = [...(shard.service ? [shard.service.job] : []), ...shard.queue];
       const queued = jobs.reduce((n, job) => n + (job.type === "Read" ? job.keys.length : 1), 0);
       const fields = [...stored, ...inMemory({ "queued requests": queued })];
-      if (numberOf(shard.parameters["shards"]) > MAX_LABELED_SHARDS) return { fields };
-      return { cells, fields, ...(caption && { caption }) };
+      // The lane holds twice the reads that each shard would get in a batch if they were spread evenly.
+      const capacity = 2 * numberOf(shard.parameters["reads"]);
+      const overloaded = queued > capacity;
+      if (numberOf(shard.parameters["shards"]) > MAX_LABELED_SHARDS) return { fields, overloaded };
+      return {
+        cells,
+        rows,
+        fields,
+        overloaded,
+        queue: { length: queued, items: ["read"], capacity },
+        ...(overloaded && { caption: "hot spot", severity: "bad" }),
+        ...moveStatus(shard),
+      };
     },
     down: (disk) => shardDisk({ ...EMPTY, ...disk }),
   }),
   directory: createRenderer<Directory, Directory>({
     body: "server",
     ...shared,
+    room: { rows: 1 },
     stateStyles: { idle: dir, polling: dir, moving: dir },
     view: ({ move, ...rest }) => ({
       ...directoryDisk(rest),
@@ -121,6 +183,7 @@ export const renderers = {
   web: createRenderer<Web>({
     body: "server",
     ...shared,
+    room: { status: 0 },
     stateStyles: { routing: web, outdated: web },
     view: ({ version, batch }) => ({ fields: inMemory({ "map version": version, batch }) }),
   }),

@@ -1,6 +1,6 @@
 /**
- * The web server makes the load: each second it sends its visitors' reads, in one batch for each shard. If keys are refused, it
- * fetches the map and asks again. Reads that are still open after three seconds have failed.
+ * The web server generates the load. Every second, it sends its visitors' reads in one batch per shard. If a shard
+ * refuses some keys, it fetches the map and retries them. A read fails if it's unanswered after three seconds.
  */
 import {
   between,
@@ -33,7 +33,7 @@ interface Lookup {
   readonly keys: readonly number[];
 }
 
-/** What became of the reads that were sent to one shard. Failed reads were shed or timed out. */
+/** The outcome of the reads that were sent to one shard. Failed reads were shed or timed out. */
 export interface LookupResult {
   readonly shard: NodeId;
   readonly batch: number;
@@ -57,10 +57,10 @@ export interface Web extends Pick<Settings, "parameters"> {
   readonly refused: readonly Lookup[];
 }
 
-/** The keys that visitors read in this second. */
+/** Returns the keys that visitors read in this second. */
 function visits({ parameters, batch }: Web, random: RandomValue): readonly number[] {
   const hotShare = numberOf(parameters["hot-share"]);
-  /** `share` of the reads go to `count` keys from `first` on, the rest to any key. */
+  /** Sends the fraction `share` of the reads to `count` keys starting at `first`, and the rest to any key. */
   const skewed = (share: number, first: number, count: number) =>
     Array<number>(numberOf(parameters["reads"]) * numberOf(parameters["shards"]))
       .fill(0)
