@@ -8,18 +8,18 @@ export const terms: readonly Term[] = [
     term: "circuit breaker",
     also: ["breaker", "fail fast"],
     about: TOPIC,
-    eli5: "A switch at the telephone: after too many calls for nothing it is off for a while.",
+    eli5: "When asking keeps not working, you take a break before you ask again.",
     expert:
-      "A state machine before a remote call (Nygard 2007): closed lets calls through and counts failures; open refuses at once; half-open lets a trial through, which decides. It protects the caller from waiting and the callee from load.",
+      "A state machine that guards a remote call (Nygard 2007). While closed, it allows calls and counts failures. While open, it rejects calls immediately. While half-open, it allows a trial. It saves the caller from waiting and the server from extra load.",
     related: ["retry-storm", "half-open"],
   },
   {
     id: "half-open",
     term: "half-open",
     about: TOPIC,
-    eli5: "One may try; all others wait to see how it goes.",
+    eli5: "After a break, you try just once to see if things are better.",
     expert:
-      "The breaker’s state after its sleep window: a limited number of trials, here one. Success closes it, failure opens it again.",
+      "The state that a circuit breaker enters after its sleep window. It allows a limited number of trial calls, closes if they succeed, and reopens if they fail.",
     related: ["circuit-breaker"],
   },
   {
@@ -27,27 +27,27 @@ export const terms: readonly Term[] = [
     term: "retry storm",
     also: ["retry amplification"],
     about: TOPIC,
-    eli5: "Because nobody is served, everybody calls again; because everybody calls again, nobody is served.",
+    eli5: "The chef is behind, so everyone orders again, and that puts the chef even further behind.",
     expert:
-      "Load that failures make of themselves. With up to k attempts each, a service whose every attempt fails gets k times its load; over several layers the factors multiply.",
+      "A surge of load caused by retrying failed requests. With up to k attempts per request, a failing service gets k times its normal load. Retries at several layers multiply.",
     related: ["metastable-failure", "retry-budget"],
   },
   {
     id: "metastable-failure",
     term: "metastable failure",
     about: TOPIC,
-    eli5: "It was pushed over and stays down, though nobody pushes any more.",
+    eli5: "A traffic jam that’s still there long after the broken car is towed away.",
     expert:
-      "A state of overload with hardly any goodput that persists after its trigger is gone, because a feedback loop sustains it (Bronson et al. 2021). A system that can be pushed into it is vulnerable; it leaves it only by a strong reduction of load or a change of policy.",
+      "An overload that persists after its trigger is gone, because a feedback loop sustains it (Bronson et al. 2021). Goodput stays near zero until the load drops sharply or the policy changes.",
     related: ["retry-storm", "goodput"],
   },
   {
     id: "goodput",
     term: "goodput",
     about: TOPIC,
-    eli5: "The loaves that somebody eats, not those that are baked.",
+    eli5: "The pancakes that someone actually gets to eat.",
     expert:
-      "Useful work a second: requests answered while their caller still waits. Throughput may be at its maximum when goodput is zero.",
+      "The number of requests per second that succeed before their callers give up. Goodput can be zero while throughput is at its maximum.",
     related: ["metastable-failure"],
   },
   {
@@ -55,9 +55,9 @@ export const terms: readonly Term[] = [
     term: "jitter",
     also: ["full jitter", "thundering herd"],
     about: TOPIC,
-    eli5: "Rolling dice for how long to wait, so that not all come at once.",
+    eli5: "Rolling dice to see how long to wait, so everyone doesn’t show up together.",
     expert:
-      "Randomness in waits. Full jitter draws uniformly between zero and the exponential bound (Brooker 2015). Without it, whatever fails together retries together.",
+      "Randomness added to a wait. Full jitter picks uniformly between zero and the exponential bound (Brooker 2015). Without jitter, requests that fail together are retried together.",
     related: ["backoff", "retry-storm"],
   },
   {
@@ -65,9 +65,9 @@ export const terms: readonly Term[] = [
     term: "retry budget",
     also: ["retry throttling"],
     about: TOPIC,
-    eli5: "A box with coins: each order puts in a little, each call again takes a whole one.",
+    eli5: "Asking again costs a sticker, and you only have a few.",
     expert:
-      "A bound on retries as a share of requests, for a whole client: here 10 %, with five saved up. It bounds the amplification to 1.1 whatever share of attempts fails.",
+      "A limit on a client’s retries as a fraction of its requests, such as 10% plus a small reserve. A 10% budget caps the long-run load at 1.1 times normal, however many attempts fail.",
     related: ["retry-storm", "circuit-breaker"],
   },
 ];

@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three teachers send pancake orders to one cook on paper planes. When no pancake comes back, throwing more planes can bury the cook.",
+    five: "Three teachers send pancake orders to Chef Sam by paper airplane. When no pancake comes back, extra airplanes can bury him.",
     student:
       "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while.",
   },
@@ -25,16 +25,18 @@ export const lab: LabGuide = {
       settings: { breaker: "on" },
       down: "server",
       text: {
-        five: "When too many planes bring nothing back, a teacher stops throwing them. Every so often, she throws just one to see if the cook is awake.",
+        five: "When too many airplanes bring nothing back, a teacher takes a break. Every so often, she throws just one to see if Chef Sam is awake.",
         student:
           "A breaker opens when half of its last ten attempts have failed. It then rejects requests immediately and lets one trial request through after 2 seconds.",
+        expert:
+          "Each breaker tracks its last ten attempts and opens at 50% failures. After a 2 s sleep window, it goes [half-open](term:half-open), and only the trial’s response can close it.",
       },
     },
     {
       settings: { breaker: "on" },
       fault: "network",
       text: {
-        five: "Each teacher counts her own planes. If hers keep getting lost, she takes a break, and the other teachers decide for themselves.",
+        five: "The teachers each count their own airplanes. If Ms. Lee’s keep getting lost, she takes a break, but the others don’t have to.",
         student:
           "Each client has its own breaker. To that client, a cut link looks like a failed server, so its timeouts count toward opening the breaker.",
       },
@@ -42,16 +44,30 @@ export const lab: LabGuide = {
     {
       settings: { breaker: "on" },
       text: {
-        five: "If half of her last ten planes bring nothing, a teacher stops for a bit. That gives the cook time to catch up.",
+        five: "If half of her last ten airplanes bring nothing back, a teacher takes a break. That gives Chef Sam time to catch up.",
         student:
           "A breaker opens when half of its last ten attempts have failed. Rejecting requests for 2 seconds gives the server time to work through its queue.",
+        expert:
+          "While the breakers are open, the queue drains at the full service rate μ instead of μ − λ. A breaker can’t tell overload from message loss, so a lossy network can open it too.",
+      },
+    },
+    {
+      settings: { "retry-budget": "on" },
+      text: {
+        five: "The teachers never take a break, but each extra airplane costs a sticker. When the stickers run out, each order gets just one airplane.",
+        student:
+          "Without a breaker, every first attempt is sent. The [retry budget](term:retry-budget) limits retries to 10% of requests, so a long queue shrinks only if the server has capacity to spare.",
+        expert:
+          "The [retry budget](term:retry-budget) caps the long-run arrival rate at 1.1λ, so the queue drains at μ − 1.1λ when that’s positive. Attempts time out while the queueing delay exceeds 2 s.",
       },
     },
     {
       text: {
-        five: "The teachers keep throwing planes no matter what. The cook makes every pancake in the pile, even for kids who have gone home.",
+        five: "The teachers never take a break. Chef Sam cooks every order in the pile, even for kids who have stopped waiting.",
         student:
           "Without a breaker, clients keep calling however many attempts fail. The server works through its queue in order, including requests that have already timed out.",
+        expert:
+          "With k attempts per request at load ρ, a queue longer than the timeout sustains itself if kρ > 1. That’s a [metastable failure](term:metastable-failure).",
       },
     },
   ],
@@ -59,7 +75,7 @@ export const lab: LabGuide = {
     {
       done: "crash s1",
       text: {
-        five: "Click the cook, s1, to start a nap. When do the teachers stop throwing planes?",
+        five: "Click Chef Sam to start his nap. When do the teachers stop throwing airplanes?",
         student:
           "Crash s1 and watch the breakers open. How many requests do the clients still send?",
       },
@@ -67,21 +83,21 @@ export const lab: LabGuide = {
     {
       done: "restart s1",
       text: {
-        five: "Wake the cook up. How do the teachers find out?",
+        five: "Wake Chef Sam up. How do the teachers find out?",
         student: "Restart s1. How do the clients find out that it’s back?",
       },
     },
     {
       done: "set load 150%",
       text: {
-        five: "Slide Traffic all the way up. How big does the cook’s pile get?",
+        five: "Slide Traffic all the way up. How big does Chef Sam’s pile get?",
         student: "Turn Traffic all the way up. How long does the server’s queue get?",
       },
     },
     {
       done: "rule breaker off",
       text: {
-        five: "Turn off “breaker.” What happens to the pile now?",
+        five: "Turn off the break switch. What happens to the pile now?",
         student: "Turn off “breaker” while the server is overloaded. What happens to the queue?",
       },
     },

@@ -1,4 +1,4 @@
-/** What breakers and budgets do when messages are late or lost and the server is well. */
+/** Tests how breakers and budgets behave when the server is healthy but messages are late or lost. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -12,22 +12,22 @@ function play(...lines: readonly string[]): Run {
   return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
-test("a link that stalls is a trigger, and no overload that sustains itself", () => {
+test("a delayed message counts as a trigger, not as a self-sustaining overload", () => {
   const run = play("seed 2", "at 12s delay m300 5s");
   expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
 });
 
 test.each([{ lines: [] }, { lines: ["at 20s duplication all 0%"] }])(
-  "doubled messages are a trigger for as long as they last $lines",
+  "duplication counts as a trigger while it lasts $lines",
   ({ lines }) => {
     const run = play("set load 70%", "at 1s duplication all 100%", ...lines);
     expect(violatedInvariant(run, 40 * SECOND)).toBe(null);
   },
 );
 
-test("with a nearly idle server and 20 % loss, breaker and budget cost four answers in ten", () => {
+test("with light load and 20% loss, the breaker and budget fail about 40% of requests", () => {
   const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
-  /** The share of answered requests, and of those refused although the server had a worker free. */
+  /** Returns the fraction of requests that succeeded, and the percentage rejected despite a free worker. */
   const answered = (...rules: readonly string[]) => {
     let [ok, failed, needless] = [0, 0, 0];
     for (const seed of seeds) {

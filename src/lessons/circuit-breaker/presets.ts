@@ -1,32 +1,32 @@
-/** What sets off an overload, one key each, and the switch of all defences. */
+/** The lab's presets: several triggers for an overload, and a switch for all three defenses. */
 import { later, definePresets, type World } from "#sdk";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../../protocols/circuit-breaker/state.ts";
 import { presetTexts } from "./text.ts";
 
-const DEFENCES = [BREAKER, JITTER, RETRY_BUDGET];
+const DEFENSES = [BREAKER, JITTER, RETRY_BUDGET];
 
-/** The server works at a quarter of its speed for so many seconds. */
+/** Runs the server at a quarter of its speed for the given number of seconds. */
 export function slowFor(world: World, seconds: number): readonly string[] {
   return ["set speed 25%", `at ${later(world, seconds)} set speed 100%`];
 }
 
-/** The server crashes and is back after so many seconds; all connections are reset. */
+/** Crashes the server and restarts it after the given number of seconds, which resets all connections. */
 export function rebootIn(world: World, seconds: number): readonly string[] {
   return world.node("s1").status === "crashed"
     ? []
     : ["crash s1", `at ${later(world, seconds)} restart s1`];
 }
 
-/** Whether messages get lost on some link. */
+/** Returns whether any link is losing messages. */
 function isLossy({ network }: World): boolean {
   return [...network.directions()].some(
     ([from, to]) => network.link(from, to)!.conditions.loss > 0,
   );
 }
 
-/** All three rules, on or off. */
-export function defences(on: boolean): readonly string[] {
-  return DEFENCES.map((rule) => `rule ${rule} ${on ? "on" : "off"}`);
+/** Turns all three rules on or off. */
+export function defenses(on: boolean): readonly string[] {
+  return DEFENSES.map((rule) => `rule ${rule} ${on ? "on" : "off"}`);
 }
 
 export const faultPresets = definePresets(presetTexts, {
@@ -41,5 +41,5 @@ export const faultPresets = definePresets(presetTexts, {
   },
   lossy: (world) =>
     isLossy(world) ? ["loss all 0%", "set load 60%"] : ["set load 30%", "loss all 20%"],
-  defences: ({ settings }) => defences(DEFENCES.every((rule) => settings.rules[rule] === false)),
+  defences: ({ settings }) => defenses(DEFENSES.every((rule) => settings.rules[rule] === false)),
 });

@@ -1,6 +1,6 @@
 /**
- * Circuit breaker: three callers with users of their own and one server that they all need. Retries keep an overload alive when its
- * cause is long gone; breakers, a retry budget and jitter are what callers can do about it.
+ * Three front ends, each with its own users, share one server. Retries can sustain an overload long after its cause is
+ * gone, and the callers defend against that with breakers, retry budgets, and jitter.
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS, type NodeId, type Position } from "#sdk";
 import * as invariants from "../../protocols/circuit-breaker/invariants.ts";
@@ -18,17 +18,37 @@ import { parameters, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
 const layout: Readonly<Record<NodeId, Position>> = {
-  c1: { x: 0.14, y: 0.18 },
-  c2: { x: 0.5, y: 0.14 },
-  c3: { x: 0.86, y: 0.18 },
-  s1: { x: 0.5, y: 0.74 },
+  c1: { x: 0.14, y: 0.2 },
+  c2: { x: 0.16, y: 0.7 },
+  c3: { x: 0.5, y: 0.74 },
+  s1: { x: 0.86, y: 0.24 },
 };
 
 export const scenario = lesson({
   id: "circuit-breaker",
   nodes: callingNodes,
   layout,
-  // In order, as TCP has it.
+  portrait: {
+    c1: { x: 0, y: 0.05 },
+    c2: { x: 0.9, y: 0.05 },
+    c3: { x: 0, y: 0.85 },
+    s1: { x: 1, y: 0.85 },
+  },
+  names: { c1: "Web", c2: "Mobile", c3: "Kiosk", s1: "Catalog" },
+  childNames: {
+    c1: "Ms. Lee",
+    c2: "Mr. Diaz",
+    c3: "Ms. Hill",
+    s1: "Chef Sam",
+    "first attempt": "first airplane",
+    retry: "extra airplane",
+    breaker: "break switch",
+    "retry budget": "sticker rule",
+    jitter: "dice rule",
+    Load: "Hungry kids",
+    "Maximum retries": "Extra airplanes",
+  },
+  // Like TCP, links deliver messages in order.
   links: (from, to) =>
     from.kind === to.kind ? null : { latency: uniformMs(80, 120), order: "fifo" },
   parameters,

@@ -2,48 +2,48 @@
 import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 import { BREAKER, JITTER, RETRY_BUDGET } from "../../protocols/circuit-breaker/state.ts";
 
-// What each rule is for, and what history knows it by.
+// The three defenses.
 
 export const rules: readonly Rule[] = [
   {
     id: BREAKER,
     label: "breaker",
-    eli5: "When half of the last ten calls came to nothing, a house leaves the telephone alone for two seconds, and then lets one person try. Without it, everybody keeps calling a baker who cannot keep up.",
+    eli5: "When too many airplanes bring nothing back, a teacher takes a break and then throws just one. Without this rule, the chef’s pile keeps growing.",
     expert:
-      "Opens when half of the last ten attempts have failed, refuses at once for a sleep window of 2 s, then lets one trial through. Off: callers keep the queue full of requests that nobody waits for, and the server needs ρ/(1 − ρ) times as long to get over it, or never does.",
+      "Opens when half of the last ten attempts fail, rejects requests for a 2 s sleep window, and then allows one trial. Without it, clients keep the queue full of attempts that will time out, so the server recovers slowly or never.",
     source: "Nygard 2007, Release It!, Circuit Breaker",
     realWorld:
-      "Netflix’s Hystrix made it common: by default a circuit opens when half of at least 20 calls in 10 s have failed, and lets a single one try after 5 s. DynamoDB, 20 September 2015: after a short network disruption storage servers kept asking an overloaded metadata service for their membership; it recovered only when the requests to it were paused, nearly three hours later.",
+      "Netflix’s Hystrix popularized the pattern. By default, it opens when half of at least 20 calls in 10 s fail, and it allows one trial after 5 s. On September 20, 2015, DynamoDB’s storage servers kept retrying against an overloaded metadata service, which recovered only after operators paused those requests nearly three hours later.",
   },
   {
     id: JITTER,
     label: "jitter",
-    eli5: "Before calling again everybody rolls dice for how long to wait. Without it, those who hung up together call again together.",
+    eli5: "A teacher rolls dice to see how long to wait before throwing again. Without this rule, the airplanes all arrive together.",
     expert:
-      "Full jitter: the wait before a retry is uniform between zero and the exponential bound. Off: it is the bound itself, so what has failed in one instant comes back in one instant.",
+      "With full jitter, the wait before a retry is uniform between zero and the exponential bound. Without it, attempts that fail together are retried together.",
     source: "Brooker 2015, Exponential backoff and jitter",
     realWorld:
-      "gRPC drew its waits between zero and the bound, as here, and since 2024 within 20 % around it (proposal A6). AWS found in 2015 that backoff without jitter leaves the calls in clusters, and made jitter part of its SDKs’ retries.",
+      "gRPC used full jitter until 2024, and now stays within 20% of the bound (proposal A6). In 2015, AWS showed that backoff without jitter leaves calls clustered, and added jitter to its SDKs.",
   },
   {
     id: RETRY_BUDGET,
     label: "retry budget",
-    eli5: "Every order puts a tenth of a coin into a box; calling again costs a whole coin. Without it, one order can become four calls, just when the baker has most to do.",
+    eli5: "Each extra airplane costs a sticker, and it takes ten orders to earn one. Without this rule, one order can turn into four airplanes.",
     expert:
-      "A token bucket for each caller: a request adds 0.1, a retry takes 1, five can be saved. So retries add a tenth to the load at most. Off: with up to three retries a failing server gets four times its load.",
+      "Each client has a token bucket that holds up to 5. A request adds 0.1 and a retry costs 1, so retries add at most 10% to the load. Without it, three retries can quadruple a failing server’s load.",
     source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21",
     realWorld:
-      "Google’s clients try a request three times at most, and retry only while retries are less than a tenth of their requests. gRPC’s retry throttling counts down by one for each failure and up by a fraction for each success, and retries only above half of the count.",
+      "Google’s clients make at most three attempts per request, and retry only while retries are under 10% of their requests. gRPC subtracts a token for each failure, adds a fraction for each success, and retries only while more than half of its tokens remain.",
   },
 ];
 
-// What a learner may set, and what that does.
+// The lab's settings.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "load",
     label: "Load",
-    help: "How much the users ask, as a share of what the server can do at full speed. It is made for 70%.",
+    help: "The users’ request rate, as a percentage of the server’s capacity at full speed. The server is designed for 70%.",
     values: [
       { value: "60%", label: "60%" },
       { value: "30%", label: "30%" },
@@ -56,7 +56,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "speed",
     label: "Server speed",
-    help: "How fast its workers serve.",
+    help: "How fast the server’s workers handle requests.",
     values: [
       { value: "100%", label: "100%" },
       { value: "50%", label: "50%" },
@@ -68,7 +68,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "retries",
     label: "Maximum retries",
-    help: "How often a request is tried again at most, as far as the budget allows.",
+    help: "How many times a client can retry a request, if the budget allows it.",
     values: [
       { value: "3", label: "3" },
       { value: "1", label: "1" },
@@ -87,36 +87,36 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button, by preset ID. */
 export const presetTexts = {
   slow: {
     label: "Slow down for 5 seconds",
     key: "S",
-    help: "The server works at a quarter of its speed for five seconds, then at full speed again.",
+    help: "The server runs at a quarter of its speed for five seconds.",
   },
   nap: {
     label: "Pause for 6 seconds",
     key: "N",
-    help: "The server stands still for six seconds; what comes meanwhile waits at its door.",
+    help: "The server freezes for six seconds while requests pile up.",
   },
   reboot: {
     label: "Crash and restart",
     key: "K",
-    help: "The server crashes and is back after a second and a half. Its queue is gone, and all connections are reset.",
+    help: "The server crashes and restarts 1.5 seconds later, which empties its queue and resets all connections.",
   },
   rush: {
     label: "Traffic spike for 5 seconds",
     key: "R",
-    help: "For five seconds the users ask for one and a half times what the server can do, then for as much as before.",
+    help: "The load jumps to 150% of the server’s capacity for five seconds.",
   },
   lossy: {
     label: "20% message loss",
     key: "L",
-    help: "The users ask for 30% of what the server can do, and a fifth of all messages is lost. Once more, and all is as usual.",
+    help: "The load drops to 30%, and the network loses one message in five. Select this again to undo it.",
   },
   defences: {
     label: "Toggle all defenses",
     key: "D",
-    help: "Switches breaker, jitter and retry budget off all together; on again if all are off.",
+    help: "Turns off the breaker, jitter, and the retry budget. If all three are off, turns them back on.",
   },
 };

@@ -97,12 +97,12 @@ const { machine, action, restartTimer } = protocol<
     "half of the last attempts failed": (caller) =>
       caller.rules[BREAKER] !== false && state.isFailing(caller),
     "no breaker": ({ rules }) => rules[BREAKER] === false,
-    "nobody tries yet": ({ trial }) => trial === 0,
+    "no trial yet": ({ trial }) => trial === 0,
     "is awaited": isAwaited,
     "answers the trial": (caller, response: Response) =>
       isAwaited(caller, response) && opOf(response.id) === caller.trial,
     "was the trial": ({ trial }, { op }: RequestTimer) => op === trial,
-    "the trial is under way": ({ trial }) => trial !== 0,
+    "the trial is in flight": ({ trial }) => trial !== 0,
   },
   delays: {
     arrival: (caller, random) => exponentialTime(random, state.meanGap(caller)),
@@ -217,8 +217,8 @@ export const callerNode = machine({
       exit: endTrial,
       always: { guard: "no breaker", target: "closed" },
       on: {
-        ask: [{ guard: "nobody tries yet", actions: call(true) }, { actions: reject }],
-        again: [{ guard: "nobody tries yet", actions: retry(true) }, { actions: rejectRetry }],
+        ask: [{ guard: "no trial yet", actions: call(true) }, { actions: reject }],
+        again: [{ guard: "no trial yet", actions: retry(true) }, { actions: rejectRetry }],
         Response: [
           {
             guard: "answers the trial",
@@ -233,7 +233,7 @@ export const callerNode = machine({
         ],
         Reset: [
           {
-            guard: "the trial is under way",
+            guard: "the trial is in flight",
             target: "open",
             actions: [reset, logFailures("still-failing")],
           },

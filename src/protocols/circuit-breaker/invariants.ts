@@ -1,4 +1,4 @@
-/** What a caller promises that breaks the circuit, spreads its retries and keeps to a budget of them. */
+/** The guarantees of a circuit breaker, a retry budget, and jitter. */
 import {
   defineChecks,
   HOLDS,
@@ -24,31 +24,29 @@ const { defineInvariant, defineMonitor } = defineChecks<LogEvents, Request>();
 
 type Rules = Settings["rules"];
 
-/** Whether a rule has just been switched on again: what was broken without it says nothing of it. */
+/** Returns whether one of these rules was just turned back on. Earlier violations don't count against it. */
 function restored(before: Rules, now: Rules, ...names: readonly string[]): boolean {
   return before !== now && names.some((name) => before[name] === false && now[name] !== false);
 }
 
-// ── Goodput comes back ────────────────────────────────────────────────────────────────────────────────────────
-
-/** How long the service may take to be well again once the trigger is gone. */
+/** How long the service has to recover after the trigger ends. */
 export const RECOVERY: Micros = 10 * SECOND;
-/** Requests that are judged together, and the share of them that must be answered. */
+/** How many requests are checked together, and the fraction of them that must succeed. */
 const SAMPLE = 30;
 const MIN_GOODPUT_SHARE = 0.5;
 
 interface Goodput {
   readonly rules: Rules;
-  /** Since when nothing is wrong; null while something is. */
+  /** When the last trigger ended, or null while one is active. */
   readonly calm: Micros | null;
-  /** What is wrong, as a clause. */
+  /** The active trigger, as a clause. */
   readonly obstacle: string | null;
-  /** Requests that were made when the service had to be well: whether they were answered, the latest last. */
+  /** Whether each request that began after the recovery period succeeded, from oldest to newest. */
   readonly ended: readonly boolean[];
   readonly result: CheckResult;
 }
 
-/** Whether a hand has done something that can set off an overload and that cannot be seen afterwards: a lost message, a rush of requests. */
+/** Returns whether an intervention could trigger an overload without leaving a lasting fault, as a dropped message can. */
 function disturbs(event: TraceEvent): boolean {
   return event.type === "intervention" && !["set", "rule", "heal"].includes(event.data.what.type);
 }
@@ -57,7 +55,7 @@ const obstacleIn = (world: World): string | null =>
   triggerIn(world) ??
   (world.settings.parameters["workload"] === "off" ? "automatic requests are off" : null);
 
-/** Overload does not outlive its cause. */
+/** Checks that an overload doesn't outlast its trigger. */
 export const goodputReturns = defineMonitor<Goodput>({
   ...invariantInfo.goodputReturns,
   start: (world) => ({
@@ -108,8 +106,6 @@ export const goodputReturns = defineMonitor<Goodput>({
   },
 });
 
-// ── Retries are few ───────────────────────────────────────────────────────────────────────────────────────────
-
 interface Sent {
   readonly requests: number;
   readonly retries: number;
@@ -120,7 +116,7 @@ interface Amplification {
   readonly sent: ReadonlyMap<NodeId, Sent>;
 }
 
-/** A caller’s retries are no more than a tenth of its requests, beside what it may have saved up. */
+/** Checks that a caller's retries are at most 10% of its requests, plus the reserve. */
 export const retriesBounded = defineInvariant<Amplification>({
   ...invariantInfo.retriesBounded,
   start: ({ settings: { rules } }) => ({ rules, sent: new Map() }),
@@ -151,13 +147,11 @@ export const retriesBounded = defineInvariant<Amplification>({
   },
 });
 
-// ── Retries are spread ────────────────────────────────────────────────────────────────────────────────────────
-
-/** So many retries of one caller in one instant are a herd. */
+/** The number of simultaneous retries from one caller that counts as a thundering herd. */
 const HERD = 3;
 
 interface Herd {
-  /** When a hand last did something: what it sets off at once says nothing of the callers. */
+  /** The time of the last intervention. Retries that it causes at that instant don't count. */
   readonly intervenedAt: Micros;
   readonly last: ReadonlyMap<
     NodeId,
@@ -165,7 +159,7 @@ interface Herd {
   >;
 }
 
-/** What fails together does not come back together. */
+/** Checks that attempts that fail together aren't retried together. */
 export const retriesSpread = defineInvariant<Herd>({
   ...invariantInfo.retriesSpread,
   start: () => ({ intervenedAt: -1, last: new Map() }),

@@ -1,6 +1,6 @@
 /**
- * Load and goodput over time. *Offered* is what the callers send, retries included; *goodput* what is answered in time; what the server
- * does beside that is wasted on requests that nobody waits for any more.
+ * Load and goodput over time. The offered load is everything that the callers send, including retries. Goodput counts the
+ * responses that arrive in time. The rest of the server's work is wasted on attempts that have timed out.
  */
 import {
   axis,
@@ -25,14 +25,14 @@ import { speedOf } from "./server.ts";
 import { BREAKER, CALLER, mostAttempts, REJECTED, RETRY_BUDGET } from "./state.ts";
 import { isServerFree, queueIn, serverIn } from "./selectors.ts";
 
-/** Requests, attempts, and what became of them. */
+/** Counts of requests, attempts, and their outcomes. */
 interface Counts {
   readonly asked: number;
   readonly attempts: number;
   readonly answered: number;
   readonly failed: number;
   readonly wasted: number;
-  /** Of the failed: refused by an open breaker while the server had a worker free. */
+  /** Failed requests that a breaker rejected while the server had a free worker. */
   readonly needless: number;
 }
 
@@ -47,16 +47,16 @@ const ZERO_COUNTS: Counts = {
 
 /** What happened in one second. */
 export interface Tally extends Counts {
-  /** Its number, from 0. */
+  /** The second's number, starting at 0. */
   readonly second: number;
-  /** What the server can serve in a second, and how many were there, both at the end of it. */
+  /** The server's capacity per second and its outstanding requests, at the end of the second. */
   readonly capacity: number;
   readonly queue: number;
   /** The most attempts per request, and which of the rules that limit them were on. */
   readonly policy: string;
 }
 
-/** The last minute and a half. */
+/** How many seconds of history are kept. */
 const KEPT = 90;
 /** Values cover this many whole seconds, and the present one. */
 const RECENT = 5;
@@ -100,7 +100,7 @@ function sumOf(tallies: readonly Counts[]): Counts {
   return sum;
 }
 
-/** Requests, attempts, answers, failures and wasted work, second by second. */
+/** Counts requests, attempts, responses, failures, and wasted work for each second. */
 export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defineMetric<
   readonly Tally[]
 >({
@@ -137,7 +137,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
       }),
       metricValue(
         "amplification",
-        "attempts a request",
+        "attempts per request",
         asked === 0 ? null : attempts / asked,
         badAbove(1.3),
       ),
@@ -148,7 +148,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
         answered + wasted,
         badAbove(49),
       ),
-      percentValue("needless", "refused beside a free server", needless, ended, {
+      percentValue("needless", "rejected despite a free worker", needless, ended, {
         measuredAt: lastSecond(state, ({ capacity }) => capacity > 0),
         tone: needless > 0.1 * ended ? "bad" : "plain",
       }),
@@ -156,7 +156,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
     ];
   },
   plots(state, world) {
-    // The present second is not over yet.
+    // The current second isn't complete yet.
     const over = state.slice(0, -1);
     const of = (what: Exclude<keyof Tally, "policy">) =>
       over.map((tally) => [tally.second, tally[what]] as const);
@@ -166,7 +166,7 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
         id: "load",
         title: "Load and goodput",
         x: time,
-        y: axis("a second", { from: 0 }),
+        y: axis("per second", { from: 0 }),
         series: [
           measuredSeries("attempts", "attempts", "steps", of("attempts")),
           measuredSeries("asked", "requests", "steps", of("asked")),
@@ -186,21 +186,21 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
   },
 });
 
-/** Attempts a request where each attempt fails with probability `p`, independently, and there are `most` at most. */
+/** Returns the mean attempts per request if each fails independently with probability `p`, up to `most` attempts. */
 export function expectedAttempts(p: number, most: number): number {
   let sum = 0;
   for (let i = 0; i < most; i++) sum += p ** i;
   return sum;
 }
 
-/** Measured over so many seconds each. */
+/** The number of seconds that each point of the amplification plot covers. */
 const BLOCK = 10;
 const BUDGET_LINE = [
   [0, 1.1],
   [100, 1.1],
 ] as const;
 
-/** How retries multiply the load as more attempts fail, beside the geometric sum. */
+/** Plots attempts per request against the failure rate, next to the geometric sum. */
 function amplification(all: readonly Tally[], world: World): Plot {
   // The curves depend on the retry policy, so only the seconds under the present one are comparable.
   const over = all.slice(all.findLastIndex(({ policy }) => policy !== policyOf(world)) + 1);
@@ -221,13 +221,13 @@ function amplification(all: readonly Tally[], world: World): Plot {
   );
   return {
     id: "amplification",
-    title: "What retries make of the load",
+    title: "Retry amplification",
     x: axis("attempts that failed", { unit: "%", from: 0, to: 100 }),
-    y: axis("attempts a request", { from: 0, to: Math.max(2, most) }),
+    y: axis("attempts per request", { from: 0, to: Math.max(2, most) }),
     series: [
-      measuredSeries("measured", "this run, ten seconds each", "points", ratios),
+      measuredSeries("measured", "this run, per 10 seconds", "points", ratios),
       ...(isLimited ? [] : [publishedSeries("geometric", "1 + p + p² + …", "line", expected)]),
-      ...(hasBudget ? [publishedSeries("budget", "a budget of a tenth", "line", BUDGET_LINE)] : []),
+      ...(hasBudget ? [publishedSeries("budget", "10% budget", "line", BUDGET_LINE)] : []),
     ],
     ...(isLimited && {
       note: formulaNote(`the ${hasBudget ? "retry budget" : "breaker"} stops some retries`),

@@ -1,4 +1,4 @@
-/** Callers and their server, as the lesson and tests put them together. */
+/** The nodes that the lesson and the tests share. */
 import { nodeGroup, MILLISECOND, SECOND, type NodeSpec, type QueueConfig } from "#sdk";
 import { callerNode } from "./caller.ts";
 import { serverNode } from "./server.ts";
@@ -23,13 +23,13 @@ export const callerConfig: CallerConfig = {
   saved: 5,
 };
 
-/** The callers `c1`, `c2`, `c3` and the server `s1`. */
+/** The callers `c1`, `c2`, and `c3`, and the server `s1`. */
 export const callingNodes: readonly NodeSpec[] = [
   ...nodeGroup(["c1", "c2", "c3"], { kind: CALLER, behavior: callerNode, config: callerConfig }),
   { id: "s1", kind: SERVER, behavior: serverNode, config: serverConfig },
 ];
 
-/** Some run beside others of their name, so no chart shows them. */
+/** All timer names. Per-request timers don't appear in a chart, so they have to be listed. */
 export const callingTimers: readonly string[] = [
   "arrival",
   "timeout",

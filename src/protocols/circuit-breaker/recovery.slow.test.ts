@@ -1,6 +1,6 @@
 /**
- * How long an overload outlives its cause, by the rules that are on: the table of the lesson's expert text. The trigger is a pause of six
- * seconds at a load of 70 %; the server is back when of the requests that ended in a second nine tenths were answered, and stays so.
+ * Measures the recovery times in the reference's table. The trigger is a six-second pause at 70% load. The server has
+ * recovered once at least 90% of the requests succeed in every remaining second.
  */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
@@ -26,7 +26,7 @@ function played(seed: number, on: readonly string[]): readonly Tally[] {
   ] as never;
 }
 
-/** Whole seconds from the end of the pause to the end of the last one in which too few were answered; null when that is never over. */
+/** Returns the whole seconds from the end of the pause until recovery, or null if the server never recovers. */
 function backAfter(tallies: readonly Tally[]): number | null {
   const bad = tallies.findLast(
     ({ answered, failed }) => answered + failed > 0 && answered < 9 * failed,
@@ -40,7 +40,7 @@ const median = (times: readonly number[]): number =>
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7];
 
-describe("back after a pause of six seconds", () => {
+describe("recovery after a six-second pause", () => {
   test.each<[readonly string[], number | null]>([
     [RULES, 4],
     [["breaker"], 4],
@@ -55,14 +55,14 @@ describe("back after a pause of six seconds", () => {
   });
 });
 
-test("a request takes as many attempts as the geometric sum says, from none failing to all", () => {
+test("attempts per request follow the geometric sum", () => {
   expect(expectedAttempts(0, 4)).toBe(1);
   expect(expectedAttempts(0.5, 4)).toBe(1.875);
   expect(expectedAttempts(1, 4)).toBe(4);
-  // In the metastable state each attempt fails: four for each request, less what has not ended yet.
+  // In the metastable state, every attempt fails, so each finished request has made four.
   const late = played(1, []).filter(({ second }) => second >= 40 && second < 60);
   const sum = (what: "asked" | "attempts") => late.reduce((total, tally) => total + tally[what], 0);
   const [requests, attempts] = [sum("asked"), sum("attempts")];
-  // Requests in flight at either end of the twenty seconds scatter as Poisson counts do.
+  // The number of requests in flight at each end of the interval has Poisson variance.
   expect(Math.abs(attempts - 4 * requests)).toBeLessThan(4 * 4 * Math.sqrt(requests));
 });

@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of the callers and their server. */
+/** Reads the state of the callers and the server for invariants, metrics, and presets. */
 import {
   contextOf,
   outstandingRequests,
@@ -16,24 +16,24 @@ import { CALLER, loadIn, SERVER } from "./state.ts";
 /** The callers, in order. */
 export const callersIn = nodeSelectors(CALLER).all;
 
-/** The node that everybody calls. */
+/** The server. */
 export const serverIn = nodeSelectors(SERVER).one;
 
-/** How many requests are at the server, waiting or in service; none while it is down. */
+/** Returns the number of requests that are waiting or in service, which is 0 while the server is down. */
 export function queueIn(world: World): number {
   const context = contextOf<QueueContext>(serverIn(world));
   return context === null ? 0 : outstandingRequests(context);
 }
 
-/** Whether the server is up and has a worker that has nothing to do. */
+/** Returns whether the server is up and has an idle worker. */
 export function isServerFree(world: World): boolean {
   const context = contextOf<QueueContext>(serverIn(world));
   return context !== null && serverIn(world).status === "up" && context.served.includes(null);
 }
 
-/** The highest load that the service is made for. */
+/** The highest load that the service is designed for. */
 const DESIGN_LOAD = 0.7;
-/** A way that takes no longer is no trouble. */
+/** The longest one-way delay that doesn't count as a fault. */
 const MAX_HEALTHY_LATENCY = 300 * MILLISECOND;
 
 /** At full speed, a request practically never takes this long to serve. */
@@ -50,7 +50,7 @@ export function slowJobFault(world: World): string | null {
     : null;
 }
 
-/** Whether a message has been on its way for longer than it should be: a link stalls, or a hand has delayed it. */
+/** Returns whether a message is overdue, because its link is stalled or the user delayed it. */
 function isStalled({ packets }: World): boolean {
   for (const { fate, sent, arrives, waits } of packets.values())
     if (fate === "arrives" && (waits !== null || arrives - sent > MAX_HEALTHY_LATENCY)) return true;

@@ -1,10 +1,10 @@
-/** The server that everybody calls: its workers slow down when the lesson's knob says so. */
+/** The server that all callers share. The `speed` parameter slows down its workers. */
 import { defineQueueServer, numberOf, type QueueContext } from "#sdk";
 
-/** The share of its full speed at which it works now. */
+/** Returns the server's speed as a fraction of its full speed. */
 export function speedOf({ parameters }: Pick<QueueContext, "parameters">): number {
   return numberOf(parameters["speed"] ?? "100%");
 }
 
-/** The server. `config` of its node is `QueueConfig`. */
+/** The server. Its node's `config` is a `QueueConfig`. */
 export const serverNode = defineQueueServer(speedOf);

@@ -10,44 +10,44 @@ import {
   type Settings,
 } from "#sdk";
 
-/** After failures in a row nobody is called for a while. */
+/** The rule that stops calls for a while after too many have failed. */
 export const BREAKER = "breaker";
-/** Who waits before a retry waits for a random time. */
+/** The rule that randomizes the wait before a retry. */
 export const JITTER = "jitter";
-/** Retries are a small share of requests. */
+/** The rule that limits retries to a small fraction of requests. */
 export const RETRY_BUDGET = "retry-budget";
 
-/** The kind of the nodes that call; clients, as nobody crashes them. */
+/** The callers' node kind. They are clients, so random faults don't crash them. */
 export const CALLER = "client";
-/** The kind of the node that is called. */
+/** The server's node kind. */
 export const SERVER = "server";
 
-/** Times in local µs. */
+/** A caller's fixed settings. Times are in µs on its own clock. */
 export interface CallerConfig {
   readonly server: NodeId;
-  /** Mean time of service, and by how many: what the load is a share of. */
+  /** The server's mean service time and number of workers. The load is a fraction of this capacity. */
   readonly service: Micros;
   readonly workers: number;
-  /** How long an attempt waits for its answer. */
+  /** How long an attempt waits for a response. */
   readonly timeout: Micros;
-  /** The wait before the first retry; before each further one twice as long, up to `longest`. */
+  /** The wait before the first retry. It doubles for each later retry, up to `longest`. */
   readonly backoff: Micros;
   readonly longest: Micros;
-  /** The breaker looks at so many of the last attempts and opens when this share of them has failed. */
+  /** The breaker opens when the fraction `threshold` of the last `window` attempts has failed. */
   readonly window: number;
   readonly threshold: number;
-  /** How long it stays open before it tries again. */
+  /** How long the breaker stays open before it allows a trial. */
   readonly sleepWindow: Micros;
-  /** Retries for each request, and how many may be saved up. */
+  /** The retries that each request earns, and the most that can be saved. */
   readonly ratio: number;
   readonly saved: number;
 }
 
-/** A request that is not answered yet. */
+/** A request that hasn't finished. */
 export interface Call {
   readonly op: number;
   readonly attempt: number;
-  /** It is at the server, as far as its caller knows, or waits for its next attempt. */
+  /** Whether the request is waiting for a response (`sent`) or for its next attempt (`waiting`). */
   readonly phase: "sent" | "waiting";
 }
 
@@ -56,20 +56,20 @@ export interface CallerContext extends Settings {
   readonly config: CallerConfig;
   /** How many callers share the load. */
   readonly callers: number;
-  /** The last request; on disk, so that no number is used twice. */
+  /** The number of the last request. It's durable, so that no number is reused. */
   readonly op: number;
   readonly calls: readonly Call[];
-  /** Whether the last attempts were answered in time, the latest last. */
+  /** Whether each recent attempt succeeded, from oldest to newest. */
   readonly outcomes: readonly boolean[];
-  /** Retries that may be made now; a part of one counts. */
+  /** The retries left in the budget, which can be fractional. */
   readonly budget: number;
-  /** The request by which a half-open breaker tries; 0: none. */
+  /** The number of a half-open breaker's trial request, or 0 if there is none. */
   readonly trial: number;
   readonly answered: number;
   readonly failed: number;
-  /** Of the failed: how many were not even tried, because the breaker was open. */
+  /** How many of the failed requests the breaker rejected. */
   readonly rejected: number;
-  /** Answers that came when nobody waited for them any more. */
+  /** How many responses arrived after their attempt had timed out. */
   readonly wasted: number;
 }
 
@@ -94,29 +94,29 @@ export function initialContext({ id, config, settings, members, monotonic }: Boo
   };
 }
 
-/** The offered load that a knob's value means: `60%` is 0.6 of what the server can do at full speed. */
+/** Returns the offered load as a fraction of the server's capacity at full speed. */
 export function loadIn(parameters: Readonly<Record<string, string>>): number {
   return numberOf(parameters["load"] ?? "0");
 }
 
-/** Mean time between two requests of this caller. */
+/** Returns the mean time between two of this caller's requests, in µs. */
 export function meanGap({ parameters, callers, config }: CallerContext): Micros {
   return (config.service * callers) / (config.workers * loadIn(parameters));
 }
 
-/** How often a request is attempted at most. */
+/** Returns the maximum number of attempts per request. */
 export function mostAttempts(parameters: Readonly<Record<string, string>>): number {
   return 1 + numberOf(parameters["retries"] ?? "0");
 }
 
-/** Whether so many of the last attempts have failed that the breaker opens. */
+/** Returns whether enough recent attempts have failed to open the breaker. */
 export function isFailing(caller: CallerContext): boolean {
   const { window, threshold } = caller.config;
   const { failures: failed, of } = failures(caller);
   return of >= window && failed >= threshold * window;
 }
 
-/** How many of the last attempts have failed. */
+/** Counts the failures among the recent attempts. */
 export function failures({ outcomes }: CallerContext) {
   return { failures: outcomes.filter((ok) => !ok).length, of: outcomes.length };
 }
@@ -129,17 +129,17 @@ export function opOf(id: string): number {
   return Number(id.slice(id.lastIndexOf(".") + 1));
 }
 
-/** Why a request has failed that was not even tried. */
+/** The failure reason of a request that the breaker rejected. */
 export const REJECTED = "the breaker is open";
 
-/** Whether an answer belongs to the attempt that is under way. */
+/** Returns whether a response belongs to an attempt that is still in flight. */
 export function isAwaited(context: CallerContext, op: number, attempt: number): boolean {
   return context.calls.some(
     (call) => call.op === op && call.attempt === attempt && call.phase === "sent",
   );
 }
 
-/** How long to wait before the next attempt. With jitter any time up to that (“full jitter”). */
+/** Returns the wait before the next attempt, in µs. With full jitter, it's uniform up to the exponential bound. */
 export function backoffAfter(
   { config, rules }: Pick<CallerContext, "config" | "rules">,
   op: number,
@@ -147,6 +147,6 @@ export function backoffAfter(
   random: RandomValue,
 ): Micros {
   const longest = Math.min(config.longest, config.backoff * 2 ** (attempt - 1));
-  // What fails in one instant has the same luck, but for its number.
+  // Attempts that fail in the same event share a random value, so each derives its own from its number.
   return rules[JITTER] === false ? longest : between(drawAgain(random, op), 1, longest);
 }

@@ -1,15 +1,15 @@
 /** The text that this protocol shows to learners. */
 import { formatSeconds, plural, type LogEvents, type Micros } from "#sdk";
 
-// Each note as a sentence: to a child (three houses order bread by telephone from one bakery, where a pile of order slips grows), and to an expert with its source.
+// In the child's story, three teachers send pancake orders to a chef by paper airplane.
 
-/** How many of the last attempts have failed. */
+/** How many of the most recent attempts failed. */
 interface Failures {
   readonly failures: number;
   readonly of: number;
 }
 
-/** How many attempts have failed at once, and how many of their requests are tried again. */
+/** How many attempts a connection reset ended, and how many of them will be retried. */
 interface WereReset {
   readonly failed: number;
   readonly again: number;
@@ -17,91 +17,91 @@ interface WereReset {
 
 export const logEvents = {
   opened: (c, { failures, of }: Failures) => ({
-    eli5: `At ${c}, ${failures} of the last ${of} calls came to nothing. They leave the telephone alone for a while.`,
-    expert: `${c}’s breaker opens: ${failures} of its last ${of} attempts have failed. Requests are refused at once until the sleep window is over.`,
+    eli5: `${c} takes a break, because ${failures} of the last ${of} airplanes brought nothing back.`,
+    expert: `${c}’s breaker opens because ${failures} of its last ${of} attempts failed. It rejects requests until the sleep window ends.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   tries: (c, _: Failures) => ({
-    eli5: `At ${c}, one of them may try a single call.`,
-    expert: `${c}’s breaker is half-open: one request goes through as a trial, all others are refused.`,
+    eli5: `${c} can throw one test airplane.`,
+    expert: `${c}’s breaker is half-open. It allows one trial request and rejects the rest.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   closed: (c, _: Failures) => ({
-    eli5: `The one call from ${c} was answered. Everybody there may call again.`,
-    expert: `${c}’s trial was answered in time: its breaker closes.`,
+    eli5: `${c}’s test airplane brought back a pancake, so the whole class can order again.`,
+    expert: `${c}’s trial request succeeded, so its breaker closes.`,
     source: "Nygard 2007, Circuit Breaker",
     weight: "turn",
   }),
   "still-failing": (c, _: Failures) => ({
-    eli5: `The one call from ${c} came to nothing. They wait again.`,
-    expert: `${c}’s trial has failed: its breaker opens for another sleep window.`,
+    eli5: `${c}’s test airplane brought nothing back, so it’s time for another break.`,
+    expert: `${c}’s trial request failed, so its breaker opens for another sleep window.`,
     source: "Nygard 2007, Circuit Breaker",
   }),
   reset: (c, { failed, again }: WereReset) => ({
-    eli5: `At ${c} the line went dead: ${plural(failed, "{n} order is", "{n} orders are")} lost. ${again} of them will be made again.`,
-    expert: `${c}’s connections are reset: ${plural(failed, "{n} attempt fails at once", "{n} attempts fail in one instant")}, ${again} will be retried.`,
+    eli5: `${c} finds out that ${plural(failed, "{n} airplane was", "{n} airplanes were")} lost, and will throw ${again} again.`,
+    expert: `${c}’s connections are reset, so ${plural(failed, "{n} attempt fails", "{n} attempts fail")} immediately. It will retry ${again}.`,
     source: "RFC 9293 §3.5.2",
   }),
   "started-empty": (s) => ({
-    eli5: `The bakery ${s} opens again. The pile of slips is gone.`,
-    expert: `${s} starts with an empty queue, and resets the connections of all callers.`,
+    eli5: `${s} opens the kitchen again. The pile of orders is gone.`,
+    expert: `${s} restarts with an empty queue and resets every client’s connections.`,
     source: "Gray 1985, fail-fast modules",
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The names of the invariants, and the explanations of their violations.
 
 export const invariantInfo = {
   goodputReturns: {
     id: "goodput-returns",
     title: "Goodput returns",
-    eli5: "When the baker is well again, those who call get their bread again soon.",
+    eli5: "Once the chef feels better, the kids soon get pancakes again.",
     source: "Bronson et al. 2021, metastable failures",
   },
   retriesBounded: {
     id: "retries-bounded",
     title: "Bounded retry amplification",
-    eli5: "If you call again too often, you have no coins left for it.",
+    eli5: "A teacher throws only a few extra airplanes.",
     source: "Beyer et al. 2016, Site Reliability Engineering, ch. 21",
   },
   retriesSpread: {
     id: "retries-spread",
-    title: "No synchronised retries",
-    eli5: "Those who hung up at the same moment do not all call again at the same moment.",
+    title: "No synchronized retries",
+    eli5: "Extra airplanes don’t all take off at the same time.",
     source: "Brooker 2015, Exponential backoff and jitter",
   },
 };
 
 export const verdicts = {
   stillOverloaded: (since: Micros, sample: number, answered: number) => ({
-    eli5: `The baker has been well since ${formatSeconds(since)}. Of the last ${sample} who called, ${answered} got their bread.`,
-    expert: `No trigger since ${formatSeconds(since)}, and of the last ${sample} requests ${answered} were answered: the overload sustains itself.`,
+    eli5: `The chef feels fine, but ${answered} of the last ${sample} kids got a pancake.`,
+    expert: `The trigger ended at ${formatSeconds(since)}, but ${answered} of the last ${sample} requests succeeded. The overload is sustaining itself.`,
   }),
   overBudget: (node: string, retries: number, requests: number, saved: number) => ({
-    eli5: `At ${node} they have called again ${retries} times for ${requests} orders.`,
-    expert: `${node} has sent ${retries} retries for ${requests} requests; the budget allows a tenth, and ${saved} saved up.`,
+    eli5: `${node} threw ${retries} extra airplanes for just ${requests} orders.`,
+    expert: `${node} sent ${retries} retries for ${requests} requests. The budget allows 10%, plus a reserve of ${saved}.`,
   }),
   herd: (node: string, retries: number, time: Micros) => ({
-    eli5: `At ${node}, ${plural(retries, "{n} calls", "{n} call")} again in the very same moment.`,
-    expert: `At ${formatSeconds(time)} ${node} sends ${retries} retries in one instant: they failed together, waited the same time, and come back as a herd.`,
+    eli5: `${node} threw ${retries} extra airplanes at the same time.`,
+    expert: `${node} sent ${retries} retries at the same instant (${formatSeconds(time)}), because they failed together and had the same backoff.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by row name. */
 export const help = {
-  "under way": "Attempts that were sent and are neither answered nor timed out.",
-  "to try again": "Requests whose attempt has failed and that wait for their next one.",
-  "failed of the last ten": "What the breaker looks at: half of ten, and it opens.",
-  "retry budget": "Each request adds a tenth, each retry takes one; five can be saved up.",
-  failed: "Requests that nobody answered in time, and those that were refused.",
-  refused: "Of the failed: refused at once, because the breaker was open.",
-  "answers too late": "Answers that nobody waited for any more: work for nothing.",
+  "in flight": "Attempts that are still waiting for a response.",
+  "to retry": "Requests that are backing off before their next attempt.",
+  "recent failures": "Failures among the last ten attempts. The breaker opens at five of ten.",
+  "retry budget": "Each request adds 0.1, and each retry costs 1. The maximum is 5.",
+  failed: "Requests that timed out or were rejected.",
+  rejected: "Failed requests that the breaker didn’t let through.",
+  "late responses": "Responses that arrived after their attempt timed out. That work was wasted.",
 };
 
-/** For rows that their name does not identify. */
+/** Help for rows whose names don't identify them. */
 export const rowHelp = {
   waiting:
-    "The queue, first come, first served. It does not know who has given up. A crash forgets it.",
+    "The length of the first-in, first-out queue, including attempts that have timed out. A crash empties it.",
 };

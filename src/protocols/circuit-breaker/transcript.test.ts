@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of callers, their breakers and the server, reviewed as text. `npx vitest run src/protocols/circuit-breaker --update`
- * writes them anew.
+ * Golden transcripts of the callers, their breakers, and the server. To regenerate them, run
+ * `npx vitest run src/protocols/circuit-breaker --update`.
  */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
@@ -8,7 +8,7 @@ import { callerLesson } from "./testing/cluster.ts";
 
 const QUIET = ["seed 3", "set workload off"];
 
-/** So many requests of c1, a tenth of a second apart. */
+/** Returns script lines for `count` requests from c1, 0.1 s apart, starting at `from` seconds. */
 function requests(from: number, count: number): string[] {
   return Array.from(
     { length: count },
@@ -52,7 +52,7 @@ test.each<[string, readonly string[], number]>([
   ],
   ["the budget is spent", [...QUIET, "rule breaker off", "at 0.5s pause s1", ...requests(1, 7)], 4],
   [
-    "jitter off, and the server starts anew",
+    "jitter off, and the server restarts",
     [
       ...QUIET,
       "rule jitter off",
@@ -64,7 +64,7 @@ test.each<[string, readonly string[], number]>([
     4,
   ],
   [
-    "jitter on, and the server starts anew",
+    "jitter on, and the server restarts",
     [...QUIET, "rule breaker off", "at 0.5s crash s1", ...requests(1, 4), "at 1.5s restart s1"],
     4,
   ],

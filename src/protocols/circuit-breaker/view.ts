@@ -1,17 +1,18 @@
-/** How callers, their breakers, the server and what goes between them show. */
+/** Describes how the callers, their breakers, the server, and their messages are drawn. */
 import {
   inMemory,
   createLegend,
-  outstandingRequests,
   createMessageRenderer,
-  plural,
   queueView,
   createRenderer,
+  ruleOn,
   type Badge,
   type Cell,
   type Job,
+  type LegendEntry,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type QueueContext,
   type Request,
   type Reset,
@@ -19,34 +20,39 @@ import {
   type StateStyle,
 } from "#sdk";
 import { help, logEvents, rowHelp } from "./text.ts";
+import { callerConfig } from "./nodes.ts";
 import { speedOf } from "./server.ts";
 import { BREAKER, CALLER, failures, RETRY_BUDGET, SERVER, type CallerContext } from "./state.ts";
 
-// ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
+type Status = Pick<NodeView, "caption" | "severity">;
+
+const FIRST_ATTEMPT = "request";
+const RETRY = "retry";
+
+/** Returns the word that gives an attempt its color in messages, the queue, and the workers. */
+const inkOf = ({ attempt }: Pick<Job, "attempt">): string => (attempt > 1 ? RETRY : FIRST_ATTEMPT);
 
 const messages: MessageStyles<Request | Response | Reset> = {
-  ...queueView.requestStyles,
   Request: {
     ...queueView.requestStyles.Request,
     label: ({ id, attempt }) =>
-      attempt > 1
-        ? `Request ${queueView.shortId(id)} (${attempt})`
-        : `Request ${queueView.shortId(id)}`,
+      `Request ${queueView.shortId(id)}${attempt > 1 ? ` (${attempt})` : ""}`,
+    varies: (request) => ({
+      value: inkOf(request),
+      ...(request.attempt > 1 && { tone: "candidate" }),
+    }),
+  },
+  Response: {
+    ...queueView.requestStyles.Response,
+    varies: (response) => ({ value: inkOf(response) }),
   },
   Reset: { glyph: "cross", tone: "crashed", label: "Reset", legend: "Reset" },
 };
 
 const message = createMessageRenderer(messages);
 
-// ── Callers ───────────────────────────────────────────────────────────────────────────────────────────────────
-
-const breaker = {
-  closed: {
-    role: "closed",
-    tone: "follower",
-    shape: "rounded",
-    legend: "caller, breaker closed",
-  },
+const callerStyles = {
+  closed: { role: "closed", tone: "follower", shape: "rounded", legend: "client, breaker closed" },
   halfOpen: { role: "half-open", tone: "leader", shape: "dashed", legend: "breaker half-open" },
   open: {
     role: "open",
@@ -57,38 +63,71 @@ const breaker = {
   },
 } satisfies Record<string, StateStyle>;
 
+const formatBudget = (budget: number): string => (Math.round(10 * budget) / 10).toFixed(1);
+
+function budgetBadge(budget: number): Badge {
+  const retries = Math.floor(budget);
+  return { text: String(retries), title: `retries left in the budget: ${retries}` };
+}
+
+const countInFlight = ({ calls }: CallerContext): number =>
+  calls.filter(({ phase }) => phase === "sent").length;
+
+/** Describes the breaker if there is one, then the retry budget, and otherwise the pending requests. */
+function callerStatus(caller: CallerContext, stateName: string): Status {
+  if (ruleOn(caller, BREAKER)) {
+    if (stateName === "open") return { caption: "breaker open", severity: "warning" };
+    if (stateName === "halfOpen") return { caption: "half-open", severity: "warning" };
+    const recent = failures(caller);
+    return {
+      caption: recent.failures > 0 ? `${recent.failures} of ${recent.of} failed` : "breaker closed",
+    };
+  }
+  if (ruleOn(caller, RETRY_BUDGET))
+    return {
+      caption: `retry budget: ${formatBudget(caller.budget)}`,
+      severity: caller.budget < 1 ? "warning" : "plain",
+    };
+  const sent = countInFlight(caller);
+  const waiting = caller.calls.length - sent;
+  if (waiting > 0) return { caption: `${waiting} to retry`, severity: "warning" };
+  if (sent > 0) return { caption: `${sent} in flight` };
+  return caller.wasted > 0
+    ? { caption: `late replies: ${caller.wasted}`, severity: "warning" }
+    : {};
+}
+
 const callerRenderer = createRenderer<CallerContext, { readonly op: number }>({
-  body: "server",
-  stateStyles: breaker,
+  body: "crowd",
+  room: { status: 1 },
+  stateStyles: callerStyles,
   logEvents,
   help,
   message,
   view(caller, stateName) {
-    const { op, calls, budget, answered, failed, rejected, wasted, rules } = caller;
-    const sent = calls.filter(({ phase }) => phase === "sent").length;
-    const waiting = calls.length - sent;
-    const last = failures(caller);
-    const hasBreaker = rules[BREAKER] !== false;
+    const { op, calls, budget, answered, failed, rejected, wasted, config } = caller;
+    const sent = countInFlight(caller);
+    const recent = failures(caller);
+    const state = stateName === "halfOpen" ? "half-open" : stateName === "open" ? "open" : "closed";
     return {
-      ...(hasBreaker ? {} : { role: "caller" }),
-      ...(rules[RETRY_BUDGET] === false ? {} : { badge: budgetBadge(Math.floor(budget)) }),
-      caption: captionOf(hasBreaker ? stateName : null, sent, waiting),
-      // Only a closed breaker looks at them.
+      ...(ruleOn(caller, BREAKER) ? { breaker: { to: config.server, state } } : { role: "caller" }),
+      ...(ruleOn(caller, RETRY_BUDGET) && { badge: budgetBadge(budget) }),
+      ...callerStatus(caller, stateName),
       cells:
-        hasBreaker && stateName === "closed" && last.of > 0
-          ? outcomeCells(last.of - last.failures, last.failures)
+        ruleOn(caller, BREAKER) && stateName === "closed" && recent.of > 0
+          ? outcomeCells(recent.of - recent.failures, recent.failures)
           : [],
       fields: [
         ...queueView.requestCountField(op),
         ...inMemory({
-          "under way": sent,
-          "to try again": waiting,
-          "failed of the last ten": `${last.failures} / ${last.of}`,
-          "retry budget": (Math.round(10 * budget) / 10).toFixed(1),
+          "in flight": sent,
+          "to retry": calls.length - sent,
+          "recent failures": `${recent.failures} / ${recent.of}`,
+          "retry budget": formatBudget(budget),
           answered,
           failed,
-          refused: rejected,
-          "answers too late": wasted,
+          rejected,
+          "late responses": wasted,
         }),
       ],
     };
@@ -96,78 +135,55 @@ const callerRenderer = createRenderer<CallerContext, { readonly op: number }>({
   down: ({ op = 0 }) => ({ fields: queueView.requestCountField(op) }),
 });
 
-function budgetBadge(retries: number): Badge {
-  return {
-    text: String(retries),
-    title: `retry budget: ${plural(retries, "{n} retry", "{n} retries")} may be made now`,
-  };
-}
-
-/** @param mode the breaker's; null where there is none. */
-function captionOf(stateName: string | null, sent: number, waiting: number): string {
-  if (stateName === "open") return "open, refuses";
-  if (stateName === "halfOpen") return "half-open";
-  if (stateName !== null) return "closed";
-  if (waiting === 0) return `${sent} under way`;
-  return sent === 0 ? `${waiting} to retry` : `${sent} under way, ${waiting} to retry`;
-}
-
-/** The breaker’s window in two figures: there is little room under a caller. */
-function outcomeCells(answered: number, failures: number): Cell[] {
+/** Summarizes the breaker's window for the state table. */
+function outcomeCells(answered: number, failed: number): Cell[] {
   return [
+    { text: `✓ ${answered}`, column: "✓", settled: true, title: "recent attempts that succeeded" },
     {
-      text: `✓ ${answered}`,
-      column: "✓",
-      settled: true,
-      title: `${plural(answered, "{n} of the last ten attempts was", "{n} of the last ten attempts were")} answered in time`,
-    },
-    {
-      text: `× ${failures}`,
+      text: `× ${failed}`,
       column: "×",
       settled: true,
-      ...(failures > 0 ? { conflict: true } : {}),
-      title: plural(
-        failures,
-        "{n} of the last ten attempts has failed",
-        "{n} of the last ten attempts have failed",
-      ),
+      ...(failed > 0 && { conflict: true }),
+      title: "recent attempts that failed",
     },
   ];
 }
 
-// ── The server ────────────────────────────────────────────────────────────────────────────────────────────────
+/** The number of requests that the server handles at full speed during one timeout. */
+const FULL_QUEUE = (callerConfig.workers * callerConfig.timeout) / callerConfig.service;
 
-/** A queue that is worth a warning colour: longer, and answers come too late. */
-const LONG = 40;
-
-const server = {
+const serverStyles = {
   busy: { role: "server", tone: "follower", shape: "hexagon", legend: "server" },
   idle: { role: "server", tone: "plain", shape: "hexagon" },
 } satisfies Record<string, StateStyle>;
 
-const overloaded: StateStyle = {
-  ...server.busy,
-  tone: "candidate",
-  legend: "server, answers come too late",
-};
+function serverStatus(server: QueueContext): Status {
+  const speed = speedOf(server);
+  if (speed < 1) return { caption: "running slowly", severity: "warning" };
+  if (server.queue.length > FULL_QUEUE * speed)
+    return { caption: "replies too late", severity: "bad" };
+  return { caption: server.served.some((job) => job !== null) ? "busy" : "idle" };
+}
 
 const serverRenderer = createRenderer<QueueContext, { readonly start: number }>({
   body: "server",
-  stateStyles: server,
+  room: { threads: callerConfig.workers, queue: FULL_QUEUE },
+  stateStyles: serverStyles,
   logEvents,
   help,
   message,
-  view(context) {
-    const speed = speedOf(context);
+  view(server) {
+    const { queue, served } = server;
+    const speed = speedOf(server);
+    const jobs = served.filter((job) => job !== null);
     return {
-      ...(outstandingRequests(context) > LONG ? { tone: overloaded.tone } : {}),
-      ...queueView.queueDecorations(context, speed),
-      cells: context.served.filter((job) => job !== null).map(jobCell),
-      fields: queueView.queueFields(context, speed, [
-        "waiting",
-        context.queue.length,
-        rowHelp.waiting,
-      ]),
+      ...queueView.queueDecorations(server, speed),
+      ...serverStatus(server),
+      overloaded: queue.length > FULL_QUEUE * speed,
+      threads: [{ size: served.length, busy: jobs.map(inkOf) }],
+      queue: { length: queue.length, items: queue.slice(0, FULL_QUEUE).map(inkOf) },
+      cells: jobs.map(jobCell),
+      fields: queueView.queueFields(server, speed, ["waiting", queue.length, rowHelp.waiting]),
     };
   },
   down: ({ start = 0 }) => ({ fields: queueView.bootCountField(start) }),
@@ -177,8 +193,8 @@ function jobCell({ id, attempt }: Job): Cell {
   return {
     text: queueView.shortId(id),
     settled: true,
-    ...(attempt > 1 ? { epoch: 2 } : {}),
-    title: attempt > 1 ? `${id}, attempt ${attempt}` : `${id} is being served`,
+    ...(attempt > 1 && { epoch: 2 }),
+    title: `request ${queueView.shortId(id)}, attempt ${attempt}`,
   };
 }
 
@@ -187,9 +203,11 @@ export const callingRenderers: Readonly<Record<string, NodeRenderer>> = {
   [SERVER]: serverRenderer,
 };
 
-export const callingLegend = createLegend([breaker, server, { overloaded }], {
-  Request: messages.Request,
-  Retry: queueView.retryStyle("Request, tried again"),
-  Response: messages.Response,
-  Reset: messages.Reset,
-});
+export const callingLegend: readonly LegendEntry[] = [
+  { label: "first attempt", tone: "plain", value: FIRST_ATTEMPT },
+  { label: "retry", tone: "plain", value: RETRY },
+  ...createLegend([callerStyles, serverStyles], {
+    ...messages,
+    Retry: queueView.retryStyle("Retried request"),
+  }),
+];

@@ -1,4 +1,4 @@
-/** Callers and their server without a lesson, for tests. */
+/** A minimal scenario with the callers and the server, for tests. */
 import { lesson, MILLISECOND, workloadParameter } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { goodputReturns, retriesBounded, retriesSpread } from "../invariants.ts";
