@@ -1,4 +1,4 @@
-/** What the lesson says of attacks, counted: in the readings, beside the exact odds, and in the judges’ words. */
+/** Checks the lesson's statements about attacks against the metrics, the formulas, and the invariants. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -17,13 +17,13 @@ function played(text: string, seconds: number): Run {
   return run;
 }
 
-function reading({ world }: Run, id: string): number {
+function measured({ world }: Run, id: string): number {
   const i = scenario.metrics.findIndex((metric) => metric.id === attackMetric.id);
   return scenario.metrics[i]!.read(world.metrics[i], world).find((value) => value.id === id)!
     .value!;
 }
 
-/** The coins in the notes of this name. */
+/** Returns the coins in the log events that have this name. */
 function coins(run: Run, eventName: string): Set<unknown> {
   const found = new Set<unknown>();
   for (const event of run.events(1, run.trace.last))
@@ -31,16 +31,16 @@ function coins(run: Run, eventName: string): Set<unknown> {
   return found;
 }
 
-test("an attack counts as won when the shop has lost the coin, also if the next one has begun", () => {
+test("an attack counts as won when the shop has lost the coin, even if the next attack has started", () => {
   const run = played("seed 4\nset share 30%\nset confirmations 1", 60);
   const won = coins(run, "reversed").size;
   const lost = new Set([...coins(run, "gave-up"), ...coins(run, "outpaced")]).size;
   expect(won).toBeGreaterThan(5);
-  expect(reading(run, "attacks")).toBe(won + lost);
-  expect(reading(run, "won")).toBeCloseTo((100 * won) / (won + lost), 1);
+  expect(measured(run, "attacks")).toBe(won + lost);
+  expect(measured(run, "won")).toBeCloseTo((100 * won) / (won + lost), 1);
 });
 
-test("the attacker publishes only a branch that is longer than the shop’s, also when goods come before the last block", () => {
+test("the attacker publishes only a branch that is longer than the shop’s, even if the goods arrive before the last block", () => {
   const settings = "set share 30%\nset confirmations 1\nset delay 10ms\nset interval 1s";
   let published = 0;
   for (const seed of [1, 2, 3]) {
@@ -62,8 +62,8 @@ test("without confirmations three attacks out of four win, as the text says", ()
   let [attacks, won] = [0, 0];
   for (let seed = 1; seed <= 5; seed++) {
     const run = played(`seed ${seed}\nrule confirmations off`, 150);
-    attacks += reading(run, "attacks");
-    won += (reading(run, "won") * reading(run, "attacks")) / 100;
+    attacks += measured(run, "attacks");
+    won += (measured(run, "won") * measured(run, "attacks")) / 100;
   }
   const error = Math.sqrt((0.75 * 0.25) / attacks);
   expect(error).toBeLessThan(0.05);
@@ -71,14 +71,14 @@ test("without confirmations three attacks out of four win, as the text says", ()
 });
 
 test.each(COUNTED.filter(([confirmations]) => confirmations % 2 === 0))(
-  "with %i confirmations attacks succeed as often as was counted beforehand",
+  "with %i confirmations attacks succeed at the precomputed rate",
   (confirmations, succeeded, all) => {
     let [attacks, won] = [0, 0];
     for (let seed = 1_001; seed <= 1_012; seed++) {
       const settings = `set share 30%\nset interval 1s\nset delay 10ms\nset confirmations ${confirmations}`;
       const run = played(`seed ${seed}\n${settings}`, 200);
-      attacks += reading(run, "attacks");
-      won += (reading(run, "won") * reading(run, "attacks")) / 100;
+      attacks += measured(run, "attacks");
+      won += (measured(run, "won") * measured(run, "attacks")) / 100;
     }
     const share = succeeded / all;
     const error = Math.sqrt((share * (1 - share)) / attacks);
@@ -91,7 +91,7 @@ const SHOP_CUT_OFF = `seed 3
   at 1s partition m1 m2 m3 m5 | m4 shop mallory
   at 150s heal`;
 
-test("nothing is promised to a shop that hears only some of the miners", () => {
+test("nothing is guaranteed for a shop that can reach only some of the miners", () => {
   const run = played(SHOP_CUT_OFF, 149);
   expect(coins(run, "reversed").size).toBeGreaterThan(0);
   const i = scenario.monitors.findIndex(({ id }) => id === "no-reversal");

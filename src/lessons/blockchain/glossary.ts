@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "block",
     also: ["blocks"],
     about: TOPIC,
-    eli5: "A page of the village book. It says which page it follows.",
+    eli5: "One page in the friends’ book. It says which page comes before it.",
     expert:
-      "Transactions under a header that holds the parent’s hash, so that a block fixes everything below it. Its height is the number of blocks that lead to it.",
+      "A batch of transactions with a header that contains its parent’s hash, so it commits to the whole chain before it. Its height is its distance from the first block.",
     related: ["proof-of-work", "fork", "stale-block"],
   },
   {
@@ -18,9 +18,9 @@ export const terms: readonly Term[] = [
     term: "proof of work",
     also: ["mining", "hash power"],
     about: TOPIC,
-    eli5: "Rolling dice until there are enough sixes. Everybody can see that they are there; nobody can fake them.",
+    eli5: "Rolling dice until you get enough sixes. It takes a long time, but anyone can check it at a glance.",
     expert:
-      "A block is valid only if its hash lies below a target. Each attempt succeeds with the same tiny probability, so that blocks come as a Poisson process with a rate proportional to hash power (Back 1997; Nakamoto 2008 §4).",
+      "A block is valid only if its hash is below a target, so miners try one nonce after another. Each miner finds blocks at a rate proportional to its hash power (Back 1997; Nakamoto 2008 §4).",
     related: ["block", "longest-chain-rule", "sybil-attack"],
   },
   {
@@ -28,10 +28,10 @@ export const terms: readonly Term[] = [
     term: "longest-chain rule",
     also: ["fork choice", "Nakamoto consensus"],
     about: TOPIC,
-    eli5: "Of two books the longer one counts; of two equals, the one that came first.",
+    eli5: "The longest book wins. If it’s a tie, keep the one you saw first.",
     expert:
-      "Follow the branch with the most work among those that are valid, of equals the one seen first. Nobody votes and nobody counts members: to extend a branch is to vote for it.",
-    related: ["proof-of-work", "reorganisation", "fork"],
+      "Follow the valid branch with the most work, and break ties by which one arrived first. No one counts members, because a miner votes for a branch by extending it.",
+    related: ["proof-of-work", "reorganization", "fork"],
   },
   {
     id: "fork",
@@ -40,27 +40,27 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Two different pages with the same number.",
     expert:
-      "Two blocks on one parent. By chance when both are found within a network delay of each other, at a rate that grows with delay over interval; or on purpose.",
-    related: ["block", "stale-block", "longest-chain-rule", "reorganisation"],
+      "Two blocks with the same parent. A fork happens by accident when a miner finds a block before another one reaches it, or on purpose in an attack.",
+    related: ["block", "stale-block", "longest-chain-rule", "reorganization"],
   },
   {
     id: "stale-block",
     term: "stale block",
     also: ["stale", "orphan"],
     about: TOPIC,
-    eli5: "A page that was torn out: its number is on another page now.",
+    eli5: "A page that got torn out because another book was longer.",
     expert:
-      "A valid block that is not on the branch with the most work. Often called an orphan, which in Bitcoin is a block whose parent is not known yet.",
-    related: ["fork", "reorganisation", "block"],
+      "A valid block that isn’t on the branch with the most work. It’s often called an orphan, although Bitcoin uses that word for a block whose parent is unknown.",
+    related: ["fork", "reorganization", "block"],
   },
   {
-    id: "reorganisation",
-    term: "reorganisation",
+    id: "reorganization",
+    term: "reorganization",
     also: ["reorg"],
     about: TOPIC,
-    eli5: "Tearing out the last pages and copying a longer book.",
+    eli5: "Tearing out your last few pages and copying a longer book.",
     expert:
-      "A peer changes over to another branch. Its depth is the number of blocks that it lets go. Their transactions return to the pool, unless the new branch contradicts them.",
+      "A node’s switch to another branch. Its depth is the number of blocks dropped. Their transactions become pending again, unless they conflict with the new branch.",
     related: ["longest-chain-rule", "stale-block", "fork", "confirmation"],
   },
   {
@@ -68,28 +68,28 @@ export const terms: readonly Term[] = [
     term: "confirmation",
     also: ["confirmations"],
     about: TOPIC,
-    eli5: "How many pages deep something is buried, its own page counted.",
+    eli5: "The page with your payment counts as one, and each page after it adds one more.",
     expert:
-      "A transaction has k confirmations when its block and those on top of it are k. The probability that it is reversed falls exponentially in k while a majority of the hash power is honest.",
-    related: ["double-spend", "reorganisation"],
+      "A transaction has k confirmations when its block has k − 1 blocks on top of it. If most of the hash power is honest, the chance of a reversal falls exponentially with k.",
+    related: ["double-spend", "reorganization"],
   },
   {
     id: "double-spend",
     term: "double spend",
     also: ["double spending", "double spends"],
     about: TOPIC,
-    eli5: "Paying the baker with a coin, and then making a book in which one still has it.",
+    eli5: "Paying the baker, taking the cake, and then changing the book so you still have the coin.",
     expert:
-      "Two transactions that spend the same coin, on two branches. The first is confirmed and accepted; then the branch with the second becomes the longer one.",
+      "Spending the same coin on two branches. The victim accepts one payment, and then the branch with the other payment becomes the longest.",
     related: ["confirmation"],
   },
   {
     id: "sybil-attack",
     term: "Sybil attack",
     about: TOPIC,
-    eli5: "One who pretends to be many. It is of no use where dice count, and not heads.",
+    eli5: "Wearing lots of disguises so you can vote lots of times.",
     expert:
-      "Making up identities to outvote others (Douceur 2002). Where membership is open, votes must cost something: work, or a stake.",
+      "Creating many identities to outvote everyone else (Douceur 2002). If anyone can join, a vote has to cost something, such as work or a stake.",
     related: ["proof-of-work"],
   },
 ];

@@ -2,9 +2,9 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends each keep a copy of a book of payments. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
+    five: "The friends each keep a copy of a book that says who paid whom. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
     student:
-      "Miners race to add [blocks](term:block) to a shared chain, with nobody in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
+      "Miners race to add [blocks](term:block) to a shared chain, with no one in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
   },
   mainSetting: { rule: "longest-chain" },
   window: 5 * SECOND,
@@ -19,6 +19,16 @@ export const lab: LabGuide = {
         five: "Everyone sticks with the pages they saw first. Once two books are different, they stay different forever.",
         student:
           "Each node stays on the branch that it saw first, even if another one grows longer. Every [fork](term:fork) is permanent.",
+      },
+    },
+    {
+      settings: { share: "51%" },
+      text: {
+        five: "Mallory has more dice than all the friends put together, so her secret book tends to grow faster than theirs.",
+        student:
+          "Mallory has most of the hash power, so her secret branch tends to grow faster than the public one. More [confirmations](term:confirmation) can’t make a payment safe.",
+        expert:
+          "With q > p, the attacker’s lead is a random walk with upward drift, so she would eventually overcome any deficit. This attacker fails only because she gives up six blocks behind, or because of a fault.",
       },
     },
     {
@@ -63,7 +73,7 @@ export const lab: LabGuide = {
     {
       done: "rule longest-chain off",
       text: {
-        five: "Turn off “longest chain,” split the friends again, and use “Heal all.” Do the books ever match again?",
+        five: "Turn off “longest book,” split the friends again, and use “Heal all.” Do the books ever match again?",
         student:
           "Turn off “longest chain,” then split and heal the network again. Do the nodes ever agree on one chain?",
       },
@@ -71,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "set share 51%",
       text: {
-        five: "Turn “longest chain” back on. Under “More tools,” give Mallory 51% of the dice. Does the baker get cheated?",
+        five: "Turn “longest book” back on. Under “More tools,” give Mallory 51% of the dice. Does the baker get cheated?",
         student:
           "Turn the rule back on, and give the attacker 51% of the hash power under “More tools.” Are payments still safe?",
       },

@@ -1,21 +1,21 @@
-/** After any partition there is one chain again, by the rule of the longest one; and how likely it is that a promise of chance fails. */
+/** Tests that the chains converge after any partition, and that the default settings make a violation unlikely. */
 import { expect, test } from "vitest";
 import { SECOND, type Settings } from "#sdk";
 import { emptyScript, type TimedIntervention } from "../../sim/intervention.ts";
 import { Run } from "../../sim/run.ts";
 import { startingSettings } from "../../sim/settings.ts";
 import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
-import { ONCE_IN, riskIn } from "../../protocols/nakamoto/lesson.ts";
+import { ONCE_IN, riskIn } from "../../protocols/nakamoto/settings.ts";
 import { deepestFork } from "../../protocols/nakamoto/testing/forks.ts";
 import { scenario } from "./scenario.ts";
 
-test("as the lesson opens, an attack succeeds less than once in 10,000, forks counted against the honest", () => {
+test("by default, fewer than 1 in 10,000 attacks succeed, even allowing for honest forks", () => {
   const risk = riskIn(startingSettings(scenario));
-  console.info(`k = 10, q = 10 %: at most ${risk.toExponential(2)} an attack`);
+  console.info(`k = 10, q = 10%: at most ${risk.toExponential(2)} per attack`);
   expect(risk * ONCE_IN).toBeLessThan(1);
 });
 
-/** Everybody on one side or the other, from 2 s to 7 s. */
+/** Splits the nodes into two groups from 2 s to 7 s. */
 function partitionOf(seed: number): TimedIntervention[] {
   const ids = scenario.nodes.map(({ id }) => id);
   const groups = [0, 1].map((side) => ids.filter((_, i) => ((seed >> (i % 7)) & 1) === side));
@@ -25,7 +25,7 @@ function partitionOf(seed: number): TimedIntervention[] {
   ];
 }
 
-/** Without an attacker. */
+/** Creates a partitioned run without an attacker. */
 function partitioned(seed: number, rules: Settings["rules"] = {}): Run {
   const parameters = { share: "0%" };
   return new Run(scenario, {
@@ -36,7 +36,7 @@ function partitioned(seed: number, rules: Settings["rules"] = {}): Run {
   });
 }
 
-test("after every partition in two there is one chain again", () => {
+test("the chains converge after every two-way partition", () => {
   for (let seed = 1; seed < 127; seed += 3) {
     const run = partitioned(seed);
     expect(violatedInvariant(run, 17 * SECOND), `seed ${seed}`).toBe(null);
@@ -44,7 +44,7 @@ test("after every partition in two there is one chain again", () => {
   }
 });
 
-test("longest-chain off, there is not", () => {
+test("without the longest-chain rule, the chains don't converge", () => {
   const run = partitioned(46, { "longest-chain": false });
   run.seek(17 * SECOND);
   expect(deepestFork(run.world)).toBeGreaterThan(10);

@@ -1,11 +1,11 @@
-/** What goes wrong with a chain, as lines of script for the present world. */
+/** Builds the presets' script lines for the current state of the run. */
 import { later, nodeSelectors, type World } from "#sdk";
 import { MINER } from "../../protocols/nakamoto/selectors.ts";
 
-/** Two honest miners that no third one joins, and so many hops apart that both blocks are found before either is heard of. */
+/** Two miners that are far enough apart for each to find its block before the other's arrives. */
 const RIVAL_MINERS = ["m1", "m3"] as const;
 
-/** Two miners find a block in the same instant. */
+/** Makes two miners find a block at the same time. */
 export function simultaneousBlocks(world: World): readonly string[] {
   return RIVAL_MINERS.every(
     (id) => world.node(id).stateName === "mining" && world.node(id).status === "up",
@@ -14,7 +14,7 @@ export function simultaneousBlocks(world: World): readonly string[] {
     : [];
 }
 
-/** Whether some direction is cut. */
+/** Returns whether any link is cut. */
 export function isCut({ network }: World): boolean {
   return [...network.directions()].some(([from, to]) => network.link(from, to)!.cut);
 }
@@ -33,7 +33,7 @@ export function eclipse(world: World): string {
   return `partition ${miners.slice(0, -2).join(" ")} | ${miners.slice(-2).join(" ")} shop mallory`;
 }
 
-/** For so long, then everybody hears everybody. */
+/** Runs `line` now, and heals the network after `seconds`. */
 export function healAfter(world: World, line: string, seconds: number): readonly string[] {
   return [line, `at ${later(world, seconds)} heal`];
 }

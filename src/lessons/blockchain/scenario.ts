@@ -1,4 +1,4 @@
-/** Blockchain: miners of unequal power, a shop that waits for confirmations, and a miner who wants its money back. */
+/** The blockchain lesson: miners with unequal hash power, a shop that waits for confirmations, and an attacker. */
 import {
   lesson,
   MILLISECOND,
@@ -16,7 +16,7 @@ import {
 import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/attacker.ts";
 import { blockTree } from "../../protocols/nakamoto/figure.ts";
 import { commonPrefix, paymentsStay } from "../../protocols/nakamoto/invariants.ts";
-import { validateTimes } from "../../protocols/nakamoto/lesson.ts";
+import { validateTimes } from "../../protocols/nakamoto/settings.ts";
 import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
@@ -28,10 +28,12 @@ import { parameters, presetTexts, rules } from "./text.ts";
 import { eclipse, healAfter, isCut, split, simultaneousBlocks } from "./presets.ts";
 import { lab } from "./lab.ts";
 
-/** How many blocks behind the attacker gives up. */
+/** The attacker gives up when it's this many blocks behind. */
 const MAX_DEFICIT = 6;
 
-/** Returns who tells whom: a ring of miners, with the attacker and the shop at two of the last three each. */
+/**
+ * Returns each node's neighbors. The miners form a ring, and the shop and the attacker each connect to two of them.
+ */
 function neighborsOf(miners: readonly NodeId[]): Readonly<Record<NodeId, readonly NodeId[]>> {
   const visitors = { shop: miners.slice(-3, -1), mallory: miners.slice(-2) };
   const ring = miners.map((id, i) => {
@@ -44,7 +46,9 @@ function neighborsOf(miners: readonly NodeId[]): Readonly<Record<NodeId, readonl
   return { ...Object.fromEntries(ring), ...visitors };
 }
 
-function networkOf(choices: Choices): Pick<LessonScenario, "nodes" | "links" | "layout"> {
+function networkOf(
+  choices: Choices,
+): Pick<LessonScenario, "nodes" | "links" | "layout" | "portrait"> {
   const count = numberOf(choices["miners"]);
   const miners = Array.from({ length: count }, (_, i) => `m${i + 1}`);
   const neighbors = neighborsOf(miners);
@@ -57,6 +61,12 @@ function networkOf(choices: Choices): Pick<LessonScenario, "nodes" | "links" | "
   // The honest hash power is divided in the ratio count + 1 : … : 3 : 2.
   const powerOf = (i: number) => (count + 1 - i) / ((count * (count + 3)) / 2);
   const mean = numberOf(choices["delay"]);
+  const ring = {
+    // The offset puts the next-to-last miner at the bottom, between the attacker and the shop.
+    ...circleLayout(miners, { y: 0.35, rx: 0.38, ry: 0.25, offset: 2 - count / 2 }),
+    mallory: { x: 0.28, y: 0.82 },
+    shop: { x: 0.72, y: 0.82 },
+  };
   return {
     nodes: [
       ...miners.map((id, i): NodeSpec => {
@@ -71,27 +81,33 @@ function networkOf(choices: Choices): Pick<LessonScenario, "nodes" | "links" | "
             latency: { type: "uniform", low: Math.round(0.8 * mean), high: Math.round(1.2 * mean) },
           }
         : null,
-    layout:
-      count === 5
-        ? FIVE_MINERS
-        : {
-            // The offset puts the next-to-last miner at the bottom, between the attacker and the shop.
-            ...circleLayout(miners, { y: 0.35, rx: 0.38, ry: 0.25, offset: 2 - count / 2 }),
-            mallory: { x: 0.28, y: 0.82 },
-            shop: { x: 0.72, y: 0.82 },
-          },
+    layout: count === 5 ? FIVE_MINERS : ring,
+    portrait: count === 5 ? FIVE_MINERS_PORTRAIT : ring,
   };
 }
 
 const FIVE_MINERS: Readonly<Record<NodeId, Position>> = {
-  m1: { x: 0.3, y: 0.12 },
-  m2: { x: 0.7, y: 0.12 },
-  m5: { x: 0.13, y: 0.43 },
-  m4: { x: 0.5, y: 0.43 },
-  m3: { x: 0.87, y: 0.43 },
-  mallory: { x: 0.28, y: 0.74 },
-  shop: { x: 0.72, y: 0.74 },
+  m1: { x: 0.06, y: 0.5 },
+  m2: { x: 0.26, y: 0.08 },
+  m3: { x: 0.52, y: 0.08 },
+  m4: { x: 0.62, y: 0.52 },
+  m5: { x: 0.3, y: 0.92 },
+  shop: { x: 0.92, y: 0.08 },
+  mallory: { x: 0.92, y: 0.92 },
 };
+
+const FIVE_MINERS_PORTRAIT: Readonly<Record<NodeId, Position>> = {
+  m1: { x: 0.08, y: 0.5 },
+  m2: { x: 0.08, y: 0.06 },
+  m3: { x: 0.5, y: 0.06 },
+  m4: { x: 0.5, y: 0.5 },
+  m5: { x: 0.08, y: 0.94 },
+  shop: { x: 0.92, y: 0.06 },
+  mallory: { x: 0.92, y: 0.94 },
+};
+
+/** The miners' names in the child's story. Their initials are the names that students see. */
+const FRIENDS = ["Ava", "Ben", "Cal", "Dot", "Eli", "Fay", "Gus", "Hal", "Ivy", "Jo", "Kit", "Leo"];
 
 const presets = definePresets(presetTexts, {
   twins: simultaneousBlocks,
@@ -104,12 +120,32 @@ export const scenario = lesson({
   id: "blockchain",
   ...networkOf({ miners: "5", delay: "50ms" }),
   variant: networkOf,
+  names: {
+    ...Object.fromEntries(FRIENDS.map((name, i) => [`m${i + 1}`, name.slice(0, 1)])),
+    shop: "Shop",
+    mallory: "Mallory",
+  },
+  childNames: {
+    ...Object.fromEntries(FRIENDS.map((name, i) => [`m${i + 1}`, name])),
+    shop: "Baker",
+    block: "page",
+    blocks: "pages",
+    "is on each branch": "has each book",
+    stale: "torn out",
+    confirmation: "page",
+    confirmations: "pages",
+    "goods delivered": "cake handed over",
+    "goods are": "cake is",
+    "longest chain": "longest book",
+    "Confirmations (k)": "Pages to wait for",
+  },
+  board: { figure: "tree", side: "below" },
   validateSettings: validateTimes,
   parameters,
   rules,
   monitors: [commonPrefix, paymentsStay],
   metrics: [chainMetric, attackMetric, blockTree],
-  // What the theorems take for granted: messages arrive in time, and a majority of the hash power works. Partitions are for hands.
+  // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.
   faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },
   timers: ["mining", "joining"],
   renderers: nakamotoRenderers,

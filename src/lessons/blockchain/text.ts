@@ -1,33 +1,29 @@
 /** The text that this lesson shows to learners. */
 import { integerRange, type Parameter, type Rule } from "#sdk";
-import { CONFIRMATIONS, LONGEST_CHAIN } from "../../protocols/nakamoto/lesson.ts";
-
-// What each rule is for, and what history knows it by.
+import { CONFIRMATIONS, LONGEST_CHAIN } from "../../protocols/nakamoto/settings.ts";
 
 export const rules: readonly Rule[] = [
   {
     id: LONGEST_CHAIN,
     label: "longest chain",
-    eli5: "Of two books the longer one counts. Without it, every scribe stays for ever with the page that came first, and after one quarrel there are two books.",
+    eli5: "The longest book wins. Without this rule, everyone sticks with the pages they saw first, and the books never match again.",
     expert:
-      "A peer follows the branch with the most work, of equals the one seen first, and changes over when another becomes longer. Off: it extends the branch that it saw first, whatever others have; each fork is for ever.",
+      "A node follows the branch with the most work, and breaks ties by which branch it saw first. Without this rule, it never leaves its first branch, so every fork is permanent.",
     source: "Nakamoto 2008 §5",
     realWorld:
-      "In March 2013 Bitcoin 0.7 refused a block that 0.8 accepted, and so could not go over to the longer branch: the chain stayed split until two large mining pools went back to 0.7 and made that branch the longer one (BIP 50).",
+      "In March 2013, Bitcoin 0.7 rejected a block that 0.8 accepted, so it couldn’t switch to the longer branch. The chain stayed split until two large mining pools downgraded to 0.7 and made its branch longer (BIP 50).",
   },
   {
     id: CONFIRMATIONS,
     label: "confirmations",
-    eli5: "The baker waits until the payment is buried under some pages. Without it, she hands over the cake as soon as somebody says that he has paid.",
+    eli5: "The baker waits until the payment is a few pages back in the book. Without this rule, she hands over the cake as soon as someone says, “I paid!”",
     expert:
-      "The shop delivers when the payment’s block and those on top of it are k. Off: it delivers for a payment in no block (zero confirmations), and an attacker with one block ready mostly wins: it fails only if somebody finds a block before its own has gone round.",
+      "The shop delivers once the payment has k confirmations. Without this rule, it delivers before the payment is in a block. An attacker with one block ready then wins, unless another miner finds a block before the attacker’s block spreads.",
     source: "Nakamoto 2008 §11; Rosenfeld 2014",
     realWorld:
-      "Bitcoin Gold, May 2018: double spends of about 18 million dollars at exchanges, with branches of up to 22 blocks; its developers then advised 50 confirmations. Ethereum Classic, August 2020: over 3,500 blocks replaced, and coins worth 5.6 million dollars spent twice.",
+      "In May 2018, attackers double-spent about $18 million of Bitcoin Gold at exchanges, using branches of up to 22 blocks. Its developers then recommended 50 confirmations. In August 2020, an attacker replaced over 3,500 Ethereum Classic blocks and double-spent $5.6 million.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 function shares(...values: readonly number[]) {
   return values.map((value) => ({ value: `${value}%`, label: `${value}%` }));
@@ -37,21 +33,21 @@ export const parameters: readonly Parameter[] = [
   {
     id: "share",
     label: "Attacker’s hash power (q)",
-    help: "How much of all hash power the attacker has.",
+    help: "The attacker’s fraction of all hash power.",
     range: { min: "0%", max: "90%" },
     values: shares(10, 0, 5, 15, 20, 25, 30, 35, 40, 45, 51),
   },
   {
     id: "confirmations",
     label: "Confirmations (k)",
-    help: "How many blocks deep a payment must be buried before the shop delivers; also the depth at which chains are compared.",
+    help: "How many confirmations the shop waits for before it delivers. The common prefix check uses the same depth.",
     range: integerRange(1, 100),
     values: [10, 1, 2, 3, 4, 5, 6, 8].map((k) => ({ value: String(k), label: String(k) })),
   },
   {
     id: "interval",
     label: "Block interval",
-    help: "The mean time between two blocks, by any miner. In Bitcoin, it’s 10 minutes.",
+    help: "The mean time between blocks, across all miners. In Bitcoin, it’s 10 minutes.",
     range: { min: "100ms", max: "30s" },
     values: [
       { value: "500ms", label: "0.5 s" },
@@ -63,7 +59,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "delay",
     label: "Network delay",
-    help: "How long a block takes from a peer to its neighbour on the mean. The miners form a ring.",
+    help: "The mean time for a block to reach a neighbor. The miners form a ring.",
     range: { min: "1ms", max: "5s" },
     atStart: true,
     values: [
@@ -85,12 +81,12 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, keyed by ID. */
 export const presetTexts = {
   twins: {
     label: "Two blocks at once",
     key: "T",
-    help: "Two miners find a block in the same instant: the chain forks.",
+    help: "Two miners find a block at the same time, which forks the chain.",
   },
   split: {
     label: "Partition for 4 s",
@@ -100,16 +96,16 @@ export const presetTexts = {
   eclipse: {
     label: "Cut off the shop for 8 s",
     key: "I",
-    help: "The shop hears the attacker and the two weakest miners only, for eight seconds.",
+    help: "For eight seconds, the shop can reach only the attacker and the two weakest miners.",
   },
   "hasty-shop": {
     label: "Only one confirmation",
     key: "Z",
-    help: "A run in which the attacker has 30 % of the hash power, and the shop waits for a single confirmation.",
+    help: "Starts a run in which the attacker has 30% of the hash power, and the shop waits for a single confirmation.",
   },
   majority: {
     label: "51% attack",
     key: "M",
-    help: "A run in which the attacker has more hash power than all others together, and the shop waits for six confirmations.",
+    help: "Starts a run in which the attacker has 51% of the hash power, and the shop waits for six confirmations.",
   },
 };

@@ -1,4 +1,4 @@
-/** What the lesson draws: the tree of blocks as the runs of its scenes have it. */
+/** Tests the block tree that the lesson's scenes draw. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
@@ -11,7 +11,7 @@ import { scenario } from "./scenario.ts";
 
 const drawn = scenario.metrics.findIndex(({ id }) => id === blockTree.id);
 
-/** Each block in a line: `2¢ m4 on 1 m5, gone ← m1 m2`. */
+/** Returns a function that describes each block at a given time, as in `3 m4 on 2 m5 ← m1 m2`. */
 function treeOf(name: string): (seconds: number) => readonly string[] {
   const script = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
   const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
@@ -36,15 +36,20 @@ function treeOf(name: string): (seconds: number) => readonly string[] {
 
 const ALL = "← m1 m2 m3 m4 m5 shop mallory";
 
-test("a secret branch is known to its finder alone, and replaces the other once it is published", () => {
+test("a secret branch has no followers until it replaces the public one", () => {
   const at = treeOf("5-one-coin-twice");
-  expect(at(6.15)).toEqual(["0", "1 m5 on 0", `2¢ m4 on 1 m5 ${ALL}`, "2↺ mallory on 1 m5 open"]);
+  expect(at(6.15)).toEqual([
+    "0",
+    "1 m5 on 0",
+    `2¢ shop m4 on 1 m5 ${ALL}`,
+    "2¢ mallory mallory on 1 m5 open",
+  ]);
   expect(at(6.82)).toEqual([
     "0",
     "1 m5 on 0",
-    "2¢ m4 on 1 m5 gone",
-    "2↺ mallory on 1 m5",
-    `3 mallory on 2↺ mallory ${ALL}`,
+    "2¢ shop m4 on 1 m5 gone",
+    "2¢ mallory mallory on 1 m5",
+    `3 mallory on 2¢ mallory mallory ${ALL}`,
   ]);
 });
 
@@ -53,10 +58,10 @@ test("in a split network both branches have followers, and no attack is drawn wh
   expect(at(7.2)).toEqual([
     "0",
     "1 m4 on 0",
-    "2¢ m3 on 1 m4",
+    "2¢ shop m3 on 1 m4",
     "2 m1 on 1 m4",
     "3 m5 on 2 m1",
-    "3 m4 on 2¢ m3",
+    "3 m4 on 2¢ shop m3",
     "4 m1 on 3 m5",
     "5 m2 on 4 m1 ← m1 m2 m5",
     "4 m4 on 3 m4 ← m3 m4 shop mallory",

@@ -1,45 +1,44 @@
 /**
- * A miner that wants its money back (Nakamoto 2008 §11; Rosenfeld 2014). It finds a block in secret in which it keeps a coin for itself,
- * and then pays the shop with that very coin. The others put the payment into their chain; it mines on top of its own block. Once the
- * goods are here and the secret branch is the longer one, it publishes that: everybody changes over, and the payment has never been.
- * If it falls too far behind, it lets the branch go, has paid, and tries again with the next coin.
+ * A miner that attempts double spends (Nakamoto 2008 §11; Rosenfeld 2014). It secretly mines a block that pays a coin
+ * to itself, and then pays the shop with the same coin. Once it has the goods and its secret branch is longer, it
+ * publishes that branch, which reverses the payment. If it falls too far behind, it gives up and tries the next coin.
  *
- * It relays what it hears like any other peer, and breaks no rule that others could check.
+ * It relays messages like any other peer, and all of its blocks are valid.
  */
-import { listProtocol, type NodeEvent, type NodeId, type Settings } from "#sdk";
+import { protocol, type NodeId, type ProtocolNode, type Settings } from "#sdk";
 import { heightOf, mined, spendingOf } from "./chain.ts";
-import { intervalIn, shareIn } from "./lesson.ts";
-import type { Block, Goods, Payment, NakamotoMessage } from "./messages.ts";
+import { intervalIn, shareIn } from "./settings.ts";
+import type { Block, Goods, NakamotoMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as peer from "./peer.ts";
-import { resultTime, type PeerConfig, type PeerContext } from "./peer.ts";
+import { timeToNextBlock, type PeerConfig, type PeerContext } from "./peer.ts";
 
 export interface AttackerConfig extends PeerConfig {
   readonly shop: NodeId;
-  /** How many blocks behind the public branch it gives up. */
+  /** The attacker gives up when it's this many blocks behind the public branch. */
   readonly maxDeficit: number;
 }
 
 export interface AttackerContext extends PeerContext {
   readonly config: AttackerConfig;
-  /** The number of the coin that is to be spent twice. On disk. */
+  /** The number of the coin that it's trying to spend twice. */
   readonly coin: number;
-  /** Blocks that nobody else has seen, the oldest first. In memory only. */
+  /** The unpublished blocks, oldest first. They are lost in a crash. */
   readonly secret: readonly Block[];
-  /** The height of the shop's chain when it handed over the goods for this coin; null until they have come. */
+  /** The height of the shop's chain when it delivered the goods for this coin, or null until they arrive. */
   readonly delivered: number | null;
 }
 
 /**
- * By how many blocks the secret branch is longer than the public one; below 0: shorter. The goods may come before the blocks that the
- * shop has waited for: these count too.
+ * Returns the secret branch's lead in blocks, which is negative if it's behind. The goods can arrive before the blocks
+ * that confirmed the payment, so the height that the shop reported counts too.
  */
 export function leadOf({ chain, secret, delivered }: AttackerContext): number {
   const last = secret.at(-1);
   return last ? last.height - Math.max(heightOf(chain), delivered ?? 0) : 0;
 }
 
-/** The next secret block: the first takes the coin back, each other stands on the one before. */
+/** Creates the next secret block. The first one pays the coin to the attacker, and the others are empty. */
 function nextSecret({ chain, secret, id, coin }: AttackerContext, now: number): Block {
   const last = secret.at(-1);
   if (!last) return mined(chain, chain.tip, id, [{ coin, to: id }], now);
@@ -47,140 +46,146 @@ function nextSecret({ chain, secret, id, coin }: AttackerContext, now: number): 
   return mined(withSecret, last.id, id, [], now);
 }
 
-/** The next coin, and nothing in hand. */
-function startOver({ coin }: AttackerContext) {
-  return { coin: coin + 1, secret: [], delivered: null };
-}
+type Attacker = ProtocolNode<NakamotoMessage, typeof logEvents, AttackerContext>;
 
-const { machine, assign, applySettings, log, persist, restart, sendEach } = listProtocol<
-  AttackerContext,
+const { machine, action, applySettings, restartTimer } = protocol<
+  NakamotoMessage,
   typeof logEvents,
-  NakamotoMessage
+  AttackerContext
 >()({
+  initialContext: (boot) => ({
+    ...peer.initialContext<AttackerConfig>(boot),
+    coin: 0,
+    secret: [],
+    delivered: null,
+  }),
+  durable: ["chain", "coin"],
   guards: {
     ...peer.peerGuards,
     "no hash power": ({ settings }) => shareIn(settings) === 0,
-    "hash power": ({ settings }) => shareIn(settings) > 0,
-    "another rate": (attacker, { settings }: { readonly settings: Settings }) =>
+    "has hash power": ({ settings }) => shareIn(settings) > 0,
+    "mining rate changed": (attacker, { settings }: { readonly settings: Settings }) =>
       shareIn(settings) > 0 &&
       (shareIn(settings) !== shareIn(attacker.settings) ||
         intervalIn(settings) !== intervalIn(attacker.settings)),
-    "nothing secret": ({ secret }) => secret.length === 0,
+    "no secret blocks": ({ secret }) => secret.length === 0,
     "for this coin": ({ secret, coin }, goods: Goods) => secret.length > 0 && goods.coin === coin,
-    "goods here, and ahead": (attacker) => attacker.delivered !== null && leadOf(attacker) > 0,
+    "has goods and is ahead": (attacker) => attacker.delivered !== null && leadOf(attacker) > 0,
     "too far behind": (attacker) => leadOf(attacker) <= -attacker.config.maxDeficit,
   },
   delays: {
     joining: ({ config }) => config.joining,
-    mining: ({ settings }, random) => resultTime(settings, shareIn(settings), random),
+    mining: ({ settings }, random) => timeToNextBlock(settings, shareIn(settings), random),
   },
 });
 
-/** Pays, as anybody would: its neighbours hear of it, and the shop itself. */
-function payment({ config, coin }: AttackerContext) {
-  const message: Payment = { type: "Payment", transaction: { coin, to: config.shop } };
-  return [...config.neighbors, config.shop].map((to) => ({ to, message }));
+/** Discards the secret branch and moves on to the next coin, which reaches the disk only when it's spent. */
+function startOver(node: Attacker): void {
+  node.assign({ coin: node.context.coin + 1, secret: [], delivered: null }, { persist: false });
 }
 
-const keepSecret = assign((attacker, { now }: NodeEvent) => ({
-  secret: [...attacker.secret, nextSecret(attacker, now)],
-}));
+/** Sends an ordinary payment to the attacker's neighbors and to the shop. */
+function pay(node: Attacker): void {
+  const { config, coin } = node.context;
+  node.send([...config.neighbors, config.shop], {
+    type: "Payment",
+    transaction: { coin, to: config.shop },
+  });
+}
 
-/** Noted before a branch is handed out or let go: it counts what was secret. */
-const race = (attacker: AttackerContext) => ({
-  coin: attacker.coin,
-  secret: attacker.secret.length,
-  lead: leadOf(attacker),
+function addSecretBlock(node: Attacker): void {
+  node.assign({ secret: [...node.context.secret, nextSecret(node.context, node.now)] });
+}
+
+/** Summarizes the attack for a log event. */
+function raceStatus(attacker: AttackerContext) {
+  return { coin: attacker.coin, secret: attacker.secret.length, lead: leadOf(attacker) };
+}
+
+const startAttack = action((node) => {
+  addSecretBlock(node);
+  node.persist("coin");
+  pay(node);
+  node.log("attacks", raceStatus(node.context));
+  node.restartTimer("mining");
 });
 
-/** A miner that spends its coins twice. `config` of its node is {@link AttackerConfig}. */
+const extendSecretBranch = action((node) => {
+  addSecretBlock(node);
+  node.log("mined-in-secret", raceStatus(node.context));
+  node.restartTimer("mining");
+});
+
+const reactToBlocks = action((node) => {
+  const { id, growth, secret, chain, coin } = node.context;
+  // The honest miners can overtake a published branch before it reaches all of them.
+  const undone = growth!.left
+    .flatMap(({ transactions }) => transactions)
+    .find(({ to }) => to === id);
+  if (undone) node.log("outpaced", undone);
+  // The payment may have been lost, so resend it until a block includes it.
+  if (secret.length > 0 && spendingOf(chain, coin) === null) pay(node);
+});
+
+const recordDelivery = action((node, { height }: Goods) => node.assign({ delivered: height }));
+
+const logPublishing = action((node) => node.log("published", raceStatus(node.context)));
+
+const publish = action((node) => {
+  peer.addBlocks(node, node.context.secret);
+  startOver(node);
+});
+
+const giveUp = action((node) => {
+  node.log("gave-up", raceStatus(node.context));
+  startOver(node);
+});
+
+/** A miner that tries to spend each coin twice. Its node's `config` is an {@link AttackerConfig}. */
 export const attackerNode = machine({
   id: "attacker",
-  context: ({ input }) => {
-    // What was secret is lost in a crash; that coin is spent.
-    const { coin = 0 } = input.disk as { readonly coin?: number };
-    return {
-      ...peer.initialContext<AttackerConfig>(input),
-      coin: coin + 1,
-      secret: [],
-      delivered: null,
-    };
-  },
+  // A crash loses the secret branch, so every boot starts with a new coin.
+  entry: action(startOver),
   initial: "joining",
-  on: peer.peerEvents({
-    blocks: [
-      // The branch that it has published is left by itself, too: the others have found blocks faster than it got round.
-      log("outpaced", ({ id, growth }) => {
-        const left = growth!.left.flatMap(({ transactions }) => transactions);
-        return left.find(({ to }) => to === id) ?? null;
-      }),
-      // A payment that is in no block yet may have been lost: it is sent again when a block comes without it.
-      sendEach((attacker) =>
-        attacker.secret.length > 0 && spendingOf(attacker.chain, attacker.coin) === null
-          ? payment(attacker)
-          : [],
-      ),
-    ],
-    payment: [],
-  }),
+  on: {
+    Blocks: { guard: "has new blocks", actions: [action(peer.receiveBlocks), reactToBlocks] },
+    GetBlocks: { actions: action(peer.sendMissingBlocks) },
+    Payment: { guard: "first seen", actions: action(peer.receivePayment) },
+  },
   states: {
     joining: {
-      entry: peer.requestBlocksFromNeighbors,
-      after: { joining: [{ guard: "hash power", target: "attacking" }, { target: "watching" }] },
+      entry: action(peer.catchUp),
+      after: {
+        joining: [{ guard: "has hash power", target: "attacking" }, { target: "watching" }],
+      },
     },
-    watching: { always: { guard: "hash power", target: "attacking" } },
+    watching: { always: { guard: "has hash power", target: "attacking" } },
     attacking: {
       initial: "preparing",
-      always: { guard: "no hash power", target: "watching", actions: assign(startOver) },
+      always: { guard: "no hash power", target: "watching", actions: action(startOver) },
       on: {
         settings: [
-          { guard: "another rate", actions: [...applySettings(), restart("mining")] },
+          { guard: "mining rate changed", actions: [...applySettings(), restartTimer("mining")] },
           { actions: applySettings() },
         ],
       },
       after: {
         mining: [
-          {
-            guard: "nothing secret",
-            target: ".racing",
-            actions: [
-              keepSecret,
-              persist(({ coin }) => ({ coin })),
-              sendEach(payment),
-              log("attacks", race),
-              restart("mining"),
-            ],
-          },
-          { actions: [keepSecret, log("mined-in-secret", race), restart("mining")] },
+          { guard: "no secret blocks", target: ".racing", actions: startAttack },
+          { actions: extendSecretBranch },
         ],
       },
       states: {
         preparing: {},
         racing: {
-          on: {
-            Goods: {
-              guard: "for this coin",
-              actions: assign((_, { height }: Goods) => ({ delivered: height })),
-            },
-          },
+          on: { Goods: { guard: "for this coin", actions: recordDelivery } },
           always: [
             {
-              guard: "goods here, and ahead",
+              guard: "has goods and is ahead",
               target: "preparing",
-              actions: [
-                log("published", race),
-                assign((attacker) => ({
-                  ...peer.grow(attacker, attacker.secret),
-                  ...startOver(attacker),
-                })),
-                ...peer.spread,
-              ],
+              actions: [logPublishing, publish],
             },
-            {
-              guard: "too far behind",
-              target: "preparing",
-              actions: [log("gave-up", race), assign(startOver)],
-            },
+            { guard: "too far behind", target: "preparing", actions: giveUp },
           ],
         },
       },

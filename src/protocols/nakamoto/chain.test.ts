@@ -1,4 +1,4 @@
-/** The tree of blocks: which branch is followed, what is left, what is sent to whom. */
+/** Tests how a peer chooses a branch, reorganizes, and finds the blocks that another peer lacks. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -17,7 +17,7 @@ import {
 } from "./chain.ts";
 import type { Block, Transaction } from "./messages.ts";
 
-/** A branch of so many blocks above a block. */
+/** Mines `length` blocks on top of `parent`. */
 function branch(chain: Chain, parent: string, miner: string, length: number): Block[] {
   const blocks: Block[] = [];
   let all = chain;
@@ -31,8 +31,8 @@ function branch(chain: Chain, parent: string, miner: string, length: number): Bl
   return blocks;
 }
 
-function after(chain: Chain, blocks: readonly Block[], mostWork = true): Chain {
-  return grown(chain, blocks, mostWork).chain;
+function after(chain: Chain, blocks: readonly Block[], followLongest = true): Chain {
+  return grown(chain, blocks, followLongest).chain;
 }
 
 const trunk = branch(EMPTY, GENESIS, "m1", 3);
@@ -41,19 +41,19 @@ const [left] = branch(base, base.tip, "m1", 1);
 const right = branch(base, base.tip, "m2", 2);
 
 describe("most work wins", () => {
-  test("of two branches of one height the first seen stays", () => {
+  test("a tie goes to the branch that was seen first", () => {
     const forked = after(after(base, [left!]), right.slice(0, 1));
     expect(forked.tip).toBe(left!.id);
   });
 
-  test("the longer one is gone over to, and what is left is told", () => {
+  test("a peer switches to a longer branch and reports the abandoned blocks", () => {
     const { chain, growth } = grown(after(base, [left!]), right, true);
     expect(chain.tip).toBe(right[1]!.id);
     expect(growth.left).toEqual([left]);
     expect(growth.added).toEqual(right);
   });
 
-  test("rule off, the first branch stays for ever, and is still extended", () => {
+  test("with the rule off, a peer keeps extending its first branch", () => {
     const chain = after(after(base, [left!]), right, false);
     expect(chain.tip).toBe(left!.id);
     const more = branch(chain, left!.id, "m1", 2);
@@ -61,7 +61,7 @@ describe("most work wins", () => {
   });
 });
 
-test("a block without its parent is asked for", () => {
+test("a block without its parent is reported as missing", () => {
   expect(grown(base, right.slice(1), true).growth).toEqual({
     added: [],
     missing: right[1]!.id,
@@ -69,7 +69,7 @@ test("a block without its parent is asked for", () => {
   });
 });
 
-test("a block that spends a coin twice is no block", () => {
+test("a block that spends a coin twice is rejected", () => {
   const coin: Transaction = { coin: 1, to: "shop" };
   const paid = after(base, [mined(base, base.tip, "m1", [coin], 7)]);
   expect(spendingOf(paid, 1)?.height).toBe(4);
@@ -79,14 +79,14 @@ test("a block that spends a coin twice is no block", () => {
   expect(grown(paid, [forged], true).growth.added).toEqual([]);
 });
 
-test("confirmations count the block itself, and none on a branch that is left", () => {
+test("confirmations count the block itself, and an abandoned block has none", () => {
   expect(confirmationsOf(base, trunk[0]!)).toBe(3);
   expect(confirmationsOf(base, trunk[2]!)).toBe(1);
   const over = after(after(base, [left!]), right);
   expect(confirmationsOf(over, left!)).toBe(0);
 });
 
-test("whatever two peers have, the answer to a locator leads from one to the other", () => {
+test("the reply to a locator connects any two chains", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 40 }),
@@ -106,7 +106,7 @@ test("whatever two peers have, the answer to a locator leads from one to the oth
   );
 });
 
-test("old blocks are let go, and the chain keeps its height", () => {
+test("old blocks are pruned, and the chain keeps its height", () => {
   const chain = after(EMPTY, branch(EMPTY, GENESIS, "m1", 416));
   expect(heightOf(chain)).toBe(416);
   expect(Object.keys(chain.blocks)).toHaveLength(289);

@@ -1,33 +1,35 @@
-/** The tree of blocks that a peer knows, and which of its branches the peer follows. Pure. */
+/** Pure functions for a peer's tree of blocks and the branch that it follows. */
 import { fingerprint, type Micros, type NodeId } from "#sdk";
 import type { Block, BlockId, Transaction } from "./messages.ts";
 
 /** The parent of the first block. */
 export const GENESIS: BlockId = "genesis";
 
-/** How many blocks below its tip a peer keeps, as a pruned node of Bitcoin Core does. A longer branch cannot be gone back on. */
+/**
+ * How many blocks a peer keeps below its tip, like a pruned Bitcoin Core node. This limits a reorganization's depth.
+ */
 const KEPT = 288;
-/** They are let go at every height that is a multiple of this. */
+/** Old blocks are pruned whenever the height is a multiple of this. */
 const PRUNE_INTERVAL = 32;
-/** More blocks than this are not sent in one answer; Bitcoin's own limit. */
+/** The maximum number of blocks in one reply, as in Bitcoin. */
 const MAX_SENT = 500;
 
 export interface Chain {
-  /** Every block that is known, on whatever branch. */
+  /** Every known block, on any branch. */
   readonly blocks: Readonly<Record<BlockId, Block>>;
-  /** The last block of the branch that is followed. */
+  /** The last block of the current branch. */
   readonly tip: BlockId;
 }
 
 export const EMPTY: Chain = { blocks: {}, tip: GENESIS };
 
-/** What blocks that came have changed. */
+/** How a batch of blocks changed a chain. */
 export interface Growth {
-  /** Those that were new and valid, the oldest first. */
+  /** The blocks that were new and valid, oldest first. */
   readonly added: readonly Block[];
-  /** A block that leads to others that are not known. */
+  /** A block whose parent is unknown, or null. */
   readonly missing: BlockId | null;
-  /** Blocks of the branch that was followed before and is not any more, the newest first. */
+  /** The blocks that a reorganization removed from the current branch, newest first. */
   readonly left: readonly Block[];
 }
 
@@ -35,17 +37,17 @@ export function knows({ blocks }: Chain, id: BlockId): boolean {
   return id === GENESIS || Object.hasOwn(blocks, id);
 }
 
-/** The height of the chain, or of a block in it. Its work is the same number. */
+/** Returns the height of a block, which defaults to the tip. Height also measures work. */
 export function heightOf({ blocks, tip }: Chain, id: BlockId = tip): number {
   return blocks[id]?.height ?? 0;
 }
 
-/** The blocks from one down to the oldest that is kept; by default of the branch that is followed. */
+/** Yields a block (by default, the tip) and then its stored ancestors, newest first. */
 export function* downFrom({ blocks, tip }: Chain, id: BlockId = tip): Generator<Block> {
   for (let block = blocks[id]; block !== undefined; block = blocks[block.parent]) yield block;
 }
 
-/** The newest blocks of the branch that is followed, the oldest first. */
+/** Returns the newest `count` blocks of the current branch, oldest first. */
 export function newest(chain: Chain, count: number): readonly Block[] {
   const blocks: Block[] = [];
   for (const block of downFrom(chain)) {
@@ -55,14 +57,14 @@ export function newest(chain: Chain, count: number): readonly Block[] {
   return blocks;
 }
 
-/** The block by which a coin was spent on the branch below a block; null when it was not. */
+/** Returns the block that spends `coin` on the branch that ends at `id`, or null if there is none. */
 export function spendingOf(chain: Chain, coin: number, id: BlockId = chain.tip): Block | null {
   for (const block of downFrom(chain, id))
     if (block.transactions.some((transaction) => transaction.coin === coin)) return block;
   return null;
 }
 
-/** In how many blocks of the branch a block is buried, itself counted; 0 when it is not on the branch that is followed. */
+/** Counts a block and the blocks on top of it. Returns 0 if it isn't on the current branch. */
 export function confirmationsOf(chain: Chain, { id, height }: Block): number {
   const top = heightOf(chain);
   if (height > top) return 0;
@@ -73,7 +75,7 @@ export function confirmationsOf(chain: Chain, { id, height }: Block): number {
   return 0;
 }
 
-/** The next block on top of another. What contradicts the branch below stays out (§5, step 5). */
+/** Creates a child of `parent`, leaving out payments whose coins are already spent on that branch (§5, step 5). */
 export function mined(
   chain: Chain,
   parent: BlockId,
@@ -92,7 +94,7 @@ export function mined(
   return { id, parent, height, miner, transactions };
 }
 
-/** One step up, and no coin that is spent below. */
+/** Checks that a block has the right height and spends no coin that its ancestors spent. */
 function isValid(chain: Chain, { parent, height, transactions }: Block): boolean {
   return (
     height === heightOf(chain, parent) + 1 &&
@@ -101,13 +103,14 @@ function isValid(chain: Chain, { parent, height, transactions }: Block): boolean
 }
 
 /**
- * The chain after blocks have come.
- * @param mostWork follow the branch with the most work, of equals the one seen first; else stay on the first for ever.
+ * Adds blocks to a chain and chooses its new tip.
+ * @param followLongest - If true, the longest branch wins, and a tie goes to the one seen first. If false, the tip
+ * only moves along its own branch.
  */
 export function grown(
   chain: Chain,
   blocks: readonly Block[],
-  mostWork: boolean,
+  followLongest: boolean,
 ): { readonly chain: Chain; readonly growth: Growth } {
   const added: Block[] = [];
   let missing: BlockId | null = null;
@@ -122,12 +125,13 @@ export function grown(
   }
   let tip = all.tip;
   for (const block of added)
-    if (block.height > heightOf(all, tip) && (mostWork || isAbove(all, block, tip))) tip = block.id;
+    if (block.height > heightOf(all, tip) && (followLongest || isAbove(all, block, tip)))
+      tip = block.id;
   const left = tip === chain.tip ? [] : branches(all, all, chain.tip, tip).a;
   return { chain: pruned({ ...all, tip }), growth: { added, missing, left } };
 }
 
-/** Whether a block stands on a branch through another. */
+/** Returns whether `block` is a descendant of `below`. */
 function isAbove(chain: Chain, block: Block, below: BlockId): boolean {
   const floor = heightOf(chain, below);
   let { parent, height } = block;
@@ -140,12 +144,12 @@ function isAbove(chain: Chain, block: Block, below: BlockId): boolean {
 }
 
 interface Branches {
-  /** Blocks above the last common one, the newest first. */
+  /** Each branch's blocks after the last common one, newest first. */
   readonly a: readonly Block[];
   readonly b: readonly Block[];
 }
 
-/** Where two branches part, each in the chain of a peer that knows it. */
+/** Returns the blocks in which two branches differ. `from` is a block of `one`, and `to` is a block of `other`. */
 export function branches(
   one: Chain,
   other: Chain,
@@ -179,7 +183,7 @@ function pruned(chain: Chain): Chain {
   return { ...chain, blocks: Object.fromEntries(kept) };
 }
 
-/** What tells another peer how far one's chain goes: each of the last ten blocks, then at distances that double. */
+/** Builds a block locator: the IDs of the last ten blocks, and then of older blocks at doubling distances. */
 export function locator(chain: Chain): readonly BlockId[] {
   const have: BlockId[] = [];
   let step = 1;
@@ -193,7 +197,7 @@ export function locator(chain: Chain): readonly BlockId[] {
   return have;
 }
 
-/** The blocks that lead from what another peer has to a block, the oldest first. */
+/** Returns the blocks that a peer with the locator `have` needs to reach `want`, oldest first. */
 export function between(
   chain: Chain,
   have: readonly BlockId[],

@@ -1,33 +1,34 @@
-/** The tree of blocks: all that were found, who follows which branch, and what only the attacker knows. */
+/** Draws the block tree: every recent block, the branch that each node follows, and the attacker's secret blocks. */
 import {
   contextOf,
   defineChecks,
   nodeSelectors,
   plural,
+  valueColor,
   type NodeId,
   type TreeBlock,
   type World,
 } from "#sdk";
 import type { AttackerContext } from "./attacker.ts";
 import { confirmationsOf, GENESIS, spendingOf } from "./chain.ts";
-import { awaitedIn, shareIn } from "./lesson.ts";
+import { awaitedIn, shareIn } from "./settings.ts";
 import type { Block, BlockId } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import type { PeerContext } from "./peer.ts";
-import { colorOf, markOf } from "./view.ts";
+import { inkOf } from "./view.ts";
 import { ATTACKER, chainIn, shops } from "./selectors.ts";
 
 const attackers = nodeSelectors<AttackerContext>(ATTACKER);
 
-/** More than any screen has room for. */
+/** The number of blocks to keep, which is more than any screen can show. */
 const KEPT = 64;
 
 interface Found {
-  /** The last blocks that were found, in this order. */
+  /** The most recent blocks, in the order they were found. */
   readonly blocks: readonly Block[];
   /** The last block of the branch that each node follows. */
   readonly tips: Readonly<Record<NodeId, BlockId>>;
-  /** Blocks that the attacker keeps back. */
+  /** The attacker's unpublished blocks. */
   readonly secret: readonly Block[];
 }
 
@@ -45,7 +46,7 @@ export const blockTree = defineMetric<Found>({
     const added = contextOf<PeerContext>(node)?.growth?.added ?? [];
     const known = new Set(found.blocks.map((block) => block.id));
     const fresh = [...added, ...secret].filter((block) => !known.has(block.id));
-    // One that has given up mining has thrown its secret blocks away.
+    // An attacker that has lost its hash power discards its secret blocks.
     const left =
       shareIn(settings) === 0 ? found.secret.filter((block) => !secret.includes(block)) : [];
     const { [id]: _, ...others } = found.tips;
@@ -62,16 +63,17 @@ export const blockTree = defineMetric<Found>({
     const stateOf = (block: Block): Pick<TreeBlock, "state"> =>
       secret.includes(block) ? { state: "open" } : followed.has(block.id) ? {} : { state: "gone" };
     const attacking = new Set(attackers.names(world));
-    // What an attacker has found stands below what the others have.
+    // Sorting the attacker's blocks last puts its branch below the honest one.
     const ordered = blocks.toSorted(
       (a, b) => Number(attacking.has(a.miner)) - Number(attacking.has(b.miner)),
     );
-    const marks = new Set(blocks.map(markOf));
-    const key = [
-      ...(marks.has("¢") ? ["¢ coin to the shop"] : []),
-      ...(marks.has("↺") ? [`↺ same coin to ${[...attacking].join(", ")}`] : []),
-      ...(secret.length > 0 ? ["dashed: secret"] : []),
-    ];
+    const shop = shops.getContext(shops.one(world));
+    const isReversed = ({ transactions }: Block): boolean =>
+      transactions.some(
+        ({ coin, to }) =>
+          to === shop?.id &&
+          shop.sales.some((sale) => sale.coin === coin && sale.state === "reversed"),
+      );
     const followers = (id: BlockId): readonly NodeId[] =>
       world.nodes.flatMap(({ spec }) => (found.tips[spec.id] === id ? [spec.id] : []));
     const first: TreeBlock = {
@@ -83,54 +85,50 @@ export const blockTree = defineMetric<Found>({
     };
     return {
       type: "tree",
-      title: "All blocks, and who follows which branch",
+      title: "The blocks, and who is on each branch",
       blocks: [
         ...(blocks.length < KEPT ? [first] : []),
         ...ordered.map((block): TreeBlock => {
           const { id, parent, height, miner } = block;
-          const mark = markOf(block);
+          const payment = block.transactions.at(-1);
           return {
             id,
             parent,
             height,
             by: miner,
             followers: followers(id),
-            epoch: colorOf(miner),
-            ...(mark === "" ? {} : { mark }),
+            epoch: valueColor(inkOf(miner)),
+            ...(payment && { mark: `¢ ${payment.to}` }),
+            ...(isReversed(block) && { conflict: true }),
             ...stateOf(block),
           };
         }),
       ],
-      ...(key.length === 0 ? {} : { key: key.join(" · ") }),
       ...saleCaption(world),
     };
   },
 });
 
-/** A block and all below it. */
+/** Yields the IDs of a block and its ancestors. */
 function* downTo(tip: BlockId, blocks: readonly Block[]): Generator<BlockId> {
   const parents = new Map(blocks.map(({ id, parent }) => [id, parent]));
   for (let id: BlockId | undefined = tip; id !== undefined; id = parents.get(id)) yield id;
 }
 
-/** How the last sale stands with the shop. */
+/** Describes the status of the shop's latest sale. */
 function saleCaption(world: World): { readonly below?: string } {
   const shop = shops.getContext(shops.one(world));
   const sale = shop?.sales.at(-1);
   if (!shop || !sale) return {};
   const { coin, state } = sale;
-  if (state === "reversed") return { below: "The shop has delivered, and its payment is gone." };
+  if (state === "reversed") return { below: "The goods are gone, and so is the coin." };
   const block = spendingOf(shop.chain, coin);
   const paid = block?.transactions.some(({ to }) => to === shop.id) === true;
   const depth = paid ? confirmationsOf(shop.chain, block!) : 0;
   return {
     below:
       state === "delivered"
-        ? plural(
-            depth,
-            "{n} confirmation: the shop has delivered.",
-            "{n} confirmations: the shop has delivered.",
-          )
+        ? plural(depth, "{n} confirmation, goods delivered", "{n} confirmations, goods delivered")
         : `${depth} of ${awaitedIn(shop.settings)} confirmations`,
   };
 }

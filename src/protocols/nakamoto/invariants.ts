@@ -1,7 +1,7 @@
 /**
- * What must hold of the chain. Both are promises of chance: of two honest branches, or an honest and a secret one, either may win the
- * race, however deep, only ever less likely. So they are promised from a depth of 8 on, and where they fail less than once in 10,000 (`riskIn`),
- * by the exact odds and with every fork of the honest counted as a loss; elsewhere a violation is told and stops nobody.
+ * The blockchain's invariants. Both are probabilistic, because a competing branch always has some chance of winning.
+ * They count as guaranteed only at a depth of at least 8 and a risk of at most 1 in 10,000 (see `riskIn`). Under other
+ * settings, a violation is reported but doesn't stop the run.
  */
 import {
   firstEventId,
@@ -23,17 +23,15 @@ import {
 } from "#sdk";
 import { branches, downFrom, heightOf, spendingOf, type Chain } from "./chain.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
-import { depthIn, intervalIn, isDeepEnough } from "./lesson.ts";
+import { depthIn, intervalIn, isDeepEnough } from "./settings.ts";
 import type { ShopContext } from "./shop.ts";
 import { chainIn, honestChains, isHonest, MINER, shops } from "./selectors.ts";
 
 const { defineMonitor } = defineChecks<typeof logEvents>();
 
-// ── Synchrony ─────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** What both promises take for granted: all honest miners work, and blocks reach everybody in time. */
+/** Tracks what both invariants assume: all honest miners are working, and blocks reach every peer in time. */
 interface Synchrony {
-  /** How long the slowest link takes on the mean, as the run began. */
+  /** The mean latency of the slowest link at the start of the run. */
   readonly usual: Micros;
   /** The assumption that fails right now, or null. */
   readonly fault: string | null;
@@ -41,9 +39,11 @@ interface Synchrony {
   readonly since: Micros | null;
 }
 
-/** After a partition both sides must have found a block, or nobody can know of the other branch: so many mean intervals are enough. */
+/**
+ * How many block intervals the chains get to converge after a fault. Peers discover a fork only through a new block.
+ */
 const INTERVALS = 20;
-/** More of the messages are lost than peers make up for by asking. */
+/** The highest loss rate that peers can make up for by requesting missing blocks. */
 const MAX_LOST = 0.1;
 
 function slowest({ network }: World): Micros {
@@ -85,14 +85,14 @@ function startWatching(world: World): Synchrony {
   return { usual: slowest(world), fault: null, since: null };
 }
 
-/** Whether a hand has put other settings in force: what began under the old ones is not held against them. */
+/** Returns whether the user changed a setting, after which the chains get time to settle. */
 function changesSettings(event: TraceEvent): boolean {
   if (event.type !== "intervention") return false;
   const { what } = event.data;
   return what.type === "set" || (what.type === "rule" && what.on);
 }
 
-/** The same one while nothing has changed. Only hands change how long blocks travel. */
+/** Updates the assumptions after an intervention. Returns the same object if nothing changed. */
 function watched(before: Synchrony, { events }: StepView, world: World): Synchrony {
   if (!events.some(({ type }) => type === "intervention")) return before;
   const fault = faultIn(world, before.usual);
@@ -108,9 +108,7 @@ function obstacleIn({ fault, since }: Synchrony, { time, settings }: World): str
   return time >= settled ? null : `the chains have until ${formatSeconds(settled)} to settle`;
 }
 
-// ── Common prefix ─────────────────────────────────────────────────────────────────────────────────────────────
-
-/** How many blocks on the shorter of two branches are not on the other. */
+/** Counts the blocks of the shorter chain that the other chain lacks. */
 function depthOfFork(one: Chain, other: Chain): number {
   if (one.tip === other.tip) return 0;
   const { a, b } = branches(one, other);
@@ -141,7 +139,7 @@ function deepFork(step: StepView, world: World) {
   return null;
 }
 
-/** But for their last k blocks, the chains of two honest peers are the beginning of one another. */
+/** After dropping its last k blocks, any honest peer's chain is a prefix of every other honest peer's chain. */
 export const commonPrefix = defineMonitor<{
   readonly synchrony: Synchrony;
   readonly result: CheckResult;
@@ -164,18 +162,16 @@ export const commonPrefix = defineMonitor<{
   check: ({ result }) => result,
 });
 
-// ── Payments ──────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Accepted {
   readonly coin: number;
   readonly confirmations: number;
-  /** Whether that many were enough for a promise when the shop accepted. */
+  /** Whether the settings guaranteed the payment when the shop accepted it. */
   readonly deep: boolean;
   readonly event: EventId;
 }
 
 interface Sold {
-  /** What the shop has delivered, the latest last. */
+  /** The sales that the shop delivered, oldest first. */
   readonly accepted: readonly Accepted[];
   /** The highest coin among the sales that were discarded to bound memory, or 0. */
   readonly discarded: number;
@@ -186,7 +182,7 @@ interface Sold {
 /** How many of the latest sales are remembered. */
 const REMEMBERED = 8;
 
-/** A sale whose coin has gone to somebody else, in the chain that the shop follows. */
+/** Finds a delivered sale whose coin goes to someone else in the shop's current chain. */
 function reversalIn({ accepted }: Sold, { id, chain }: ShopContext): Accepted | undefined {
   return accepted.find((sale) => {
     const block = spendingOf(chain, sale.coin);
@@ -204,7 +200,7 @@ function missedIn({ discarded }: Sold, { id, chain }: ShopContext): string | nul
   return null;
 }
 
-/** What the shop has accepted as paid is not spent otherwise in the chain that it follows. */
+/** The shop's chain never gives a coin to someone else after the shop has accepted it. */
 export const paymentsStay = defineMonitor<Sold>({
   ...invariantInfo.paymentsStay,
   guaranteed: isDeepEnough,
@@ -244,11 +240,11 @@ export const paymentsStay = defineMonitor<Sold>({
       nodes: [shop.id],
       events: [lost.event, firstEventId(step)],
     };
-    // Each payment is told once.
+    // Report each reversal only once.
     const accepted = next.accepted.filter((sale) => sale !== lost);
     const reason = outOfModelReason(lost, synchrony, world);
     if (reason === null) return { ...next, accepted, result };
-    // What was broken before stays broken.
+    // An earlier violation takes precedence.
     return next.result.verdict === "violated"
       ? { ...next, accepted }
       : { ...next, accepted, result: outOfModel(result, reason) };
@@ -256,7 +252,7 @@ export const paymentsStay = defineMonitor<Sold>({
   check: ({ result }) => result,
 });
 
-/** Why nothing was guaranteed for a payment; null where it was, or where the settings say that nothing is. */
+/** Explains why a payment wasn't guaranteed. Returns null if it was, or if the settings guarantee nothing anyway. */
 function outOfModelReason({ deep }: Accepted, synchrony: Synchrony, world: World): string | null {
   if (!isDeepEnough(world.settings)) return null;
   const obstacle = obstacleIn(synchrony, world);
@@ -264,5 +260,5 @@ function outOfModelReason({ deep }: Accepted, synchrony: Synchrony, world: World
     return `But ${obstacle}, so the attacker may have raced only some of the honest miners. Nothing was guaranteed.`;
   return deep
     ? null
-    : "But the settings by which the shop accepted it were not deep enough for a promise. Nothing was guaranteed.";
+    : "But the shop accepted it under settings that required too few confirmations. Nothing was guaranteed.";
 }

@@ -1,53 +1,52 @@
-/** What peers send to each other: blocks and transactions flood from neighbour to neighbour (Nakamoto 2008 §5). */
+/** The messages between peers. Blocks and transactions are flooded from neighbor to neighbor (Nakamoto 2008 §5). */
 import type { NodeId } from "#sdk";
 
-/** A block's fingerprint; what a hash is in Bitcoin. */
+/** A fingerprint of a block's contents, which stands in for Bitcoin's block hash. */
 export type BlockId = string;
 
-/** A coin changes hands. Two transactions of one coin contradict each other: only one may stand in a chain. */
+/** Transfers a coin. Two transactions with the same coin conflict, so a chain can contain only one of them. */
 export interface Transaction {
   readonly coin: number;
   readonly to: NodeId;
 }
 
-/** One page of the public record. All blocks are equally hard to find, so that a chain's work is its height. */
+/** A batch of transactions. The difficulty is constant, so a chain's height measures its work. */
 export interface Block {
   readonly id: BlockId;
   readonly parent: BlockId;
-  /** How many blocks lead from the first to this one. */
+  /** The block's distance from the genesis block. */
   readonly height: number;
   readonly miner: NodeId;
   readonly transactions: readonly Transaction[];
 }
 
-/** New blocks, the oldest first: mostly a single one; several where a peer had missed some, or a miner had kept them back. */
+/** New blocks, oldest first. There are several if the receiver missed some or the sender withheld them. */
 export interface Blocks {
   readonly type: "Blocks";
   readonly blocks: readonly Block[];
 }
 
-/** Asks for the blocks that lead to one; Bitcoin's `getblocks`. */
+/** Requests a block and its missing ancestors, like Bitcoin's `getblocks`. */
 export interface GetBlocks {
   readonly type: "GetBlocks";
-  /** The one that was heard of; null: the receiver's tip. */
+  /** The block to fetch, or null for the receiver's tip. */
   readonly want: BlockId | null;
-  /** What the sender has of its own chain, the newest first: each of the last ten, then ever fewer (a block locator). */
+  /** The sender's block locator (see `locator` in chain.ts). */
   readonly have: readonly BlockId[];
 }
 
-/** A payment that stands in no block yet. */
+/** A payment that isn't in a block yet. */
 export interface Payment {
   readonly type: "Payment";
   readonly transaction: Transaction;
 }
 
-/** The shop hands over what was paid for with this coin. */
+/** The shop's delivery of the goods that this coin paid for. */
 export interface Goods {
   readonly type: "Goods";
   readonly coin: number;
-  /** Of the chain in which the shop has seen the payment deep enough. */
+  /** The height of the shop's chain at the time of delivery. */
   readonly height: number;
 }
 
-export type PeerMessage = Blocks | GetBlocks | Payment;
-export type NakamotoMessage = PeerMessage | Goods;
+export type NakamotoMessage = Blocks | GetBlocks | Payment | Goods;

@@ -1,4 +1,4 @@
-/** What forks and attacks come to, in numbers, beside what was published of them. */
+/** Measures forks and attacks, and compares them with published formulas. */
 import {
   axis,
   defineChecks,
@@ -6,7 +6,7 @@ import {
   metricValue,
   publishedSeries,
   SECOND,
-  percentValue as shareOf,
+  percentValue,
   anyFault,
   computedValue,
   faultInStep,
@@ -21,7 +21,7 @@ import {
 import type { AttackerConfig } from "./attacker.ts";
 import { heightOf } from "./chain.ts";
 import { COUNTED, COUNTED_SHARE } from "./precomputed.ts";
-import { awaitedIn, delayIn, followsMostWork, intervalIn, shareIn } from "./lesson.ts";
+import { awaitedIn, delayIn, followsMostWork, intervalIn, shareIn } from "./settings.ts";
 import type { logEvents } from "./text.ts";
 import {
   boundedDeficitProbability,
@@ -32,18 +32,16 @@ import { ATTACKER, honestChains, SHOP } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-// ── The chain ─────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Growing {
-  /** Blocks that everybody may know: found by honest miners, or published. */
+  /** The number of public blocks, whether honest miners found them or the attacker published them. */
   readonly found: number;
-  /** The greatest height of an honest chain, how many honest peers follow the same tip as most, and how many there are. */
+  /** The greatest honest height, the number of honest peers on the most common tip, and the number of honest peers. */
   readonly height: number;
   readonly agreeing: number;
   readonly peers: number;
-  /** Most blocks that one peer has ever let go at once. */
+  /** The depth of the deepest reorganization so far. */
   readonly deepest: number;
-  /** Under which mean interval times are taken, the last block of anybody, and the times between blocks, in seconds. */
+  /** The configured interval (µs), the time of the latest block (µs), and the gaps between blocks (seconds). */
   readonly interval: Micros;
   readonly last: Micros;
   readonly gaps: readonly number[];
@@ -51,7 +49,7 @@ interface Growing {
   readonly fault: string | null;
 }
 
-/** The latest times between blocks that are remembered. */
+/** The number of recent gaps to keep. */
 const GAPS = 300;
 
 /** Blocks come at the set rate only while every miner is working. The network doesn't matter. */
@@ -62,13 +60,13 @@ function miningFault(world: World): string | null {
   );
 }
 
-/** A miner has found a block. */
+/** Records the gap before a newly found block. */
 function timed(growing: Growing, _: unknown, { time }: { readonly time: Micros }): Growing {
   const gap = (time - growing.last) / SECOND;
   return { ...growing, last: time, gaps: [...growing.gaps, gap].slice(-GAPS) };
 }
 
-/** How the chain grows: blocks in it and beside it, who agrees, and whether blocks come as a Poisson process. */
+/** Measures the chain's height, stale blocks, agreement, and the distribution of the time between blocks. */
 export const chainMetric = defineMetric<Growing>({
   id: "chain",
   start: ({ settings, time }) => ({
@@ -121,12 +119,12 @@ export const chainMetric = defineMetric<Growing>({
   },
   read: ({ found, height, agreeing, peers, deepest }) => [
     metricValue("height", "blocks", height),
-    shareOf("stale", "stale", Math.max(0, found - height), found),
+    percentValue("stale", "stale blocks", Math.max(0, found - height), found),
     metricValue("apart", "on another tip", peers === 0 ? null : peers - agreeing, {
       kind: "current",
       tone: peers > 0 && peers === agreeing ? "good" : "plain",
     }),
-    metricValue("deepest", "deepest reorganisation", deepest),
+    metricValue("deepest", "deepest reorganization", deepest),
   ],
   plots({ gaps, interval, fault }) {
     const mean = interval / SECOND;
@@ -142,9 +140,9 @@ export const chainMetric = defineMetric<Growing>({
     return [
       {
         id: "gaps",
-        title: "Time between two blocks of anybody: how many come within so long",
+        title: "Time between blocks (cumulative distribution)",
         x: axis("seconds", { from: 0, to: end }),
-        y: axis("share of blocks", { unit: "%", from: 0, to: 100 }),
+        y: axis("fraction of blocks", { unit: "%", from: 0, to: 100 }),
         ...(fault !== null && { note: formulaNote(fault) }),
         series: [
           measuredSeries("measured", "this run", "steps", within),
@@ -157,8 +155,6 @@ export const chainMetric = defineMetric<Growing>({
   },
 });
 
-// ── Attacks ───────────────────────────────────────────────────────────────────────────────────────────────────
-
 interface Tally {
   readonly won: number;
   readonly lost: number;
@@ -168,29 +164,29 @@ interface Attack {
   readonly coin: number;
   /** The confirmations that the shop waits for, or has waited for. */
   readonly awaited: number;
-  /** How far it is. An attack is open until it has succeeded or failed for good, also when the next one has begun. */
+  /** An attack stays open until it succeeds or fails, even if the next one has started. */
   readonly stage: "racing" | "delivered" | "published";
   readonly outcome: keyof Tally | null;
 }
 
 interface Attacks {
-  /** The share under which attacks are counted; another begins anew. */
+  /** The attacker's fraction of the hash power. Changing it resets the counts. */
   readonly share: number;
-  /** What the shop waits for now. */
+  /** The number of confirmations that the shop currently requires. */
   readonly awaited: number;
-  /** The last attacks, the oldest first. */
+  /** The most recent attacks, oldest first. */
   readonly attacks: readonly Attack[];
-  /** By how many confirmations the shop waited for. */
+  /** The outcomes, keyed by the number of confirmations that the shop required. */
   readonly tallies: Readonly<Record<number, Tally>>;
   /** The first assumption of the published odds that failed while these attacks were counted, or null. */
   readonly fault: string | null;
 }
 
 const NONE: Tally = { won: 0, lost: 0 };
-/** So many attacks are remembered. */
+/** The number of recent attacks to keep. */
 const REMEMBERED = 8;
 
-/** The attacks with another one for this coin. */
+/** Updates the attack on one coin. */
 function withAttack(state: Attacks, coin: number, change: Partial<Attack>): Attacks {
   const attacks = state.attacks.map((attack) =>
     attack.coin === coin ? { ...attack, ...change } : attack,
@@ -198,7 +194,7 @@ function withAttack(state: Attacks, coin: number, change: Partial<Attack>): Atta
   return { ...state, attacks };
 }
 
-/** An attack has ended. One that was taken for lost may still win: the published branch can get ahead again. */
+/** Records an attack's outcome. A loss can still become a win, because a published branch can retake the lead. */
 function ended(state: Attacks, attack: Attack | undefined, outcome: keyof Tally): Attacks {
   if (!attack || attack.outcome === outcome || attack.outcome === "won") return state;
   const { awaited, coin } = attack;
@@ -232,7 +228,7 @@ function asPercentage(probability: number): number {
 /** The formulas subtract from 1, so they can't resolve probabilities below this one. */
 const RESOLUTION = 1e-12;
 
-/** What a paper says of an attack: a percentage, or the odds against it. */
+/** Formats a published probability as a percentage or, if it's below 1%, as the odds against it. */
 function publishedProbability(
   id: string,
   paper: string,
@@ -257,19 +253,19 @@ function raceFault(world: World): string | null {
 }
 
 /** The published odds are for an attacker that never gives up. This returns a clause if that changes them noticeably. */
-function patienceFault({ share, awaited }: Attacks, world: World): string | null {
+function giveUpFault({ share, awaited }: Attacks, world: World): string | null {
   const { maxDeficit } = nodeSelectors(ATTACKER).one(world).spec.config as AttackerConfig;
   const difference =
     rosenfeldProbability(share, awaited) - boundedDeficitProbability(share, awaited, maxDeficit);
   return difference > 0.05 ? `this attacker gives up when it’s ${maxDeficit} blocks behind` : null;
 }
 
-/** Many runs' attacks beside the white paper's odds. */
+/** Compares the attacks measured over many runs with the white paper's formula. */
 const MEASURED_PROBABILITIES: Plot = {
   id: "counted",
-  title: `Attacks that succeed, with ${100 * COUNTED_SHARE} % of the hash power`,
+  title: `Successful attacks with ${100 * COUNTED_SHARE}% of the hash power`,
   x: axis("confirmations", { from: 0, to: COUNTED.length }),
-  y: axis("succeed", { unit: "%", from: 0, to: 100 }),
+  y: axis("success rate", { unit: "%", from: 0, to: 100 }),
   series: [
     publishedSeries(
       "whitepaper",
@@ -286,7 +282,7 @@ const MEASURED_PROBABILITIES: Plot = {
   ],
 };
 
-/** How often an attack wins, beside Nakamoto's and Rosenfeld's odds. */
+/** Measures how often attacks succeed, next to Nakamoto's and Rosenfeld's formulas. */
 export const attackMetric = defineMetric<Attacks>({
   id: "attacks",
   start: (world) => ({
@@ -309,7 +305,7 @@ export const attackMetric = defineMetric<Attacks>({
           : (counted.fault ?? faultInStep([event], world, raceFault));
       const next = fault === counted.fault ? counted : { ...counted, fault };
       if (awaited === next.awaited) return next;
-      // Turned while the shop waits, the new number holds for this payment, too.
+      // A new number of confirmations also applies to the payment that the shop is waiting on.
       const attacks = next.attacks.map((attack) =>
         attack.stage === "racing" ? { ...attack, awaited } : attack,
       );
@@ -339,12 +335,14 @@ export const attackMetric = defineMetric<Attacks>({
   },
   read(state, world) {
     const { tallies, awaited, share } = state;
-    const fault = state.fault ?? patienceFault(state, world);
+    const fault = state.fault ?? giveUpFault(state, world);
     const { won, lost } = tallies[awaited] ?? NONE;
     const all = won + lost;
+    const stolen = Object.values(tallies).reduce((sum, tally) => sum + tally.won, 0);
     return [
       metricValue("attacks", "attacks", all),
-      metricValue("won", "won", all === 0 ? null : asPercentage(won / all), {
+      metricValue("stolen", "coins lost", stolen, { tone: stolen > 0 ? "bad" : "plain" }),
+      metricValue("won", "attacks won", all === 0 ? null : asPercentage(won / all), {
         unit: "%",
         tone: won > 0 ? "bad" : "good",
       }),
@@ -359,7 +357,7 @@ export const attackMetric = defineMetric<Attacks>({
             ),
             publishedProbability(
               "whitepaper",
-              "whitepaper",
+              "white paper",
               whitepaperProbability(share, awaited),
               fault,
             ),
@@ -368,7 +366,7 @@ export const attackMetric = defineMetric<Attacks>({
   },
   plots(state, world) {
     const { tallies, share, awaited } = state;
-    const fault = state.fault ?? patienceFault(state, world);
+    const fault = state.fault ?? giveUpFault(state, world);
     const last = Math.max(PLOTTED_CONFIRMATIONS, awaited, ...Object.keys(tallies).map(Number));
     const succeeded = Object.entries(tallies).map(
       ([z, { won, lost }]) => [Number(z), (100 * won) / (won + lost)] as const,
@@ -381,7 +379,7 @@ export const attackMetric = defineMetric<Attacks>({
     return [
       {
         id: "odds",
-        title: `Attacks that succeed, by confirmations waited for (q = ${asPercentage(share)} %)`,
+        title: `Successful attacks by number of confirmations (q = ${asPercentage(share)}%)`,
         x: axis("confirmations z", { from: 0, to: last }),
         ...(fault !== null && { note: formulaNote(fault) }),
         y: axis("attacks that succeed", { unit: "%", from: 0, to: 100 }),

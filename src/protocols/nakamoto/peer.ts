@@ -1,13 +1,13 @@
 /**
- * What every peer does, whether it mines or not: it floods what is new to its neighbours, asks for blocks that it has missed, and
- * follows a branch. A peer that meets a block whose parent it lacks asks its sender for the way there (Nakamoto 2008 §5).
+ * The behavior that all peers share, whether or not they mine. A peer relays new blocks and payments to its neighbors,
+ * requests the blocks that it missed, and follows one branch (Nakamoto 2008 §5).
  */
 import {
   exponential,
-  listProtocol,
   type Boot,
   type Micros,
   type NodeId,
+  type ProtocolNode,
   type RandomValue,
   type Received,
   type Settings,
@@ -22,17 +22,24 @@ import {
   type Chain,
   type Growth,
 } from "./chain.ts";
-import { followsMostWork, intervalIn, shareIn } from "./lesson.ts";
-import type { Block, Blocks, GetBlocks, PeerMessage, Payment, Transaction } from "./messages.ts";
+import { followsMostWork, intervalIn, shareIn } from "./settings.ts";
+import type {
+  Block,
+  Blocks,
+  GetBlocks,
+  NakamotoMessage,
+  Payment,
+  Transaction,
+} from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-/** A peer's parameters. */
+/** A peer's configuration. */
 export interface PeerConfig {
-  /** Whom it tells what is new. */
+  /** The peers that it relays blocks and payments to. */
   readonly neighbors: readonly NodeId[];
-  /** Its share of the honest hash power, 0 to 1; the attacker's is a knob. */
+  /** Its fraction of the honest hash power, from 0 to 1. The attacker's fraction is a parameter instead. */
   readonly power?: number;
-  /** How long it asks around for blocks before it mines, in local µs. */
+  /** How long it waits for missed blocks before it starts mining, in local µs. */
   readonly joining: Micros;
 }
 
@@ -45,130 +52,94 @@ export interface PeerContext extends PeerDisk {
   readonly id: NodeId;
   readonly config: PeerConfig;
   readonly settings: Settings;
-  /** Payments that were heard of, of each coin the first; the newest last. In memory only. */
+  /** The first payment seen for each coin, oldest first. The pool is lost in a crash. */
   readonly pool: readonly Transaction[];
-  /** What the last blocks that came have changed. */
+  /** How the most recently added blocks changed the chain. */
   readonly growth: Growth | null;
 }
 
-/** So many payments are remembered. */
-const POOL = 8;
+/** The number of payments that the pool holds. */
+const MAX_POOL = 8;
 
-/** @typeParam C the peer's parameters */
-export function initialContext<C extends PeerConfig>({ id, config, disk, settings }: Boot) {
-  const { chain = EMPTY } = disk as Partial<PeerDisk>;
-  return { id, config: config as C, settings, chain, pool: [], growth: null };
+type Peer = ProtocolNode<NakamotoMessage, typeof logEvents, PeerContext>;
+
+/** Returns the context that every peer boots with. `C` is the type of its configuration. */
+export function initialContext<C extends PeerConfig>({ id, config, settings }: Boot) {
+  return { id, config: config as C, settings, chain: EMPTY, pool: [], growth: null };
 }
-
-/** Blocks, its own or others', join what is known. */
-export function grow({ chain, settings }: PeerContext, blocks: readonly Block[]) {
-  return grown(chain, blocks, followsMostWork(settings));
-}
-
-const { log, persist, send, sendEach, assign } = listProtocol<
-  PeerContext,
-  typeof logEvents,
-  PeerMessage
->()({ guards: {}, delays: {} });
-
-/** Fits the charts of peers that remember more, too. */
-const change = <M>(f: (peer: PeerContext, message: M) => Partial<PeerContext>) =>
-  assign(f) as never;
 
 export const peerGuards = {
-  news: ({ chain }: PeerContext, { blocks }: Blocks) => blocks.some(({ id }) => !knows(chain, id)),
+  "has new blocks": ({ chain }: PeerContext, { blocks }: Blocks) =>
+    blocks.some(({ id }) => !knows(chain, id)),
   "first seen": ({ pool }: PeerContext, { transaction }: Payment) =>
     pool.every(({ coin }) => coin !== transaction.coin),
 };
 
-/** To all neighbours but the one who said it. */
-function others({ config }: PeerContext, from: NodeId | undefined): readonly NodeId[] {
-  return config.neighbors.filter((id) => id !== from);
+function neighborsExcept({ config }: PeerContext, sender: NodeId | undefined): readonly NodeId[] {
+  return config.neighbors.filter((id) => id !== sender);
 }
 
-/** After blocks have joined the tree: what is new is kept, and goes on. */
-export const spread = [
-  persist(({ chain, growth }) => (growth?.added.length ? { chain } : null)),
-  sendEach((peer, { from }: Partial<Received<Blocks>>) => {
-    const blocks = peer.growth?.added ?? [];
-    const message: Blocks = { type: "Blocks", blocks };
-    return blocks.length === 0 ? [] : others(peer, from).map((to) => ({ to, message }));
-  }),
-] as const;
+/** Adds blocks to the peer's tree, and relays the new ones to every neighbor except their sender. */
+export function addBlocks(node: Peer, blocks: readonly Block[], sender?: NodeId): Growth {
+  const { chain, growth } = grown(
+    node.context.chain,
+    blocks,
+    followsMostWork(node.context.settings),
+  );
+  const { added } = growth;
+  node.assign({ chain, growth }, { persist: added.length > 0 });
+  if (added.length > 0)
+    node.send(neighborsExcept(node.context, sender), { type: "Blocks", blocks: added });
+  return growth;
+}
 
-const receiveBlocks = [
-  change((peer, { blocks }: Blocks) => grow(peer, blocks)),
-  ...spread,
-  // The sender of a block is asked for the way to it.
-  send(({ chain, growth }, { from }: Received<Blocks>) =>
-    growth!.missing === null
-      ? null
-      : { to: from, message: { type: "GetBlocks", want: growth!.missing, have: locator(chain) } },
-  ),
-  log("reorganised", ({ chain, growth }) => {
-    const { left } = growth!;
-    return left.length === 0
-      ? null
-      : { depth: left.length, fork: left.at(-1)!.height - 1, to: heightOf(chain) };
-  }),
-  log("rival", ({ chain, growth }) => {
-    const rival = growth!.added.at(-1);
-    if (!rival || growth!.left.length > 0 || rival.id === chain.tip) return null;
-    const { height, miner } = rival;
-    return { height, miner, mine: chain.blocks[chain.tip]!.miner, tip: heightOf(chain) };
-  }),
-  log("asks", ({ growth }, { from, blocks }: Received<Blocks>) =>
-    growth!.missing === null ? null : { peer: from, height: blocks.at(-1)!.height },
-  ),
-] as const;
+/** Handles blocks from a neighbor, and asks that neighbor for any missing ancestors. */
+export function receiveBlocks(node: Peer, { from, blocks }: Received<Blocks>): void {
+  const { added, left, missing } = addBlocks(node, blocks, from);
+  const { chain } = node.context;
+  const tip = heightOf(chain);
+  const last = added.at(-1);
+  if (missing !== null) node.reply({ type: "GetBlocks", want: missing, have: locator(chain) });
+  if (left.length > 0)
+    node.log("reorganised", { depth: left.length, fork: left.at(-1)!.height - 1, to: tip });
+  else if (last && last.id !== chain.tip) {
+    const { height, miner } = last;
+    node.log("rival", { height, miner, mine: chain.blocks[chain.tip]!.miner, tip });
+  }
+  if (missing !== null) node.log("asks", { peer: from, height: blocks.at(-1)!.height });
+}
 
-/** A payment is remembered and goes on; one that contradicts an earlier one does neither (first seen). */
-const receivePayment = [
-  change(({ pool }, { transaction }: Payment) => ({ pool: [...pool, transaction].slice(-POOL) })),
-  sendEach((peer, { from, transaction }: Received<Payment>) =>
-    others(peer, from).map((to) => ({ to, message: { type: "Payment", transaction } })),
-  ),
-] as const;
+/** Replies with the blocks that the sender lacks, if there are any. */
+export function sendMissingBlocks(node: Peer, { want, have }: Received<GetBlocks>): void {
+  const blocks = between(node.context.chain, have, want);
+  if (blocks.length > 0) node.reply({ type: "Blocks", blocks });
+}
 
-/** What every peer does with what it receives. `then`: and what it does afterwards. */
-export const peerEvents = <A extends readonly object[], B extends readonly object[]>(then: {
-  readonly blocks: A;
-  readonly payment: B;
-}) =>
-  ({
-    Blocks: { guard: "news", actions: [...receiveBlocks, ...then.blocks] },
-    GetBlocks: {
-      actions: send(({ chain }, { from, want, have }: Received<GetBlocks>) => {
-        const blocks = between(chain, have, want);
-        return blocks.length === 0 ? null : { to: from, message: { type: "Blocks", blocks } };
-      }),
-    },
-    Payment: { guard: "first seen", actions: [...receivePayment, ...then.payment] },
-  }) as const;
+/** Stores a payment in the pool and relays it. */
+export function receivePayment(node: Peer, { from, transaction }: Received<Payment>): void {
+  node.assign({ pool: [...node.context.pool, transaction].slice(-MAX_POOL) });
+  node.send(neighborsExcept(node.context, from), { type: "Payment", transaction });
+}
 
-/** Asks all neighbours how far they are. A peer that comes back says how much of the chain its disk has kept. */
-export const requestBlocksFromNeighbors = [
-  sendEach(({ chain, config }) => {
-    const message: GetBlocks = { type: "GetBlocks", want: null, have: locator(chain) };
-    return config.neighbors.map((to) => ({ to, message }));
-  }),
-  log("joined", ({ chain }) => (heightOf(chain) === 0 ? null : { height: heightOf(chain) })),
-] as const;
-
-// ── Mining ────────────────────────────────────────────────────────────────────────────────────────────────────
+/** Asks every neighbor for the blocks that this peer missed while it was down. */
+export function catchUp(node: Peer): void {
+  const { chain, config } = node.context;
+  node.send(config.neighbors, { type: "GetBlocks", want: null, have: locator(chain) });
+  if (heightOf(chain) > 0) node.log("joined", { height: heightOf(chain) });
+}
 
 /**
- * How long it takes to find the next block: each attempt succeeds with the same tiny probability, whatever was tried before, so the time
- * is exponentially distributed, and all blocks together are a Poisson process. It does not matter what block one mines on top of:
- * nothing is lost by changing over, and so the timer goes on.
- * @param share of all hash power, above 0.
+ * Draws the time until a miner finds a block, in µs. Every hash succeeds with the same tiny probability, so the time
+ * is exponentially distributed. That distribution is memoryless, so the timer keeps running when the miner switches
+ * branches.
+ * @param share - The miner's fraction of all hash power. It must be above 0.
  */
-export function resultTime(settings: Settings, share: number, random: RandomValue): Micros {
+export function timeToNextBlock(settings: Settings, share: number, random: RandomValue): Micros {
   const mean = intervalIn(settings) / share;
   return Math.max(1, Math.round(mean * exponential(random)));
 }
 
-/** A miner's share of all hash power: the honest share that it has of what the attacker leaves. */
+/** Returns an honest miner's fraction of all hash power, including the attacker's. */
 export function honestShare({ config, settings }: PeerContext): number {
   return (config.power ?? 0) * (1 - shareIn(settings));
 }

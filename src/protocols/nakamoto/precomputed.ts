@@ -1,10 +1,11 @@
 /**
- * Attacks that were counted beforehand, because one run has too few to stand beside a formula: the lesson `blockchain` with `set share 30%`,
- * `set interval 1s` and `set delay 10ms`, 200 s for each of 200 to 400 seeds.
+ * Attack outcomes that were measured in advance, because one run has too few to compare with a formula. They come from
+ * the `blockchain` lesson with `set share 30%`, `set interval 1s`, and `set delay 10ms`, over 200 to 400 seeds of 200
+ * s each.
  */
 export const COUNTED_SHARE = 0.3;
 
-/** By confirmations: how many succeeded, of how many. */
+/** The number of successful attacks and of all attacks, for each number of confirmations. */
 export const COUNTED: readonly (readonly [
   confirmations: number,
   succeeded: number,

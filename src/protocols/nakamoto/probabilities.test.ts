@@ -1,4 +1,4 @@
-/** The odds of a double spend, against what Nakamoto and Rosenfeld printed, against each other, and against the walk itself. */
+/** Checks the double-spend formulas against their published values and against each other. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -19,7 +19,7 @@ describe("as published", () => {
     },
   );
 
-  test("the whitepaper's depths for P < 0.1 %", () => {
+  test("the whitepaper's depths for P < 0.1%", () => {
     for (const [q, z] of Object.entries(vectors["bitcoin_P<0.1%"])) {
       expect(whitepaperProbability(Number(q), z), `q = ${q}`).toBeLessThan(0.001);
       expect(whitepaperProbability(Number(q), z - 1), `q = ${q}`).toBeGreaterThanOrEqual(0.001);
@@ -46,7 +46,7 @@ test("more confirmations never help an attacker, more hash power never hinders o
   );
 });
 
-test("who gives up wins less often, and the same in the limit of endless patience", () => {
+test("giving up lowers the success rate, unless the allowed deficit is huge", () => {
   fc.assert(
     fc.property(fc.double({ min: 0.01, max: 0.4, noNaN: true }), depth, (q, z) => {
       expect(boundedDeficitProbability(q, z, 6)).toBeLessThanOrEqual(
@@ -57,7 +57,7 @@ test("who gives up wins less often, and the same in the limit of endless patienc
   );
 });
 
-test("half of the hash power always gets there, given patience", () => {
+test("half of the hash power always succeeds eventually", () => {
   expect(rosenfeldProbability(0.5, 10)).toBe(1);
   expect(whitepaperProbability(0.5, 10)).toBe(1);
 });
@@ -68,7 +68,7 @@ test("delay makes the attacker's share count for more", () => {
   expect(effectiveShare(0, 500, 100)).toBe(0);
 });
 
-test("forks by chance are rarer the deeper, and no bound where blocks come as fast as they travel", () => {
+test("deeper forks are rarer, unless blocks are found faster than they travel", () => {
   expect(forkProbability(500, 100, 3)).toBeCloseTo(0.008);
   expect(forkProbability(250, 400, 10)).toBe(1);
 });

@@ -1,24 +1,27 @@
 /**
- * How likely a double spend succeeds: an attacker with a share q of all hash power has one block ready in secret, pays, and mines on
- * in secret until the payment has z confirmations and the secret branch is longer. Nothing here is measured.
+ * Formulas for the probability of a double spend. An attacker with a fraction q of the hash power mines one secret
+ * block, pays, and keeps mining until the payment has z confirmations and the secret branch is longer.
  *
- * Nakamoto (2008 §11) took the attacker's progress while z honest blocks are found for Poisson distributed, which it would be if
- * those took exactly their mean time. Rosenfeld (2014) lets them take their own time: then it is negative binomial.
+ * Nakamoto (2008 §11) models the attacker's progress during z honest blocks as Poisson distributed, which assumes that
+ * those blocks take exactly their mean time. Rosenfeld (2014) drops that assumption and gets a negative binomial
+ * distribution.
  */
 
-/** From how many blocks behind, with these shares, one ever catches up: the gambler's ruin (Feller 1957). */
+/** Returns the probability of ever catching up from `behind` blocks back: the gambler's ruin (Feller 1957). */
 function catchesUp(q: number, behind: number): number {
   return q >= 0.5 ? 1 : power(q / (1 - q), behind);
 }
 
-/** By multiplication alone, so that every engine agrees to the last bit: promises depend on it. */
+/**
+ * Uses only multiplication, so that every JavaScript engine gets the same bits. The guarantees depend on the result.
+ */
 function power(base: number, exponent: number): number {
   let result = 1;
   for (let i = 0; i < exponent; i++) result *= base;
   return result;
 }
 
-/** Nakamoto's P (2008 §11). @param q the attacker's share, 0 to 1. @param z confirmations. */
+/** Returns Nakamoto's P (2008 §11) for a fraction `q` of the hash power and `z` confirmations. */
 export function whitepaperProbability(q: number, z: number): number {
   if (q <= 0) return z === 0 ? 1 : 0;
   if (q >= 0.5) return 1;
@@ -32,11 +35,11 @@ export function whitepaperProbability(q: number, z: number): number {
   return Math.max(0, sum);
 }
 
-/** Rosenfeld's r (2014 §4): the exact value when blocks travel at once and the attacker never gives up. */
+/** Returns Rosenfeld's r (2014 §4), which is exact if there is no network delay and the attacker never gives up. */
 export function rosenfeldProbability(q: number, z: number): number {
   if (z === 0 || q >= 0.5) return 1;
   const p = 1 - q;
-  // Terms of the negative binomial: so many secret blocks before the z-th honest one.
+  // Each term is the probability of finding m secret blocks before the z-th honest block.
   let found = power(p, z);
   let all = 0;
   let sum = 0;
@@ -48,12 +51,12 @@ export function rosenfeldProbability(q: number, z: number): number {
   return sum + (1 - all);
 }
 
-/** The same for an attacker who gives up when the secret branch is `patience` blocks behind the public one. */
+/** Returns the probability of success for an attacker that gives up when it's `maxDeficit` blocks behind. */
 export function boundedDeficitProbability(q: number, z: number, maxDeficit: number): number {
   if (z === 0) return 1;
   if (q <= 0) return 0;
   const p = 1 - q;
-  // More of a lead than this is not lost again in z blocks.
+  // A lead this large can't be lost within z blocks.
   const most = z + 2;
   let distribution = new Map<number, number>([[1, 1]]);
   for (let honest = 0; honest < z; honest++) {
@@ -77,16 +80,17 @@ export function boundedDeficitProbability(q: number, z: number, maxDeficit: numb
   return success;
 }
 
-/** Whether a walk gets `up` before it gets `down`; `ratio`: how much likelier a step down is. */
+/** Returns the probability that a random walk rises by `up` before it falls by `down`. `ratio` is P(down) / P(up). */
 function ahead(ratio: number, up: number, down: number): number {
   if (ratio === 1) return down / (up + down);
   return (power(ratio, down) - 1) / (power(ratio, up + down) - 1);
 }
 
 /**
- * The attacker's share as it counts when blocks take time to travel: of the honest blocks found within a delay of each other only
- * one is sure to lengthen the chain, so that it grows at λ/(1 + λΔ) at least (Sompolinsky & Zohar 2015); the attacker loses none.
- * @param interval mean time between two blocks of all miners. @param delay until all honest miners know a block; the same unit.
+ * Returns the attacker's effective share when blocks take time to travel. Forks waste honest work, so the honest chain
+ * is only guaranteed to grow at λ/(1 + λΔ) (Sompolinsky & Zohar 2015), while the attacker wastes nothing.
+ * @param interval - The mean time between blocks.
+ * @param delay - The time for a block to reach all honest miners, in the same unit.
  */
 export function effectiveShare(q: number, interval: number, delay: number): number {
   const honest = (1 - q) / interval;
@@ -96,8 +100,8 @@ export function effectiveShare(q: number, interval: number, delay: number): numb
 }
 
 /**
- * From above, how likely two honest branches from one block both reach a depth: at each height both must be extended within a delay.
- * @param interval mean time between two blocks of all miners. @param delay until all honest miners know a block; the same unit.
+ * Returns an upper bound on the probability that an accidental fork reaches `depth`. At each height, both branches
+ * must be extended within `delay` of each other. The units are as in {@link effectiveShare}.
  */
 export function forkProbability(interval: number, delay: number, depth: number): number {
   return power(Math.min(1, delay / interval), depth);

@@ -1,6 +1,6 @@
 /**
- * The protocol's own race between the chain and the attacker, many seeds pooled, against the exact odds. Blocks travel in a microsecond
- * and the attacker hardly ever gives up, as in Rosenfeld's model. The tolerance is the statistics' own: four standard errors.
+ * Compares simulated attacks over many seeds with the exact probabilities. As in Rosenfeld's model, blocks travel
+ * almost instantly and the attacker rarely gives up. The tolerance is four standard errors.
  */
 import { expect, test } from "vitest";
 import { SECOND, type MetricValue } from "#sdk";
@@ -13,7 +13,7 @@ import vectors from "./odds.fixture.json";
 const SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 40);
 const LENGTH = 200 * SECOND;
 
-/** Attacks, and how many of them won, in all seeds. */
+/** Counts all attacks and the successful ones, across all seeds. */
 function attacks(
   share: string,
   confirmations: string,
@@ -59,7 +59,7 @@ function published(z: number): number {
   return probabilities[z]!;
 }
 
-test.each([1, 2, 3])("q = 0.1, z = %d: as Rosenfeld has it", (z) => {
+test.each([1, 2, 3])("q = 0.1, z = %d matches Rosenfeld", (z) => {
   const measured = attacks("10%", String(z), 10);
   console.info(
     `q = 0.1, z = ${z}: ${measured.won} of ${measured.all} attacks won, ${(measured.won / measured.all).toFixed(4)}; Rosenfeld ${published(z)}, whitepaper ${whitepaperProbability(0.1, z).toFixed(4)}`,
@@ -67,7 +67,7 @@ test.each([1, 2, 3])("q = 0.1, z = %d: as Rosenfeld has it", (z) => {
   expectProbability(measured, published(z));
 });
 
-test("q = 0.3, z = 2, and giving up three blocks behind: as the walk with two ends has it", () => {
+test("q = 0.3, z = 2, giving up three blocks behind, matches the bounded random walk", () => {
   const measured = attacks("30%", "2", 3);
   console.info(
     `q = 0.3, z = 2, giving up: ${measured.won} of ${measured.all}, ${(measured.won / measured.all).toFixed(4)}; exact ${boundedDeficitProbability(0.3, 2, 3).toFixed(4)}`,

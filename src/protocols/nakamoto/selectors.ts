@@ -1,4 +1,4 @@
-/** What onlookers (judges, meters, set-ups) may see of peers. Nobody among them sees all chains at once. */
+/** Gives invariants, metrics, and presets a global view of the peers, which no peer has itself. */
 import { nodeSelectors, type NodeId, type NodeState, type World } from "#sdk";
 import type { Chain } from "./chain.ts";
 import type { PeerContext } from "./peer.ts";
@@ -10,17 +10,17 @@ export const ATTACKER = "attacker";
 
 export const shops = nodeSelectors<ShopContext>(SHOP);
 
-/** What a peer follows, from a state of it; null when it has none. */
+/** Returns the chain in a peer's state, or null if the peer is down. */
 export function chainIn(state: unknown): Chain | null {
   return (state as { readonly context: PeerContext } | undefined)?.context.chain ?? null;
 }
 
-/** Whether what the node does is Nakamoto's protocol: all but the attacker. */
+/** Returns whether a node follows the protocol. Only the attacker doesn't. */
 export function isHonest({ spec }: NodeState): boolean {
   return spec.kind !== ATTACKER;
 }
 
-/** Honest peers that are not down, each with the chain that it follows. */
+/** Returns each honest peer that hasn't crashed, with its chain. */
 export function honestChains({ nodes }: World): readonly { id: NodeId; chain: Chain }[] {
   return nodes.flatMap((node) => {
     const chain = isHonest(node) ? chainIn(node.state) : null;

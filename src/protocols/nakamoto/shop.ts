@@ -1,44 +1,44 @@
 /**
- * A shop: a peer that mines nothing. It follows the chain, and hands over what was paid for once the payment's block is buried deep
- * enough: z confirmations are that block and z - 1 on top of it (Nakamoto 2008 §11). What it has handed over does not come back.
+ * A shop, which follows the chain but doesn't mine. It delivers the goods once a payment has z confirmations, meaning
+ * the payment's block and z - 1 blocks on top of it (Nakamoto 2008 §11). A delivery can't be undone.
  */
-import { listProtocol, type NodeId } from "#sdk";
+import { protocol, type NodeId } from "#sdk";
 import { downFrom, heightOf } from "./chain.ts";
-import { awaitedIn } from "./lesson.ts";
+import { awaitedIn } from "./settings.ts";
 import type { NakamotoMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as peer from "./peer.ts";
 import type { PeerConfig, PeerContext, PeerDisk } from "./peer.ts";
 
 export interface ShopConfig extends PeerConfig {
-  /** Who buys here. */
+  /** The node that receives the goods. */
   readonly customer: NodeId;
 }
 
-/** How far a sale is. */
+/** The status of one sale. */
 export interface Sale {
   readonly coin: number;
   readonly state: "unpaid" | "delivered" | "reversed";
-  /** With how many confirmations the goods went out. */
+  /** The number of confirmations at the time of delivery. */
   readonly confirmations: number;
 }
 
 interface ShopDisk extends PeerDisk {
-  /** The last sales, the oldest first. */
+  /** The most recent sales, oldest first. */
   readonly sales: readonly Sale[];
 }
 
 export interface ShopContext extends PeerContext, ShopDisk {
   readonly config: ShopConfig;
-  /** Those that the last step has changed. */
-  readonly changed: readonly Sale[];
 }
 
-/** So many sales are remembered. */
-const SALES = 8;
+/** The number of sales that the shop remembers. */
+const MAX_SALES = 8;
 
-/** Looks at every sale again: what is confirmed deeply enough is delivered, what was delivered and is spent otherwise is lost. */
-function reviewed(context: ShopContext): Pick<ShopContext, "sales" | "changed"> {
+/**
+ * Marks each sale as delivered once it has enough confirmations, or as reversed if its coin then goes to someone else.
+ */
+function reviewSales(context: ShopContext): { sales: readonly Sale[]; changed: readonly Sale[] } {
   const { chain, pool, id, settings } = context;
   const sales = new Map(context.sales.map((sale) => [sale.coin, sale]));
   const last = context.sales.at(-1)?.coin ?? 0;
@@ -47,7 +47,7 @@ function reviewed(context: ShopContext): Pick<ShopContext, "sales" | "changed"> 
       sales.set(coin, { coin, state: "unpaid", confirmations: 0 });
   };
   for (const { coin, to } of pool) if (to === id) ordered(coin);
-  // By coin: to whom it went on the branch that is followed, and how deep that is buried.
+  // Each coin's recipient and number of confirmations on the current branch.
   const spent = new Map<number, { readonly to: NodeId; readonly confirmations: number }>();
   const top = heightOf(chain);
   for (const { transactions, height } of downFrom(chain))
@@ -60,11 +60,11 @@ function reviewed(context: ShopContext): Pick<ShopContext, "sales" | "changed"> 
     const { to = id, confirmations = 0 } = spent.get(sale.coin) ?? {};
     if (sale.state === "unpaid" && to === id && confirmations >= awaitedIn(settings))
       changed.push({ coin: sale.coin, state: "delivered", confirmations });
-    // A payment that the chain contradicts is none.
+    // The current branch gives the coin to someone else.
     else if (sale.state === "delivered" && to !== id) changed.push({ ...sale, state: "reversed" });
   }
   for (const sale of changed) sales.set(sale.coin, sale);
-  const kept = [...sales.values()].toSorted((a, b) => a.coin - b.coin).slice(-SALES);
+  const kept = [...sales.values()].toSorted((a, b) => a.coin - b.coin).slice(-MAX_SALES);
   return { sales: kept, changed };
 }
 
@@ -72,55 +72,47 @@ function isWaiting({ sales }: ShopContext): boolean {
   return sales.some(({ state }) => state === "unpaid");
 }
 
-const { machine, assign, persist, sendEach, log, applySettings } = listProtocol<
-  ShopContext,
+const { machine, action, applySettings } = protocol<
+  NakamotoMessage,
   typeof logEvents,
-  NakamotoMessage
+  ShopContext
 >()({
+  initialContext: (boot) => ({ ...peer.initialContext<ShopConfig>(boot), sales: [] }),
+  durable: ["chain", "sales"],
   guards: {
     ...peer.peerGuards,
-    "waits for confirmations": isWaiting,
-    "has delivered all": (shop) => !isWaiting(shop),
+    "has unconfirmed sales": isWaiting,
+    "has delivered everything": (shop) => !isWaiting(shop),
   },
   delays: { joining: ({ config }) => config.joining },
 });
 
-const changedTo =
-  (state: Sale["state"]) =>
-  ({ changed }: ShopContext) =>
-    changed.find((sale) => sale.state === state) ?? null;
+const review = action((node) => {
+  const { chain, config } = node.context;
+  const { sales, changed } = reviewSales(node.context);
+  node.assign({ sales }, { persist: changed.length > 0 });
+  for (const { coin, state } of changed)
+    if (state === "delivered")
+      node.send(config.customer, { type: "Goods", coin, height: heightOf(chain) });
+  for (const outcome of ["delivered", "reversed"] as const) {
+    const sale = changed.find(({ state }) => state === outcome);
+    if (sale) node.log(outcome, sale);
+  }
+});
 
-const review = [
-  assign(reviewed),
-  persist(({ sales, changed }) => (changed.length === 0 ? null : { sales })),
-  sendEach(({ chain, changed, config }) =>
-    changed
-      .filter(({ state }) => state === "delivered")
-      .map(({ coin }) => ({
-        to: config.customer,
-        message: { type: "Goods", coin, height: heightOf(chain) },
-      })),
-  ),
-  log("delivered", changedTo("delivered")),
-  log("reversed", changedTo("reversed")),
-] as const;
-
-/** The shop. `config` of its node is {@link ShopConfig}. */
+/** The shop. Its node's `config` is a {@link ShopConfig}. */
 export const shopNode = machine({
   id: "shop",
-  context: ({ input }) => ({
-    ...peer.initialContext<ShopConfig>(input),
-    sales: (input.disk as Partial<ShopDisk>).sales ?? [],
-    changed: [],
-  }),
   initial: "joining",
   on: {
-    settings: { actions: [...applySettings(), ...review] },
-    ...peer.peerEvents({ blocks: review, payment: review }),
+    settings: { actions: [...applySettings(), review] },
+    Blocks: { guard: "has new blocks", actions: [action(peer.receiveBlocks), review] },
+    GetBlocks: { actions: action(peer.sendMissingBlocks) },
+    Payment: { guard: "first seen", actions: [action(peer.receivePayment), review] },
   },
   states: {
-    joining: { entry: peer.requestBlocksFromNeighbors, after: { joining: { target: "selling" } } },
-    selling: { always: { guard: "waits for confirmations", target: "waiting" } },
-    waiting: { always: { guard: "has delivered all", target: "selling" } },
+    joining: { entry: action(peer.catchUp), after: { joining: { target: "selling" } } },
+    selling: { always: { guard: "has unconfirmed sales", target: "waiting" } },
+    waiting: { always: { guard: "has delivered everything", target: "selling" } },
   },
 });

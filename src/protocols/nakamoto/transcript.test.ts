@@ -1,6 +1,6 @@
 /**
- * Golden transcripts of miners, a shop and an attacker, reviewed as text: a fork that heals by itself, a partition that heals, attacks that
- * win and that are given up, and each rule off. `npx vitest run src/protocols/nakamoto --update` writes them anew.
+ * Golden transcripts of forks, partitions, successful and failed attacks, and each rule turned off. Update them with
+ * `npx vitest run src/protocols/nakamoto --update`.
  */
 import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
@@ -12,10 +12,10 @@ const SLOW = networkOf(3, 200 * MILLISECOND, 3);
 const SPLIT = ["at 1s partition mallory m1 | m2 m3 shop", "at 5s heal"];
 
 test.each<[string, typeof FAST, readonly string[], number]>([
-  ["two find a block at once, and the next one decides", SLOW, ["seed 3"], 9],
+  ["two miners fork the chain, and the next block decides", SLOW, ["seed 3"], 9],
   ["a partition heals, and one side's blocks are stale", SLOW, ["seed 2", ...SPLIT], 8],
   [
-    "longest-chain off, nobody comes back after a partition",
+    "without the longest-chain rule, a fork outlasts a partition",
     SLOW,
     ["seed 2", "rule longest-chain off", ...SPLIT],
     8,
@@ -34,7 +34,7 @@ test.each<[string, typeof FAST, readonly string[], number]>([
     14,
   ],
   [
-    "confirmations off, the goods are gone before the payment stands in a block",
+    "without confirmations, the shop delivers before the payment is in a block",
     FAST,
     ["seed 4", "set share 30%", "rule confirmations off"],
     9,

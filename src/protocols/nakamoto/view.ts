@@ -1,18 +1,21 @@
-/** How peers and what goes between them show: the newest blocks of the chain that a peer follows, coloured by who found them. */
+/** Draws each peer with the last block of its chain, in the color of the miner that found it. */
 import {
   inMemory,
   createLegend,
   createMessageRenderer,
   onDisk,
   plural,
+  valueColor,
   createRenderer,
   type Cell,
   type MessageStyles,
   type MessageView,
   type NodeId,
   type NodeRenderer,
+  type NodeView,
   type Row,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { leadOf, type AttackerContext } from "./attacker.ts";
 import {
@@ -24,14 +27,12 @@ import {
   spendingOf,
   type Chain,
 } from "./chain.ts";
-import { help, logEvents, rowHelp } from "./text.ts";
-import { awaitedIn, shareIn } from "./lesson.ts";
+import { describeLead, help, logEvents, rowHelp } from "./text.ts";
+import { awaitedIn, shareIn } from "./settings.ts";
 import type { Block, NakamotoMessage, Transaction } from "./messages.ts";
 import { honestShare, type PeerContext, type PeerDisk } from "./peer.ts";
 import type { Sale, ShopContext } from "./shop.ts";
 import { ATTACKER, MINER, SHOP } from "./selectors.ts";
-
-// ── Messages ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 const fieldsOf = (fields: Readonly<Record<string, string>>): MessageView["fields"] =>
   Object.entries(fields).map(([name, value]) => ({ name, value }));
@@ -51,7 +52,7 @@ const messages: MessageStyles<NakamotoMessage> = {
     varies({ blocks }) {
       const { height, id, miner, transactions } = blocks.at(-1)!;
       return {
-        ...(blocks.some(takesBack) ? { tone: "traitor" } : {}),
+        value: inkOf(miner),
         fields: fieldsOf({
           height: String(height),
           id,
@@ -66,7 +67,7 @@ const messages: MessageStyles<NakamotoMessage> = {
     glyph: "ring",
     tone: "plain",
     label: "GetBlocks",
-    legend: "GetBlocks: what have I missed?",
+    legend: "GetBlocks: asks for missed blocks",
     varies: ({ want, have }) => ({
       fields: fieldsOf({ want: want ?? "your tip", have: have.slice(0, 3).join(", ") || "–" }),
     }),
@@ -89,41 +90,45 @@ const messages: MessageStyles<NakamotoMessage> = {
 
 const message = createMessageRenderer(messages);
 
-// ── Chains ────────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** So many of the newest blocks are shown. */
+/** The number of recent blocks in a peer's cells. */
 const SHOWN = 5;
-/** Stale blocks are shown while they are no deeper than this. */
+/** A side branch's blocks appear in the cells until they are this deep. */
 const FRESH = 3;
 
-/** A miner's colour: its number's. The attacker, who has none, takes the first. */
-export function colorOf(miner: NodeId): number {
-  return Number(/\d+$/.exec(miner)?.[0] ?? 0);
+/** The `valueColor` input that is reserved for the attacker. Honest miners cycle through the lower ones. */
+const ATTACKER_INK = 6;
+/** The `valueColor` input for the shop's coins, which is green. */
+const COIN_INK = "5";
+
+/** Returns the value whose color marks a miner's blocks. The attacker is the only miner without a number in its ID. */
+export function inkOf(miner: NodeId): string {
+  const number = /\d+$/.exec(miner)?.[0];
+  return String(number === undefined ? ATTACKER_INK : (Number(number) - 1) % ATTACKER_INK);
 }
 
-/** Whether its miner takes a coin back. */
-function takesBack({ miner, transactions }: Block): boolean {
+/** Returns whether a block pays a coin to its own miner, as the attacker's first secret block does. */
+export function takesBack({ miner, transactions }: Block): boolean {
   return transactions.some(({ to }) => to === miner);
 }
 
-/** The sign of a block with a payment, or with one that comes back to its miner. */
-export function markOf(block: Block): "" | "¢" | "↺" {
+/** Returns the symbol for a block that pays the shop (¢) or its own miner (↺). */
+function markOf(block: Block): "" | "¢" | "↺" {
   return block.transactions.length === 0 ? "" : takesBack(block) ? "↺" : "¢";
 }
 
 function cellOf(block: Block, stale: boolean): Omit<Cell, "settled"> {
   const { height, miner, id, transactions } = block;
   const paid = transactions.map(({ coin, to }) => `coin ${coin} to ${to}`).join(", ");
-  const description = stale ? "stale, on a branch that is not followed" : paid;
+  const description = stale ? "on a side branch" : paid;
   return {
     text: `${height} ${markOf(block)}`.trim(),
     column: stale ? `${height}′` : String(height),
-    epoch: colorOf(miner),
+    epoch: valueColor(inkOf(miner)),
     title: `Block ${height}, ${id}, found by ${miner}${description && `: ${description}`}`,
   };
 }
 
-/** The newest blocks of the chain, then those that compete with them and are not followed. */
+/** Lists the chain's newest blocks, followed by recent blocks on side branches. */
 function chainCells(chain: Chain): Cell[] {
   const top = heightOf(chain);
   const branch = newest(chain, SHOWN);
@@ -138,17 +143,18 @@ function chainCells(chain: Chain): Cell[] {
   ];
 }
 
-/** What a peer shows of its chain, up or down. */
+/** Returns the parts that show a peer's chain, whether the peer is up or down. */
 function viewChain({ chain = EMPTY }: Partial<PeerDisk>) {
   const block = chain.blocks[chain.tip];
+  const tip: StoredRow = block
+    ? {
+        value: inkOf(block.miner),
+        text: `block ${block.height}`,
+        title: `The chain ends at block ${block.height}, found by ${block.miner}`,
+      }
+    : { value: GENESIS, text: "block 0", title: "The chain has only the genesis block" };
   return {
-    badge: {
-      text: String(heightOf(chain)),
-      ...(block ? { epoch: colorOf(block.miner) } : {}),
-      title: block
-        ? `Height ${block.height}; the last block was found by ${block.miner}`
-        : "No block yet",
-    },
+    rows: [tip],
     cells: chainCells(chain),
     fields: onDisk({
       height: heightOf(chain),
@@ -158,16 +164,11 @@ function viewChain({ chain = EMPTY }: Partial<PeerDisk>) {
   };
 }
 
-const poolRow = ({ pool }: PeerContext): Row => [
-  "payments heard of",
-  formatPayments(pool) || "none",
-];
+const poolRow = ({ pool }: PeerContext): Row => ["payments seen", formatPayments(pool) || "none"];
 
 function percent(share: number): string {
-  return `${Math.round(1_000 * share) / 10} %`;
+  return `${Math.round(1_000 * share) / 10}%`;
 }
-
-// ── Miners ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 const minerStyles = {
   mining: { role: "miner", tone: "follower", shape: "circle", legend: "miner" },
@@ -176,6 +177,7 @@ const minerStyles = {
 
 const minerRenderer = createRenderer<PeerContext, PeerDisk>({
   body: "server",
+  room: { rows: 1 },
   stateStyles: minerStyles,
   logEvents,
   help,
@@ -185,14 +187,12 @@ const minerRenderer = createRenderer<PeerContext, PeerDisk>({
     const share = percent(honestShare(miner));
     return {
       ...chain,
-      caption: stateName === "joining" ? "asks around" : `${share} of the power`,
+      caption: stateName === "joining" ? "catching up" : `${share} hash power`,
       fields: [...fields, ...inMemory(["hash power", share, rowHelp.hashPower], poolRow(miner))],
     };
   },
   down: viewChain,
 });
-
-// ── The shop ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 const shopStyles = {
   waiting: { role: "shop", tone: "client", shape: "rounded", legend: "shop" },
@@ -202,6 +202,7 @@ const shopStyles = {
 
 const shopRenderer = createRenderer<ShopContext, PeerDisk>({
   body: "server",
+  room: { rows: 2 },
   stateStyles: shopStyles,
   logEvents,
   help,
@@ -211,12 +212,13 @@ const shopRenderer = createRenderer<ShopContext, PeerDisk>({
     return {
       ...chain,
       tone: shopStyles.waiting.tone,
-      caption: shopCaption(shop),
+      rows: [...chain.rows, ...saleRows(shop)],
+      ...shopStatus(shop),
       fields: [
         ...fields,
         ...onDisk(
           ...shop.sales.map((sale): Row => [`coin ${sale.coin}`, statusOf(sale), rowHelp.sale]),
-          { "taken back": shop.sales.filter(({ state }) => state === "reversed").length },
+          { "reversed payments": shop.sales.filter(({ state }) => state === "reversed").length },
         ),
         ...inMemory(poolRow(shop)),
       ],
@@ -228,30 +230,41 @@ const shopRenderer = createRenderer<ShopContext, PeerDisk>({
 function statusOf({ state, confirmations }: Sale): string {
   switch (state) {
     case "unpaid":
-      return "waits for confirmations";
+      return "waiting for confirmations";
     case "delivered":
-      return `delivered at ${plural(confirmations, "{n} confirmation", "{n} confirmations")}`;
+      return `delivered after ${plural(confirmations, "{n} confirmation", "{n} confirmations")}`;
     case "reversed":
-      return "delivered, and taken back";
+      return "delivered, then reversed";
   }
 }
 
-function shopCaption({ chain, sales, settings, id }: ShopContext): string {
+/** Shows the shop's latest coin. A lost coin stays in view until the next sale is delivered. */
+function saleRows({ sales }: ShopContext): StoredRow[] {
+  const settled = sales.findLast(({ state }) => state !== "unpaid");
+  if (settled?.state === "reversed")
+    return [{ value: String(ATTACKER_INK), text: `coin ${settled.coin} lost`, conflict: true }];
+  const sale = sales.at(-1);
+  return sale
+    ? [{ value: COIN_INK, text: `coin ${sale.coin}`, pending: sale.state === "unpaid" }]
+    : [];
+}
+
+type Status = Pick<NodeView, "caption" | "severity">;
+
+function shopStatus({ chain, sales, settings, id }: ShopContext): Status {
   const waiting = sales.findLast(({ state }) => state === "unpaid");
   if (waiting) {
     const block = spendingOf(chain, waiting.coin);
     const paid = block?.transactions.some(({ coin, to }) => coin === waiting.coin && to === id);
-    const deep = block && paid ? confirmationsOf(chain, block) : 0;
-    return `coin ${waiting.coin}: ${deep} of ${awaitedIn(settings)}`;
+    const depth = block && paid ? confirmationsOf(chain, block) : 0;
+    return { caption: `confirmed ${depth} of ${awaitedIn(settings)}` };
   }
   const last = sales.at(-1);
-  if (!last) return "waits for customers";
+  if (!last) return { caption: "no orders yet" };
   return last.state === "reversed"
-    ? `coin ${last.coin}: taken back`
-    : `coin ${last.coin}: delivered`;
+    ? { caption: "payment reversed", severity: "bad" }
+    : { caption: "goods delivered" };
 }
-
-// ── The attacker ──────────────────────────────────────────────────────────────────────────────────────────────
 
 const attackerStyles = {
   attacking: {
@@ -265,19 +278,23 @@ const attackerStyles = {
 } satisfies Record<string, StateStyle>;
 
 const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
-  body: "server",
+  body: "user",
+  room: { rows: 1, status: 1 },
   stateStyles: attackerStyles,
   logEvents,
   help,
   message,
   view(attacker) {
     const { settings, secret, coin, delivered } = attacker;
-    const { fields, cells, badge } = viewChain(attacker);
+    const { fields, cells, rows } = viewChain(attacker);
     const share = shareIn(settings);
+    const last = secret.at(-1);
     return {
       tone: share > 0 ? "traitor" : "plain",
-      badge,
-      caption: attackCaption(attacker),
+      rows: last
+        ? [{ value: inkOf(last.miner), text: `secret block ${last.height}`, pending: true }]
+        : rows,
+      ...attackStatus(attacker),
       cells: [
         ...cells.slice(secret.length > 0 ? -2 : -SHOWN),
         ...secret.slice(-3).map((block) => ({ ...cellOf(block, false), settled: false })),
@@ -297,22 +314,25 @@ const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
   down: viewChain,
 });
 
-function attackCaption(context: AttackerContext): string {
-  const { settings, secret, coin } = context;
-  if (shareIn(settings) === 0) return "has no hash power";
-  if (secret.length === 0) return `prepares coin ${coin}`;
-  const lead = leadOf(context);
-  if (lead > 0) return `secretly ${lead} ahead`;
-  return lead === 0 ? "secretly level" : `${-lead} behind`;
+function attackStatus(attacker: AttackerContext): Status {
+  const { settings, secret, coin, chain } = attacker;
+  const share = shareIn(settings);
+  if (share === 0) return { caption: "not mining" };
+  if (secret.length > 0)
+    return { caption: `branch: ${describeLead(leadOf(attacker))}`, severity: "warning" };
+  const previous = spendingOf(chain, coin - 1);
+  return previous && takesBack(previous)
+    ? { caption: `took back coin ${coin - 1}`, severity: "bad" }
+    : { caption: `${percent(share)} hash power` };
 }
 
-/** Nobody can know when a block is found. */
-const chance = { mining: "find a block" };
+/** The page hides these timers, because no one can predict when a block will be found. */
+const randomTimers = { mining: "find a block" };
 
 export const nakamotoRenderers: Readonly<Record<string, NodeRenderer>> = {
-  [MINER]: { ...minerRenderer, randomTimers: chance },
+  [MINER]: { ...minerRenderer, randomTimers },
   [SHOP]: shopRenderer,
-  [ATTACKER]: { ...attackerRenderer, randomTimers: chance },
+  [ATTACKER]: { ...attackerRenderer, randomTimers },
 };
 
 export const nakamotoLegend = createLegend([minerStyles, attackerStyles, shopStyles], messages);

@@ -203,8 +203,6 @@ export interface Tree {
   readonly title: string;
   /** The blocks to draw. When several blocks share a parent, the first one is drawn in the same row as the parent. */
   readonly blocks: readonly TreeBlock[];
-  /** Legend text that explains the symbols (`mark`) on the blocks. */
-  readonly key?: string;
   readonly below?: string;
 }
 
@@ -215,8 +213,10 @@ export interface TreeBlock extends Color {
   readonly height: number;
   /** The node that created the block. */
   readonly by: string;
-  /** A symbol drawn on the block to show that it contains something of interest. */
+  /** A short label for something of interest in the block, such as a payment. It holds about nine characters. */
   readonly mark?: string;
+  /** Outlines the block in red, because it's involved in a violation. */
+  readonly conflict?: boolean;
   /**
    * `open` marks a block that is deliberately withheld from other nodes. `gone` marks a block on a fork that no node
    * follows.

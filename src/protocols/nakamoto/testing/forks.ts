@@ -2,7 +2,7 @@ import type { World } from "#sdk";
 import { branches } from "../chain.ts";
 import { honestChains } from "../selectors.ts";
 
-/** How many blocks deep the deepest fork between two honest peers is. */
+/** Returns the depth of the deepest fork between two honest peers. */
 export function deepestFork(world: World): number {
   const chains = honestChains(world).map(({ chain }) => chain);
   const depths = chains.flatMap((one) =>

@@ -1,4 +1,4 @@
-/** A small network of miners, a shop and an attacker, for tests. */
+/** A small network of miners, a shop, and an attacker, for tests. */
 import {
   lesson,
   MILLISECOND,
@@ -10,7 +10,7 @@ import {
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { attackerNode, type AttackerConfig } from "../attacker.ts";
 import { commonPrefix, paymentsStay } from "../invariants.ts";
-import { CONFIRMATIONS, LONGEST_CHAIN } from "../lesson.ts";
+import { CONFIRMATIONS, LONGEST_CHAIN } from "../settings.ts";
 import { attackMetric, chainMetric } from "../metrics.ts";
 import { minerNode } from "../miner.ts";
 import type { PeerConfig } from "../peer.ts";
@@ -19,8 +19,9 @@ import { nakamotoRenderers } from "../view.ts";
 import { ATTACKER, MINER, SHOP } from "../selectors.ts";
 
 /**
- * So many miners in a line with equal power, the attacker at the first, the shop at the last.
- * @param latency from a peer to its neighbour, in µs. @param patience how many blocks behind the attacker gives up.
+ * Creates a line of equally powerful miners, with the attacker at one end and the shop at the other.
+ * @param latency - The delay between neighbors, in µs.
+ * @param maxDeficit - The attacker gives up when it's this many blocks behind.
  */
 export function networkOf(miners: number, latency: Micros, maxDeficit: number): LessonScenario {
   const line = ["mallory", ...Array.from({ length: miners }, (_, i) => `m${i + 1}`), "shop"];
@@ -46,7 +47,7 @@ export function networkOf(miners: number, latency: Micros, maxDeficit: number): 
     nodes,
     links: (a, b) => {
       const hops = Math.abs(indexById.get(a.id)! - indexById.get(b.id)!);
-      // The customer stands in the shop.
+      // The customer also has a direct link to the shop.
       const counter = [a, b].every(({ kind }) => kind !== MINER);
       return hops === 1 || counter ? { latency: { type: "fixed", value: latency } } : null;
     },

@@ -1,19 +1,26 @@
-import { useLayoutEffect, useRef, useState } from "react";
+import { use, useLayoutEffect, useRef, useState } from "react";
 import type { Tree, TreeBlock } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
+import { NamesContext } from "../../../components/names-context.ts";
 import styles from "./Branches.module.css";
 import { colors } from "./colors.ts";
 import { layOut, longest, type Placed } from "./tree-layout.ts";
 
 /** The minimum column width, the maximum column width, and the height of a block, in ems. */
-const NARROW = 3.1;
-const WIDE = 5.4;
-const HIGH = 2.5;
+const NARROW = 4.7;
+const WIDE = 6.4;
+const HIGH = 2.45;
 /** The gap between two rows, and the height of a line of node names, in ems. */
-const GAP = 0.7;
-const LINE = 0.95;
+const GAP = 0.55;
+const LINE = 1.05;
 /** The font can shrink to this fraction of its size before the oldest blocks are omitted. */
 const MIN_FONT_SCALE = 0.82;
+/** The smallest font size, in px. */
+const MIN_FONT_SIZE = 13;
+/** The approximate width of a character, in ems. */
+const CHARACTER = 0.52;
+
+const STATE_LABELS = { open: "secret", gone: "stale" } as const;
 
 /**
  * Draws a blockchain and its forks, with a column for each block height and a row for each branch. The last block of a
@@ -22,6 +29,7 @@ const MIN_FONT_SCALE = 0.82;
 export function Branches({ figure }: { readonly figure: Tree }) {
   const container = useRef<HTMLDivElement>(null);
   const [{ width, fontSize }, setSize] = useState({ width: 360, fontSize: 15 });
+  const rename = use(NamesContext);
   const members = usePage((page) => page.staged?.places ?? null);
   useLayoutEffect(() => {
     const element = container.current;
@@ -38,28 +46,40 @@ export function Branches({ figure }: { readonly figure: Tree }) {
 
   const heights = figure.blocks.map(({ height }) => height);
   const all = Math.max(...heights) - Math.min(...heights) + 1;
-  const em = Math.min(fontSize, Math.max(MIN_FONT_SCALE * fontSize, width / (NARROW * all)));
+  const em = Math.min(
+    fontSize,
+    Math.max(MIN_FONT_SIZE, MIN_FONT_SCALE * fontSize, width / (NARROW * all)),
+  );
   const { placed, columns, rows, before } = layOut(
     figure.blocks,
-    Math.max(2, Math.floor(width / (NARROW * em))),
+    Math.max(2, Math.floor(width / (NARROW * em) + 0.01)),
   );
   const pitch = Math.min(width / columns, WIDE * em);
+  const followed = placed.filter(({ block }) => followersOf(block, figure, members).length > 0);
   const names = new Map(
-    placed.map(({ block }) => [
-      block.id,
-      wrapNames(followersOf(block, figure, members), pitch / em),
-    ]),
+    placed.map(({ block, row }) => {
+      // Names can spread across the row unless another block in it has names too.
+      const shared = followed.filter((entry) => entry.row === row).length > 1;
+      const room = shared ? pitch : columns * pitch;
+      return [
+        block.id,
+        wrapNames(
+          followersOf(block, figure, members).map((id) => rename(id)),
+          room / em,
+        ),
+      ];
+    }),
   );
-  const tops = [before > 0 ? 1.3 * em : 1];
+  const tops = [2];
   for (let row = 0; row < rows; row++) {
     const lines = placed.map((entry) =>
       entry.row === row ? names.get(entry.block.id)!.length : 0,
     );
     const most = Math.max(...lines);
-    tops.push(tops[row]! + (HIGH + GAP + (most > 0 ? 0.5 + most * LINE : 0)) * em);
+    tops.push(tops[row]! + (HIGH + GAP + (most > 0 ? 0.3 + most * LINE : 0)) * em);
   }
-  const box = { wide: pitch - 0.65 * em, high: HIGH * em };
-  const left = ({ column }: Placed): number => column * pitch + 0.6 * em;
+  const box = { wide: pitch - 0.6 * em, high: HIGH * em };
+  const left = ({ column }: Placed): number => column * pitch + 0.55 * em;
   const middle = ({ row }: Placed): number => tops[row]! + box.high / 2;
   const best = longest(figure.blocks);
   const placedById = new Map(placed.map((entry) => [entry.block.id, entry]));
@@ -68,16 +88,11 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   return (
     <div ref={container} className={styles.tree}>
       <svg
-        width={columns * pitch + 2}
+        width={columns * pitch}
         height={tops[rows]! - GAP * em + 2}
         style={{ fontSize: em }}
         aria-hidden="true"
       >
-        {before > 0 && (
-          <text className={styles.before} x={0} y={0.8 * em}>
-            ← {before} earlier
-          </text>
-        )}
         {placed.map((entry) => {
           const parent = placedById.get(entry.block.parent ?? "");
           if (entry.block.parent === null) return null;
@@ -93,12 +108,19 @@ export function Branches({ figure }: { readonly figure: Tree }) {
           );
         })}
         {placed.map((entry) => {
-          const { id, height, by, mark } = entry.block;
+          const { id, height, by, mark, state, conflict } = entry.block;
+          const note = mark ?? (state && STATE_LABELS[state]);
+          const name = rename(by);
+          const fits = `${height} ${name}`.length * CHARACTER * em <= box.wide;
           const center = left(entry) + box.wide / 2;
           const lines = names.get(id)!;
           const under = tops[entry.row]! + box.high;
           return (
-            <g key={id} data-look={styleOf(entry.block)} style={colors(entry.block)}>
+            <g
+              key={id}
+              data-look={conflict ? "conflict" : styleOf(entry.block)}
+              style={colors(entry.block)}
+            >
               <rect
                 className={styles.block}
                 x={left(entry)}
@@ -107,22 +129,14 @@ export function Branches({ figure }: { readonly figure: Tree }) {
                 height={box.high}
                 rx={0.35 * em}
               />
-              <text
-                className={styles.height}
-                x={center}
-                y={tops[entry.row]! + (by ? 1.12 : 1.6) * em}
-              >
-                {height}
-                {mark !== undefined && ` ${mark}`}
+              <text x={center} y={tops[entry.row]! + (note ? 1.05 : 1.58) * em}>
+                <tspan className={styles.height}>{height}</tspan> {fits ? name : name.slice(0, 1)}
               </text>
-              <text
-                className={styles.by}
-                x={center}
-                y={tops[entry.row]! + 2.05 * em}
-                fontSize={Math.min(0.8 * em, (1.75 * box.wide) / by.length)}
-              >
-                {by}
-              </text>
+              {note && (
+                <text className={styles.note} x={center} y={tops[entry.row]! + 2.1 * em}>
+                  {note}
+                </text>
+              )}
               {lines.length > 0 && (
                 <path
                   className={styles.pointer}
@@ -133,8 +147,8 @@ export function Branches({ figure }: { readonly figure: Tree }) {
                 <text
                   key={line}
                   className={styles.follower}
-                  x={center}
-                  y={under + (1.2 + i * LINE) * em}
+                  x={keepInside(center, line.length * CHARACTER * em, columns * pitch)}
+                  y={under + (1.25 + i * LINE) * em}
                 >
                   {line}
                 </text>
@@ -144,11 +158,11 @@ export function Branches({ figure }: { readonly figure: Tree }) {
         })}
       </svg>
       <ul className="hidden">
+        {before > 0 && <li>Earlier blocks that aren’t shown: {before}</li>}
         {placed.map(({ block }) => (
           <li key={block.id}>{describeBlock(block, figure)}</li>
         ))}
       </ul>
-      {figure.key !== undefined && <small>{figure.key}</small>}
     </div>
   );
 }
@@ -169,12 +183,17 @@ function followersOf(
   return here.length > 1 && here.length === everybody.length ? ["all"] : here;
 }
 
+/** Moves the center of a label that is `width` wide so that the label stays between 0 and `limit`. */
+function keepInside(center: number, width: number, limit: number): number {
+  return Math.max(width / 2, Math.min(center, limit - width / 2));
+}
+
 /** Wraps names into lines that are at most `width` ems wide. */
 function wrapNames(names: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   for (const name of names) {
-    const longer = `${lines.at(-1) ?? ""} ${name}`;
-    if (lines.length > 0 && longer.length * 0.46 <= width) lines[lines.length - 1] = longer;
+    const longer = `${lines.at(-1) ?? ""}, ${name}`;
+    if (lines.length > 0 && longer.length * CHARACTER <= width) lines[lines.length - 1] = longer;
     else lines.push(name);
   }
   return lines;

@@ -1,44 +1,44 @@
-/** What the settings of a lesson mean, and what may be promised under them. */
+/** Reads the protocol's settings, and decides whether the invariants are guaranteed under them. */
 import { MILLISECOND, parseDuration, ruleOn, numberOf, type Micros, type Settings } from "#sdk";
 import { effectiveShare, forkProbability, rosenfeldProbability } from "./probabilities.ts";
 
-/** Off: a peer stays on the branch that it saw first, whatever others have. */
+/** With this rule off, a peer stays on the branch that it saw first. */
 export const LONGEST_CHAIN = "longest-chain";
-/** Off: the shop hands over its goods for a payment that stands in no block yet. */
+/** With this rule off, the shop delivers before the payment is in a block. */
 export const CONFIRMATIONS = "confirmations";
 
-/** A promise of chance is given where it fails less often than once in so many attacks. */
+/** A probabilistic invariant counts as guaranteed if it fails at most once in this many attacks. */
 export const ONCE_IN = 10_000;
 
-/** Nothing is promised of what is buried less deep. */
-const LEAST_DEPTH = 8;
+/** Nothing is guaranteed with fewer confirmations than this. */
+const MIN_DEPTH = 8;
 
 /** Returns how many hops a block needs at most to go around the ring of honest miners. */
 function hopsIn({ parameters }: Settings): number {
   return Math.floor(numberOf(parameters["miners"] ?? "5") / 2);
 }
 
-/** The attacker's share of all hash power, 0 to 1. */
+/** Returns the attacker's fraction of all hash power, from 0 to 1. */
 export function shareIn({ parameters }: Settings): number {
   return numberOf(parameters["share"] ?? "0%");
 }
 
-/** The mean time between two blocks of anybody. */
+/** Returns the mean time between blocks across all miners, in µs. */
 export function intervalIn({ parameters }: Settings): Micros {
   return parseDuration(parameters["interval"] ?? "")!;
 }
 
-/** How long a block takes from a peer to its neighbour, on the mean. */
+/** Returns the mean delay between neighbors, in µs. */
 export function delayIn({ parameters }: Settings): Micros {
   return parseDuration(parameters["delay"] ?? "") ?? 50 * MILLISECOND;
 }
 
-/** The confirmations that the shop is told to wait for. */
+/** Returns the configured number of confirmations. */
 export function depthIn({ parameters }: Settings): number {
   return numberOf(parameters["confirmations"]);
 }
 
-/** Those that it does wait for. */
+/** Returns the number of confirmations that the shop really waits for, which is 0 if the rule is off. */
 export function awaitedIn(settings: Settings): number {
   return ruleOn(settings, CONFIRMATIONS) ? depthIn(settings) : 0;
 }
@@ -48,8 +48,8 @@ export function followsMostWork(settings: Settings): boolean {
 }
 
 /**
- * The probability that what is buried as deep as promised is let go, from above: by an attack, with every honest fork counted as a loss,
- * or by a fork that nobody wanted, which at each height needs another block within a delay of the first.
+ * Returns an upper bound on the probability that a block at the configured depth is replaced. It adds the chance of an
+ * attack, counting every honest fork as wasted work, to the chance of an accidental fork that deep.
  */
 export function riskIn(settings: Settings): number {
   const [interval, delay] = [intervalIn(settings), hopsIn(settings) * delayIn(settings)];
@@ -58,16 +58,16 @@ export function riskIn(settings: Settings): number {
   return rosenfeldProbability(share, depth) + forkProbability(interval, delay, depth);
 }
 
-/** Whether bad luck alone is too rare to count on, and luck that a hand gives out (`fire`) a few times does not reach so deep. */
+/** Returns whether the depth is safe from both random chance and a user who fires a few mining timers. */
 export function isDeepEnough(settings: Settings): boolean {
-  return depthIn(settings) >= LEAST_DEPTH && riskIn(settings) * ONCE_IN <= 1;
+  return depthIn(settings) >= MIN_DEPTH && riskIn(settings) * ONCE_IN <= 1;
 }
 
-/** Blocks that come sooner than one neighbour hears of the last are no chain. */
+/** Rejects settings in which blocks are found faster than they can reach a neighbor. */
 export function validateTimes(settings: Settings): string | null {
   const interval = intervalIn(settings);
   const delay = delayIn(settings);
   return delay < interval
     ? null
-    : `a block every ${settings.parameters["interval"]} and ${settings.parameters["delay"]} to the next neighbour make no chain: choose a longer interval, or a shorter delay`;
+    : `the block interval (${settings.parameters["interval"]}) must be longer than the network delay (${settings.parameters["delay"]})`;
 }
