@@ -10,6 +10,9 @@ const CONVERTED = LESSONS.filter((lesson) => scenesOf(lesson).opening);
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems"];
 
+// Caching the whole site for offline use would take longer than most of these tests do.
+test.use({ serviceWorkers: "block" });
+
 async function expectLegible(page: Page, where: string): Promise<void> {
   const { texts, overlaps, smallestFont } = await measureDrawing(page);
   expect.soft(texts.length, where).toBeGreaterThan(0);

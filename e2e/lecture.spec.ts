@@ -100,7 +100,7 @@ test("the steps in the teaching notes play in order to the end of the lesson", a
   await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
   await page.getByRole("link", { name: "Present these steps" }).click();
   await reader.waitForBeat("Replica A stores Oslo and sends it to B and C.");
-  await page.goto(`${page.url()}&scene=5.3&caption.7.1=Look+at+n4`);
+  await page.goto(`${page.url().replace("scene=1.1", "scene=5.3")}&caption.7.1=Look+at+n4`);
   await expect(page).toHaveURL(/\?scene=5\.3&present=1/);
   await page.keyboard.press("F5");
   // The teaching notes leave scene 6 as homework, so the presentation skips to scene 7.
