@@ -8,6 +8,8 @@ import { Reader, scenesOf } from "./pages/reader.ts";
 /** The lessons whose `lesson.md` opens with a card. The others are still in the older format. */
 const CONVERTED = LESSONS.filter((lesson) => scenesOf(lesson).opening);
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
+/** A system with more nodes than this is drawn as dots. */
+const MAX_BODIES = 24;
 const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems"];
 
 // Caching the whole site for offline use would take longer than most of these tests do.
@@ -15,7 +17,9 @@ test.use({ serviceWorkers: "block" });
 
 async function expectLegible(page: Page, where: string): Promise<void> {
   const { texts, overlaps, smallestFont } = await measureDrawing(page);
-  expect.soft(texts.length, where).toBeGreaterThan(0);
+  // Finding no text would mean that the measurement is broken, unless the nodes are drawn as dots.
+  const dots = (await page.locator("[data-node]").count()) > MAX_BODIES;
+  expect.soft(texts.length > 0 || dots, `${where} has text`).toBe(true);
   expect.soft(overlaps, where).toEqual([]);
   expect.soft(smallestFont, where).toBeGreaterThanOrEqual(13);
 }

@@ -50,6 +50,11 @@ async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
 }
 
+// Caching the whole site for offline use would double each test's time, and it has tests of its own.
+test.beforeEach(({ page }) =>
+  page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "serviceWorker")),
+);
+
 for (const lesson of LESSONS) {
   // Only the CAP lesson is tagged `@fast`, so the quick subset of the tests checks just that lesson.
   test(lesson === "cap" ? `${lesson} @fast` : lesson, async ({ page }) => {

@@ -35,7 +35,12 @@ test("an answer that the user's bubble shows as wrong isn't green", () => {
       outcome: "ok",
     };
     run.rows.replace(0, [row as TraceRow]);
-    return measure({ label: "Read", type: "outcome", of: "c1" }, run as unknown as Run, 0, "student");
+    return measure(
+      { label: "Read", type: "outcome", of: "c1" },
+      run as unknown as Run,
+      0,
+      "student",
+    );
   };
   expect(read({ service: "served" })).toEqual({ text: "Read: Rome", tone: "good" });
   expect(read({ service: "degraded", note: "deleted" })).toEqual({
