@@ -128,8 +128,8 @@ for (const lesson of CONVERTED) {
         for (const [b, beat] of parts.filter((part) => part.type === "beat").entries()) {
           await page.goto(`./#/${lesson}?scene=${s + 1}.${b + 1}`);
           await reader.waitForBeat(beat.caption);
-          // A beat can show a figure in place of the canvas.
-          if (await page.getByRole("group", { name: "Canvas", exact: true }).first().isVisible())
+          // A beat can show a figure in place of the canvas, which then stays behind it and is inert.
+          if ((await page.locator("#stage [inert] canvas").count()) === 0)
             await expectLegible(page, `beat ${s + 1}.${b + 1}`);
         }
       }
