@@ -100,7 +100,7 @@ export function testScenes(scenario: LessonScenario): void {
           ...(metric.figure ? [metric.id] : []),
           ...(metric.plots?.(run.world.metrics[i], run.world) ?? []).map(({ id }) => id),
         ]);
-        const drawn = run.scenario.metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
+        const drawn = run.scenario.metrics.flatMap((metric) => (metric.figure ? [metric.id] : []));
         for (const part of parts) {
           if (part.type === "question") continue;
           expect(part.caption.length, part.caption).toBeLessThanOrEqual(MAX_CAPTION_LENGTH);

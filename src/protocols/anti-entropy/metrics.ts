@@ -10,6 +10,7 @@ import {
   type World,
   type NodeId,
 } from "#sdk";
+import { formatCount } from "./format-count.ts";
 import type { logEvents } from "./text.ts";
 import { hashAt } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
@@ -94,7 +95,7 @@ export const traffic = defineMetric<Traffic>({
           label: "table sent",
           cells: percentages.map((percent) => ({ text: `${percent.toFixed(1)}%` })),
         },
-        { label: "hashes sent", cells: [{ text: hashes.toLocaleString("en-US") }] },
+        { label: "hashes sent", cells: [{ text: formatCount(hashes) }] },
       ],
     };
   },

@@ -15,13 +15,14 @@ import {
   type StateStyle,
   type StoredRow,
 } from "#sdk";
+import { formatCount } from "./format-count.ts";
 import { help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
 import { GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered, LARGE } from "./table.ts";
 
 const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
-const rowCount = (n: number) => `${n.toLocaleString("en-US")} ${n === 1 ? "row" : "rows"}`;
+const rowCount = (n: number) => `${formatCount(n)} ${n === 1 ? "row" : "rows"}`;
 
 function brief(rows: Rows, count = Object.keys(rows).length): string {
   return count === 0 || count > 2
@@ -108,7 +109,7 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
     .map((key): Entry => [key, rows[key]!]);
   const tombstones = named.filter(([, { value }]) => value === null).length;
   const featured = named.filter(([key, { at }]) => keys.includes(key) || at > 0);
-  const updated = (all.length - named.length).toLocaleString("en-US");
+  const updated = formatCount(all.length - named.length);
   const contents = hasTable
     ? {
         rows: [
