@@ -22,10 +22,16 @@ export function highlightedNodes(run: Run): readonly string[] {
   return violatedInvariant(run)?.result.nodes ?? NO_NODES;
 }
 
-/** Returns the verdicts that a lesson flags: those among `flags` (invariant IDs) that are violated at the playhead. */
+/**
+ * Returns the verdicts that a lesson flags: those among `flags` (invariant IDs) that are false at the playhead, even if
+ * the cause is a fault outside the protocol's model.
+ */
 export function flaggedVerdicts(run: Run, flags: readonly string[] = []): readonly VerdictFrame[] {
   return run.verdicts.filter(
-    ({ id, result }) => result.verdict === "violated" && flags.includes(id),
+    ({ id, result }) =>
+      flags.includes(id) &&
+      (result.verdict === "violated" ||
+        (result.verdict === "unknown" && result.guaranteed === false)),
   );
 }
 
