@@ -4,7 +4,17 @@ import type { Names } from "../../worker/messages/names.ts";
 import type { Scene } from "../canvas/scene.ts";
 
 /** The properties of views that hold text for the reader. The others hold IDs, values, and styles. */
-const TEXT = new Set(["caption", "text", "title", "label", "name", "note", "lie", "annotation"]);
+const TEXT = new Set([
+  "caption",
+  "text",
+  "title",
+  "label",
+  "name",
+  "note",
+  "lie",
+  "claim",
+  "annotation",
+]);
 /** The properties that have nothing for the canvas to rename. */
 const SKIPPED = new Set(["fields", "timers", "clock"]);
 
