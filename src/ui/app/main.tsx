@@ -41,6 +41,7 @@ const lab = createLab({
     if (before !== undefined) history.replaceState(null, "", before);
     location.hash = hash;
   },
+  shownAddress: () => location.hash,
   dark: isDark(),
   reducedMotion: isReduced(),
 });

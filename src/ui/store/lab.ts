@@ -35,6 +35,8 @@ export interface Environment {
   readonly now: () => number;
   /** Navigates to a URL hash. If `before` is given, the Back button then leads to that hash. */
   readonly showAddress: (hash: string, before?: string) => void;
+  /** Returns the hash in the browser's address bar, or null if the lab doesn't own the address bar. */
+  readonly shownAddress: () => string | null;
   readonly dark: boolean;
   readonly reducedMotion: boolean;
 }
@@ -99,6 +101,7 @@ export function createLab(environment: Environment): Lab {
     page,
     playbackControls,
     showAddress: environment.showAddress,
+    shownAddress: environment.shownAddress,
     checkAttempt: async (rule) =>
       (await import("./challenges.ts")).getChallenges(lab).gradeOpenRun(rule),
   });
@@ -172,7 +175,8 @@ export function createLab(environment: Environment): Lab {
     },
     makeChecker: environment.makeChecker,
     makeWorker: environment.makeWorker,
-    another: () => createLab({ ...environment, showAddress: () => undefined }),
+    another: () =>
+      createLab({ ...environment, showAddress: () => undefined, shownAddress: () => null }),
     searchers: { cores: environment.cores, make: environment.makeSearcher },
   };
   return lab;

@@ -142,6 +142,31 @@ test("opens a beat's own run when moving forward, moving back, or replaying", as
   expect(worker.position).toEqual([OTHER, 4]);
 });
 
+test("a lesson that finishes downloading after the learner has left doesn't replace the open run", async () => {
+  const { lab } = worker;
+  await lab.loader.open({ address: "#/split-brain" });
+  await Promise.all([
+    getLessonPlayer(lab).enter("split-brain", null),
+    lab.loader.open({ address: "#/gossip/lab" }),
+  ]);
+  expect(worker.position[0]).toContain("scenario gossip");
+});
+
+test("the URL isn't overwritten between a press of the Back button and the router's report of it", async () => {
+  let shown = "#split-brain";
+  const lab = bareLab(
+    new FakeWorker(),
+    (hash) => (shown = hash),
+    () => shown,
+  );
+  await lab.loader.open({ address: shown });
+  lab.loader.replaceAddress("#/split-brain?scene=1.2");
+  expect(shown).toBe("#/split-brain?scene=1.2");
+  shown = "#/gossip/lab";
+  lab.loader.replaceAddress("#/split-brain?scene=1.3");
+  expect(shown).toBe("#/gossip/lab");
+});
+
 test("a link to a beat opens that beat's run", async () => {
   await enter("1.2");
   expect(worker.position).toEqual([OTHER, 3]);

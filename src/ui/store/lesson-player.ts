@@ -218,7 +218,10 @@ export class LessonPlayer {
     const fetch = scenesLoader(id);
     if (!fetch) return;
     const { present, level, playList, captions } = readPresentation(this.lab.loader.address);
+    const { route } = this.lab.page.getState();
     const source = await fetch();
+    // The learner may have left while the lesson was downloading.
+    if (this.lab.page.getState().route !== route) return;
     const known = this.state.getState().id === id;
     const { left } = this.lab.page.getState();
     this.lab.page.setState({ left: null, ...(level && { level }) });

@@ -61,7 +61,7 @@ export interface RunLoader {
   open(what: Openable): Promise<Rejection | null>;
   /**
    * Updates the URL without adding a history entry, so that the Back button leaves the lesson instead of revisiting
-   * each step.
+   * each step. Does nothing if the browser has already navigated elsewhere.
    */
   replaceAddress(hash: string): void;
 }
@@ -87,6 +87,7 @@ interface Environment {
   readonly page: StoreApi<State>;
   readonly playbackControls: Pick<PlaybackControls, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
+  readonly shownAddress: () => string | null;
   /** Grades the open run as an attempt to violate an invariant with this rule off. */
   readonly checkAttempt: (rule: string) => Promise<void>;
 }
@@ -100,6 +101,7 @@ export function createRunLoader({
   page,
   playbackControls: { play, pause, seek },
   showAddress,
+  shownAddress,
   checkAttempt,
 }: Environment): RunLoader {
   /** The most recently opened URL hash, in the router's format. */
@@ -354,6 +356,10 @@ export function createRunLoader({
     },
 
     replaceAddress(hash) {
+      // The router reports a navigation a moment after the URL changes. A write in between would overwrite the history
+      // entry that the user just went to.
+      const shown = shownAddress();
+      if (shown !== null && asRouted(shown) !== address) return;
       address = asRouted(hash);
       showAddress(hash, hash);
     },

@@ -5,6 +5,7 @@ import type { WorkerLike } from "../port.ts";
 export function bareLab(
   worker: WorkerLike,
   showAddress: (hash: string, before?: string) => void = () => undefined,
+  shownAddress: () => string | null = () => null,
 ): Lab {
   return createLab({
     makeWorker: () => worker,
@@ -14,6 +15,7 @@ export function bareLab(
     display: { request: () => 0, cancel: () => undefined },
     now: () => 0,
     showAddress,
+    shownAddress,
     dark: false,
     reducedMotion: true,
   });
