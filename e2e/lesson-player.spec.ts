@@ -107,6 +107,14 @@ test("two runs are stacked at the same scale, with measured results", async ({ p
   await expect(nodes).toHaveCount(1);
 });
 
+test("a result isn't green in a run that has violated a guarantee", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/multi-leader?scene=4.4");
+  await expect(page.getByText(/^Violated: /)).toBeVisible();
+  await expect(page.locator("[data-run=top] > span")).toHaveAttribute("data-tone", "plain");
+  await expect(page.locator("[data-run=bottom] > span")).toHaveAttribute("data-tone", "good");
+});
+
 test("a toy's slider changes both runs, and the toy plays by itself", async ({ page }) => {
   const lab = new Lab(page);
   const reader = await openStill(page, "?scene=8.3");

@@ -1,6 +1,7 @@
 import { useStore } from "zustand";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import type { LessonPlayerState } from "../../store/lesson-player.ts";
+import { flaggedVerdicts } from "../overlays/highlighted.ts";
 import { measure } from "./results.ts";
 import styles from "./TwoRuns.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -18,15 +19,22 @@ export function RunTitle({ second, which }: RunTitleProps) {
   const loading = usePage((page) => page.staged === null);
   const top = useRun((run) => run);
   const bottom = useStore(second.run.shown);
+  const flags = usePage((page) => page.staged?.flags);
   if (!beside || loading) return null;
+  const run = which === "top" ? top : bottom;
+  // A request can succeed while the system breaks a guarantee. Green would then contradict the red flag beside it.
+  const flagged = flaggedVerdicts(run, flags).length > 0;
   return (
     <div className={styles.title} data-run={which}>
       <h2>{beside.titles[which === "top" ? 0 : 1]}</h2>
       {beside.results.map((source) => {
-        const result = measure(source, which === "top" ? top : bottom, second.opens, track);
+        const result = measure(source, run, second.opens, track);
         return (
           result && (
-            <span key={source.label} data-tone={result.tone}>
+            <span
+              key={source.label}
+              data-tone={flagged && result.tone === "good" ? "plain" : result.tone}
+            >
               {result.text}
             </span>
           )
