@@ -230,6 +230,11 @@ test("one explanation level applies to the pane, the log, the lesson, and the gl
   await level("Like I’m five").check();
   await expect(lab.rightNow).toContainText("Bear is asleep");
   await expect(log).toContainText("asleep");
+  await expect(page.getByLabel("Headline metrics").getByRole("term")).toHaveText([
+    /^went well/,
+    /^old answers/,
+    /^usual wait/,
+  ]);
   await page.getByRole("link", { name: "Lesson", exact: true }).click();
   await expect(level("Like I’m five")).toBeChecked();
   await page.goto("./#/glossary");

@@ -12,6 +12,11 @@ const LABELS: ReadonlyMap<string, string> = new Map(
     stale: "old news",
     Refused: "Not now",
     "Outcome unknown": "Not sure",
+    "requests succeeded": "went well",
+    "valid requests succeeded": "went well",
+    "messages delivered": "messages arrived",
+    "median latency": "usual wait",
+    "stale reads": "old answers",
   }),
 );
 

@@ -1,19 +1,31 @@
 import { headlineMetrics, type MetricCard } from "../../../worker/messages/headline-metrics.ts";
+import { namesAt } from "../../../worker/messages/names.ts";
 import { usePage } from "../../components/lab-context.ts";
 import { shortNumber, unitText } from "../overlays/Metrics.tsx";
 import styles from "./MetricCards.module.css";
 
 const SPARKLINE = { width: 56, height: 16 };
 
-/** The lab's headline metrics, each with a sparkline of its recent history. */
+/**
+ * The lab's headline metrics, each with a sparkline of its recent history. A child sees only the metrics that have a
+ * name in a child's words.
+ */
 export function MetricCards() {
   const run = usePage((page) => page.shown);
   const guide = usePage((page) => page.manifest?.lab);
+  const reword = usePage(({ manifest, level }) =>
+    level === "five" ? namesAt(manifest, level)?.reword : undefined,
+  );
   if (!guide) return null;
+  const cards = headlineMetrics(run, guide).flatMap((card) => {
+    if (!reword) return card;
+    const label = reword(card.label);
+    return label === card.label ? [] : { ...card, label };
+  });
   const period = `last ${guide.window / 1_000_000} s`;
   return (
     <dl aria-label="Headline metrics" className={styles.cards}>
-      {headlineMetrics(run, guide).map((card) => (
+      {cards.map((card) => (
         <div key={card.label} data-tone={card.tone}>
           <dt>
             {card.label}
