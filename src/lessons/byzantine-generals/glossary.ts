@@ -1,4 +1,4 @@
-/** The words of traitors and generals that only this lesson's texts use, in English. */
+/** The glossary terms that this lesson introduces. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Agreement among liars";
@@ -9,9 +9,9 @@ export const terms: readonly Term[] = [
     term: "Byzantine generals problem",
     also: ["Byzantine agreement"],
     about: TOPIC,
-    eli5: "How can honest friends all do the same when some of them fib?",
+    eli5: "How can honest friends agree on a plan when someone in the group is fibbing?",
     expert:
-      "A commander sends an order to n − 1 lieutenants, so that all loyal ones obey the same order, and the commander’s if it is loyal (Lamport, Shostak and Pease 1982).",
+      "A commander sends an order to n − 1 lieutenants. All loyal lieutenants must obey the same order, and it must be the commander’s if the commander is loyal (Lamport, Shostak, and Pease 1982).",
     related: ["interactive-consistency", "traitor", "consensus"],
   },
   {
@@ -19,9 +19,9 @@ export const terms: readonly Term[] = [
     term: "traitor",
     also: ["Byzantine node", "disloyal"],
     about: TOPIC,
-    eli5: "Somebody who says whatever it likes, and something else to everybody.",
+    eli5: "A fibber, who might tell each friend something different.",
     expert:
-      "A faulty process that may send anything to anybody, or nothing. The others see only what it says.",
+      "A faulty process that can send any message to anyone, or stay silent. The others see only its messages.",
     related: ["byzantine-fault", "loyal"],
   },
   {
@@ -29,31 +29,32 @@ export const terms: readonly Term[] = [
     term: "loyal",
     also: ["correct", "honest"],
     about: TOPIC,
-    eli5: "A general who says what it heard, and does what was agreed.",
-    expert: "A process that follows its algorithm throughout.",
+    eli5: "Someone who tells the truth and follows the rules.",
+    expert: "A process that always follows the algorithm.",
   },
   {
     id: "commander",
     term: "commander",
     also: ["source", "transmitter"],
     about: TOPIC,
-    eli5: "The captain, who says what shall be done.",
-    expert: "The general whose value is to be agreed on. It may be a traitor, too.",
+    eli5: "The captain, who picks the plan.",
+    expert: "The general whose value the others must agree on. The commander can be a traitor too.",
     related: ["lieutenant"],
   },
   {
     id: "lieutenant",
     term: "lieutenant",
     about: TOPIC,
-    eli5: "A friend who is told what to do, and tells the others what it was told.",
-    expert: "A general that receives the value, passes it on, and obeys in the end.",
+    eli5: "A friend who hears the captain’s plan and checks it with the others.",
+    expert:
+      "A general that receives the commander’s order, relays it, and then decides what to do.",
   },
   {
     id: "interactive-consistency",
     term: "interactive consistency",
     also: ["IC1", "IC2"],
     about: TOPIC,
-    eli5: "All honest ones do the same; and if the captain is honest, what it says.",
+    eli5: "All the honest friends do the same thing. If the captain is honest, they follow the captain’s plan.",
     expert:
       "IC1: all loyal lieutenants obey the same order. IC2: if the commander is loyal, every loyal lieutenant obeys the order it sends.",
   },
@@ -62,9 +63,9 @@ export const terms: readonly Term[] = [
     term: "oral message",
     also: ["unsigned message"],
     about: TOPIC,
-    eli5: "Something said on the telephone: you know who speaks, but not whether it is true.",
+    eli5: "A phone call. You know who’s talking, but not whether it’s true.",
     expert:
-      "A message that arrives unchanged (A1), whose sender the receiver knows (A2), and whose absence it notices (A3). It proves nothing of what others have said.",
+      "A message that arrives unchanged (A1), whose sender the receiver knows (A2), and whose absence it notices (A3). It can’t prove what a third party said.",
     related: ["signed-message"],
   },
   {
@@ -72,18 +73,18 @@ export const terms: readonly Term[] = [
     term: "signed message",
     also: ["written message"],
     about: TOPIC,
-    eli5: "A letter with a seal: the messenger cannot change it.",
+    eli5: "A signed note. Whoever carries it can’t change what it says.",
     expert:
-      "A message whose origin everybody can check, so that nobody can lie about what others said. Then any number of traitors can be borne, as long as two generals are loyal.",
+      "A message whose author anyone can verify, so no one can misquote it. With signatures and bounded delays, the SM(m) algorithm tolerates any number of traitors.",
   },
   {
     id: "om-m",
     term: "OM(m)",
     also: ["oral message algorithm"],
     about: TOPIC,
-    eli5: "Everybody tells everybody what it heard, m times over, and does what most say.",
+    eli5: "Friends tell each other what they heard, and then they go with the most votes.",
     expert:
-      "The recursive algorithm for oral messages: each lieutenant acts as commander of what it received, in OM(m − 1), and takes the majority of the outcomes.",
+      "The recursive algorithm for oral messages: each lieutenant relays its order by acting as the commander in OM(m − 1), and then takes the majority of the results.",
     related: ["interactive-consistency", "oral-message", "majority"],
   },
   {
@@ -91,8 +92,9 @@ export const terms: readonly Term[] = [
     term: "equivocation",
     also: ["two-faced"],
     about: TOPIC,
-    eli5: "To tell one friend this and another that.",
-    expert: "To send different values to different receivers where one was due.",
+    eli5: "Telling one friend one thing and another friend something else.",
+    expert:
+      "Sending different values to different receivers when all of them should get the same one.",
     related: ["traitor"],
   },
   {
@@ -100,9 +102,9 @@ export const terms: readonly Term[] = [
     term: "synchronous model",
     also: ["bounded delay"],
     about: TOPIC,
-    eli5: "Everybody has the same clock, and every call gets through within a known time.",
+    eli5: "Everyone’s clock shows the same time, and every call gets through within a known time.",
     expert:
-      "Message delays and clock differences have known bounds, so that an absent message can be told from a slow one.",
+      "Message delays and clock differences have known bounds, so a node can tell a missing message from a slow one.",
     related: ["asynchronous-model"],
   },
 ];

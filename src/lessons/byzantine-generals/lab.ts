@@ -4,7 +4,9 @@ export const lab: LabGuide = {
   about: {
     five: "You and your friends want to storm a snow fort. The captain calls everyone to say “Attack!” or “Go home!” But somebody might be fibbing.",
     student:
-      "The commander, g0, orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
+      "The commander orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
+    expert:
+      "The generals run OM(m) in synchronous rounds with oral messages. It guarantees [interactive consistency](term:interactive-consistency) if there are more than 3m generals and at most m [traitors](term:traitor).",
   },
   mainSetting: { parameter: "m" },
   window: 5 * SECOND,
@@ -19,6 +21,8 @@ export const lab: LabGuide = {
         five: "If the captain doesn’t call, you act as if you heard “Go home.”",
         student:
           "Rounds have deadlines, so the lieutenants notice when an order is missing. They treat a missing order as “retreat.”",
+        expert:
+          "The [synchronous model](term:synchronous-model) makes a missing message detectable, and every lieutenant substitutes the same default. A crashed commander counts as faulty, so IC2 requires nothing.",
       },
     },
     {
@@ -27,6 +31,8 @@ export const lab: LabGuide = {
         five: "Everyone just does what the captain says. If the captain tells friends different things, or a call gets lost, nobody notices.",
         student:
           "With m = 0, each lieutenant obeys the order that it receives and retreats if it gets none. The lieutenants don’t compare orders, so a traitorous commander can split them.",
+        expert:
+          "OM(0) takes one round and n − 1 messages, and it tolerates no traitors. Nothing exposes a commander’s [equivocation](term:equivocation), so IC1 depends on her loyalty.",
       },
     },
     {
@@ -35,6 +41,8 @@ export const lab: LabGuide = {
         five: "A call that doesn’t come counts as “Go home.” A broken phone can mix things up just like a fibber can.",
         student:
           "A missing message counts as “retreat,” so a cut link has the same effect as a lie. The algorithm assumes that messages between loyal generals always arrive on time.",
+        expert:
+          "OM(m) assumes reliable links, so a lost message counts against its sender. If more than m generals lose messages or lie during one order, neither IC1 nor IC2 is guaranteed.",
       },
     },
     {
@@ -43,6 +51,8 @@ export const lab: LabGuide = {
         five: "A sleeping friend counts the same as a fibber. When that friend doesn’t call, the others write down “Go home.”",
         student:
           "A crashed lieutenant counts as a traitor that says nothing. The others record “retreat” for each report that it fails to send.",
+        expert:
+          "A crash is a special case of a Byzantine fault, and it uses up one of the m faults that OM(m) tolerates. The default value replaces every message that the crashed lieutenant should have sent.",
       },
     },
     {
@@ -50,6 +60,8 @@ export const lab: LabGuide = {
         five: "With four or more friends, you call each other and ask, “What did the captain tell you?” Then you do what most of the calls said.",
         student:
           "In [OM(m)](term:om-m), the lieutenants relay what they heard for m rounds and follow the majority. Tolerating m traitors takes more than 3m generals, so four generals can handle only one.",
+        expert:
+          "In [OM(m)](term:om-m), each lieutenant relays its order by acting as the commander in OM(m − 1), and then takes the majority. That needs n > 3m, m + 1 rounds, and a number of messages that’s exponential in m.",
       },
     },
   ],
@@ -57,17 +69,17 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click g3 to put that friend to sleep. Do the others still follow the captain?",
+        five: "Click Carl to put him to sleep. Do the others still follow the captain?",
         student:
-          "Click g3 to crash it. Do the other lieutenants still follow the commander’s order?",
+          "Click g3 to crash him. Do the other lieutenants still follow the commander’s order?",
       },
     },
     {
       done: "traitor",
       text: {
-        five: "Use “Heal all.” Right-click the captain, g0, and pick “says what splits.” Do the friends stay together?",
+        five: "Use “Heal all.” Right-click the captain and pick “splits the army.” Do the friends stay together?",
         student:
-          "Use “Heal all,” right-click g0, and make it Byzantine with “says what splits.” Do the lieutenants still agree?",
+          "Use “Heal all,” right-click the commander, and choose “splits the army.” Do the lieutenants still agree?",
       },
     },
     {
@@ -75,7 +87,7 @@ export const lab: LabGuide = {
       text: {
         five: "Pick 0, so the friends stop calling each other. Can the captain trick them now?",
         student:
-          "Set m to 0 while g0 is a traitor. What happens when the lieutenants stop comparing orders?",
+          "Set m to 0 while the commander is a traitor. What happens when the lieutenants stop comparing orders?",
       },
     },
   ],

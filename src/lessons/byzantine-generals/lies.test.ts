@@ -1,4 +1,7 @@
-/** Lies given by hand: what is sent, what is refused, and that no lie of one general splits four. */
+/**
+ * Tests the lies that the user chooses: what gets sent, what gets rejected, and that one liar can’t split four
+ * generals.
+ */
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import { rejectionReason } from "../../sim/rejection.ts";
@@ -36,7 +39,7 @@ test("a lie about one round leaves the other alone", () => {
 });
 
 test.each(["lie g0>g1 order truth", "traitor g0 honest"])(
-  "“%s” ends it, in the future only",
+  "“%s” ends a lie without changing the past",
   (end) => {
     const run = play(scenario, `lie g0>g1 order retreat; at 2s ${end}`, 3);
     expect(run.world.node("g0")).toMatchObject({ traitor: null, lies: [] });
@@ -62,11 +65,11 @@ test.each([
     "g2 doesn’t send “order” to g1; it can lie about: report, second-report",
   ],
   ["lie g1>g0 report attack", "g1 sends g0 nothing that it can lie about"],
-])("“%s” is refused", (line, why) => {
+])("“%s” is rejected", (line, why) => {
   expect(() => read(line)).toThrow(why);
 });
 
-test("four generals bear every lie of one", () => {
+test("four generals tolerate every lie that one traitor can tell", () => {
   const claims = ["attack", "retreat", "nothing"];
   const all = (ways: readonly string[]): string[] =>
     ways.reduce(

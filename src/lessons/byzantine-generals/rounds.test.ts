@@ -1,4 +1,4 @@
-/** The setting m asks for rounds of reports; where too few generals make it less, the stage says so. */
+/** Tests that the metric explains why m is lower than its setting when there are too few generals. */
 import { expect, test } from "vitest";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";

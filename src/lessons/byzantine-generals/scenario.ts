@@ -1,17 +1,21 @@
-/** Byzantine generals: a commander, two to nine lieutenants, oral messages, and the traitors whom the learner chooses. */
+/** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
-import { relayedReports, reportedOrders } from "../../protocols/byzantine-generals/figure.ts";
+import {
+  relayedReports,
+  reportedOrders,
+  signedOrders,
+} from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
 import { topics } from "../../protocols/byzantine-generals/topics.ts";
 import { byzantineBehaviors } from "../../protocols/byzantine-generals/byzantine-behaviors.ts";
-import { generalsLegend, generalsRenderers } from "../../protocols/byzantine-generals/view.ts";
+import { generalsRenderers } from "../../protocols/byzantine-generals/view.ts";
 import { GENERALS, LATENCY, variant } from "./topology.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
-/** Makes somebody a traitor, or honest again. */
+/** Returns a preset script that makes a general a traitor, or loyal again if it already is one. */
 function toggleTraitor(who: "first" | "last", as: string): FaultPreset["script"] {
   return ({ nodes }) => {
     const { spec, traitor } = who === "first" ? nodes[0]! : nodes.at(-1)!;
@@ -51,11 +55,33 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: interactiveConsistency,
-  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports],
+  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports, signedOrders],
   byzantineBehaviors,
   topics,
   renderers: generalsRenderers,
-  legend: generalsLegend,
+  names: {
+    g0: "Commander",
+    g1: "Adam",
+    g2: "Beth",
+    g3: "Carl",
+    g4: "Dana",
+    g5: "Eli",
+    g6: "Fay",
+    g7: "Gus",
+    g8: "Hope",
+    g9: "Ivan",
+  },
+  childNames: {
+    g0: "Captain",
+    retreat: "go home",
+    retreats: "goes home",
+    lieutenant: "friend",
+    Generals: "Kids",
+    "Relay rounds (m)": "Rounds of calls",
+    "the order": "the plan",
+  },
+  board: { figure: "told", side: "right" },
+  legend: [],
   presets,
   recovery: 8 * SECOND,
   lab,

@@ -1,4 +1,4 @@
-/** Who betrays, how, and how many may: IC1 and IC2 hold as long as there are no more than are borne. */
+/** Tests that IC1 and IC2 hold for every kind of traitor, as long as there are at most m of them. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { randomFaults } from "../../sim/random-faults.ts";
@@ -16,7 +16,7 @@ const played = (lines: readonly string[], seconds: number): Run => {
   return run;
 };
 
-test("random trouble is traitors", () => {
+test("random faults include traitors", () => {
   const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
   const betrayals = seeds.flatMap((seed) =>
     randomFaults(scenarioAt(scenario, {}), seed, 12.5 * SECOND).filter(
@@ -32,7 +32,7 @@ const verdicts = (run: Run) => run.world.results.map(({ verdict }) => verdict);
 const ic2 = (blamesCommander: boolean) => (blamesCommander ? "not-checked" : "holds");
 
 test.each(BYZANTINE_BEHAVIORS)(
-  "four generals bear one who %s, whichever it is and whatever is ordered",
+  "four generals tolerate any one traitor with the behavior “%s,” for either order",
   (as) => {
     for (const order of ["attack", "retreat"])
       for (const who of ["g0", "g1", "g2", "g3"]) {
@@ -42,7 +42,7 @@ test.each(BYZANTINE_BEHAVIORS)(
   },
 );
 
-test("seven generals bear two", () => {
+test("seven generals tolerate two traitors", () => {
   for (const [i, as] of BYZANTINE_BEHAVIORS.entries()) {
     const nextBehavior = BYZANTINE_BEHAVIORS[(i + 1) % BYZANTINE_BEHAVIORS.length]!;
     const lines = ["set generals 7", "set m 2", `at 0s traitor g${i} ${as}`];
@@ -53,13 +53,13 @@ test("seven generals bear two", () => {
   }
 });
 
-test("more traitors than are borne may split the loyal, and nothing was guaranteed", () => {
+test("more than m traitors can split the loyal generals, which is outside the model", () => {
   const run = played(["at 0s traitor g0 splits", "at 0s traitor g3 splits"], 4);
   expect(run.world.results[0]).toMatchObject({ verdict: "unknown" });
   expect(run.world.results[0]!.expert).toContain("Nothing was guaranteed.");
 });
 
-test("three generals with the rule on reckon with no traitor: OM(0), and one more is too many", () => {
+test("with the rule on, three generals run OM(0) and tolerate no traitors", () => {
   const run = played(["set generals 3", "set order attack", "at 0s traitor g0 splits"], 4);
   expect(maxTraitors(3)).toBe(0);
   expect(verdicts(run)[0]).toBe("unknown");
@@ -71,16 +71,16 @@ test.each([
   ["a crash", "at 1.5s crash g2"],
   ["a pause", "at 1.5s pause g1"],
   ["a clock that is off", "at 0s clock g1 +300ms"],
-  ["a timer rung by hand", "at 1.3s fire g3 roundEnd"],
+  ["a manually fired timer", "at 1.3s fire g3 roundEnd"],
   ["messages that take too long", "at 0s latency g1>g2 2s"],
-])("%s is laid at one general’s door, and one is borne", (_, line) => {
+])("%s counts as one traitor and is tolerated", (_, line) => {
   expect(verdicts(played(["set order attack", line], 4.5))).toEqual([
     "holds",
     ic2(line.includes("g0>")),
   ]);
 });
 
-test("a timer rung by hand before the first order is laid at its general’s door, too", () => {
+test("a timer fired manually before the first order also makes its general disloyal", () => {
   const early = ["at 0s fire g2 nextOrder", "at 0s fire g2 roundEnd"];
   expect(verdicts(played(["seed 5630", "set m 0", ...early], 1.9))).not.toContain("violated");
 });

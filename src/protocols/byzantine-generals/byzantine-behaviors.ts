@@ -1,6 +1,6 @@
 /**
- * The ways in which a general may betray. A traitor runs its program like everybody else, and what it wanted to say is replaced on the
- * way out: it may say anything, but not in another’s name, and nobody can keep a message from its receiver (A1, A2).
+ * The predefined ways to be a traitor. A traitor runs the normal code, and its outgoing messages are replaced. It
+ * can't impersonate another general or block other generals' messages (A1, A2).
  */
 import type { ByzantineBehavior, NodeId } from "#sdk";
 import { opposite, type GeneralsMessage, type Plan } from "./messages.ts";
@@ -8,12 +8,12 @@ import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 const GENERALS = [COMMANDER, LIEUTENANT] as const;
 
-/** Whether a lieutenant’s number is odd: g1, g3, g5. */
+/** Returns whether a lieutenant's number is odd, as in g1, g3, and g5. */
 function isOdd(id: NodeId): boolean {
   return Number(id.slice(1)) % 2 === 1;
 }
 
-/** The message with the plan that a traitor makes of it for this receiver. */
+/** Returns a behavior that replaces each message's plan, depending on the receiver. */
 export function rewritePlan(plan: (wanted: Plan, to: NodeId) => Plan): ByzantineBehavior["says"] {
   return (message, { to }) => {
     const wanted = message as GeneralsMessage;
@@ -25,28 +25,28 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "inverts",
     label: "says the opposite",
-    help: "To everybody, whatever it should say.",
+    help: "Reverses every message that it sends.",
     kinds: GENERALS,
     says: rewritePlan(opposite),
   },
   {
     id: "lies-to-odd",
-    label: "lies to the odd",
-    help: "The odd-numbered generals hear the opposite, and everybody else hears the truth.",
+    label: "lies to half of them",
+    help: "Lies to every other lieutenant, starting with the first, and tells the rest the truth.",
     kinds: GENERALS,
     says: rewritePlan((wanted, to) => (isOdd(to) ? opposite(wanted) : wanted)),
   },
   {
     id: "splits",
-    label: "says what splits",
-    help: "Attack to the odd-numbered generals, and retreat to everybody else.",
+    label: "splits the army",
+    help: "Says “attack” to every other lieutenant, starting with the first, and “retreat” to the rest.",
     kinds: GENERALS,
     says: rewritePlan((_, to) => (isOdd(to) ? "attack" : "retreat")),
   },
   {
     id: "silent",
     label: "says nothing",
-    help: "Others wait for it until the round is over, and take that for retreat.",
+    help: "The others wait until the round ends, and then count its message as “retreat.”",
     kinds: GENERALS,
     says: () => null,
   },

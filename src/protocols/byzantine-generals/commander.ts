@@ -1,9 +1,9 @@
 /**
- * The commander in algorithm OM(m) (Lamport, Shostak & Pease 1982, §3): at each time agreed it sends its order to every lieutenant, and
- * does itself what it orders. A commander that is a traitor runs this program, too; what goes out in place of its words, `treacheries.ts`
- * says.
+ * The commander in algorithm OM(m) (Lamport, Shostak & Pease 1982, §3). At each scheduled time, it sends an order to
+ * every lieutenant and follows that order itself. A traitor runs the same code, and `byzantine-behaviors.ts`
+ * replaces its outgoing messages.
  */
-import { happens, listProtocol, type Boot, type NodeEvent, type NodeId, type Settings } from "#sdk";
+import { happens, protocol, type Boot, type NodeEvent, type NodeId, type Settings } from "#sdk";
 import type { Plan, GeneralsMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { isNewOrderDue, nearestNumber, untilNextOrder, type Schedule } from "./schedule.ts";
@@ -13,7 +13,7 @@ export interface CommanderContext {
   readonly lieutenants: readonly NodeId[];
   readonly schedule: Schedule;
   readonly parameters: Settings["parameters"];
-  /** Its last order; 0: none yet. */
+  /** The number of the latest order, or 0 before the first. */
   readonly number: number;
   readonly orders: Plan | null;
 }
@@ -29,52 +29,43 @@ function startCommander({ id, members, config, settings }: Boot): CommanderConte
   };
 }
 
-/** What it will order: what is asked for, else what a coin says. */
-function choice({ parameters }: CommanderContext, { random }: NodeEvent): Plan {
+/** Returns the plan that the `order` parameter selects, or a random one. */
+function choice({ parameters }: CommanderContext, { random }: Pick<NodeEvent, "random">): Plan {
   const requested = parameters["order"];
   if (requested === "attack" || requested === "retreat") return requested;
   return happens(random, 0.5) ? "attack" : "retreat";
 }
 
-const { broadcast, assign, machine, log, restart } = listProtocol<
-  CommanderContext,
-  typeof logEvents,
-  GeneralsMessage
->()({
+const { machine, action } = protocol<GeneralsMessage, typeof logEvents, CommanderContext>()({
+  initialContext: startCommander,
   guards: {
     "not due yet": ({ schedule, number }, { now }: NodeEvent) =>
       !isNewOrderDue(schedule, number, now),
-    "it shall be attack": (commander, ring: NodeEvent) => choice(commander, ring) === "attack",
+    "chooses to attack": (commander, event: NodeEvent) => choice(commander, event) === "attack",
   },
   delays: { nextOrder: ({ schedule }, _, { now }) => untilNextOrder(schedule, now) },
 });
 
-const giveOrder = [
-  assign((commander, ring: NodeEvent) => ({
-    number: nearestNumber(commander.schedule, ring.now),
-    orders: choice(commander, ring),
-  })),
-  log("ordered", ({ number, orders, lieutenants }) => ({
-    number,
-    plan: orders!,
-    lieutenants: lieutenants.length,
-  })),
-  broadcast(({ lieutenants, number, orders }) => ({
-    to: lieutenants,
-    message: { type: "Order", number, plan: orders! },
-  })),
-  restart("nextOrder"),
-] as const;
+const wait = action((node) => node.restartTimer("nextOrder"));
 
-/** The commander’s program. Its parameters are a {@link Schedule}. */
+const giveOrder = action((node) => {
+  const { schedule, lieutenants } = node.context;
+  const number = nearestNumber(schedule, node.now);
+  const plan = choice(node.context, node);
+  node.assign({ number, orders: plan });
+  node.log("ordered", { number, plan, lieutenants: lieutenants.length });
+  node.send(lieutenants, { type: "Order", number, plan });
+  node.restartTimer("nextOrder");
+});
+
+/** The commander's statechart. Its `config` is a {@link Schedule}. */
 export const commander = machine({
   id: "commander",
-  context: ({ input }) => startCommander(input),
   initial: "waiting",
   after: {
     nextOrder: [
-      { guard: "not due yet", actions: restart("nextOrder") },
-      { guard: "it shall be attack", target: ".attacking", actions: giveOrder },
+      { guard: "not due yet", actions: wait },
+      { guard: "chooses to attack", target: ".attacking", actions: giveOrder },
       { target: ".retreating", actions: giveOrder },
     ],
   },

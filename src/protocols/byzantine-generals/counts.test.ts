@@ -1,4 +1,4 @@
-/** Messages of OM(m) as published, beside those that are sent. */
+/** Compares the published message counts of OM(m) with the simulation. */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
@@ -9,7 +9,7 @@ import fixture from "./counts.fixture.json";
 
 const published = fixture.rows as [n: number, m: number, count: number][];
 
-/** More than these are not sent in a test: n = 13, m = 4 takes 108,384. */
+/** Larger cases are too slow to simulate. For example, n = 13 and m = 4 takes 108,384 messages. */
 const MAX_MESSAGES = 5_000;
 
 describe("as published", () => {

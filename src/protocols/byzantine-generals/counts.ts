@@ -1,6 +1,8 @@
-/** What OM(m) takes and what it bears, as numbers (Lamport, Shostak & Pease 1982). */
+/** The message cost and fault tolerance of OM(m) (Lamport, Shostak & Pease 1982). */
 
-/** Messages of OM(m) among n generals of whom none is silent: (n−1) + (n−1)(n−2) + … + (n−1)(n−2)⋯(n−m−1). */
+/**
+ * Returns how many messages OM(m) sends if none of the n generals is silent: (n−1) + (n−1)(n−2) + … + (n−1)⋯(n−m−1).
+ */
 export function messagesOf(generals: number, m: number): number {
   let sum = 0;
   let product = 1;
@@ -11,7 +13,7 @@ export function messagesOf(generals: number, m: number): number {
   return sum;
 }
 
-/** The most traitors that so many generals bear: n > 3m (Theorem 1). */
+/** Returns the most traitors that n generals can tolerate, given that n > 3m (Theorem 1). */
 export function maxTraitors(generals: number): number {
   return Math.floor((generals - 1) / 3);
 }

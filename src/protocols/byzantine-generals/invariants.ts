@@ -1,4 +1,7 @@
-/** What interactive consistency is (Lamport, Shostak & Pease 1982, §1), judged for each order when all loyal lieutenants have decided. */
+/**
+ * Checks interactive consistency (Lamport, Shostak & Pease 1982, §1) for each order, once the loyal lieutenants
+ * decide.
+ */
 import {
   defineChecks,
   HOLDS,
@@ -25,15 +28,15 @@ import { commanders, lieutenants } from "./selectors.ts";
 const { defineMonitor } = defineChecks();
 
 /**
- * `accuse` returns the evidence against an order that is over, or null. `obstacle` says why the condition can't be
+ * `findViolation` returns the evidence against an order that is over, or null. `obstacle` says why the condition can't be
  * checked if these generals aren't loyal, or returns null.
  */
 function invariant({
-  accuse,
+  findViolation,
   obstacle,
   ...info
 }: InvariantInfo & {
-  readonly accuse: (outcome: OrderOutcome, world: World) => ViolationEvidence | null;
+  readonly findViolation: (outcome: OrderOutcome, world: World) => ViolationEvidence | null;
   readonly obstacle: (disloyal: readonly NodeId[], world: World) => string | null;
 }): Monitor {
   const monitor = defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
@@ -45,7 +48,9 @@ function invariant({
       if (ended) {
         const reason = obstacle(ended.disloyal, world);
         const result =
-          reason === null ? resultOf(ended, accuse(ended, world), world) : notChecked(reason);
+          reason === null
+            ? resultOf(ended, findViolation(ended, world), world)
+            : notChecked(reason);
         return { outcome, result };
       }
       return outcome === state.outcome ? state : { ...state, outcome };
@@ -70,7 +75,7 @@ const ic1 = invariant({
     countLoyal(disloyal, world) < 2
       ? "fewer than two lieutenants are loyal and heard on time"
       : null,
-  accuse(outcome) {
+  findViolation(outcome) {
     const [first, ...others] = loyalDecisions(outcome);
     const dissenter = others.find(({ plan }) => plan !== first?.plan);
     if (!first || !dissenter) return null;
@@ -89,7 +94,7 @@ const ic2 = invariant({
       return "the commander is a traitor or isn’t heard on time";
     return countLoyal(disloyal, world) === 0 ? "no lieutenant is loyal and heard on time" : null;
   },
-  accuse(outcome, world) {
+  findViolation(outcome, world) {
     const { ordered, number } = outcome;
     if (ordered === null) return null;
     const dissenter = loyalDecisions(outcome).find(({ plan }) => plan !== ordered.plan);
@@ -98,7 +103,7 @@ const ic2 = invariant({
     return {
       nodes: [id, dissenter.id],
       events: [ordered.event, dissenter.event],
-      ...verdicts.disobeyed(id, ordered.plan, dissenter, number),
+      ...verdicts.disobeyed(ordered.plan, dissenter, number),
     };
   },
 });

@@ -1,5 +1,5 @@
-/** What a lieutenant knows of the order under way, and the pure functions that move it. */
-import { ruleOn, type Boot, type NodeEvent, type NodeId, type Received, type Settings } from "#sdk";
+/** A lieutenant's state during one order, and the pure functions that update it. */
+import { ruleOn, type Boot, type Micros, type NodeId, type Received, type Settings } from "#sdk";
 import { maxTraitors } from "./counts.ts";
 import { RETREAT, type GeneralsMessage, type Plan, type Relay } from "./messages.ts";
 import * as relayTree from "./relay-tree.ts";
@@ -12,20 +12,20 @@ export interface LieutenantContext extends Settings {
   /** The other lieutenants. */
   readonly others: readonly NodeId[];
   readonly schedule: Schedule;
-  /** The order that it hears, or heard last; 0: none yet. */
+  /** The number of the current or latest order, or 0 before the first. */
   readonly number: number;
-  /** The m of OM(m), for this order: how often what was heard is passed on. */
+  /** The m of OM(m) for this order, which is the number of relay rounds. */
   readonly depth: number;
   readonly round: number;
   readonly tree: RelayTree;
-  /** What it obeys; null while it collects. */
+  /** The lieutenant's decision, or null while it collects reports. */
   readonly obeys: Plan | null;
 }
 
-/** What a step changes of it. */
+/** The fields that one step changes. */
 type Change = Partial<LieutenantContext>;
 
-/** Off: orders are passed on as often as is asked for, however few generals there are. */
+/** With this rule off, the lieutenants relay for m rounds even if there are too few generals for that. */
 export const ENOUGH_LOYAL = "enough-loyal";
 
 export function startLieutenant({ id, peers, members, config, settings }: Boot): LieutenantContext {
@@ -44,7 +44,7 @@ export function startLieutenant({ id, peers, members, config, settings }: Boot):
   };
 }
 
-/** How often what is heard is passed on: as often as is asked for, but with the rule no more often than so many generals bear. */
+/** Returns the number of relay rounds: the parameter m, limited by the rule to the traitors that can be tolerated. */
 export function depthOf(settings: Settings, generals: number): number {
   const requestedDepth = Number(settings.parameters["m"] ?? 1);
   return ruleOn(settings, ENOUGH_LOYAL)
@@ -52,11 +52,11 @@ export function depthOf(settings: Settings, generals: number): number {
     : requestedDepth;
 }
 
-/** The next order begins: nothing is heard yet. */
-export function begin(lieutenant: LieutenantContext, { now }: NodeEvent): Change {
+/** Resets the lieutenant for the order that starts now. */
+export function begin(lieutenant: LieutenantContext, now: Micros): Change {
   return {
     number: nearestNumber(lieutenant.schedule, now),
-    // The commander and itself are generals, too.
+    // The commander and this lieutenant count as generals too.
     depth: depthOf(lieutenant, lieutenant.others.length + 2),
     round: 0,
     tree: relayTree.EMPTY_TREE,
@@ -64,7 +64,7 @@ export function begin(lieutenant: LieutenantContext, { now }: NodeEvent): Change
   };
 }
 
-/** Whether a message belongs to the round that is under way, and comes from whom it names. What is early or late counts as absent. */
+/** Returns whether a message belongs to the current round and has a valid path. Other messages are ignored. */
 export function isInTime(
   { number, round, commander, others }: LieutenantContext,
   message: Received<GeneralsMessage>,
@@ -87,7 +87,7 @@ export function collect({ tree }: LieutenantContext, message: GeneralsMessage): 
   return { tree: relayTree.withReport(tree, path, message.plan) };
 }
 
-/** What it says to whom when a round is over: everything that came in it, to everybody through whose mouth it has not gone. */
+/** Returns the messages that relay the current round's reports to every lieutenant that isn't on their path. */
 export function relays({ id, commander, others, number, round, tree }: LieutenantContext) {
   return relayTree.pathsThrough(others, round).flatMap((relayers) => {
     const message: Relay = {
@@ -100,7 +100,7 @@ export function relays({ id, commander, others, number, round, tree }: Lieutenan
   });
 }
 
-/** From whom nothing came in this round, on one path at least. */
+/** Returns the generals from which at least one of this round's messages is missing. */
 export function absent({ commander, others, round, tree }: LieutenantContext): readonly NodeId[] {
   if (round === 0) return tree.heard === null ? [commander] : [];
   const missing = relayTree
@@ -109,12 +109,12 @@ export function absent({ commander, others, round, tree }: LieutenantContext): r
   return [...new Set(missing.map((relayers) => relayers.at(-1)!))];
 }
 
-/** What it makes of the whole tree: the order that it obeys. */
-export function verdictOf({ tree, others, depth }: LieutenantContext): Plan {
+/** Returns the plan that the whole relay tree yields. */
+export function decide({ tree, others, depth }: LieutenantContext): Plan {
   return relayTree.valueOf(tree, others, depth);
 }
 
-/** What that is the majority of: its own value, and what it makes of each other lieutenant's report. */
+/** Counts the votes behind the decision: the lieutenant's own order and one for each other lieutenant. */
 export function countVotes({ tree, others, depth }: LieutenantContext) {
   const votes = relayTree.valuesOf(tree, others, depth);
   const attacks = votes.filter((plan) => plan === "attack").length;

@@ -1,29 +1,28 @@
 /**
- * A lieutenant in algorithm OM(m) (Lamport, Shostak & Pease 1982, §3). It hears the commander’s order and then, for m rounds, acts as the
- * commander of whatever it has heard in the round before: it tells it to everybody through whose mouth it has not gone. In the end it
- * obeys the majority, path by path: of what it was told, and of what it makes of the others’ reports. Whatever has not come when its
- * round is over counts as RETREAT, and so does a tie.
+ * A lieutenant in algorithm OM(m) (Lamport, Shostak & Pease 1982, §3). It receives the commander's order. Then, for
+ * m rounds, it relays each message of the previous round to every lieutenant that isn't on the message's path.
+ * Finally, it takes majorities recursively and obeys the result. A missing message counts as RETREAT, and so does a
+ * tie.
  *
- * Rounds are ended by the clock (§6). Nothing outlives a crash: who restarts waits for the next order.
+ * Rounds end on a timer (§6). Nothing is durable, so a lieutenant that restarts waits for the next order.
  */
-import { listProtocol, type NodeEvent } from "#sdk";
+import { protocol, type NodeEvent, type ProtocolNode, type Received } from "#sdk";
 import * as state from "./lieutenant-state.ts";
-import { relays, verdictOf, type LieutenantContext } from "./lieutenant-state.ts";
-import { RETREAT, type GeneralsMessage } from "./messages.ts";
+import { relays, decide, type LieutenantContext } from "./lieutenant-state.ts";
+import { RETREAT, type GeneralsMessage, type Order, type Relay } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { endOfRound, isNewOrderDue, untilNextOrder } from "./schedule.ts";
 
-const { assign, machine, log, restart, sendEach } = listProtocol<
-  LieutenantContext,
-  typeof logEvents,
-  GeneralsMessage
->()({
+type LieutenantNode = ProtocolNode<GeneralsMessage, typeof logEvents, LieutenantContext>;
+
+const { machine, action } = protocol<GeneralsMessage, typeof logEvents, LieutenantContext>()({
+  initialContext: state.startLieutenant,
   guards: {
     "a new order is due": ({ schedule, number }, { now }: NodeEvent) =>
       isNewOrderDue(schedule, number, now),
     "in its round": state.isInTime,
-    "enough loyal: another round": ({ round, depth }) => round < depth,
-    "most say attack": (lieutenant) => verdictOf(lieutenant) === "attack",
+    "rounds remain": ({ round, depth }) => round < depth,
+    "most say attack": (lieutenant) => decide(lieutenant) === "attack",
   },
   delays: {
     nextOrder: ({ schedule }, _, { now }) => untilNextOrder(schedule, now),
@@ -32,85 +31,73 @@ const { assign, machine, log, restart, sendEach } = listProtocol<
   },
 });
 
-const collect = assign(state.collect);
+const wait = action((node) => node.restartTimer("nextOrder"));
 
-const logAbsent = log("absent", (lieutenant) => {
-  const { number, round } = lieutenant;
-  const who = state.absent(lieutenant);
-  return who.length === 0 ? null : { who, number, round };
+const beginOrder = action((node) => {
+  node.assign(state.begin(node.context, node.now));
+  node.restartTimer("nextOrder");
 });
 
-const obey = [
-  logAbsent,
-  assign((lieutenant) => ({ obeys: verdictOf(lieutenant) })),
-  log("obeys", (lieutenant) => ({
-    plan: verdictOf(lieutenant),
-    ...state.countVotes(lieutenant),
-    depth: lieutenant.depth,
-  })),
-] as const;
+const recordOrder = action((node, order: Received<Order>) => {
+  const { from, number, plan } = order;
+  node.assign(state.collect(node.context, order));
+  node.log("heard-order", { from, number, plan });
+});
 
-/** A lieutenant’s program. Its parameters are a `Schedule`. */
+const recordRelay = action((node, relay: Received<Relay>) => {
+  const { from, number, plan, path } = relay;
+  node.assign(state.collect(node.context, relay));
+  node.log("heard-relay", { from, number, plan, path });
+});
+
+function logAbsent(node: LieutenantNode): void {
+  const { number, round } = node.context;
+  const who = state.absent(node.context);
+  if (who.length > 0) node.log("absent", { who, number, round });
+}
+
+const relayReports = action((node) => {
+  const { round, depth, tree } = node.context;
+  const outgoing = relays(node.context);
+  logAbsent(node);
+  node.log("passed-on", {
+    round: round + 1,
+    depth,
+    messages: outgoing.length,
+    plan: round === 0 ? (tree.heard ?? RETREAT) : null,
+  });
+  for (const { to, message } of outgoing) node.send(to, message);
+  node.assign({ round: round + 1 });
+  node.restartTimer("roundEnd");
+});
+
+const obey = action((node) => {
+  const plan = decide(node.context);
+  logAbsent(node);
+  node.assign({ obeys: plan });
+  node.log("obeys", { plan, ...state.countVotes(node.context), depth: node.context.depth });
+});
+
+/** A lieutenant's statechart. Its `config` is a `Schedule`. */
 export const lieutenant = machine({
   id: "lieutenant",
-  context: ({ input }) => state.startLieutenant(input),
   initial: "waiting",
   after: {
     nextOrder: [
-      {
-        guard: "a new order is due",
-        target: ".collecting",
-        reenter: true,
-        actions: [assign(state.begin), restart("nextOrder")],
-      },
-      { actions: restart("nextOrder") },
+      { guard: "a new order is due", target: ".collecting", reenter: true, actions: beginOrder },
+      { actions: wait },
     ],
   },
   states: {
     waiting: {},
     collecting: {
       on: {
-        Order: {
-          guard: "in its round",
-          actions: [
-            collect,
-            log("heard-order", (_, { from, number, plan }) => ({
-              from,
-              number,
-              plan,
-            })),
-          ],
-        },
-        Relay: {
-          guard: "in its round",
-          actions: [
-            collect,
-            log("heard-relay", (_, { from, number, plan, path }) => ({
-              from,
-              number,
-              plan,
-              path,
-            })),
-          ],
-        },
+        Order: { guard: "in its round", actions: recordOrder },
+        Relay: { guard: "in its round", actions: recordRelay },
       },
       after: {
         roundEnd: [
-          {
-            guard: "enough loyal: another round",
-            actions: [
-              logAbsent,
-              log("passed-on", (lieutenant) => ({
-                round: lieutenant.round + 1,
-                depth: lieutenant.depth,
-                messages: relays(lieutenant).length,
-                plan: lieutenant.round === 0 ? (lieutenant.tree.heard ?? RETREAT) : null,
-              })),
-              sendEach(relays),
-              assign(({ round }) => ({ round: round + 1 })),
-              restart("roundEnd"),
-            ],
-          },
+          { guard: "rounds remain", actions: relayReports },
           { guard: "most say attack", target: "attacking", actions: obey },
           { target: "retreating", actions: obey },
         ],

@@ -1,29 +1,29 @@
 /**
- * What generals send to each other (Lamport, Shostak & Pease 1982, §3): oral messages. The receiver of one knows who has sent it, and
- * nothing proves what it says of others.
+ * Oral messages (Lamport, Shostak & Pease 1982, §3). The receiver knows who sent one, but can't verify what it says
+ * about other generals.
  */
 import type { NodeId } from "#sdk";
 
-/** What a general may do. */
+/** What a general can decide to do. */
 export type Plan = "attack" | "retreat";
 
-/** Also the order that is obeyed where none has come, and where there is no majority. */
+/** The default plan, which is used for a missing message and for a tie. */
 export const RETREAT: Plan = "retreat";
 
 /** The commander's order to a lieutenant. */
 export interface Order {
   readonly type: "Order";
-  /** The commander's first, second, … order. */
+  /** The order's number, starting at 1. */
   readonly number: number;
   readonly plan: Plan;
 }
 
-/** “g2 says that g1 says that g0 says: attack.” A lieutenant acts as the commander of what it has heard. */
+/** A lieutenant's report of what it received, such as “g2 says that g1 says that g0 said attack.” */
 export interface Relay {
   readonly type: "Relay";
   readonly number: number;
   readonly plan: Plan;
-  /** Through whose mouths it has gone: the commander first, its sender last. */
+  /** The generals that the message passed through, from the commander to the sender. */
   readonly path: readonly NodeId[];
 }
 

@@ -1,4 +1,4 @@
-/** What an order costs in messages, beside what the paper says, and how many traitors there are and may be. */
+/** Measures the messages per order, next to the published count, and the number of traitors. */
 import {
   defineChecks,
   metricValue,
@@ -12,6 +12,7 @@ import {
 import { messagesOf } from "./counts.ts";
 import { depthOf } from "./lieutenant-state.ts";
 import type { GeneralsMessage } from "./messages.ts";
+import { lieutenants } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
 import { BEFORE_THE_FIRST, advanceOutcome, type OrderOutcome } from "./order-outcome.ts";
 
@@ -19,11 +20,11 @@ const { defineMetric } = defineChecks<typeof logEvents, GeneralsMessage>();
 
 interface Cost {
   readonly outcome: OrderOutcome;
-  /** Sent for the order under way. */
+  /** The number of messages sent for the current order. */
   readonly sent: number;
   /** Why some general may not send all its messages for that order, or null. */
   readonly fault: string | null;
-  /** The last order that is over. */
+  /** The most recent order that has ended. */
   readonly last: {
     readonly messages: number;
     readonly depth: number;
@@ -47,7 +48,7 @@ function silenceIn(world: World): string | null {
   return null;
 }
 
-/** Messages of the last order, and the count of OM(m) for as many generals when none of them is silent. */
+/** Counts the latest order's messages, and computes how many OM(m) sends if no general is silent. */
 export const messagesPerOrder = defineMetric<Cost>({
   id: "messages",
   start: () => ({ outcome: BEFORE_THE_FIRST, sent: 0, fault: null, last: null }),
@@ -78,17 +79,17 @@ export const messagesPerOrder = defineMetric<Cost>({
     last
       ? computedValue(
           "messages-published",
-          `OM(${last.depth}) among ${nodes.length}, as published`,
+          `formula for OM(${last.depth}), ${nodes.length} generals`,
           messagesOf(nodes.length, last.depth),
           last.fault === null ? null : `the last order includes a period in which ${last.fault}`,
         )
-      : computedValue("messages-published", "as published", null, null),
+      : computedValue("messages-published", "formula", null, null),
   ],
 });
 
 interface Loyalty {
   readonly traitors: number;
-  /** The m that the next order is run with. */
+  /** The m that the next order will use. */
   readonly depth: number;
 }
 
@@ -97,7 +98,7 @@ const loyaltyIn = ({ nodes, settings }: World): Loyalty => ({
   depth: depthOf(settings, nodes.length),
 });
 
-/** Traitors now, and the m that the next order is run with; where that is less than what is asked for, why. */
+/** Shows the number of traitors and the m that the next order will use. */
 export const loyalty = defineMetric<Loyalty>({
   id: "loyalty",
   start: loyaltyIn,
@@ -105,16 +106,29 @@ export const loyalty = defineMetric<Loyalty>({
     const now = loyaltyIn(world);
     return now.traitors === state.traitors && now.depth === state.depth ? state : now;
   },
-  read: ({ traitors, depth }, { settings }) => [
-    metricValue("traitors", "traitors now", traitors, {
+  read: ({ traitors, depth }, world) => [
+    metricValue("traitors", "traitors", traitors, {
       kind: "current",
       tone: traitors > depth ? "bad" : "plain",
     }),
-    metricValue("bears", roundsOf(depth, settings), depth, { kind: "current" }),
+    metricValue("bears", roundsOf(depth, world.settings), depth, { kind: "current" }),
+    attacking(world),
   ],
 });
 
-/** m by its plain name, with what lowers it. */
+/** Counts the loyal lieutenants that have decided to attack. The count is red if others have decided to retreat. */
+function attacking(world: World) {
+  const plans = lieutenants
+    .all(world)
+    .flatMap((node) => (node.traitor === null && lieutenants.getContext(node)?.obeys) || []);
+  const count = plans.filter((plan) => plan === "attack").length;
+  return metricValue("attacking", "loyal lieutenants attacking", count, {
+    kind: "current",
+    tone: new Set(plans).size > 1 ? "bad" : "plain",
+  });
+}
+
+/** Returns the label for m, with the reason if it's lower than the setting. */
 function roundsOf(depth: number, { parameters }: Settings): string {
   const requestedDepth = Number(parameters["m"] ?? depth);
   return requestedDepth > depth

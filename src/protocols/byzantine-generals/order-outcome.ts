@@ -1,10 +1,9 @@
 /**
- * One order after the other, as a judge sees it: who was loyal while it was under way, what each lieutenant obeyed, and whether that is
- * what the theorem promises.
+ * Tracks each order for the checks: which generals were loyal while it ran, and what each lieutenant decided.
  *
- * The theorem speaks of traitors alone. Whatever else goes wrong is laid at a general’s door, as the paper does it (§6: a line that
- * fails cannot be told from a general that does): who is down, frozen or slow, whose clock is off, whose timer rings at another time
- * than was agreed, and whose word is lost or late, is not loyal for that order.
+ * The theorem covers only traitors, so every other fault is blamed on a general, as in §6 of the paper. A general
+ * counts as disloyal for an order if it's crashed, paused, or slow, if its clock or timer is off, or if one of its
+ * messages is lost or late.
  */
 import {
   HOLDS,
@@ -26,25 +25,25 @@ import type { GeneralsMessage, Plan } from "./messages.ts";
 import { beginOf, endOfRound, numberAt, type Schedule } from "./schedule.ts";
 import { commanders, LIEUTENANT, lieutenants } from "./selectors.ts";
 
-/** What a general does about an order, and the event that shows it. */
+/** A general's decision and the event that shows it. */
 export interface Decision {
   readonly plan: Plan;
   readonly event: EventId;
 }
 
-/** The order under way. */
+/** The state of the current order. */
 export interface OrderOutcome {
-  /** 0: none has begun. */
+  /** The order's number, or 0 before the first. */
   readonly number: number;
   /** The m of OM(m). */
   readonly depth: number;
-  /** Who has not been loyal, in the order in which it showed. */
+  /** The disloyal generals, in the order in which they were detected. */
   readonly disloyal: readonly NodeId[];
-  /** Who is already known not to be in the next one. */
+  /** The generals that already count as disloyal for the next order. */
   readonly next: readonly NodeId[];
   readonly ordered: Decision | null;
   readonly obeyed: Readonly<Record<NodeId, Decision>>;
-  /** All loyal lieutenants have decided, or the next order has begun. */
+  /** Whether all loyal lieutenants have decided or the next order has begun. */
   readonly over: boolean;
 }
 
@@ -58,13 +57,13 @@ export const BEFORE_THE_FIRST: OrderOutcome = {
   over: true,
 };
 
-/** What follows from an order that is over. `ended`: the trial that this step has brought to its end, if it has. */
+/** The current order after a step. `ended` is the order that the step finished, if any. */
 export interface Progress {
   readonly outcome: OrderOutcome;
   readonly ended: OrderOutcome | null;
 }
 
-/** The trial after a step. */
+/** Updates the current order after one simulation step. */
 export function advanceOutcome(before: OrderOutcome, step: StepView, world: World): Progress {
   const schedule = scheduleOf(world);
   const number = numberAt(schedule, world.time);
@@ -75,7 +74,7 @@ export function advanceOutcome(before: OrderOutcome, step: StepView, world: Worl
     outcome = { ...BEFORE_THE_FIRST, number, disloyal: outcome.next, over: false };
   }
   if (outcome.number === 0) {
-    // A timer rung by hand before the first order may begin that one too early.
+    // If the user fires a timer before the first order, that order can begin too early.
     for (const event of step.events) outcome = withEvent(outcome, event, schedule);
     return { outcome, ended };
   }
@@ -91,7 +90,7 @@ function scheduleOf({ nodes }: World): Schedule {
   return nodes[0]!.spec.config as Schedule;
 }
 
-// ── Who is not loyal ──────────────────────────────────────────────────────────────────────────────────────────
+// ── Disloyal generals ─────────────────────────────────────────────────────────────────────────────────────────
 
 function withDisloyal(outcome: OrderOutcome, some: readonly NodeId[]): OrderOutcome {
   const fresh = some.filter((id) => !outcome.disloyal.includes(id));
@@ -116,7 +115,7 @@ function isHealthy({ status, slow, traitor, clock }: NodeState, time: Micros): b
   );
 }
 
-/** What an event tells of somebody’s loyalty. */
+/** Marks a general as disloyal if the event shows a fault. */
 function withEvent(outcome: OrderOutcome, event: TraceEvent, schedule: Schedule): OrderOutcome {
   switch (event.type) {
     case "crash":
@@ -149,7 +148,7 @@ function withEvent(outcome: OrderOutcome, event: TraceEvent, schedule: Schedule)
   }
 }
 
-/** It may have begun the next order at a time of its own, too. */
+/** Marks a general as disloyal for the next order too, because it may begin that order at the wrong time. */
 function excludeFromNextOrder(outcome: OrderOutcome, id: NodeId): OrderOutcome {
   return outcome.next.includes(id) ? outcome : { ...outcome, next: [...outcome.next, id] };
 }
@@ -180,7 +179,7 @@ function isPunctual(schedule: Schedule, event: TraceEvent & { readonly type: "de
   return event.time < end && event.time >= end - schedule.round;
 }
 
-/** Whose words are still on their way when all is decided. */
+/** Returns the generals whose messages are still in flight after everyone has decided. */
 function sendersInFlight(
   { number, disloyal }: OrderOutcome,
   { packets, nodes }: World,
@@ -191,12 +190,12 @@ function sendersInFlight(
     .map(({ from }) => nodes[from]!.spec.id);
 }
 
-/** Who should have decided and has not. */
+/** Returns the lieutenants that haven't decided. */
 function undecided({ obeyed }: OrderOutcome, world: World): readonly NodeId[] {
   return lieutenants.names(world).filter((id) => !Object.hasOwn(obeyed, id));
 }
 
-// ── What they do ──────────────────────────────────────────────────────────────────────────────────────────────
+// ── Decisions ── ──────────────────────────────────────────────────────────────────────────────────────────────
 
 function withDecision(outcome: OrderOutcome, { node, events }: StepView): OrderOutcome {
   const event = events.find(({ type }) => type === "stateName")?.id ?? events[0]?.id ?? 0;
@@ -234,9 +233,9 @@ export function loyalDecisions({
   );
 }
 
-// ── Judging ───────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Verdicts ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The charge as a finding: a broken promise when no more were disloyal than OM(m) bears, else nothing that was promised. */
+/** Turns evidence into a verdict. It's a violation only if at most m generals were disloyal. */
 export function resultOf(
   { disloyal, depth, number }: OrderOutcome,
   evidence: ViolationEvidence | null,

@@ -1,6 +1,6 @@
 /**
- * The tree against the paper’s own definition of OM(m), written down as it is recursive, with traitors that say anything: the same
- * value; and the theorem, that IC1 and IC2 hold when n > 3m and at most m are traitors.
+ * Compares the relay tree with the paper's recursive definition of OM(m), using arbitrary traitors. Also tests the
+ * theorem that IC1 and IC2 hold if n > 3m and there are at most m traitors.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -16,10 +16,10 @@ import {
   type RelayTree,
 } from "./relay-tree.ts";
 
-/** What a general says on a path to a receiver; null: nothing. The path ends with the general itself. */
+/** Returns what the last general on a path sends to a receiver, or null for nothing. */
 type Says = (path: readonly string[], to: string, wanted: Plan) => Plan | null;
 
-/** OM(m) as it stands in the paper: what each lieutenant uses, of what this commander says. */
+/** Implements OM(m) as the paper defines it, and returns the value that each lieutenant uses. */
 function om(
   m: number,
   path: readonly string[],
@@ -47,7 +47,7 @@ function om(
   );
 }
 
-/** The same by rounds of messages and trees, as the machines do it. */
+/** Implements OM(m) with rounds and relay trees, as the statecharts do. */
 function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: Says) {
   const trees = new Map<string, RelayTree>(lieutenants.map((id) => [id, EMPTY_TREE]));
   const put = (to: string, path: readonly string[], plan: Plan | null): void => {
@@ -78,7 +78,7 @@ function byRounds(m: number, lieutenants: readonly string[], order: Plan, says: 
 
 const plan = fc.constantFrom<Plan>("attack", "retreat");
 
-/** An order among some generals, with traitors that say anything, drawn from a seed for each path and receiver. */
+/** Generates an order, with traitors that send an arbitrary value for each path and receiver. */
 const war = fc
   .record({
     generals: fc.integer({ min: 2, max: 7 }),
@@ -101,7 +101,7 @@ const lying =
   (path, to, wanted) =>
     traitors.includes(path.at(-1)!) ? lie(path.join(), to) : wanted;
 
-test("rounds and trees come to what the recursive definition says, whatever traitors say", () => {
+test("relay trees match the recursive definition, whatever the traitors say", () => {
   fc.assert(
     fc.property(war, ({ lieutenants, m, order, traitors, lie }) => {
       const says = lying(traitors, lie);
@@ -141,11 +141,11 @@ describe("with too few generals one traitor is enough", () => {
   test.each([
     [3, 1, true],
     [4, 1, false],
-    // Passing on more often than so many generals bear helps the traitor.
+    // Too many relay rounds for this number of generals help the traitor.
     [4, 2, true],
     [7, 1, false],
     [7, 2, false],
-  ])("%d generals by OM(%d): a lieutenant disobeys is %s", (generals, m, expected) => {
+  ])("with %d generals and OM(%d), a lieutenant disobeys: %s", (generals, m, expected) => {
     expect(breaks(generals, m)).toBe(expected);
   });
 });

@@ -1,34 +1,31 @@
-/**
- * What a lieutenant has collected, as the tree of who said that who said what, and what algorithm OM(m) makes of it (Lamport, Shostak
- * & Pease 1982, §3).
- */
+/** The tree of reports that a lieutenant collects, and how OM(m) evaluates it (Lamport, Shostak & Pease 1982, §3). */
 import type { NodeId } from "#sdk";
 import { RETREAT, type Plan } from "./messages.ts";
 
-/** What has come on one path: of the commander at the root, of the last one who passed it on below. */
+/** The reports for one path. The root holds the commander's order, and each level adds one relay. */
 export interface RelayTree {
-  /** Null: nothing has come. It counts as RETREAT. */
+  /** The plan that arrived on this path. Null means that none did, which counts as RETREAT. */
   readonly heard: Plan | null;
-  /** What others say that they heard on this path, by their names. */
+  /** What each other lieutenant reports that it received on this path. */
   readonly reports: Readonly<Record<NodeId, RelayTree>>;
 }
 
 export const EMPTY_TREE: RelayTree = { heard: null, reports: {} };
 
-/** The plan of more than half; RETREAT where there is none. */
+/** Returns the majority's plan, or RETREAT for a tie. */
 export function majority(plans: readonly Plan[]): Plan {
   const attacks = plans.filter((plan) => plan === "attack").length;
   return 2 * attacks > plans.length ? "attack" : RETREAT;
 }
 
-/** What has come on a path; null where nothing has. The path names lieutenants only. */
+/** Returns the plan that arrived on a path, or null. The path lists only lieutenants. */
 export function heardOn(tree: RelayTree, path: readonly NodeId[]): Plan | null {
   let branch: RelayTree | undefined = tree;
   for (const name of path) branch = branch?.reports[name];
   return branch?.heard ?? null;
 }
 
-/** The tree with what has come on a path. The first word on it counts. */
+/** Adds a report to the tree. Only the first report on each path counts. */
 export function withReport(tree: RelayTree, path: readonly NodeId[], plan: Plan): RelayTree {
   const [name, ...rest] = path;
   if (name === undefined) return tree.heard === null ? { ...tree, heard: plan } : tree;
@@ -38,9 +35,8 @@ export function withReport(tree: RelayTree, path: readonly NodeId[], plan: Plan)
 }
 
 /**
- * What a lieutenant makes of a path, as OM(depth) has it: without further rounds what has come, else the majority of that and of what
- * it makes of everybody's report of it.
- * @param others everybody who may have reported it: neither the lieutenant itself nor anybody on the path
+ * Returns a path's value in OM(depth). At depth 0, that's the plan that arrived. Otherwise, it's the majority of
+ * that plan and the values that `others` reported. `others` excludes this lieutenant and everyone on the path.
  */
 export function valueOf(
   tree: RelayTree | undefined,
@@ -50,7 +46,7 @@ export function valueOf(
   return depth === 0 ? (tree?.heard ?? RETREAT) : majority(valuesOf(tree, others, depth));
 }
 
-/** Of what the majority is taken: what has come, then everybody's report of it, in the order of `others`. */
+/** Returns the votes for a path: the plan that arrived, and then each report in the order of `others`. */
 export function valuesOf(
   tree: RelayTree | undefined,
   others: readonly NodeId[],
@@ -68,7 +64,7 @@ export function valuesOf(
   return [heard, ...reported];
 }
 
-/** All ways through so many different mouths. */
+/** Returns every sequence of `length` distinct names. */
 export function pathsThrough(names: readonly NodeId[], length: number): readonly NodeId[][] {
   if (length === 0) return [[]];
   return pathsThrough(names, length - 1).flatMap((path) =>

@@ -1,46 +1,45 @@
 /**
- * When generals speak, and how long they wait. A general that says nothing is found out by waiting (assumption A3), and for that
- * everybody must know when it should have spoken: orders and rounds begin at times that are agreed beforehand, by clocks that agree
- * (Lamport, Shostak & Pease 1982, §6).
+ * The timetable of orders and rounds. To detect a missing message (assumption A3), a general has to know when it was
+ * due, so all generals follow one schedule on synchronized clocks (Lamport, Shostak & Pease 1982, §6).
  */
 import type { Micros } from "#sdk";
 
-/** Times by everybody's clock, in local µs. */
+/** The schedule, in µs on each general's clock. */
 export interface Schedule {
   /** When the first order is given. */
   readonly first: Micros;
-  /** From one order to the next. */
+  /** The time between orders. */
   readonly period: Micros;
-  /** How long a round lasts: longer than any message takes. */
+  /** The length of a round, which exceeds the longest message delay. */
   readonly round: Micros;
 }
 
-/** When the commander gives an order; the first has the number 1. */
+/** Returns when an order is given. Orders are numbered from 1. */
 export function beginOf({ first, period }: Schedule, number: number): Micros {
   return first + (number - 1) * period;
 }
 
-/** When a round of an order is over. In round 0 the commander speaks, in round r everybody passes on what came in the round before. */
+/** Returns when a round ends. The commander sends in round 0, and each later round relays the previous one. */
 export function endOfRound(schedule: Schedule, number: number, round: number): Micros {
   return beginOf(schedule, number) + (round + 1) * schedule.round;
 }
 
-/** The order that is due at a time or was last; 0 before the first. */
+/** Returns the number of the latest order at this time, or 0 before the first. */
 export function numberAt({ first, period }: Schedule, now: Micros): number {
   return Math.max(0, Math.floor((now - first) / period) + 1);
 }
 
-/** The order whose beginning is nearest to a time: whose timer it is that rings now, if clocks and timers are a little off. */
+/** Returns the number of the order that starts nearest to this time, which allows for slightly inaccurate timers. */
 export function nearestNumber({ first, period }: Schedule, now: Micros): number {
   return Math.max(0, Math.round((now - first) / period) + 1);
 }
 
-/** From a time to the next beginning of an order, at least 1. */
+/** Returns the time until the next order, which is at least 1 µs. */
 export function untilNextOrder(schedule: Schedule, now: Micros): Micros {
   return Math.max(1, beginOf(schedule, numberAt(schedule, now) + 1) - now);
 }
 
-/** Whether an order begins now that is newer than this one. */
+/** Returns whether the order that starts now is newer than order `number`. */
 export function isNewOrderDue(schedule: Schedule, number: number, now: Micros): boolean {
   return nearestNumber(schedule, now) > number;
 }

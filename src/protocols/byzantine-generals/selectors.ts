@@ -1,4 +1,4 @@
-/** Generals as an onlooker sees them: for what is checked and measured of them, and for set-ups that begin at a present state. */
+/** Gives checks and metrics typed access to the generals. */
 import { nodeSelectors } from "#sdk";
 import type { CommanderContext } from "./commander.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";

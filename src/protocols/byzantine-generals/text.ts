@@ -2,7 +2,7 @@
 import { plural, type LogEvents, type NodeId } from "#sdk";
 import type { Plan } from "./messages.ts";
 
-// Each note of a general as a sentence: to a child (a captain and friends around a snow fort, on tin-can telephones), and to an expert with the paper’s section.
+// The child's versions describe a captain and friends who plan to storm a snow fort.
 
 const PAPER = "Lamport, Shostak & Pease 1982";
 
@@ -21,7 +21,7 @@ interface Absent {
   readonly who: readonly NodeId[];
 }
 
-/** `plan`: the commander's order, when that is what is passed on. */
+/** A relay round. `plan` is the commander's order in the first round, and null in later ones. */
 interface PassedOn {
   readonly round: number;
   readonly depth: number;
@@ -36,77 +36,78 @@ interface Counted {
   readonly depth: number;
 }
 
+const childWord = (plan: string): string => (plan === "attack" ? "attack" : "go home");
+const childAction = (plan: string): string => (plan === "attack" ? "attacks" : "goes home");
+
 export const logEvents = {
   ordered: (n, { number, plan, lieutenants }: OrderData & { readonly lieutenants: number }) => ({
     label: `order ${number}: ${plan}`,
-    eli5: `${n} calls every friend: “${plan === "attack" ? "Attack" : "Retreat"}!”`,
-    expert: `${n} sends order ${number}, ${plan}, to each of ${lieutenants} lieutenants.`,
+    eli5: `${n} decides to ${childWord(plan)} and calls every friend.`,
+    expert: `${n} chooses “${plan}” as order ${number} and contacts ${lieutenants} lieutenants.`,
     source: `${PAPER} §3, OM(m) step 1`,
     weight: "turn",
   }),
   "heard-order": (n, { from, number, plan }: Heard) => ({
     label: `hears ${plan}`,
-    eli5: `${n} hears ${from} say: “${plan}”.`,
-    expert: `${n} receives order ${number} from the commander ${from}: ${plan}.`,
+    eli5: `${n} hears ${from} say “${childWord(plan)}.”`,
+    expert: `${n} receives order ${number} from ${from}: ${plan}.`,
     source: `${PAPER} §3, OM(m) step 2`,
     weight: "detail",
   }),
   "heard-relay": (n, { from, path, plan }: Heard & { readonly path: readonly NodeId[] }) => ({
-    label: `hears of ${plan}`,
-    eli5: `${n} hears from ${from} what others are said to have said: “${plan}”.`,
-    expert: `${n} receives on the path ${path.toReversed().join(" ‹ ")}: ${plan}.`,
+    label: `report: ${plan}`,
+    eli5: `${n} gets a call from ${from}: “I heard ‘${childWord(plan)}.’”`,
+    expert: `${n} receives “${plan}” along the path ${path.join(" › ")}.`,
     source: `${PAPER} §3, OM(m) step 2`,
     weight: "detail",
   }),
   absent: (n, { number, round, who }: Absent) => ({
     label: "hears nothing",
-    eli5: `${n} has waited long enough for ${who.join(", ")}. Silence counts as “retreat”.`,
-    expert: `${n} ends round ${round} of order ${number} without a word of ${who.join(", ")} and uses RETREAT in its place.`,
+    eli5: `${n} didn’t get a call from ${who.join(", ")}. That counts as “go home.”`,
+    expert: `${n} ends round ${round} of order ${number} with nothing from ${who.join(", ")}, which counts as “retreat.”`,
     source: `${PAPER} §3, A3; §6`,
   }),
   "passed-on": (n, { round, depth, messages, plan }: PassedOn) => ({
-    label: `passes on ${plural(messages, "{n} word", "{n} words")}`,
+    label: `sends ${plural(messages, "{n} report", "{n} reports")}`,
     eli5:
       plan === null
-        ? `${n} tells the others what the others have told it.`
-        : `${n} tells the others: “I was told: ${plan}.”`,
-    expert: `${n} acts as commander of what it heard: round ${round} of ${depth}, ${plural(messages, "{n} message", "{n} messages")}.`,
+        ? `${n} passes along what each friend said.`
+        : `${n} calls the others to talk about the plan.`,
+    expert: `${n} starts relay round ${round} of ${depth}, with ${plural(messages, "{n} message", "{n} messages")}.`,
     source: `${PAPER} §3, OM(m) step 2`,
   }),
   obeys: (n, { plan, attacks, retreats, depth }: Counted) => ({
     label: `obeys: ${plan}`,
     ...(depth === 0
       ? {
-          eli5: `${n} asks nobody and does what it was told: ${plan}.`,
-          expert: `${n} uses what it received: ${plan}. OM(0) asks nobody else.`,
+          eli5: `${n} doesn’t check with anyone and ${childAction(plan)}.`,
+          expert: `${n} ${plan}s without comparing orders, because m = 0.`,
         }
       : attacks === retreats
         ? {
-            eli5: `${n} has counted as many for attack as for retreat. To be on the safe side it retreats.`,
-            expert: `${n} counts attack ${attacks}, retreat ${retreats}: no majority, so RETREAT.`,
+            eli5: `${n} counts the votes. It’s a tie, so ${n} goes home.`,
+            expert: `${n} has a tie, ${attacks} to ${retreats}, and retreats by default.`,
           }
         : {
-            eli5: `${n} has counted ${attacks} for attack and ${retreats} for retreat. It does what most say: ${plan}.`,
-            expert: `${n} counts attack ${attacks}, retreat ${retreats}, and obeys the majority: ${plan}.`,
+            eli5: `${n} counts ${attacks} for “attack” and ${retreats} for “go home,” and ${childAction(plan)}.`,
+            expert: `${n} counts ${attacks} for “attack” and ${retreats} for “retreat,” and ${plan}s.`,
           }),
     source: `${PAPER} §3, OM(m) step 3`,
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   ic1: {
     id: "ic1",
-    title: "IC1: the same order",
-    eli5: "All lieutenants that can be relied on do the same.",
+    title: "IC1 (agreement): loyal lieutenants obey the same order",
+    eli5: "All the honest friends do the same thing.",
     source: "Lamport, Shostak & Pease 1982 §1, IC1",
   },
   ic2: {
     id: "ic2",
-    title: "IC2: a loyal commander is obeyed",
-    eli5: "When the commander is honest, every honest lieutenant does what it says.",
+    title: "IC2 (validity): a loyal commander is obeyed",
+    eli5: "If the captain is honest, every honest friend follows the captain’s plan.",
     source: "Lamport, Shostak & Pease 1982 §1, IC2",
   },
 };
@@ -117,17 +118,12 @@ export const verdicts = {
     other: { id: string; plan: string },
     number: number,
   ) => ({
-    eli5: `${first.id} ${first.plan}s and ${other.id} ${other.plan}s: half an army.`,
-    expert: `IC1 does not hold for order ${number}: the loyal ${first.id} ${first.plan}s, the loyal ${other.id} ${other.plan}s.`,
+    eli5: `${first.id} ${childAction(first.plan)}, but ${other.id} ${childAction(other.plan)}. The team is split!`,
+    expert: `Order ${number} violates IC1: ${first.id} ${first.plan}s and ${other.id} ${other.plan}s, although both are loyal.`,
   }),
-  disobeyed: (
-    commander: string,
-    plan: string,
-    other: { id: string; plan: string },
-    number: number,
-  ) => ({
-    eli5: `${commander} is honest and ${plan}s, but ${other.id} ${other.plan}s: it was talked out of it.`,
-    expert: `IC2 does not hold for order ${number}: the loyal commander ${commander} ordered ${plan}, the loyal lieutenant ${other.id} ${other.plan}s.`,
+  disobeyed: (plan: string, other: { id: string; plan: string }, number: number) => ({
+    eli5: `The honest captain ${childAction(plan)}, but ${other.id} gets tricked and ${childAction(other.plan)}.`,
+    expert: `Order ${number} violates IC2: a loyal commander ordered “${plan},” but ${other.id}, who is also loyal, ${other.plan}s.`,
   }),
   tooManyTraitors: (
     eli5: string,
@@ -136,20 +132,21 @@ export const verdicts = {
     expert: string,
     number: number,
   ) => ({
-    eli5: `${eli5} But ${traitors} could not be relied on: more than the ${depth} that so many rounds of reports bear. Nothing was guaranteed.`,
-    expert: `${expert} Not loyal during order ${number}: ${traitors}, more than the m = ${depth} of OM(${depth}). Nothing was guaranteed.`,
+    eli5: `${eli5} There was too much fibbing or too many missed calls for this plan to work.`,
+    expert: `${expert} OM(${depth}) tolerates ${plural(depth, "{n} traitor", "{n} traitors")}, but ${traitors} failed or lied during order ${number}. Nothing was guaranteed.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  v: "What its program orders. A traitor’s mouth may say something else.",
-  "OM(m)": "How often what was heard is passed on, for this order.",
-  round: "In round 0 the commander speaks, then everybody who heard something in the round before.",
-  majority: "What it obeys: the majority of what has come, path by path. A tie is RETREAT.",
+  v: "The order that the commander chose. A traitor may send something else.",
+  "OM(m)": "The algorithm used for this order. It has m relay rounds.",
+  round:
+    "The commander sends in round 0. In each later round, the lieutenants relay what they just received.",
+  majority: "The lieutenant’s decision, which is the majority of its votes. A tie means “retreat.”",
 };
 
-/** For rows that their name does not identify. */
+/** Help for rows whose names vary. */
 export const rowHelp = {
-  commander: "What came from the commander itself.",
+  commander: "The order that came directly from the commander.",
 };

@@ -1,4 +1,4 @@
-/** What a general can be made to lie about. It can change the plan in what it sends, but not whose message that is (A2). */
+/** What the user can make a general lie about. A traitor can change a message's plan, but not its sender (A2). */
 import type { Topic } from "#sdk";
 import type { GeneralsMessage } from "./messages.ts";
 import { rewritePlan } from "./byzantine-behaviors.ts";
@@ -10,7 +10,7 @@ const claims = (["attack", "retreat"] as const).map((plan) => ({
   says: rewritePlan(() => plan),
 }));
 
-/** The messages of one round; the order is round 0. */
+/** Returns the topic that covers one round's messages. The commander's order is round 0. */
 const inRound = (round: number, id: string, label: string): Topic => ({
   id,
   label,
@@ -24,8 +24,8 @@ const inRound = (round: number, id: string, label: string): Topic => ({
 });
 
 export const topics: readonly Topic[] = [
-  inRound(0, "order", "its order"),
-  inRound(1, "report", "the order that it got"),
-  inRound(2, "second-report", "the reports that it got (m = 2)"),
-  inRound(3, "third-report", "the reports of reports that it got (m = 3)"),
+  inRound(0, "order", "the order"),
+  inRound(1, "report", "the order received"),
+  inRound(2, "second-report", "the reports received (m = 2)"),
+  inRound(3, "third-report", "the reports of reports (m = 3)"),
 ];

@@ -1,16 +1,13 @@
-/**
- * Golden transcripts: what the generals say and do in a few set pieces, as text that is reviewed like code. A change of behaviour shows as
- * a diff of these files; `npx vitest run <path> --update` writes them anew.
- */
+/** Compares a few fixed runs with their golden transcripts. Update them with `npx vitest run <path> --update`. */
 import { expect, test } from "vitest";
 import { transcriptOf } from "../../sdk/testing/transcript.ts";
 import { generalsCluster } from "./testing/cluster.ts";
 
-/** Orders at 1 s and 2 s; messages take 10 ms, a round 100 ms. */
+/** Orders start at 1 s and 2 s. A message takes 10 ms, and a round takes 100 ms. */
 test.each<[string, number, readonly string[], number]>([
   ["four generals, all loyal", 4, ["set order attack"], 1.5],
   ["a lieutenant says the opposite", 4, ["set order attack", "at 0s traitor g3 inverts"], 1.5],
-  ["the commander says what splits", 4, ["set order attack", "at 0s traitor g0 splits"], 1.5],
+  ["the commander equivocates", 4, ["set order attack", "at 0s traitor g0 splits"], 1.5],
   ["the commander is silent", 4, ["set order attack", "at 0s traitor g0 silent"], 1.5],
   [
     "three generals by OM(0) and a splitting commander",
@@ -36,7 +33,7 @@ test.each<[string, number, readonly string[], number]>([
     ["set order attack", "at 1.05s crash g2", "at 1.4s restart g2"],
     2.5,
   ],
-  ["a word comes late", 4, ["set order attack", "at 1.05s latency g1>g2 200ms"], 1.5],
+  ["a report arrives late", 4, ["set order attack", "at 1.05s latency g1>g2 200ms"], 1.5],
 ])("%s", async (name, generals, lines, seconds) => {
   const file = `./golden/${name.toLowerCase().replaceAll(/[^a-z0-9]+/g, "-")}.golden.txt`;
   await expect(

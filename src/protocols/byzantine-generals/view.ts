@@ -1,7 +1,9 @@
-/** How generals and their words show: what a lieutenant has collected as cells, one for each voice, and as the whole tree in its fields. */
+/**
+ * Draws each general with its order or decision. The inspector shows a lieutenant's votes and its whole relay tree.
+ */
 import {
   inMemory,
-  createLegend,
+  valueColor,
   createRenderer,
   type Cell,
   type Field,
@@ -10,6 +12,7 @@ import {
   type NodeId,
   type NodeRenderer,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import type { CommanderContext } from "./commander.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
@@ -18,22 +21,33 @@ import type { GeneralsMessage, Plan } from "./messages.ts";
 import { valueOf, type RelayTree } from "./relay-tree.ts";
 import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
-/** A plan in messages, and in cells. */
+/** The style of each plan. `action` is the word in a general's row, and it also selects the plan's color. */
 export const plans = {
-  attack: { glyph: "triangle", tone: "leader", label: "A", legend: "“Attack!”", color: 2 },
-  retreat: { glyph: "square", tone: "follower", label: "R", legend: "“Retreat!”", color: 1 },
+  attack: { glyph: "triangle", tone: "leader", letter: "A", action: "attacks" },
+  retreat: { glyph: "square", tone: "follower", letter: "R", action: "retreats" },
 } as const;
+
+/** Returns a plan's color as an `epoch`. */
+export const colorOf = (plan: Plan): number => valueColor(plans[plan].action);
+
+const decisionRow = (plan: Plan): StoredRow => ({
+  value: plans[plan].action,
+  text: plans[plan].action,
+});
+
+const room = { rows: 1, status: 1 } as const;
 
 function viewMessage(message: Message): MessageView {
   const typed = message as GeneralsMessage;
   const { number, plan } = typed;
-  const { glyph, tone } = plans[plan];
+  const { glyph, tone, action } = plans[plan];
   const path = typed.type === "Order" ? [] : typed.path;
-  // Whose word is passed on: who speaks says so itself.
+  // The pill names the general who is being quoted, not the sender.
   const source = path.at(-2);
   return {
     glyph,
     tone,
+    value: action,
     label: source === undefined ? plan : `${source} said: ${plan}`,
     fields: [
       { name: "order", value: `#${number}` },
@@ -43,40 +57,35 @@ function viewMessage(message: Message): MessageView {
   };
 }
 
-/** The number of an order; 0: none yet. */
-function orderOf(number: number) {
-  return number === 0
-    ? { fields: inMemory({ order: "–" }) }
-    : {
-        badge: { text: `#${number}`, title: `order ${number}` },
-        fields: inMemory({ order: `#${number}` }),
-      };
+/** Returns the inspector row for an order's number, which is 0 before the first order. */
+function orderField(number: number): Field[] {
+  return inMemory({ order: number === 0 ? "–" : `#${number}` });
 }
 
 // ── The commander ─────────────────────────────────────────────────────────────────────────────────────────────
 
 const commanding = { tone: "leader", shape: "hexagon", isLeader: true, ring: "nextOrder" } as const;
 
-/** It does itself what it orders. */
+/** The commander follows its own order. */
 const commanderStyles = {
   waiting: { ...commanding, role: "waits", tone: "plain" },
-  attacking: { ...commanding, role: "attacks", legend: "commander" },
+  attacking: { ...commanding, role: "attacks" },
   retreating: { ...commanding, role: "retreats", tone: "follower" },
 } satisfies Record<string, StateStyle>;
 
 const commanderRenderer = createRenderer<CommanderContext>({
   body: "user",
+  room,
   stateStyles: commanderStyles,
   logEvents,
   help,
   message: viewMessage,
   view({ number, orders }) {
-    const { fields, ...badge } = orderOf(number);
     return {
       ...(orders === null ? { tone: commanding.tone } : {}),
-      ...badge,
-      caption: orders === null ? "no order yet" : `orders: ${orders}`,
-      fields: [...fields, ...inMemory({ v: orders ?? "–" })],
+      rows: orders === null ? [] : [decisionRow(orders)],
+      ...(orders === null && { caption: "no order yet" }),
+      fields: [...orderField(number), ...inMemory({ v: orders ?? "–" })],
     };
   },
 });
@@ -90,38 +99,35 @@ const lieutenantStyles = {
     tone: "candidate",
     shape: "dashed",
     ring: "roundEnd",
-    legend: "lieutenant that collects",
   },
   attacking: {
     role: "attacks",
     tone: "leader",
     shape: "square",
     ring: "nextOrder",
-    legend: "attacks",
   },
   retreating: {
     role: "retreats",
     tone: "follower",
     shape: "circle",
     ring: "nextOrder",
-    legend: "retreats",
   },
 } satisfies Record<string, StateStyle>;
 
 const lieutenantRenderer = createRenderer<LieutenantContext>({
   body: "user",
+  room,
   stateStyles: lieutenantStyles,
   logEvents,
   help,
   message: viewMessage,
   view(lieutenant) {
     const { number, round, depth, obeys } = lieutenant;
-    const { fields, ...badge } = orderOf(number);
     return {
-      ...badge,
+      rows: rowsOf(lieutenant),
       ...(number === 0 ? {} : { caption: captionOf(lieutenant), cells: cellsOf(lieutenant) }),
       fields: [
-        ...fields,
+        ...orderField(number),
         ...inMemory({
           "OM(m)": number === 0 ? "–" : `OM(${depth})`,
           round: number === 0 ? "–" : `${round} of ${depth}`,
@@ -133,18 +139,26 @@ const lieutenantRenderer = createRenderer<LieutenantContext>({
   },
 });
 
-function captionOf(lieutenant: LieutenantContext): string {
-  const { round, depth, obeys } = lieutenant;
-  if (obeys === null)
-    return round === 0 ? "listens to the commander" : `round ${round} of ${depth}`;
-  const { attacks, retreats } = countVotes(lieutenant);
-  return `${attacks} attack, ${retreats} retreat`;
+/** Shows the order that a lieutenant received, as a pending row, until the lieutenant decides. */
+function rowsOf({ tree: { heard }, obeys }: LieutenantContext): StoredRow[] {
+  if (obeys !== null) return [decisionRow(obeys)];
+  return heard === null ? [] : [{ value: plans[heard].action, text: `${heard}?`, pending: true }];
 }
 
-/** One cell for the commander’s word and one for each other lieutenant: what is made of its reports. */
+function captionOf(lieutenant: LieutenantContext): string {
+  const { round, depth, obeys } = lieutenant;
+  if (obeys === null) return round === 0 ? "listening" : "comparing";
+  if (depth === 0) return "obeys the order";
+  const { attacks, retreats } = countVotes(lieutenant);
+  return attacks === retreats
+    ? `tie, ${attacks} to ${retreats}`
+    : `vote: ${Math.max(attacks, retreats)} to ${Math.min(attacks, retreats)}`;
+}
+
+/** Returns one cell for each vote: the commander's order and each other lieutenant's report. */
 function cellsOf({ id, commander, others, tree, depth, obeys }: LieutenantContext): Cell[] {
   const settled = obeys !== null;
-  // Everybody’s voices stand in the same columns; its own is what it heard itself.
+  // Every lieutenant uses the same columns. Its own column holds the order that it received.
   const own = {
     column: depth === 0 ? commander : id,
     ...cellOf(tree.heard, tree.heard, settled, `said by ${commander}`),
@@ -163,7 +177,9 @@ function without(names: readonly NodeId[], name: NodeId): readonly NodeId[] {
   return names.filter((other) => other !== name);
 }
 
-/** `value`: what is made of what was `heard`; null: nothing has come. `settled`: whether nothing can come any more. */
+/**
+ * Returns the cell for a vote. `heard` is the report that arrived, `value` is how it counts, and null means missing.
+ */
 function cellOf(heard: Plan | null, value: Plan | null, settled: boolean, what: string): Cell {
   if (heard === null && !settled) return { text: "·", settled, title: `${what}: nothing yet` };
   const made =
@@ -171,12 +187,17 @@ function cellOf(heard: Plan | null, value: Plan | null, settled: boolean, what: 
       ? "nothing, so retreat"
       : heard === value
         ? value
-        : `${heard ?? "nothing"}, by the majority of all reports ${value}`;
-  const { label, color } = plans[value ?? "retreat"];
-  return { text: heard ? label : "–", epoch: color, settled, title: `${what}: ${made}` };
+        : `${heard ?? "nothing"}, but most reports say ${value}`;
+  const plan = value ?? "retreat";
+  return {
+    text: heard ? plans[plan].letter : "–",
+    epoch: colorOf(plan),
+    settled,
+    title: `${what}: ${made}`,
+  };
 }
 
-/** The tree, a field for each lieutenant’s branch. */
+/** Returns the relay tree as inspector rows, with one row for each lieutenant's branch. */
 function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext): Field[] {
   const describeReports = (
     branch: RelayTree | undefined,
@@ -198,7 +219,7 @@ function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext
         [
           `${other} ‹ ${commander}`,
           describeReports(tree.reports[other], without(others, other), depth - 1),
-          `What ${other} says that ${commander} said; in brackets what others say that ${other} said.`,
+          `What ${other} says that ${commander} said. The parentheses hold what the others say that ${other} said.`,
         ] as const,
     ),
   );
@@ -208,7 +229,3 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
   [COMMANDER]: commanderRenderer,
   [LIEUTENANT]: lieutenantRenderer,
 };
-
-const traitor: StateStyle = { role: "", tone: "traitor", shape: "circle", legend: "traitor" };
-
-export const generalsLegend = createLegend([commanderStyles, lieutenantStyles, { traitor }], plans);

@@ -1,4 +1,4 @@
-/** As many generals as a test wants, for the tests of this protocol. */
+/** Builds a scenario with any number of generals for this protocol's tests. */
 import { lesson, MILLISECOND, SECOND, type LessonScenario, type LinkConditions } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { commander } from "../commander.ts";
@@ -10,10 +10,10 @@ import type { Schedule } from "../schedule.ts";
 import { byzantineBehaviors } from "../byzantine-behaviors.ts";
 import { generalsRenderers } from "../view.ts";
 
-/** Orders at 1 s, 2 s, …; rounds of 100 ms. */
+/** An order starts every second, and a round takes 100 ms. */
 const schedule: Schedule = { first: SECOND, period: SECOND, round: 100 * MILLISECOND };
 
-/** @param latency of every link; 10 ms where it is left out */
+/** Returns the scenario. `latency` applies to every link and defaults to 10 ms. */
 export function generalsCluster(
   generals: number,
   latency: LinkConditions["latency"] = { type: "fixed", value: 10 * MILLISECOND },

@@ -1,19 +1,20 @@
-/** What each loyal lieutenant was told, side by side: where the rows are alike, all do the same. */
+/** Tables of the votes that each loyal lieutenant holds. Lieutenants with identical rows make the same decision. */
 import { figureMetric, type NodeId, type Table, type TableCell, type World } from "#sdk";
-import type { LieutenantContext } from "./lieutenant-state.ts";
+import { depthOf, type LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
-import { plans } from "./view.ts";
+import { colorOf, plans } from "./view.ts";
 import { lieutenants } from "./selectors.ts";
 
-/** Everybody’s order, as each lieutenant knows it. */
+/** Shows each lieutenant's vector of votes, which has one column for each lieutenant's order. */
 export const reportedOrders = figure("told", (all) => {
-  const { commander, depth } = all[0]!;
+  const { depth } = all[0]!;
   const columns = depth === 0 ? [] : namesOf(all[0]!);
+  const cellOf = cellsFor(columns.length);
   return {
     type: "table",
-    title: `${commander}’s orders, as each has heard them`,
-    columns: columns.length === 0 ? ["its order"] : columns,
+    title: depth === 0 ? "Each lieutenant’s order" : "Votes: who says what?",
+    columns: columns.length === 0 ? ["order"] : columns,
     rows: all.map(({ id, tree, others, depth: left, obeys }) => ({
       label: id,
       cells:
@@ -33,14 +34,15 @@ export const reportedOrders = figure("told", (all) => {
   };
 });
 
-/** The same of the last lieutenant’s reports, where these are reported, too. */
+/** Shows what each lieutenant knows about the last lieutenant's reports. It needs two relay rounds. */
 export const relayedReports = figure("retold", (all) => {
   const reporter = namesOf(all[0]!).at(-1)!;
   if (all[0]!.depth < 2) return null;
   const columns = without(namesOf(all[0]!), reporter);
+  const cellOf = cellsFor(columns.length);
   return {
     type: "table",
-    title: `${reporter}’s reports, as each has heard them`,
+    title: `What did ${reporter} tell each of us?`,
     columns,
     rows: all
       .filter(({ id }) => id !== reporter)
@@ -58,6 +60,22 @@ export const relayedReports = figure("retold", (all) => {
   };
 });
 
+/**
+ * Presents the same votes as signed orders. The protocol has no signatures, so this table is only meaningful in a run
+ * in which no lieutenant changes an order.
+ */
+export const signedOrders = figure("signed", (all) => ({
+  type: "table",
+  title: `Orders signed by ${all[0]!.commander}`,
+  columns: ["own order", "other’s copy"],
+  rows: all.map(({ id, tree, others }) => ({
+    label: id,
+    cells: [tree.heard, tree.reports[others[0]!]?.heard ?? null].map(
+      (plan) => plan && { text: `${plan} ✓`, epoch: colorOf(plan) },
+    ),
+  })),
+}));
+
 function figure(id: string, draw: (loyal: readonly LieutenantContext[]) => Table | null) {
   return figureMetric(id, (world) => {
     const all = loyalIn(world);
@@ -65,11 +83,14 @@ function figure(id: string, draw: (loyal: readonly LieutenantContext[]) => Table
   });
 }
 
-/** Who has heard of an order and does not betray. */
+/** Returns the running lieutenants that aren't traitors. Before the first order, each has that order's depth. */
 function loyalIn({ nodes }: World): readonly LieutenantContext[] {
   return nodes.flatMap((node) => {
     const lieutenant = node.traitor === null ? lieutenants.getContext(node) : null;
-    return lieutenant && lieutenant.number > 0 ? [lieutenant] : [];
+    if (!lieutenant) return [];
+    return lieutenant.number > 0
+      ? lieutenant
+      : { ...lieutenant, depth: depthOf(lieutenant, nodes.length) };
   });
 }
 
@@ -81,6 +102,7 @@ function without(names: readonly NodeId[], name: NodeId): readonly NodeId[] {
   return names.filter((other) => other !== name);
 }
 
-function cellOf(plan: Plan | null): TableCell | null {
-  return plan === null ? null : { text: plans[plan].label, epoch: plans[plan].color };
+/** Returns a function that draws a vote: as a word if the table has room for that, and otherwise as a letter. */
+function cellsFor(columns: number): (plan: Plan | null) => TableCell | null {
+  return (plan) => plan && { text: columns > 3 ? plans[plan].letter : plan, epoch: colorOf(plan) };
 }
