@@ -1,4 +1,4 @@
-/** One traitor can stop nothing and break nothing, whatever it is made to say. */
+/** Tests that one Byzantine replica can't violate safety or stop progress, whatever it sends. */
 import { expect, test } from "vitest";
 import { drawAt, pick } from "#sdk";
 import type { Run } from "../../sim/run.ts";
@@ -10,7 +10,7 @@ const verdicts = ({ world }: Run) => world.results.map(({ verdict }) => verdict)
 const ALL_HOLD = scenario.monitors.map(() => "holds");
 const TWO_WRITES = "at 1s client c1 write x Oslo; at 1s client c2 write x Rome";
 
-test("with a lie drawn for each topic and receiver, all promises hold and all are answered", () => {
+test("with a random lie for each topic and receiver, every invariant holds and every client is served", () => {
   for (let seed = 1; seed <= 24; seed++) {
     const liar = `r${seed % 3}`;
     const lies = scriptSchemaOf(scenario)
@@ -23,7 +23,7 @@ test("with a lie drawn for each topic and receiver, all promises hold and all ar
         ({ id, each, claims }, i) =>
           `lie ${liar}>${each} ${id} ${pick(drawAt(seed, i, 1), claims).id}`,
       );
-    // The pause forces a view change also where the traitor is a backup.
+    // The pause forces a view change even if the Byzantine replica is a backup.
     const faults = "at 2s pause r0; at 5s resume r0; at 8s set workload off";
     const run = play(scenario, `seed ${seed}; ${lies.join("; ")}; ${faults}`, 20);
     expect(verdicts(run), `seed ${seed}`).toEqual(ALL_HOLD);
@@ -58,12 +58,12 @@ test("without the prepare quorum, a view change takes the wrong certificate", ()
   expect(verdicts(play(scenario, lines, 3.5))[0]).toBe("violated");
 });
 
-test("a second traitor takes the promise away, unless there are seven replicas", () => {
+test("a second Byzantine replica voids the guarantee, unless there are seven replicas", () => {
   const lines =
     "set workload off; latency all 100ms; lie r0>c1 reply forged; lie r1>c1 reply forged; crash r2; at 1s client c1 read x";
   const four = play(scenario, lines, 2).world.results.at(-2)!;
   expect(four.verdict).toBe("unknown");
-  expect(four.expert).toContain("r1 became a traitor too");
+  expect(four.expert).toContain("r1 also became Byzantine");
   // Two liars and a crash are three faults, so only progress isn't guaranteed.
   expect(verdicts(play(scenario, `set replicas 7; ${lines}`, 2))).toEqual(
     ALL_HOLD.with(-1, "not-checked"),

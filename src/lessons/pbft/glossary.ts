@@ -1,4 +1,4 @@
-/** The words of PBFT that only this lesson's texts use, in English. */
+/** The glossary terms that this lesson introduces. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Agreement among liars";
@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     id: "byzantine-quorum",
     term: "Byzantine quorum",
     about: TOPIC,
-    eli5: "So many friends that any two such groups have an honest friend in common.",
+    eli5: "A group so big that any two groups that size share an honest friend.",
     expert:
-      "2f + 1 of 3f + 1 replicas. Two such sets share at least f + 1 replicas, so at least one correct replica.",
+      "Any 2f + 1 of 3f + 1 replicas. Two such sets share at least f + 1 replicas, and at least one of those is correct.",
     related: ["majority", "byzantine-fault"],
   },
   {
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "view (PBFT)",
     also: ["view change"],
     about: TOPIC,
-    eli5: "The time in which one friend is the caller.",
+    eli5: "One friend’s turn as the caller.",
     expert:
       "A numbered period with one primary, replica v mod n. A view change needs 2f + 1 replicas, and keeps every request that may have been executed at its sequence number.",
     related: ["term", "prepared-certificate"],
@@ -29,16 +29,16 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Signatures that show that enough friends have heard the same wish for a line.",
     expert:
-      "A pre-prepare and 2f matching prepares of different backups. In one view, only one request can have a certificate for a sequence number.",
+      "A pre-prepare and 2f matching prepares from different backups. In one view, only one request can have a certificate for a sequence number.",
     related: ["byzantine-quorum", "signed-message"],
   },
   {
     id: "stable-checkpoint",
     term: "stable checkpoint",
     about: TOPIC,
-    eli5: "A page that says how things stand, signed by enough friends.",
+    eli5: "A page that sums up the list so far, signed by enough friends.",
     expert:
-      "A state whose digest 2f + 1 replicas have signed. The log before it is discarded, and a replica that is behind can take the state from anybody.",
+      "A state whose digest 2f + 1 replicas have signed. The log before it is discarded, and a replica that is behind can safely get the state from any other replica.",
     related: ["snapshot", "byzantine-quorum"],
   },
 ];

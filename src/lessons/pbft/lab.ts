@@ -2,9 +2,11 @@ import { SECOND, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends each keep a copy of one wish list. One of them might be fibbing, so they check with each other before they write anything in ink.",
+    five: "Some animal friends each keep a copy of the kids’ vacation wish list. One of them might be fibbing, so they check with each other before they write anything in ink.",
     student:
       "The replicas keep one log even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones.",
+    expert:
+      "PBFT replicates a register on n ≥ 3f + 1 replicas, up to f of which can be [Byzantine](term:byzantine-fault). It’s safe under any timing and live under partial synchrony.",
   },
   mainSetting: { rule: "matching-replies" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
@@ -20,6 +22,18 @@ export const lab: LabGuide = {
         five: "You believe the first friend who answers. If that friend is fibbing, you’ve been fooled.",
         student:
           "Clients accept the first response without comparing it to any others. One Byzantine replica that responds quickly can give them a false result.",
+        expert:
+          "The replicas still agree, but the client’s history is no longer guaranteed to be [linearizable](term:linearizability). Replies carry no proof of commitment, so only f + 1 matching ones include a correct replica’s.",
+      },
+    },
+    {
+      settings: { signed: "off" },
+      text: {
+        five: "No one checks signatures, so a fibbing caller can make up a wish and say that a kid asked for it.",
+        student:
+          "Without signatures, a replica can’t check what one node claims about another. A faulty primary can forge a client’s request, and any faulty replica can forge a certificate.",
+        expert:
+          "Channels are still authenticated, but nothing is transferable. Forged requests violate validity, and forged certificates in a view change can violate agreement.",
       },
     },
     {
@@ -28,6 +42,8 @@ export const lab: LabGuide = {
         five: "A sleeping friend counts the same as a fibber. If the caller falls asleep, the others wait a bit and try the next caller.",
         student:
           "A crashed replica counts as one of the f faults that PBFT tolerates. If the primary is down, the backups time out and try to move to the next [view](term:pbft-view), which has another primary.",
+        expert:
+          "Crashed and Byzantine replicas come out of the same budget of f, because every phase needs 2f + 1 participants. A [view change](term:pbft-view) carries the prepared certificates forward, and the timeout doubles with each view that fails.",
       },
     },
     {
@@ -36,6 +52,8 @@ export const lab: LabGuide = {
         five: "The friends can only go on if most of them can hear each other. Half of them isn’t enough.",
         student:
           "PBFT makes progress with a [quorum](term:byzantine-quorum) of connected replicas, such as three of four or five of seven. A backup that waits too long asks for a new primary, and it stops voting until the view changes, even if its links heal.",
+        expert:
+          "Safety doesn’t depend on timing, but progress needs a connected [quorum](term:byzantine-quorum) of 2f + 1. A view-change message is a commitment not to vote in the old view, so a backup that times out alone only follows checkpoints until the others change views.",
       },
     },
     {
@@ -43,6 +61,8 @@ export const lab: LabGuide = {
         five: "You don’t trust any one friend. You wait until more friends agree than could possibly be fibbing.",
         student:
           "The primary orders each request, and the replicas compare what it told them. A client waits for f + 1 matching responses, so with at most f faulty replicas, one comes from a correct replica.",
+        expert:
+          "Any two [quorums](term:byzantine-quorum) share a correct replica. The prepare phase therefore fixes one request per number within a view, and the commit phase ensures that every later view learns of it. Each request takes five hops and O(n²) messages.",
       },
     },
   ],
@@ -50,7 +70,7 @@ export const lab: LabGuide = {
     {
       done: "crash r0",
       text: {
-        five: "Click the caller, r0, to put that friend to sleep. Who calls out the next line?",
+        five: "Click the caller, r0, to start a nap. Who calls out the next line?",
         student: "Click the primary, r0, to crash it. Which replica takes over?",
       },
     },

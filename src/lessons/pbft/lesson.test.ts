@@ -13,7 +13,7 @@ testLesson(scenario, {
   recovered({ world }, seed) {
     expect(
       world.nodes.flatMap(({ calls }) => calls),
-      `seed ${seed}: all are answered`,
+      `seed ${seed}: every client is served`,
     ).toEqual([]);
   },
 });

@@ -1,4 +1,4 @@
-/** What a stalling primary costs, measured on the protocol, and the counts that the texts give. */
+/** Measures the cost of a stalling primary, and checks the message counts that the lesson quotes. */
 import { expect, test } from "vitest";
 import type { Run } from "../../sim/run.ts";
 import { perSecond, throughput, type Throughput } from "../../protocols/pbft/throughput.ts";
@@ -11,19 +11,22 @@ const measuredIn = ({ world, scenario: { metrics } }: Run) =>
 test.each([
   { delay: 1, stall: 996, honest: 2_000, left: 0.00499002, tolerance: 0.0008 },
   { delay: 10, stall: 960, honest: 200, left: 0.0490196, tolerance: 0.006 },
-])("ten clients, $delay ms a hop: $left is left", ({ delay, stall, honest, left, tolerance }) => {
-  const busy = `set clients 10; set workload busy; latency all ${delay}ms`;
-  const run = play(scenario, `${busy}; at ${30 * delay}ms set stall ${stall}`, 6);
-  const { tallies, view } = measuredIn(run);
-  const [before, after] = tallies.map((tally) => perSecond(tally, run.world)) as [number, number];
-  expect(Math.abs(before - honest)).toBeLessThan(honest / 20);
-  expect(Math.abs(after / before - left)).toBeLessThan(tolerance);
-  expect(view).toBe(0);
-  // The rate is true of the clock, too: five rounds of ten requests fit into what is left of six seconds.
-  expect(tallies[1]!.requests).toBe(50);
-});
+])(
+  "with ten clients and $delay ms per hop, $left of the throughput remains",
+  ({ delay, stall, honest, left, tolerance }) => {
+    const busy = `set clients 10; set workload busy; latency all ${delay}ms`;
+    const run = play(scenario, `${busy}; at ${30 * delay}ms set stall ${stall}`, 6);
+    const { tallies, view } = measuredIn(run);
+    const [before, after] = tallies.map((tally) => perSecond(tally, run.world)) as [number, number];
+    expect(Math.abs(before - honest)).toBeLessThan(honest / 20);
+    expect(Math.abs(after / before - left)).toBeLessThan(tolerance);
+    expect(view).toBe(0);
+    // The count agrees with the rate: five rounds of ten requests fit in the rest of the six seconds.
+    expect(tallies[1]!.requests).toBe(50);
+  },
+);
 
-test("scene 8 shows the numbers of its captions", () => {
+test("scene 8 measures the numbers in its captions", () => {
   expect(figureOf(play(scenario, "8-stall.txt", 5.9), "throughput")).toMatchObject({
     rows: [
       { cells: [{ text: "2000" }, { text: "2000" }] },
@@ -33,7 +36,7 @@ test("scene 8 shows the numbers of its captions", () => {
   });
 });
 
-test("the measurement begins again when the latency changes", () => {
+test("the measurement restarts when the latency changes", () => {
   const lines = "set workload busy; latency all 50ms; at 1s latency all 10ms";
   expect(figureOf(play(scenario, lines, 1.5), "throughput")).toMatchObject({
     rows: [{ cells: [{ text: "40" }, { text: "40" }] }],

@@ -1,4 +1,4 @@
-/** PBFT: four or more replicas of one register, clients that trust none of them, and traitors. */
+/** PBFT: four or more replicas keep one register, and the user picks which of them lie. */
 import {
   assuming,
   dataOperations,
@@ -13,7 +13,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { phases, replies } from "../../protocols/pbft/figures.ts";
+import { conflicts, phases, replies } from "../../protocols/pbft/figures.ts";
 import {
   agreement,
   assumptionsFor,
@@ -25,11 +25,17 @@ import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
 import { throughput } from "../../protocols/pbft/throughput.ts";
 import { topics, byzantineBehaviors } from "../../protocols/pbft/byzantine-behaviors.ts";
-import { legend, renderers } from "../../protocols/pbft/view.ts";
+import { renderers } from "../../protocols/pbft/view.ts";
 import { valuesPresent } from "../../protocols/pbft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
+
+const PEOPLE =
+  "Alice Bob Carol Dave Erin Frank Grace Henry Iris Jack Kate Leo Maya Nick Olga Paul Quinn Rosa Sam Tina".split(
+    " ",
+  );
+const ANIMALS = "Owl Fox Bear Duck Frog Cat Goat Mole Pig Seal Toad Wolf Yak".split(" ");
 
 function variant(choices: Choices) {
   const replicas = Array.from({ length: Number(choices["replicas"]) }, (_, i) => `r${i}`);
@@ -65,6 +71,7 @@ function variant(choices: Choices) {
 
 export const scenario = lesson({
   id: "pbft",
+  version: 2,
   ...variant({ replicas: "4", clients: "2" }),
   variant,
   links: (from, to) =>
@@ -73,7 +80,7 @@ export const scenario = lesson({
       : null,
   parameters,
   rules,
-  metrics: [phases, replies, throughput],
+  metrics: [phases, replies, throughput, conflicts],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,
   topics,
@@ -81,7 +88,23 @@ export const scenario = lesson({
   keys: [KEY],
   timers: ["viewTimeout", "status", "stall", "thinkTime", "retransmit"],
   renderers,
-  legend,
+  names: Object.fromEntries([
+    ...ANIMALS.map((_, i) => [`r${i}`, String.fromCodePoint(65 + i)]),
+    ...PEOPLE.map((name, i) => [`c${i + 1}`, name]),
+  ]),
+  childNames: {
+    ...Object.fromEntries(ANIMALS.map((name, i) => [`r${i}`, name])),
+    c1: "Mia",
+    c2: "Ben",
+    cert: "proof",
+    forged: "Atlantis",
+    swapped: "a fib",
+    v0: "1st",
+    v1: "2nd",
+    "its replies": "the answer",
+    "Byzantine node": "Fibber",
+  },
+  legend: [],
   presets: definePresets(presetTexts, {
     equivocate: [
       "set workload off",

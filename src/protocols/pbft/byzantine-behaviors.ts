@@ -1,6 +1,6 @@
 /**
- * How a replica may betray. Its program runs like any other, and what it wanted to send is replaced on the way out. It signs whatever it
- * likes, but only with its own key: each lie here signs as `from`.
+ * The ways in which a replica can lie. It runs the normal code, and its outgoing messages are replaced. It can sign
+ * anything, but only with its own key, so each lie signs as `from`.
  */
 import type { ByzantineBehavior, Message, NodeId, Topic } from "#sdk";
 import { KEY } from "./client.ts";
@@ -15,11 +15,13 @@ import {
 import { REPLICA } from "./state.ts";
 
 /** A value that no client has written. */
-const MADE_UP = "Atlantis";
+export const MADE_UP = "Atlantis";
 
 type Lie = (message: PbftMessage, from: NodeId) => Message;
 
-/** Changes every assignment in a pre-prepare, a view change or a new view. Other replicas’ signatures then no longer fit. */
+/**
+ * Changes every assignment in a pre-prepare, view-change, or new-view message, which invalidates others' signatures.
+ */
 function reassigning(change: <A extends Assignment>(assignment: A, from: NodeId) => A): Lie {
   return (message, from) => {
     if (message.type === "PrePrepare") return prePrepareOf(from, change(message, from));
@@ -36,7 +38,7 @@ function reassigning(change: <A extends Assignment>(assignment: A, from: NodeId)
   };
 }
 
-/** 1 and 2 change places, 3 and 4, and so on. */
+/** Swaps sequence numbers in pairs: 1 with 2, 3 with 4, and so on. */
 const swapped = <A extends { readonly seq: number }>(assignment: A): A => ({
   ...assignment,
   seq: assignment.seq + (assignment.seq % 2 === 1 ? 1 : -1),
@@ -76,7 +78,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "equivocates",
     label: "equivocates",
-    help: "Replicas with odd numbers hear the sequence numbers swapped in pairs. In a view change it hides what it has prepared.",
+    help: "Swaps pairs of sequence numbers in its messages to every other replica, and hides its certificates in a view change.",
     kinds: [REPLICA],
     says(message, way) {
       if (message.type === "ViewChange") return rewriteWith(hide)(message, way);
@@ -86,14 +88,14 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   {
     id: "forges",
     label: "makes things up",
-    help: `It puts “${MADE_UP}” into requests, certificates, states and replies, and signs with its own key.`,
+    help: `Puts “${MADE_UP}” into requests, certificates, states, and replies, and signs with its own key.`,
     kinds: [REPLICA],
     says: rewriteWith(forge),
   },
   {
     id: "silent",
     label: "says nothing",
-    help: "To the others it looks like a crash.",
+    help: "To the other replicas, this looks like a crash.",
     kinds: [REPLICA],
     says: () => null,
   },
@@ -119,7 +121,7 @@ export const topics: readonly Topic[] = [
   topic("votes", "its prepares and commits", ["Prepare", "Commit"], [SWAPPED]),
   topic(
     "view-change",
-    "earlier views",
+    "its certificates",
     ["ViewChange", "NewView"],
     [claim("hidden", "“I prepared nothing”", hide), SWAPPED, FORGED],
   ),

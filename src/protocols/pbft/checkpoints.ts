@@ -1,4 +1,4 @@
-/** Garbage collection (§4.3): a state that 2f + 1 replicas have signed takes the place of the log before it. */
+/** Garbage collection (§4.3). A state that 2f + 1 replicas have signed replaces the log up to that point. */
 import type { NodeId } from "#sdk";
 import { checkpointText, sign, stateDigest, type Checkpoint, type Stable } from "./messages.ts";
 import {
@@ -46,14 +46,14 @@ function stabilize(node: ReplicaNode, seq: number): void {
     adopt(node, { seq, service, signatures: Object.fromEntries(alike) });
 }
 
-/** Whether 2f + 1 replicas have signed this very state. The state at the start needs no proof. */
+/** Returns whether 2f + 1 replicas signed exactly this state. The initial state needs no proof. */
 export function isProven(replica: Replica, { seq, service, signatures }: Stable): boolean {
   if (seq === 0) return true;
   const text = checkpointText(seq, stateDigest(service));
   return signersOf(replica, text, signatures).length >= quorumOf(replica);
 }
 
-/** Discards all up to a stable checkpoint. A replica that has not come so far takes its state. */
+/** Discards everything up to a stable checkpoint. A replica that is behind also adopts the checkpoint's state. */
 export function adopt(node: ReplicaNode, stable: Stable): void {
   const replica = node.context;
   const { seq, service } = stable;

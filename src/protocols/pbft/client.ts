@@ -6,6 +6,7 @@ import {
   clientParts,
   MILLISECOND,
   nextDataOperation,
+  placeAt,
   protocol,
   ruleOn,
   SECOND,
@@ -24,6 +25,7 @@ export const KEY = "x";
 export interface Client extends clientParts.ClosedLoop, Settings {
   readonly id: NodeId;
   readonly replicas: readonly NodeId[];
+  readonly clients: readonly NodeId[];
   /** Each replica's result for the latest request. */
   readonly results: Readonly<Record<NodeId, unknown>>;
 }
@@ -41,6 +43,7 @@ const { machine, action, applySettings } = protocol<Request, Record<never, never
       ...boot.settings,
       id: boot.id,
       replicas: boot.members[REPLICA]!,
+      clients: boot.members["client"]!,
       op: clientParts.lastOpNumber(boot),
       operation: null,
       queue: [],
@@ -75,14 +78,16 @@ const startCommand = action((node, { operation }: ManualRequest) =>
   startOperation(node, operation),
 );
 const startRandom = action((node) => {
-  const { op, id } = node.context;
+  const { op, id, clients } = node.context;
   const operation = nextDataOperation(
     { type: "data", keys: [KEY], reads: 0.4 },
     node.random,
     op + 1,
     id,
   );
-  startOperation(node, operation);
+  // Every write gets a different place name.
+  const value = placeAt(op * clients.length + clients.indexOf(id));
+  startOperation(node, operation.f === "write" ? { ...operation, value } : operation);
 });
 const startQueued = action((node) => {
   const [operation, ...queue] = node.context.queue;

@@ -1,5 +1,14 @@
-/** Who has counted which votes, and which replies a client has. */
-import { formatValue, nodeSelectors, figureMetric, type TableCell, type TableRow } from "#sdk";
+/** Shows the votes that each replica has counted, the replies that a client has, and conflicts between logs. */
+import {
+  defineChecks,
+  metricValue,
+  valueColor,
+  formatValue,
+  nodeSelectors,
+  figureMetric,
+  type TableCell,
+  type TableRow,
+} from "#sdk";
 import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
@@ -24,7 +33,7 @@ function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
   return {
     cells: slot
       ? [
-          { text: nameOf(slot.digest), tone: "leader" },
+          { text: nameOf(slot.digest), epoch: valueColor(nameOf(slot.digest)) },
           tally(replica, "Prepare", slot),
           tally(replica, "Commit", slot),
         ]
@@ -45,9 +54,31 @@ export const phases = figureMetric("phases", (world) => {
       const replica = replicas.getContext(node);
       const label = node.spec.id;
       if (replica && node.traitor === null) return { label, ...rowOf(replica, seq) };
-      return { label, cells: [null, null, null], note: replica ? "traitor" : "down" };
+      return { label, cells: [null, null, null], note: replica ? "faulty" : "down" };
     }),
   };
+});
+
+/** Counts the sequence numbers at which the logs of correct replicas hold different executed requests. */
+export const conflicts = defineChecks().defineMetric<null>({
+  id: "conflicts",
+  start: () => null,
+  step: (state) => state,
+  read(_, world) {
+    const executed = replicas
+      .all(world)
+      .filter(({ traitor }) => traitor === null)
+      .flatMap((node) => Object.entries(replicas.contextOrDisk(node).done ?? {}));
+    const last = new Map(executed);
+    const { size } = new Set(
+      executed.filter(([seq, digest]) => last.get(seq) !== digest).map(([seq]) => seq),
+    );
+    return [
+      metricValue("conflicts", "conflicting log entries", size, {
+        tone: size > 0 ? "bad" : "plain",
+      }),
+    ];
+  },
 });
 
 const clients = nodeSelectors<Client>("client");
@@ -57,11 +88,16 @@ export const replies = figureMetric("replies", (world) => {
   return (
     client && {
       type: "table",
-      title: `Replies that ${client.id} has counted`,
+      title: `Replies to ${client.id}`,
       rows: client.replicas.map((id) => ({
         label: id,
         cells: [
-          id in client.results ? { text: formatValue(client.results[id]), tone: "client" } : null,
+          id in client.results
+            ? {
+                text: formatValue(client.results[id]),
+                epoch: valueColor(formatValue(client.results[id])),
+              }
+            : null,
         ],
       })),
     }

@@ -1,4 +1,7 @@
-/** What PBFT promises of its correct replicas (§3, §4.5.1), while at most f replicas have ever been traitors. */
+/**
+ * PBFT's safety guarantees for correct replicas (§3, §4.5.1). They hold if at most f replicas have ever been
+ * Byzantine.
+ */
 import {
   defineChecks,
   disksSurvive,
@@ -25,13 +28,16 @@ function byzantineTarget(what: Intervention): NodeId | null {
   return what.type === "lie" && what.claim !== TRUTH ? what.node : null;
 }
 
-/** A replica that has lied once stays faulty: what it has signed is still around. */
+/**
+ * Assumes at most f faulty replicas. One that has lied stays faulty, because the messages that it signed still
+ * exist.
+ */
 function atMost(group: Group): Assumption {
   const f = faultsOf(group);
   return (breaches, event) => {
     const node = event.type === "intervention" ? byzantineTarget(event.data.what) : null;
     if (node === null || breaches.some(({ what }) => what.startsWith(`${node} `))) return breaches;
-    // The first f are only counted: they explain nothing, and are never taken away.
+    // The first f are recorded only for counting. They don't excuse a violation, so `amend` never removes them.
     const isTooMany = breaches.length >= f;
     return [
       ...breaches,
@@ -99,7 +105,7 @@ const REMEMBERED = 4 * WINDOW;
 function compare(
   state: Firsts,
   own: Witness,
-  accuse: (earlier: Witness, own: Witness) => Pick<ViolationEvidence, "eli5" | "expert">,
+  describe: (earlier: Witness, own: Witness) => Pick<ViolationEvidence, "eli5" | "expert">,
 ): Firsts | Violation {
   if (state.faulty.includes(own.node)) return state;
   const key = `${own.view} ${own.seq}`;
@@ -115,7 +121,7 @@ function compare(
   }
   if (earlier.digest === own.digest) return state;
   return violated({
-    ...accuse(earlier, own),
+    ...describe(earlier, own),
     nodes: [earlier.node, own.node],
     events: [earlier.event, own.event],
   });
@@ -138,7 +144,7 @@ export function agreement(group: Group): Monitor {
   });
 }
 
-/** What the prepare phase is for, and what a view change relies on. */
+/** Checks that each sequence number has one certificate per view. View changes rely on this. */
 export function oneCertificate(group: Group): Monitor {
   return defineInvariant<Firsts>({
     ...invariantInfo.oneCertificate,
@@ -156,7 +162,7 @@ export function oneCertificate(group: Group): Monitor {
   });
 }
 
-/** A client signs only what it asks for, and the judge can check signatures even where the replicas cannot. */
+/** Checks that every executed request has its client's signature, even if the replicas don't verify signatures. */
 export function validity(group: Group): Monitor {
   return defineInvariant<Faulty>({
     ...invariantInfo.validity,

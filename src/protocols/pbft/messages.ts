@@ -1,10 +1,13 @@
 /**
- * The messages of PBFT (Castro & Liskov 1999, §4), and their signatures. A receiver knows who has sent it a message. What a message
- * reports of others, it can believe only by their signatures.
+ * PBFT's messages and signatures (Castro & Liskov 1999, §4). A receiver knows who sent a message, but it needs
+ * signatures to trust what the message says about other nodes.
  */
 import { fingerprint, formatValue, type NodeId, type Operation } from "#sdk";
 
-/** Stands in for a digital signature: it fits one signer and one text. Every program, a traitor’s too, signs in its own name only. */
+/**
+ * A stand-in for a digital signature, valid for one signer and one text. Even Byzantine nodes sign only as
+ * themselves.
+ */
 export type Signature = number;
 export type Signatures = Readonly<Record<NodeId, Signature>>;
 
@@ -13,7 +16,7 @@ export const sign = (signer: NodeId, text: string): Signature => fingerprint(`${
 export interface Request {
   readonly type: "Request";
   readonly client: NodeId;
-  /** The paper’s timestamp: it grows with each request of the client. */
+  /** The paper's timestamp, which increases with each of the client's requests. */
   readonly op: number;
   readonly operation: Operation;
   readonly signature: Signature;
@@ -26,7 +29,7 @@ export function digestOf(request: Omit<Request, "signature"> | null): string {
   return `${client}#${op} ${operation.f === "read" ? "read" : formatValue(operation.value)}`;
 }
 
-/** What the stage calls a request: `Oslo`. */
+/** Returns a request's short name for display, such as `Oslo`. */
 export const nameOf = (digest: string): string => digest.slice(digest.indexOf(" ") + 1);
 
 export const clientOf = (digest: string): NodeId => digest.slice(0, digest.indexOf("#"));
@@ -71,7 +74,7 @@ export function voteOf(signer: NodeId, { type, view, seq, digest }: Omit<Vote, "
 export interface Reply {
   readonly type: "Reply";
   readonly op: number;
-  /** What was read; of a write: `ok`. */
+  /** The value that was read, or `ok` for a write. */
   readonly result: unknown;
 }
 
@@ -91,7 +94,7 @@ export interface Checkpoint {
   readonly signature: Signature;
 }
 
-/** A checkpoint with its proof. The state is small, so it travels with it. */
+/** A checkpoint with its proof. It includes the whole state, which is small. */
 export interface Stable {
   readonly seq: number;
   readonly service: Service;
@@ -135,12 +138,12 @@ export interface NewView {
 export const newViewText = ({ view, changes }: Pick<NewView, "view" | "changes">): string =>
   `new-view ${view} ${changes.map(({ signature }) => signature).join()}`;
 
-/** “This is how far I am”: the others send again what it lacks. The paper leaves retransmission out. */
+/** Reports a replica's progress so that the others can resend what it lacks. The paper omits retransmission. */
 export interface Status {
   readonly type: "Status";
   readonly view: number;
   readonly changing: boolean;
-  /** The sequence number of its stable checkpoint, and those above it that it has committed in this view. */
+  /** The sequence number of the stable checkpoint. `committed` lists the later numbers committed in this view. */
   readonly stable: number;
   readonly committed: readonly number[];
 }

@@ -29,7 +29,7 @@ import {
   type Slot,
 } from "./state.ts";
 
-/** Whether the client has signed it. */
+/** Returns whether the request has its client's signature. */
 export const isAuthentic = (replica: Replica, request: Request | null): boolean =>
   request === null ||
   acceptsSignature(replica, request.client, digestOf(request), request.signature);
@@ -40,7 +40,7 @@ export const isExecuted = ({ service }: Replica, { client, op }: Request): boole
 export const isPending = ({ pending }: Replica, { client, op }: Request): boolean =>
   pending.some((other) => other.client === client && other.op >= op);
 
-/** From now on it waits for this request to be executed. */
+/** Adds a request to those that the replica is waiting to execute. */
 export function awaitRequest(node: ReplicaNode, request: Request): void {
   const replica = node.context;
   if (isExecuted(replica, request) || isPending(replica, request)) return;
@@ -65,7 +65,7 @@ export function assignSequenceNumbers(node: ReplicaNode): void {
   }
 }
 
-/** The pre-prepare goes into the log, and a backup tells all the others. */
+/** Logs a pre-prepare. A backup also sends its prepare to the other replicas. */
 export function accept(
   node: ReplicaNode,
   { type, view, seq, request, signature }: PrePrepare,
@@ -82,7 +82,7 @@ export function accept(
 export const ownVote = ({ id }: Replica, type: Vote["type"], { prePrepare, digest }: Slot): Vote =>
   voteOf(id, { type, view: prePrepare.view, seq: prePrepare.seq, digest });
 
-/** Keeps a vote, also one of a view that it has not entered yet. */
+/** Records a vote, even for a view that the replica hasn't entered yet. */
 export function count(node: ReplicaNode, from: NodeId, vote: Vote): void {
   const replica = node.context;
   const { type, view, seq, digest, signature } = vote;
@@ -95,7 +95,7 @@ export function count(node: ReplicaNode, from: NodeId, vote: Vote): void {
   advance(node, seq);
 }
 
-/** Whose votes match a slot’s pre-prepare, its own among them. The primary sends no prepare. */
+/** Returns the replicas, including this one, whose votes match a slot's pre-prepare. The primary sends no prepare. */
 export function matching(replica: Replica, type: Vote["type"], slot: Slot): NodeId[] {
   const { view, seq } = slot.prePrepare;
   const heard = replica.votes[type][seq];
@@ -106,7 +106,7 @@ export function matching(replica: Replica, type: Vote["type"], slot: Slot): Node
   });
 }
 
-/** How many matching votes it waits for: 2f prepares, 2f + 1 commits. */
+/** Returns the number of matching votes required: 2f prepares or 2f + 1 commits. */
 export function needed(replica: Replica, type: Vote["type"]): number {
   if (type === "Commit") return ruleOn(replica, COMMIT_QUORUM) ? quorumOf(replica) : 0;
   return ruleOn(replica, PREPARE_QUORUM) ? quorumOf(replica) - 1 : 0;
@@ -144,7 +144,7 @@ function signaturesOf(replica: Replica, slot: Slot, backups: readonly NodeId[]):
   };
 }
 
-/** Executes what is committed, in the order of sequence numbers. A request that comes twice has its effect once. */
+/** Executes committed requests in sequence order. A duplicate request takes effect only once. */
 export function execute(node: ReplicaNode): void {
   while (node.context.log[node.context.executed + 1]?.phase === "committed") {
     const replica = node.context;

@@ -1,9 +1,11 @@
 /**
- * A replica of PBFT as published in 1999, with signatures: 3f + 1 replicas execute the same requests in the same order, whatever f of them
- * say. The primary proposes an order, the backups compare what it has told them, and a timer replaces a primary that makes no progress.
+ * A replica of PBFT as published in 1999, with signatures. 3f + 1 replicas execute the same requests in the same
+ * order, even if f of them lie. The primary proposes an order, the backups cross-check it, and a timeout replaces a
+ * primary that makes no progress.
  *
- * Beside the paper: lost messages are repeated (`status.ts`), and the primary runs the timer too. Otherwise it would wait for ever when
- * one backup has executed a request, one has left the view and the third is silent.
+ * Unlike in the paper, lost messages are retransmitted (`status.ts`), and the primary also runs the timer. Without
+ * that timer, it would wait forever if one backup had executed a request, one had left the view, and the third was
+ * silent.
  */
 import { MILLISECOND, protocol, SECOND, type Micros, type NodeId, type Received } from "#sdk";
 import { adopt, countCheckpoint, isProven } from "./checkpoints.ts";
@@ -57,10 +59,10 @@ export const TIMEOUT = SECOND;
 /** The timeout doubles with each view that fails. */
 export const timeoutOf = ({ attempts }: Replica): Micros =>
   TIMEOUT * 2 ** Math.max(0, attempts - 1);
-/** Short enough that what was lost can be repeated before the timeout. */
+/** The delay before a status message. It leaves time to retransmit lost messages before the view timeout. */
 const STATUS = 700 * MILLISECOND;
 
-/** How long the first replica holds each request back while it is the primary. */
+/** Returns how long the first replica delays each request while it's the primary. */
 export const stallOf = ({ parameters }: Pick<Replica, "parameters">): Micros =>
   Number(parameters["stall"]) * MILLISECOND;
 
@@ -82,7 +84,7 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
     "is primary": isPrimary,
     "is backup": (replica) => !isChanging(replica) && !isPrimary(replica),
     "has left its view": isChanging,
-    "client has not signed it": (replica, request: Request) => !isAuthentic(replica, request),
+    "lacks the client’s signature": (replica, request: Request) => !isAuthentic(replica, request),
     "is executed": (replica, request: Request) => isExecuted(replica, request),
     "client asks again": (replica, request: Received<Request>) =>
       request.from === request.client && isPending(replica, request),
@@ -98,7 +100,7 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
       isInWindow(replica, seq) &&
       !replica.log[seq] &&
       acceptsSignature(replica, from, assignmentText(view, seq, digestOf(request)), signature),
-    "is nothing new": ({ view, changes }, change: ViewChange) =>
+    "is outdated": ({ view, changes }, change: ViewChange) =>
       change.view < view || change.view <= (changes[change.replica]?.view ?? 0),
     "proves its claims": (replica, change: ViewChange) => isValidChange(replica, change),
     "view is entered or past": (replica, { view }: NewView) =>
@@ -109,7 +111,7 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
   },
 });
 
-/** A timer runs anew whenever it is for something else than before. */
+/** Restarts a timer if the thing that it's waiting for has changed, or cancels it if `what` is null. */
 function keepTimer(
   node: ReplicaNode,
   label: keyof Replica["timing"],
@@ -123,7 +125,7 @@ function keepTimer(
   else node.setTimer(label, delay);
 }
 
-/** The oldest request that it waits for; in a view change the view, once 2f + 1 want it (§4.5.2). */
+/** Identifies what the view timer waits for: the oldest request, or the new view once 2f + 1 want it (§4.5.2). */
 function awaited(replica: Replica): string | null {
   const { view, pending } = replica;
   if (isChanging(replica)) return supporters(replica) >= quorumOf(replica) ? `view ${view}` : null;
@@ -161,7 +163,7 @@ const holdBack = handle((node, request: Request) => {
 });
 
 const checkRequest = [
-  { guard: "client has not signed it" },
+  { guard: "lacks the client’s signature" },
   {
     guard: "is executed",
     actions: action((node, { client, from }: Received<Request>) => {
@@ -188,7 +190,7 @@ const toChanging = { guard: "has left its view", target: "changing" } as const;
 
 export const replica = machine({
   id: "replica",
-  // After a restart it asks what it has missed.
+  // After a restart, the replica asks the others what it missed.
   entry: handle((node) => {
     if (node.monotonic > 0) multicast(node, statusOf(node.context));
   }),
@@ -198,7 +200,7 @@ export const replica = machine({
     Commit: takeVote,
     Checkpoint: { actions: handle((node, vote) => countCheckpoint(node, vote.from, vote)) },
     ViewChange: [
-      { guard: "is nothing new" },
+      { guard: "is outdated" },
       { guard: "proves its claims", actions: handle(countChange) },
       { actions: refuse("view-change") },
     ],

@@ -1,11 +1,11 @@
-/** The replicas as onlookers see them. */
+/** Gives checks and metrics typed access to the replicas. */
 import { nodeSelectors, type World } from "#sdk";
 import { KEY } from "./client.ts";
 import { REPLICA, type Durable, type Replica } from "./state.ts";
 
 export const replicas = nodeSelectors<Replica, Partial<Durable>>(REPLICA);
 
-/** Every value that is anywhere: in a state, a request or a certificate, at a replica or under way. */
+/** Returns every value that still exists in a state, request, or certificate, whether at a replica or in flight. */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
   const found = new Set<unknown>([null]);
   const collect = (data: unknown): void => {

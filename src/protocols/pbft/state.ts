@@ -1,4 +1,4 @@
-/** What a replica remembers, and what follows from it. */
+/** A replica's state and the pure functions that read it. */
 import { ruleOn, type Boot, type NodeId, type ProtocolNode, type Settings } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
@@ -19,18 +19,18 @@ import {
 
 export const REPLICA = "replica";
 
-/** Off: a pre-prepare alone makes a request prepared. */
+/** With this rule off, a pre-prepare alone makes a request prepared. */
 export const PREPARE_QUORUM = "prepare-quorum";
-/** Off: a request is executed as soon as it is prepared. */
+/** With this rule off, a request is executed as soon as it's prepared. */
 export const COMMIT_QUORUM = "commit-quorum";
-/** Off: oral messages. Nobody can check what a message reports of others. */
+/** With this rule off, messages are oral, so no one can verify what a message says about other nodes. */
 export const SIGNED = "signed";
-/** Off: a client believes the first reply. */
+/** With this rule off, a client accepts the first reply. */
 export const MATCHING_REPLIES = "matching-replies";
 
-/** A checkpoint is taken after so many requests; the paper suggests 100. */
+/** The number of requests between checkpoints. The paper suggests 100. */
 export const CHECKPOINT_PERIOD = 4;
-/** The high water mark lies so far above the low one. */
+/** The distance between the low and high water marks. */
 export const WINDOW = 16;
 
 export type BySeq<T> = Readonly<Record<number, T>>;
@@ -41,19 +41,19 @@ export interface Slot {
   readonly phase: "pre-prepared" | "prepared" | "committed";
 }
 
-/** What survives a crash. So a replica that restarts has only been slow, and does not count as faulty. */
+/** The fields that survive a crash. They make a restarted replica equivalent to a slow one, so it isn't faulty. */
 export interface Durable {
   readonly view: number;
-  /** What began the last view that it has entered; null for view 0. */
+  /** The message that started the last view that the replica entered, or null for view 0. */
   readonly newView: NewView | null;
   /** The pre-prepares of that view. */
   readonly log: BySeq<Slot>;
-  /** The latest certificate for each sequence number, of whatever view. */
+  /** The latest certificate for each sequence number, from any view. */
   readonly prepared: BySeq<Certificate>;
   readonly stable: Stable;
-  /** Its own checkpoints that are not stable yet. */
+  /** The replica's own checkpoints that aren't stable yet. */
   readonly checkpoints: BySeq<Service>;
-  /** The last sequence number that it has executed, and the digests of those above the stable checkpoint. */
+  /** The last executed sequence number. `done` has the digests executed since the stable checkpoint. */
   readonly executed: number;
   readonly done: BySeq<string>;
   readonly service: Service;
@@ -65,16 +65,16 @@ type Heard<M> = Readonly<Record<NodeId, M>>;
 export interface Replica extends Durable, Settings {
   readonly id: NodeId;
   readonly replicas: readonly NodeId[];
-  /** Requests that wait to be executed, the oldest first; one for each client. */
+  /** The requests awaiting execution, oldest first, with at most one per client. */
   readonly pending: readonly Request[];
   /** The clients whose requests a stalling primary holds back. */
   readonly held: readonly NodeId[];
   readonly votes: Readonly<Record<Vote["type"], BySeq<Heard<Vote>>>>;
   readonly checkpointVotes: BySeq<Heard<Checkpoint>>;
   readonly changes: Heard<ViewChange>;
-  /** How many view changes it has begun since it last executed a request. */
+  /** The number of view changes started since the replica last executed a request. */
   readonly attempts: number;
-  /** What each timer runs for; null: it does not run. */
+  /** What each timer is waiting for, or null if it isn't running. */
   readonly timing: Readonly<Record<"viewTimeout" | "status", string | null>>;
 }
 
@@ -118,7 +118,7 @@ export function startReplica({ id, members, settings }: Boot): Replica {
 
 export type Group = Pick<Replica, "replicas">;
 
-/** f: how many may be faulty. */
+/** Returns f, the number of faulty replicas that the group tolerates. */
 export const faultsOf = ({ replicas }: Group): number => Math.floor((replicas.length - 1) / 3);
 /** The smallest size at which any two quorums share f + 1 replicas: ⌈(n + f + 1) / 2⌉. It's 2f + 1 when n = 3f + 1. */
 export const quorumOf = (group: Group): number =>
@@ -126,7 +126,7 @@ export const quorumOf = (group: Group): number =>
 export const primaryOf = ({ replicas }: Group, view: number): NodeId =>
   replicas[view % replicas.length]!;
 
-/** It has left its view, and not yet entered the next. */
+/** Returns whether the replica has left its view but not yet entered the next one. */
 export const isChanging = ({ view, newView }: Durable): boolean => view !== (newView?.view ?? 0);
 export const isPrimary = (replica: Replica): boolean =>
   !isChanging(replica) && primaryOf(replica, replica.view) === replica.id;
@@ -135,7 +135,7 @@ export const isPrimary = (replica: Replica): boolean =>
 export const isInWindow = ({ stable }: Pick<Durable, "stable">, seq: number): boolean =>
   seq > stable.seq && seq <= stable.seq + WINDOW;
 
-/** Whether a signature is taken for this signer’s. Without the rule, any is. */
+/** Returns whether a signature is valid for this signer and text. With the rule off, any signature is. */
 export function acceptsSignature(
   replica: Replica,
   signer: NodeId,
@@ -145,7 +145,7 @@ export function acceptsSignature(
   return signature !== undefined && (!ruleOn(replica, SIGNED) || signature === sign(signer, text));
 }
 
-/** The replicas whose signatures under a text it believes. */
+/** Returns the replicas whose signatures on a text are accepted. */
 export const signersOf = (replica: Replica, text: string, signatures: Signatures): NodeId[] =>
   replica.replicas.filter((id) => acceptsSignature(replica, id, text, signatures[id]));
 

@@ -1,4 +1,4 @@
-/** Retransmission: a replica that makes no progress says how far it is, and each of the others repeats what it lacks. */
+/** Retransmission. A replica that is stuck reports its progress, and the others resend the messages that it lacks. */
 import type { NodeId } from "#sdk";
 import { ownCheckpoint } from "./checkpoints.ts";
 import type { Status } from "./messages.ts";

@@ -2,7 +2,7 @@
 import { formatSeconds, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { nameOf, type Signature } from "./messages.ts";
 
-// What replicas tell of themselves. For a child, they are friends who each keep a copy of one wish list, and one of them is the caller.
+// In the child's versions, the replicas are animals who each copy a list of trips, and the primary is the caller.
 
 interface Numbered {
   readonly seq: number;
@@ -16,7 +16,7 @@ interface Prepared extends Numbered {
 
 interface Executed extends Numbered {
   readonly digest: string;
-  /** The client’s, if it is genuine; the null request has none. */
+  /** The request's signature. The null request has none. */
   readonly signature: Signature | null;
 }
 
@@ -36,7 +36,7 @@ export const logEvents = {
   }),
   prepared: (node, { seq, request }: Prepared) => ({
     eli5: `${node} writes “${request}” on line ${seq}, in pencil.`,
-    expert: `${node} has prepared “${request}” as #${seq}, and sends its commit.`,
+    expert: `${node} is prepared for “${request}” as #${seq} and sends its commit.`,
     source: paper("4.2"),
     weight: "detail",
   }),
@@ -49,24 +49,24 @@ export const logEvents = {
     node,
     data: { readonly request: string; readonly client: NodeId; readonly from: NodeId },
   ) => ({
-    eli5: `${node} looks at the wish “${data.request}”. That is not ${data.client}’s signature!`,
-    expert: `${node} refuses the pre-prepare of ${data.from}: ${data.client} has not signed “${data.request}”.`,
+    eli5: `${node} looks at the wish for “${data.request}.” That isn’t ${data.client}’s signature!`,
+    expert: `${node} rejects ${data.from}’s pre-prepare because ${data.client} didn’t sign “${data.request}.”`,
     source: paper("4.2"),
   }),
   refused: (node, { what, from }: { readonly what: string; readonly from: NodeId }) => ({
-    eli5: `${node} checks what ${from} shows it, and does not believe it.`,
-    expert: `${node} refuses the ${what} message of ${from}: it does not prove what it claims.`,
+    eli5: `${node} checks the signatures and doesn’t believe ${from}.`,
+    expert: `${node} rejects ${from}’s ${what} message because its proof is invalid.`,
     source: paper("4.4"),
   }),
   timeout: (node, { view }: { readonly view: number }) => ({
     eli5: `${node} has waited long enough: “We need a new caller!”`,
-    expert: `The timer of ${node} has run out. It leaves its view and asks for view ${view}.`,
+    expert: `${node} times out, leaves its view, and asks for view ${view}.`,
     source: paper("4.4"),
     weight: "turn",
   }),
   joined: (node, { view }: { readonly view: number }) => ({
-    eli5: `So many want a new caller that ${node} goes along.`,
-    expert: `f + 1 replicas have left the view of ${node}, so it asks for view ${view} too.`,
+    eli5: `Enough friends want a new caller, so ${node} joins them.`,
+    expert: `f + 1 replicas have asked for a new view, so ${node} asks for view ${view} too.`,
     source: paper("4.5.2"),
   }),
   entered: (node, { view, primary, kept }: Entered) => ({
@@ -82,19 +82,17 @@ export const logEvents = {
   stable: (node, { seq }: { readonly seq: number }) => ({
     label: "stable checkpoint",
     eli5: `Enough friends have signed the list up to line ${seq}. ${node} throws the old lines away.`,
-    expert: `Checkpoint ${seq} is stable at ${node}, which discards its log up to there.`,
+    expert: `Checkpoint ${seq} is stable at ${node}, which discards its log up to that point.`,
     source: paper("4.3"),
   }),
   transferred: (node, { seq }: { readonly seq: number }) => ({
     label: "state transfer",
-    eli5: `${node} has missed some lines, and copies the signed list up to line ${seq}.`,
-    expert: `${node} was behind and takes the state of the stable checkpoint ${seq}.`,
+    eli5: `${node} missed some lines and copies the signed list up to line ${seq}.`,
+    expert: `${node} was behind and adopts the state of stable checkpoint ${seq}.`,
     source: paper("4.3"),
     weight: "turn",
   }),
 } satisfies LogEvents;
-
-// The promises’ cards, and what is said when one is broken.
 
 export const invariantInfo = {
   agreement: {
@@ -105,14 +103,14 @@ export const invariantInfo = {
   },
   oneCertificate: {
     id: "one-certificate",
-    title: "In a view, only one request is prepared for each number",
+    title: "One certificate: only one request is prepared for each number in a view",
     eli5: "While one caller is in charge, honest friends never pencil different wishes on one line.",
     source: "Castro & Liskov 1999 §4.2",
   },
   validity: {
     id: "validity",
-    title: "Validity: correct replicas execute only what a client has asked for",
-    eli5: "No honest friend writes down a wish that nobody has made.",
+    title: "Validity: correct replicas execute only what a client requested",
+    eli5: "No honest friend writes down a wish that no one made.",
     source: "Castro & Liskov 1999 §4.2",
   },
 };
@@ -125,33 +123,33 @@ interface Witness {
 export const verdicts = {
   split: (seq: number, a: Witness, b: Witness) => ({
     eli5: `${a.node} and ${b.node} have written different wishes on line ${seq}.`,
-    expert: `As #${seq}, ${a.node} has executed “${a.digest}” and ${b.node} “${b.digest}”.`,
+    expert: `${a.node} executed “${a.digest}” as #${seq}, but ${b.node} executed “${b.digest}.”`,
   }),
   twoCertificates: (seq: number, view: number, a: Witness, b: Witness) => ({
-    eli5: `${a.node} and ${b.node} have pencilled different wishes on line ${seq}.`,
-    expert: `As #${seq} of view ${view}, ${a.node} has prepared “${a.digest}” and ${b.node} “${b.digest}”.`,
+    eli5: `${a.node} and ${b.node} have penciled different wishes on line ${seq}.`,
+    expert: `In view ${view}, ${a.node} prepared “${a.digest}” as #${seq}, but ${b.node} prepared “${b.digest}.”`,
   }),
   madeUp: (node: NodeId, digest: string, client: NodeId) => ({
-    eli5: `${node} has written down “${nameOf(digest)}”, but ${client} never wished for that.`,
-    expert: `${node} has executed “${nameOf(digest)}” in the name of ${client}, which never asked for it.`,
+    eli5: `${node} wrote down “${nameOf(digest)},” but ${client} never wished for that.`,
+    expert: `${node} executed “${nameOf(digest)}” for ${client}, who never requested it.`,
   }),
 };
 
 export const tooManyByzantine = (node: NodeId, time: Micros, f: number, n: number) => ({
-  what: `${node} became a traitor too at ${formatSeconds(time)}`,
+  what: `${node} also became Byzantine at ${formatSeconds(time)}`,
   needs: `this holds only while at most ${f} of the ${n} replicas ${f === 1 ? "has" : "have"} ever been faulty`,
 });
 
-/** What the inspector’s rows are for. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  view: "The primary of view v is the replica with the number v mod n.",
-  x: "The replicated register, after all that it has executed.",
+  view: "The primary of view v is replica number v mod n.",
+  x: "The register’s value after the requests that this replica has executed.",
   executed: "The last sequence number that it has executed.",
   "stable checkpoint":
     "A quorum of replicas has signed the state up to here. The log begins after it.",
-  "water marks": "It takes part only in these sequence numbers.",
-  certificates: "What it can prove to have been prepared. It shows them in a view change.",
-  "waits for": "Requests that it has received and not executed. The timer runs for the first.",
-  requests: "How many it has made. Replicas execute each number once.",
-  replies: "What each replica has replied to the latest request. It takes f + 1 that match.",
+  "water marks": "The range of sequence numbers that this replica accepts.",
+  certificates: "Signed proof of each prepared request. The replica sends these in a view change.",
+  "waits for": "Requests that it has received but not executed. The timer runs for the first.",
+  requests: "The number of requests so far. Replicas execute each one only once.",
+  replies: "Each replica’s reply to the latest request. The client needs f + 1 that match.",
 };

@@ -147,7 +147,7 @@ export const throughput = defineChecks<typeof logEvents>().defineMetric<Throughp
     if (!running) return [];
     const rate = totalsAt(running.recent, countedUntil(running, time)).perSecond;
     return [
-      metricValue("rate", "requests a second", rate && rounded(rate), {
+      metricValue("rate", "requests per second", rate && rounded(rate), {
         kind: "throughput",
         measuredAt: time,
       }),
@@ -161,7 +161,7 @@ export const throughput = defineChecks<typeof logEvents>().defineMetric<Throughp
       .findLast((computed) => typeof computed === "string");
     return {
       type: "table",
-      title: "Requests a second",
+      title: "Requests per second",
       columns: ["measured", "computed"],
       rows: measured.map((tally) => ({
         label: tally.stall === 0 ? "no stall" : `${tally.stall / MILLISECOND} ms`,
@@ -170,8 +170,7 @@ export const throughput = defineChecks<typeof logEvents>().defineMetric<Throughp
           typeof tally.computed === "string" ? null : { text: String(rounded(tally.computed)) },
         ],
       })),
-      below:
-        measured.length > 0 ? `View changes: ${view}` : "Measured while the workload is “busy”.",
+      below: measured.length > 0 ? `View changes: ${view}` : "Measured only under heavy traffic.",
       ...(fault !== undefined && { note: formulaNote(fault) }),
     };
   },

@@ -1,4 +1,7 @@
-/** View changes (§4.4, §4.5.2): the next replica becomes primary, and what may have been executed keeps its sequence number. */
+/**
+ * View changes (§4.4, §4.5.2). The next replica becomes the primary, and any request that might have been executed
+ * keeps its sequence number.
+ */
 import { adopt, isProven } from "./checkpoints.ts";
 import {
   assignmentText,
@@ -40,7 +43,7 @@ export function ownViewChange({ id, view, stable, prepared }: Replica): ViewChan
   });
 }
 
-/** It takes part in no earlier view any more, and tells all what it has prepared. */
+/** Stops participating in earlier views, and sends this replica's certificates to the others. */
 export function leaveFor(node: ReplicaNode, view: number): void {
   node.assign({ view, attempts: node.context.attempts + 1, held: [] });
   multicast(node, ownViewChange(node.context));
@@ -56,7 +59,7 @@ function isCertified(replica: Replica, { view, seq, request, signatures }: Certi
   );
 }
 
-/** Whether it proves all that it claims. */
+/** Returns whether a view-change message is signed and proves its checkpoint and all of its certificates. */
 export function isValidChange(replica: Replica, change: ViewChange): boolean {
   return (
     acceptsSignature(replica, change.replica, viewChangeText(change), change.signature) &&
@@ -76,14 +79,14 @@ export function countChange(node: ReplicaNode, change: ViewChange): void {
   const kept = { type, view, replica: sender, stable, prepared, signature };
   node.assign({ changes: { ...replica.changes, [sender]: kept } });
   const ahead = Object.values(node.context.changes).filter((change) => change.view > replica.view);
-  // Of f + 1 one is correct. Fewer could be traitors that want to depose a good primary.
+  // At least one of f + 1 replicas is correct. Fewer could all be Byzantine and trying to remove a good primary.
   if (ahead.length <= faultsOf(replica)) return announce(node);
   const nearest = Math.min(...ahead.map((change) => change.view));
   node.log("joined", { view: nearest });
   leaveFor(node, nearest);
 }
 
-/** How many replicas, itself among them, have left all views before the one that it wants. */
+/** Counts the replicas, including this one, that have asked for this view or a later one. */
 export const supporters = ({ changes, view }: Replica): number =>
   1 + Object.values(changes).filter((change) => change.view >= view).length;
 
@@ -118,7 +121,7 @@ function announce(node: ReplicaNode): void {
   enter(node, newView);
 }
 
-/** A backup does not trust the new primary: it checks the view-change messages, and computes O again. */
+/** Checks a new-view message by validating its view-change messages and recomputing O. */
 export function isValidNewView(replica: Replica, newView: NewView): boolean {
   const { view, changes, prePrepares, signature } = newView;
   const primary = primaryOf(replica, view);

@@ -1,14 +1,14 @@
-/** How replicas, clients and their messages show. */
+/** Draws each replica with its latest writes and a certificate, and each client with its request or result. */
 import {
   clientStyle,
   describeOperation,
   formatValue,
   inMemory,
-  createLegend,
   createMessageRenderer,
   onDisk,
   describeLastOutcome,
   plural,
+  ruleOn,
   createRenderer,
   type Cell,
   type Field,
@@ -17,11 +17,21 @@ import {
   type MessageView,
   type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
+import { MADE_UP } from "./byzantine-behaviors.ts";
 import type { Client } from "./client.ts";
 import { help, logEvents } from "./text.ts";
 import { digestOf, nameOf, type Assignment, type PbftMessage } from "./messages.ts";
-import { NEW_DISK, quorumOf, REPLICA, WINDOW, type Durable, type Replica } from "./state.ts";
+import {
+  NEW_DISK,
+  PREPARE_QUORUM,
+  quorumOf,
+  REPLICA,
+  WINDOW,
+  type Durable,
+  type Replica,
+} from "./state.ts";
 import { supporters } from "./view-change.ts";
 
 const ring = "viewTimeout";
@@ -32,20 +42,18 @@ const stateStyles = {
     shape: "hexagon",
     isLeader: true,
     ring,
-    legend: "primary",
   },
-  backup: { role: "backup", tone: "follower", shape: "circle", ring, legend: "backup" },
+  backup: { role: "backup", tone: "follower", shape: "circle", ring },
   changing: {
     role: "changing",
     tone: "candidate",
     shape: "dashed",
     ring,
-    legend: "changing the view",
   },
 } satisfies Record<string, StateStyle>;
 
 const numbered = ({ seq, request }: Assignment): string => `#${seq} ${nameOf(digestOf(request))}`;
-/** The first of them: a label must fit between two nodes. */
+/** Lists only the first assignment, because a label has to fit between two nodes. */
 function listed(all: readonly Assignment[]): string {
   const [first, ...more] = all.toSorted((a, b) => a.seq - b.seq);
   return first ? ` ${numbered(first)}${more.length > 0 ? " …" : ""}` : "";
@@ -56,62 +64,54 @@ const messages: MessageStyles<PbftMessage> = {
     glyph: "diamond",
     tone: "client",
     label: ({ operation }) => describeOperation(operation),
-    legend: "request",
   },
   PrePrepare: {
     glyph: "triangle",
     tone: "leader",
     label: (message) => `pre-prepare ${numbered(message)}`,
-    legend: "pre-prepare",
+    varies: ({ request }) => ({ value: nameOf(digestOf(request)) }),
   },
   Prepare: {
     glyph: "ring",
     tone: "follower",
     label: ({ seq, digest }) => `prepare #${seq} ${nameOf(digest)}`,
-    legend: "prepare",
+    varies: ({ digest }) => ({ value: nameOf(digest) }),
   },
   Commit: {
     glyph: "square",
     tone: "follower",
     label: ({ seq, digest }) => `commit #${seq} ${nameOf(digest)}`,
-    legend: "commit",
+    varies: ({ digest }) => ({ value: nameOf(digest) }),
   },
   Reply: {
     glyph: "circle",
     tone: "client",
     label: ({ result }) => formatValue(result),
-    legend: "reply",
   },
   Checkpoint: {
     glyph: "bar",
     tone: "leader",
     label: ({ seq }) => `checkpoint ${seq}`,
-    legend: "checkpoint",
   },
   ViewChange: {
     glyph: "star",
     tone: "candidate",
     label: ({ prepared }) => `view-change${listed(prepared)}`,
-    legend: "view-change",
   },
   NewView: {
     glyph: "star",
     tone: "leader",
     label: ({ prePrepares }) => `new-view${listed(prePrepares)}`,
-    legend: "new-view",
   },
-  Status: { glyph: "ring", tone: "plain", label: "status", legend: "status: what have I missed?" },
+  Status: { glyph: "ring", tone: "plain", label: "status" },
   State: {
     glyph: "square",
     tone: "leader",
     label: ({ stable }) => `state at ${stable.seq}: ${formatValue(stable.service.value)}`,
-    legend: "state transfer",
   },
 };
 
-export const legend = createLegend([stateStyles, { clientLook: clientStyle }], messages);
-
-/** The checkpoint, what it has executed since, and what it has only accepted. */
+/** Returns the log: the stable checkpoint, the requests executed since then, and those that are only accepted. */
 function cellsOf({ stable, done, log }: Durable): Cell[] {
   const accepted = Object.entries(log).map(([seq, { digest }]) => [seq, digest] as const);
   const digests: Record<string, string> = { ...Object.fromEntries(accepted), ...done };
@@ -127,9 +127,35 @@ function cellsOf({ stable, done, log }: Durable): Cell[] {
   return stable.seq === 0 ? entries : [checkpoint, ...entries];
 }
 
-function durableView(disk: Durable): Pick<NodeView, "badge" | "cells"> {
-  const { view } = disk;
-  return { badge: { text: `v${view}`, epoch: view, title: `view ${view}` }, cells: cellsOf(disk) };
+/** Returns the last two entries of the log that aren't reads. */
+const shownCells = (disk: Durable): Cell[] =>
+  cellsOf(disk)
+    .filter(({ value }) => value !== "read")
+    .slice(-2);
+
+/** Draws a log entry, which is pending until it's executed. A checkpoint shows the value that it holds. */
+function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): StoredRow {
+  const shown = value ?? formatValue(stable.service.value);
+  return {
+    value: shown,
+    text: `${value === undefined ? "" : "#"}${text} ${shown}`,
+    pending: !settled,
+    conflict: shown === MADE_UP,
+    ...(title !== undefined && { title }),
+  };
+}
+
+function durableView(disk: Durable): Pick<NodeView, "badge" | "cells" | "rows" | "tickets"> {
+  const { view, prepared } = disk;
+  const shown = shownCells(disk);
+  // There is room for only one certificate.
+  const certified = shown.find(({ text }) => text in prepared);
+  return {
+    badge: { text: `v${view}`, epoch: view, title: `view ${view}` },
+    cells: cellsOf(disk),
+    rows: shown.map((cell) => rowOf(cell, disk)),
+    tickets: certified ? [{ text: `cert #${certified.text}` }] : [],
+  };
 }
 
 function durableFields({ view, service, executed, stable, prepared }: Durable): Field[] {
@@ -148,27 +174,40 @@ function captionOf(replica: Replica, stateName: string): string | null {
   const quorum = quorumOf(replica);
   if (stateName === "changing")
     return `${Math.min(supporters(replica), quorum)} of ${quorum} want v${view}`;
-  if (held.length > 0)
-    return plural(held.length, "holds {n} request back", "holds {n} requests back");
+  if (held.length > 0) return plural(held.length, "stalls {n} request", "stalls {n} requests");
   return service.value === null ? null : `x = ${formatValue(service.value)}`;
 }
 
-/** A space–time diagram names the phase once where it is sent, as Figure 1 of the paper does, not on each of its arrows. */
+/** Adds a mark, so that a space-time diagram labels each phase once, as in Figure 1 of the paper. */
 function message(sent: Message): MessageView {
   const mark = sent.type.replace(/\B[A-Z]/, "-$&").toLowerCase();
   return { ...createMessageRenderer(messages)(sent), mark };
 }
 
+/** Describes a client's request. While a read waits for matching replies, it lists the results so far. */
+function waitingText({ operation, results }: Client): string {
+  const heard = [...new Set(Object.values(results).map(formatValue))];
+  return operation!.f === "read" && heard.length > 0
+    ? `${heard.join(" or ")}?`
+    : `${describeOperation(operation!)} …`;
+}
+
 export const renderers = {
   [REPLICA]: createRenderer<Replica, Durable>({
     body: "database",
+    room: { rows: 2, tickets: true },
     stateStyles,
     logEvents,
     help,
     message,
     view(replica, stateName) {
       const caption = captionOf(replica, stateName);
-      return { ...durableView(replica), ...(caption !== null && { caption }) };
+      return {
+        ...durableView(replica),
+        // Without the prepare quorum, a certificate proves nothing.
+        ...(!ruleOn(replica, PREPARE_QUORUM) && { tickets: [] }),
+        ...(caption !== null && { caption }),
+      };
     },
     fields: (replica) => [
       ...durableFields(replica),
@@ -181,15 +220,15 @@ export const renderers = {
   }),
   client: createRenderer<Client>({
     body: "user",
+    room: {},
+    answer: ({ value }) =>
+      value === MADE_UP ? { service: "failed", text: MADE_UP, note: "made up" } : {},
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents: {},
     help,
     message,
     view(client, stateName) {
-      const caption =
-        stateName === "busy"
-          ? `${describeOperation(client.operation!)} …`
-          : describeLastOutcome(client);
+      const caption = stateName === "busy" ? waitingText(client) : describeLastOutcome(client);
       const replies = Object.entries(client.results).map(
         ([id, result]) => `${id}: ${formatValue(result)}`,
       );
