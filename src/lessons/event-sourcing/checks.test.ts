@@ -43,3 +43,24 @@ test.each([
   );
   expect(run.world.results[monitor]!.verdict).toBe("unknown");
 });
+
+test.each([
+  ["a read that misses an earlier write", "at 1.61s client c1 read", "c1", "stale"],
+  ["a read after the projection caught up", "at 2.5s client c1 read", "c1", null],
+  ["a read that overlaps a write", "at 1.35s client c2 read", "c2", null],
+  [
+    "a read from a projection that missed an event",
+    "at 1s rule outbox off; at 1.45s crash app1; at 2s client c2 deposit 20; at 3.5s client c2 read",
+    "c2",
+    "wrong",
+  ],
+  [
+    "a withdrawal that overdraws",
+    "at 1s rule expected-version off; at 1.02s client c2 withdraw 60",
+    "c2",
+    "overdrawn",
+  ],
+])("%s gets the right remark", (_, lines, client, word) => {
+  const script = `set workload off; latency all 100ms; at 1s client c1 withdraw 60; ${lines}`;
+  expect(play(scenario, script, 4).world.node(client).annotation).toBe(word);
+});

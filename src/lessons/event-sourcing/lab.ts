@@ -2,9 +2,11 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your allowance is kept in a book, with a line for every coin that comes or goes. Your brother gets notes about new lines and writes the total on a chalkboard.",
+    five: "Mia and Ben share a jar of coins, and a book has a line for every time coins go in or out. Grandpa gets a note about each line and writes the total on a chalkboard.",
     student:
-      "With [event sourcing](term:event-sourcing), an account is stored as a log of deposits and withdrawals. A queue carries the events to a [projection](term:projection), called view, which serves reads of the balance.",
+      "With [event sourcing](term:event-sourcing), an account is stored as a log of deposits and withdrawals. A queue carries the events to a [projection](term:projection), which serves reads of the balance.",
+    expert:
+      "One aggregate is stored with [event sourcing](term:event-sourcing) and read through CQRS. Handlers fold the log and append to it, and a durable queue feeds an asynchronous [projection](term:projection).",
   },
   mainSetting: { rule: "outbox" },
   traffic: workloadTraffic,
@@ -12,22 +14,29 @@ export const lab: LabGuide = {
   validRejections: ["not enough money"],
   window: 8 * SECOND,
   stuckAfter: 2 * SECOND,
-  metrics: [{ type: "gauge", metric: "lag", label: "projection lag" }, { type: "latency" }],
+  metrics: [
+    { type: "gauge", metric: "lag", label: "projection lag" },
+    { type: "count", events: ["stale", "wrong"], label: "stale or wrong reads", bad: true },
+  ],
   explanations: [
     {
       down: "store",
       text: {
-        five: "Nobody can add or take coins without the book. Looking at the chalkboard doesn’t need the book.",
+        five: "No one can add or take coins without the book. Looking at the chalkboard doesn’t need the book.",
         student:
           "Every deposit and withdrawal has to load the log and append to it, so commands need the store. Reads only need the projection.",
+        expert:
+          "The log is the only source of truth, and it isn’t replicated here. Handlers retry their loads every 0.6 s, while the read side keeps serving its last state.",
       },
     },
     {
       down: "view",
       text: {
-        five: "Mom and Dad can write in the book without your brother. His notes wait in the mailbox until he wakes up.",
+        five: "Mom and Dad can write in the book without Grandpa. His notes wait in the mailbox until he wakes up.",
         student:
           "Reads need the projection, but commands don’t. Events wait in the queue, and the projection continues from its saved offset when it comes back.",
+        expert:
+          "The projection saves its offset, version, and balance atomically, so it resumes without applying anything twice. If it’s s times as fast as the events, it needs outage / (s − 1) to catch up.",
       },
     },
     {
@@ -37,14 +46,18 @@ export const lab: LabGuide = {
         five: "The book keeps a copy of every note until the mailbox takes it. Until then, the chalkboard shows an old total.",
         student:
           "The [outbox](term:transactional-outbox) keeps each event until the queue acknowledges it. Commands don’t wait for that, but the projection gets no new events, so reads can be stale.",
+        expert:
+          "The [outbox](term:transactional-outbox) decouples commits from the broker’s availability. It grows without bound during the outage, and the relay then resends from its oldest entry, which preserves order.",
       },
     },
     {
       down: "handler",
       text: {
-        five: "You ask Mom for coins, and your sister asks Dad. If one of them is asleep, the other can still use the book.",
+        five: "Mia asks Mom for coins, and Ben asks Dad. If one of them is asleep, the other can still use the book.",
         student:
           "Each client sends commands to its own handler. The account lives in the store, so losing a handler only blocks that client’s commands. Reads don’t use a handler.",
+        expert:
+          "Handlers keep no account state. Each event carries its command’s ID, so a retry after a crash can’t append the same command twice.",
       },
     },
     {
@@ -53,6 +66,18 @@ export const lab: LabGuide = {
         five: "Writing in the book and mailing the note are two separate jobs. If only one gets done, the chalkboard stays wrong.",
         student:
           "Without the outbox, a handler writes to the store and the queue separately. If only one half of this [dual write](term:dual-write) succeeds, the projection no longer matches the log.",
+        expert:
+          "A [dual write](term:dual-write) has no atomic commit, so a crash or a lost message leaves an event in only one system. Two handlers can also publish out of order, and the projection then skips the older event.",
+      },
+    },
+    {
+      settings: { "expected-version": "off" },
+      text: {
+        five: "Mom and Dad don’t check for new lines before they write. They might both hand out the same coins.",
+        student:
+          "The store accepts every append. If two handlers load the log at the same time, both can approve a withdrawal and overdraw the account.",
+        expert:
+          "Without an [expected version](term:expected-version), loading and appending aren’t atomic. Concurrent commands are validated against the same state, so the aggregate’s invariant can be violated.",
       },
     },
     {
@@ -60,7 +85,9 @@ export const lab: LabGuide = {
       text: {
         five: "Mom and Dad add up the book before they hand out coins. If there aren’t enough, the answer is no.",
         student:
-          "A handler replays the log before each command and refuses a withdrawal that would overdraw the account. Those refusals count as failed requests.",
+          "A handler folds the log before each command and refuses a withdrawal that would overdraw the account. The store’s version check stops two handlers from spending the same money.",
+        expert:
+          "Each append is a compare-and-set on the stream’s version. The relay publishes at least once, and the projection deduplicates by version, so reads are eventually consistent.",
       },
     },
     {
@@ -68,6 +95,8 @@ export const lab: LabGuide = {
         five: "Every new line in the book makes its own note, which is sent again and again until it arrives. The chalkboard can be late.",
         student:
           "Commands go through a handler to the store, and reads go to the projection. The outbox resends events until they reach the queue, so a cut there only delays them.",
+        expert:
+          "The relay resends its oldest unacknowledged events every 0.6 s, so a cut on the publishing path adds lag and duplicates but no gaps. A cut on the command path blocks only the commands that use it.",
       },
     },
   ],
@@ -75,7 +104,7 @@ export const lab: LabGuide = {
     {
       done: "crash queue",
       text: {
-        five: "Click the queue to close the mailbox. How far behind does the chalkboard get?",
+        five: "Click the mailbox to close it. How far behind does the chalkboard get?",
         student:
           "Crash the queue. Do deposits still succeed, and how far behind does the projection fall?",
       },
@@ -90,9 +119,9 @@ export const lab: LabGuide = {
     {
       done: "rule outbox off",
       text: {
-        five: "Turn off “outbox,” then close the mailbox for a little while. Does the chalkboard ever get it right?",
+        five: "Turn off the tray, then close the mailbox for a little while. Does the chalkboard ever get it right?",
         student:
-          "Turn off “outbox,” crash the queue during a deposit, and restart it. Does view’s balance still match the log?",
+          "Turn off “outbox,” crash the queue during a deposit, and restart it. Does the projection’s balance still match the log?",
       },
     },
   ],

@@ -1,4 +1,4 @@
-/** One account: two clients, each with a command handler; the event store; a queue; and a projection that answers reads. */
+/** Event sourcing: two clients share a bank account. Commands go through a handler to the store, and reads go to a projection. */
 import {
   afterMs,
   defineClient,
@@ -27,19 +27,19 @@ import { presetTexts } from "./text.ts";
 import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
-import { fold, lag } from "../../protocols/event-sourcing/metrics.ts";
+import { balances, fold, lag } from "../../protocols/event-sourcing/metrics.ts";
 import { projection } from "../../protocols/event-sourcing/projection.ts";
 import { invariants } from "../../protocols/event-sourcing/invariants.ts";
 import { queue } from "../../protocols/event-sourcing/queue.ts";
 import { store } from "../../protocols/event-sourcing/store.ts";
-import { legend, renderers } from "../../protocols/event-sourcing/view.ts";
+import { renderers } from "../../protocols/event-sourcing/view.ts";
 
 const AMOUNTS = ["20", "60"];
 
 interface CustomerConfig extends ClientConfig {
-  /** Its command handler. */
+  /** The client's command handler. */
   readonly own: string;
-  /** What it picks its operations from. */
+  /** The operations that the client picks from. */
   readonly does: readonly string[];
 }
 
@@ -58,7 +58,7 @@ const customer = {
   servers: (f, { config }) => [serverFor(f, config as CustomerConfig)],
 } satisfies NodeSpec["behavior"];
 
-/** What the account has been through before the run. */
+/** The account's events from before the run. */
 const HISTORY = [100, -30, 10].map((amount, i): AccountEvent => ({
   version: i + 1,
   amount,
@@ -66,7 +66,7 @@ const HISTORY = [100, -30, 10].map((amount, i): AccountEvent => ({
   op: i + 1,
 }));
 
-/** A read, as the judges’ model of a bank has it. */
+/** A read, as the checker's model of a bank names it. */
 const BALANCE = { f: "balance", key: "account" };
 
 const SERVERS: readonly NodeSpec[] = [
@@ -85,7 +85,7 @@ function talksTo({ kind, config }: NodeSpec): readonly string[] {
   return kind === HANDLER ? [STORE, QUEUE] : kind === QUEUE ? [STORE, VIEW] : [];
 }
 
-/** Under steady traffic a command takes six messages of 100 ms, and the client thinks for 400 ms: one event a second. */
+/** Under steady traffic a command takes six messages of 100 ms, and the client thinks for 400 ms: one event per second. */
 function variant({ traffic = "mixed" }: Choices) {
   const steady = traffic === "steady";
   const config: Omit<CustomerConfig, "own"> = {
@@ -106,12 +106,20 @@ function variant({ traffic = "mixed" }: Choices) {
     nodes: [...pairs, ...SERVERS],
     links: (a, b) => (talksTo(a).includes(b.id) || talksTo(b).includes(a.id) ? { latency } : null),
     layout: {
-      c1: { x: 0.08, y: 0.16 },
-      app1: { x: 0.42, y: 0.16 },
-      ...(!steady && { c2: { x: 0.08, y: 0.74 }, app2: { x: 0.42, y: 0.74 } }),
-      [STORE]: { x: 0.86, y: 0.45 },
-      [QUEUE]: { x: 0.54, y: 0.45 },
-      [VIEW]: { x: 0.22, y: 0.45 },
+      [STORE]: { x: 0.12, y: 0.1 },
+      app1: { x: 0.48, y: 0.38 },
+      c1: { x: 0.92, y: 0.2 },
+      ...(!steady && { app2: { x: 0.42, y: 0.64 }, c2: { x: 0.74, y: 0.58 } }),
+      [QUEUE]: { x: 0.12, y: 0.92 },
+      [VIEW]: { x: 0.9, y: 0.92 },
+    },
+    portrait: {
+      [STORE]: { x: 0.1, y: 0.06 },
+      app1: { x: 0.3, y: 0.38 },
+      c1: { x: 0.7, y: 0.38 },
+      ...(!steady && { app2: { x: 0.3, y: 0.64 }, c2: { x: 0.7, y: 0.64 } }),
+      [QUEUE]: { x: 0.1, y: 0.94 },
+      [VIEW]: { x: 0.9, y: 0.94 },
     },
   } satisfies LessonVariant;
 }
@@ -148,7 +156,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [...invariants, progress],
-  metrics: [lag, fold],
+  metrics: [lag, fold, balances],
   dashboard: ["fold", "lag"],
   operations: [
     { f: "deposit", label: "deposit", arguments: ["key"] },
@@ -162,7 +170,36 @@ export const scenario = lesson({
       f === "read" ? BALANCE : { ...BALANCE, f, value: Number(key) || 0 },
   },
   renderers,
-  legend,
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    app1: "App 1",
+    app2: "App 2",
+    [STORE]: "Event store",
+    [QUEUE]: "Queue",
+    [VIEW]: "Projection",
+  },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    app1: "Mom",
+    app2: "Dad",
+    [STORE]: "Book",
+    [QUEUE]: "Mailbox",
+    [VIEW]: "Chalkboard",
+    outbox: "tray",
+    Outbox: "Tray",
+    events: "lines",
+    Balance: "Coins",
+    Withdrew: "Took",
+    Deposited: "Put in",
+    withdraw: "take",
+    deposit: "put in",
+    overdrawn: "too many",
+    // The story calls the notes by their numbers.
+    ...Object.fromEntries(Array.from({ length: 9 }, (_, i) => [`v${i + 1}`, String(i + 1)])),
+  },
+  legend: [],
   presets: definePresets(presetTexts, {
     "both-withdraw": [
       "set workload off",

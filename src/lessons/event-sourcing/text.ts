@@ -1,18 +1,18 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button, by ID. */
 export const presetTexts = {
   "both-withdraw": {
     label: "Concurrent withdrawals",
     key: "W",
-    help: "A new run: the balance is 80, and both clients withdraw 60 at once.",
+    help: "Starts a new run with a balance of 80, in which both clients withdraw 60 at the same time.",
   },
   rebuild: {
     label: "Rebuild the projection",
     key: "D",
-    help: "The projection loses its disk, and replays all events.",
+    help: "Wipes the projection’s disk, so that it has to replay every event.",
   },
   outage: {
     label: "10-second projection outage",
     key: "O",
-    help: "A new run with steady traffic: the projection is down for 10 s, and works 1.5 times as fast as events come.",
+    help: "Starts a new run with steady traffic. The projection is down for 10 seconds and then applies 1.5 events per second.",
   },
 };

@@ -3,7 +3,7 @@ import type { NodeId, Operation } from "#sdk";
 
 /** Money was deposited or withdrawn. The event names the command that caused it. */
 export interface AccountEvent {
-  /** Its place in the log, from 1. */
+  /** The event's position in the log, starting at 1. */
   readonly version: number;
   /** Negative for a withdrawal. */
   readonly amount: number;
@@ -29,15 +29,15 @@ export function apply({ balance, done }: Account, event: AccountEvent): Account 
 export const balanceOf = (events: readonly AccountEvent[]): number =>
   events.reduce((sum, { amount }) => sum + amount, 0);
 
-/** What a command adds to the balance; null when its amount is no whole number from 1 to 9999. */
+/** Returns what a command adds to the balance, or null if its amount isn't a whole number from 1 to 9999. */
 export function amountOf({ f, key = "" }: Operation): number | null {
   if (!/^[1-9]\d{0,3}$/.test(key)) return null;
   return f === "withdraw" ? -Number(key) : Number(key);
 }
 
-/** `−40`. */
+/** Formats a balance, such as `−40`. */
 export const formatMoney = (amount: number): string => String(amount).replace("-", "−");
-/** `+20`, `−60`. */
+/** Formats a change with its sign, such as `+20` or `−60`. */
 export const formatAmount = (amount: number): string =>
   (amount > 0 ? "+" : "") + formatMoney(amount);
 

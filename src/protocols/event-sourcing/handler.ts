@@ -1,19 +1,19 @@
 /**
- * A command handler. It keeps no account: for each command it loads the events, folds them, decides, and appends one event at the
- * version that it has seen. After a conflict or a timeout it begins again. The events name their commands, so one that is repeated
- * is recognised.
+ * A command handler, which doesn't store the account. For each command, it loads the events, folds them, decides, and
+ * appends one event at the version that it saw. After a conflict or a timeout, it starts over. Each event names its
+ * command, so the handler recognizes a repeated command.
  *
- * Without the outbox it publishes the event itself, before or after the append: a dual write.
+ * Without the outbox, the handler publishes the event itself, before or after the append. That's a dual write.
  */
 import {
-  listProtocol,
+  protocol,
   MILLISECOND,
   ruleOn,
   numberOf,
-  type Boot,
   type ClientReply,
   type ClientRequest,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Settings,
 } from "#sdk";
@@ -29,52 +29,46 @@ import {
 } from "./messages.ts";
 
 export interface Handler extends Settings {
-  /** The command that it handles, or has handled last. */
+  /** The current or most recent command. */
   readonly command: Omit<AccountEvent, "version"> | null;
-  /** The account as it has loaded it. */
+  /** The account as of the latest load. */
   readonly account: Account;
-  /** It begins at the clock's value, so that no number is used again after a crash. */
+  /** The attempt number starts at the clock's value, so that no number is reused after a crash. */
   readonly attempt: number;
-  /** How often the store has rejected the current command’s event. */
+  /** How many times the store has rejected the current command’s event. */
   readonly conflicts: number;
-  /** Whether the present attempt leaves publishing to the outbox. */
+  /** Whether the current attempt leaves publishing to the outbox. */
   readonly outbox: boolean;
-  /** On disk: each client's latest command that it has refused. A late copy must be refused, too. */
+  /** Each client's latest refused command. It's durable because a late duplicate must be refused too. */
   readonly refused: Readonly<Record<NodeId, number>>;
 }
 
-/** How long it waits for the store, in local µs. */
+/** How long the handler waits for the store, in local µs. */
 const TIMEOUT = 600 * MILLISECOND;
-
-function start({ settings, disk, monotonic }: Boot): Handler {
-  const refused = (disk["refused"] as Handler["refused"] | undefined) ?? {};
-  return {
-    ...settings,
-    command: null,
-    account: NEW_ACCOUNT,
-    attempt: monotonic,
-    conflicts: 0,
-    outbox: true,
-    refused,
-  };
-}
 
 const eventOf = ({ command, account }: Handler): AccountEvent => ({
   ...command!,
   version: account.version + 1,
 });
 
-const { machine, assign, log, persist, reply, send } = listProtocol<
-  Handler,
-  typeof logEvents,
-  Message
->()({
+const { machine, action } = protocol<Message, typeof logEvents, Handler>()({
+  initialContext: ({ settings, monotonic }) => ({
+    ...settings,
+    command: null,
+    account: NEW_ACCOUNT,
+    attempt: monotonic,
+    conflicts: 0,
+    outbox: true,
+    refused: {},
+  }),
+  durable: ["refused"],
   guards: {
-    "names no amount": (_, { operation }: ClientRequest) => amountOf(operation) === null,
-    "refused before": ({ refused }, { from, op }: Received<ClientRequest>) =>
+    "invalid amount": (_, { operation }: ClientRequest) => amountOf(operation) === null,
+    "already refused": ({ refused }, { from, op }: Received<ClientRequest>) =>
       op <= (refused[from] ?? 0),
-    "is awaited": ({ attempt }, answer: Stream | Appended | Conflict) => answer.attempt === attempt,
-    "done before": ({ account, command }) => command!.op <= (account.done[command!.client] ?? 0),
+    "is for this attempt": ({ attempt }, answer: Stream | Appended | Conflict) =>
+      answer.attempt === attempt,
+    "already done": ({ account, command }) => command!.op <= (account.done[command!.client] ?? 0),
     "would overdraw": ({ account, command }) =>
       command!.amount < 0 && account.balance + command!.amount < 0,
   },
@@ -89,91 +83,101 @@ const answer = (op: number, reason?: string): ClientReply => ({
   leader: null,
   ...(reason !== undefined && { reason }),
 });
-const replyToClient = (reason?: string) =>
-  send(({ command }) => ({ to: command!.client, message: answer(command!.op, reason) }));
+
+type HandlerNode = ProtocolNode<Message, typeof logEvents, Handler>;
+
+function replyToClient(node: HandlerNode, reason?: string): void {
+  const { client, op } = node.context.command!;
+  node.send(client, answer(op, reason));
+}
 
 const TOO_LITTLE = "not-enough-money";
 
-const take = assign((_, { from, op, operation }: Received<ClientRequest>) => ({
-  command: { client: from, op, amount: amountOf(operation)! },
-  conflicts: 0,
-}));
+const rejectWith = (reason: string) =>
+  action((node, { op }: ClientRequest) => node.reply(answer(op, reason)));
 
-const countConflict = assign(({ conflicts }) => ({ conflicts: conflicts + 1 }));
+const acceptCommand = action((node, { from, op, operation }: Received<ClientRequest>) =>
+  node.assign({ command: { client: from, op, amount: amountOf(operation)! }, conflicts: 0 }),
+);
 
-const fold = [
-  assign((_, { snapshot, events }: Stream) => ({
-    account: events.reduce(apply, snapshot ?? NEW_ACCOUNT),
-  })),
-  log("folded", ({ account }, { snapshot, events }: Stream) => ({
+const load = action((node) => {
+  const attempt = node.context.attempt + 1;
+  node.assign({ attempt });
+  node.send(STORE, { type: "Load", attempt });
+});
+
+const countConflict = action((node) => node.assign({ conflicts: node.context.conflicts + 1 }));
+
+const fold = action((node, { snapshot, events }: Stream) => {
+  const account = events.reduce(apply, snapshot ?? NEW_ACCOUNT);
+  node.assign({ account });
+  node.log("folded", {
     version: account.version,
     balance: account.balance,
     events: events.length,
     snapshot: snapshot?.version ?? 0,
-  })),
-];
+  });
+});
 
-const refuse = [
-  assign(({ refused, command }) => ({ refused: { ...refused, [command!.client]: command!.op } })),
-  persist(({ refused }) => ({ refused })),
-  log("refused", ({ account, command }) => ({
-    balance: account.balance,
-    amount: command!.amount,
-  })),
-  replyToClient(TOO_LITTLE),
-];
+const acknowledge = action((node) => replyToClient(node));
 
-/** The other half of a dual write, if this is its moment. */
-function publish(here: Handler, event: AccountEvent, first: boolean) {
-  if (here.outbox || first !== (here.parameters["dual-write"] === "publish-first")) return null;
-  return { to: QUEUE, message: { type: "Publish", events: [event] } } as const;
+const refuse = action((node) => {
+  const { refused, command, account } = node.context;
+  node.assign({ refused: { ...refused, [command!.client]: command!.op } });
+  node.log("refused", { balance: account.balance, amount: command!.amount });
+  replyToClient(node, TOO_LITTLE);
+});
+
+/** Publishes the event as half of a dual write, if the outbox is off and the handler uses this write order. */
+function publishIf(
+  node: HandlerNode,
+  order: "publish-first" | "save-first",
+  event: AccountEvent,
+): void {
+  const { outbox, parameters } = node.context;
+  if (!outbox && parameters["dual-write"] === order)
+    node.send(QUEUE, { type: "Publish", events: [event] });
 }
 
-const append = [
-  assign((here) => ({ outbox: ruleOn(here, "outbox") })),
-  send((here) => publish(here, eventOf(here), true)),
-  send((here) => ({
-    to: STORE,
-    message: { type: "Append", attempt: here.attempt, event: eventOf(here), outbox: here.outbox },
-  })),
-];
+const append = action((node) => {
+  const outbox = ruleOn(node.context, "outbox");
+  const event = eventOf(node.context);
+  node.assign({ outbox });
+  publishIf(node, "publish-first", event);
+  node.send(STORE, { type: "Append", attempt: node.context.attempt, event, outbox });
+});
 
-const finish = [
-  send((here, { version }: Appended) => publish(here, { ...eventOf(here), version }, false)),
-  send((here, { version }: Appended) => {
-    const account = apply(here.account, eventOf(here));
-    const every = numberOf(here.parameters["snapshots"]);
-    const isDue = every > 0 && version % every === 0 && version === account.version;
-    return isDue ? { to: STORE, message: { type: "Snapshot", account } } : null;
-  }),
-  replyToClient(),
-];
+const finish = action((node, { version }: Appended) => {
+  const event = eventOf(node.context);
+  publishIf(node, "save-first", { ...event, version });
+  const account = apply(node.context.account, event);
+  const interval = numberOf(node.context.parameters["snapshots"]);
+  if (interval > 0 && version % interval === 0 && version === account.version)
+    node.send(STORE, { type: "Snapshot", account });
+  replyToClient(node);
+});
 
 export const handler = machine({
   id: "handler",
-  context: ({ input }) => start(input),
   initial: "idle",
   states: {
     idle: {
       on: {
         ClientRequest: [
-          { guard: "names no amount", actions: reply((_, { op }) => answer(op, "no-amount")) },
-          { guard: "refused before", actions: reply((_, { op }) => answer(op, TOO_LITTLE)) },
-          { target: "loading", actions: take },
+          { guard: "invalid amount", actions: rejectWith("no-amount") },
+          { guard: "already refused", actions: rejectWith(TOO_LITTLE) },
+          { target: "loading", actions: acceptCommand },
         ],
       },
     },
     loading: {
-      entry: [
-        assign(({ attempt }) => ({ attempt: attempt + 1 })),
-        send(({ attempt }) => ({ to: STORE, message: { type: "Load", attempt } })),
-      ],
+      entry: load,
       after: { patience: { target: "loading", reenter: true } },
-      on: { Stream: { guard: "is awaited", target: "deciding", actions: fold } },
+      on: { Stream: { guard: "is for this attempt", target: "deciding", actions: fold } },
     },
     deciding: {
       always: [
-        { guard: "done before", target: "idle", actions: replyToClient() },
+        { guard: "already done", target: "idle", actions: acknowledge },
         { guard: "would overdraw", target: "idle", actions: refuse },
         { target: "appending" },
       ],
@@ -182,8 +186,8 @@ export const handler = machine({
       entry: append,
       after: { patience: "loading" },
       on: {
-        Appended: { guard: "is awaited", target: "idle", actions: finish },
-        Conflict: { guard: "is awaited", target: "loading", actions: countConflict },
+        Appended: { guard: "is for this attempt", target: "idle", actions: finish },
+        Conflict: { guard: "is for this attempt", target: "loading", actions: countConflict },
       },
     },
   },

@@ -1,4 +1,4 @@
-/** The log is the truth: each event was decided on all before it, reaches the queue, and shows in the projection as it stands there. */
+/** Checks that each event was based on all earlier ones, reaches the queue, and is reflected in the projection. */
 import {
   firstEventId,
   defineChecks,
@@ -13,19 +13,18 @@ import { balanceOf, isSameCommand, type AccountEvent } from "./account.ts";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
-import type { Projected } from "./projection.ts";
 import type { Stored } from "./store.ts";
-import { logOf, queuedIn } from "./selectors.ts";
+import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents>();
 const handlers = nodeSelectors<Handler>(HANDLER);
 
 /** Compares the projection on disk with the log. */
 function checkProjection(event: EventId, world: World): Violation | null {
-  const { version = 0, balance = 0 } = world.node(VIEW).disk as Partial<Projected>;
+  if (projectionMatches(world)) return null;
+  const { version, balance } = projectedIn(world);
   const log = logOf(world);
   const fold = balanceOf(log.slice(0, version));
-  if (version <= log.length && fold === balance) return null;
   const text =
     version > log.length ? verdicts.unsaved(version) : verdicts.differs(version, balance, fold);
   return violated({ ...text, nodes: [VIEW, STORE], events: [event] });
@@ -42,7 +41,7 @@ const projectionIsFold = defineInvariant<null>({
   },
 });
 
-/** It remembers the append before. */
+/** The state is the trace event of the previous append. */
 const noLostUpdate = defineInvariant<EventId>({
   ...invariantInfo.noLostUpdate,
   assumes: [disksSurvive],
@@ -58,7 +57,7 @@ const noLostUpdate = defineInvariant<EventId>({
   },
 });
 
-/** Whether an event is in the outbox, on its way to the queue, or with a handler that may yet publish it. */
+/** Whether an event is in the outbox, on its way to the queue, or with a handler that might still publish it. */
 function isPending(event: AccountEvent, world: World): boolean {
   const has = (events: readonly AccountEvent[] = []) =>
     events.some((entry) => isSameCommand(entry, event));
@@ -76,7 +75,7 @@ function isPending(event: AccountEvent, world: World): boolean {
   );
 }
 
-/** It remembers the events that are saved and not yet in the queue. */
+/** The state lists the events that are saved but aren't in the queue yet. */
 const savedIsPublished = defineInvariant<readonly (AccountEvent & { readonly saved: EventId })[]>({
   ...invariantInfo.savedIsPublished,
   assumes: [disksSurvive],

@@ -1,4 +1,4 @@
-/** What command handlers, the event store, the queue and the projection say to each other. */
+/** The messages between the command handlers, the event store, the queue, and the projection. */
 import type { ClientReply, ClientRequest } from "#sdk";
 import type { Account, AccountEvent } from "./account.ts";
 
@@ -19,7 +19,7 @@ export interface Stream extends Attempt<"Stream"> {
 /** The expected version is the one before the event's. */
 export interface Append extends Attempt<"Append"> {
   readonly event: AccountEvent;
-  /** The event goes into the outbox, too. */
+  /** Whether the event also goes into the outbox. */
   readonly outbox: boolean;
 }
 
@@ -46,7 +46,7 @@ export interface Published {
   readonly version: number;
 }
 
-/** “Send me what stands from this place on, as soon as there is something.” Places count from 0. */
+/** Requests the entries from this offset on, as soon as there are any. Offsets start at 0. */
 export interface Fetch {
   readonly type: "Fetch";
   readonly offset: number;
@@ -58,15 +58,15 @@ export interface Batch {
   readonly events: readonly AccountEvent[];
 }
 
-type OfStore = Load | Stream | Append | Appended | Conflict | Snapshot;
-type OfQueue = Publish | Published | Fetch | Batch;
-export type Message = OfStore | OfQueue | ClientRequest | ClientReply;
+type StoreMessage = Load | Stream | Append | Appended | Conflict | Snapshot;
+type QueueMessage = Publish | Published | Fetch | Batch;
+export type Message = StoreMessage | QueueMessage | ClientRequest | ClientReply;
 
-/** The nodes that there is one of. Each is its own kind. */
+/** The node kinds. The first three have one node each, whose ID is the same as its kind. */
 export const STORE = "store";
 export const QUEUE = "queue";
 export const VIEW = "view";
 export const HANDLER = "handler";
 
-/** At most so many events travel in a `Publish` or a `Batch`. */
+/** The maximum number of events in a `Publish` or a `Batch`. */
 export const BATCH = 100;

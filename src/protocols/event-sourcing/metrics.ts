@@ -1,4 +1,4 @@
-/** The log with its fold, and how far the projection is behind: over time, and after an outage beside the formula. */
+/** Measures the balances, the results that mislead a client, and the projection's lag and time to catch up. */
 import {
   axis,
   defineChecks,
@@ -14,14 +14,17 @@ import {
   MILLISECOND,
   nodeFault,
   numberOf,
+  valueColor,
+  type Annotation,
   type Micros,
+  type NodeId,
   type World,
   type StepView,
 } from "#sdk";
 import { balanceOf, formatAmount, formatMoney } from "./account.ts";
-import type { logEvents } from "./text.ts";
+import { annotations, type logEvents } from "./text.ts";
 import { QUEUE, VIEW } from "./messages.ts";
-import { lagOf, logOf } from "./selectors.ts";
+import { lagOf, logOf, projectedIn, projectionMatches } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -32,12 +35,15 @@ export const fold = figureMetric("fold", (world) => {
   const last = log.slice(-SHOWN);
   return {
     type: "table",
-    title: "The log, and the balance after each event",
+    title: "The balance after each event",
     columns: last.map(({ version }) => `v${version}`),
     rows: [
       {
         label: "event",
-        cells: last.map(({ amount }) => ({ text: formatAmount(amount), tone: "leader" })),
+        cells: last.map(({ amount, version }) => ({
+          text: formatAmount(amount),
+          epoch: valueColor(String(version)),
+        })),
       },
       {
         label: "balance",
@@ -50,8 +56,63 @@ export const fold = figureMetric("fold", (world) => {
   };
 });
 
+interface Results {
+  /** The length of the log when each client's latest request began. */
+  readonly began: Readonly<Record<NodeId, number>>;
+  readonly remark: Annotation | null;
+}
+
+/** Returns whether the account had this balance at any version from `since` on. */
+function hadBalance(world: World, balance: unknown, since: number): boolean {
+  const log = logOf(world);
+  let sum = balanceOf(log.slice(0, since));
+  return sum === balance || log.slice(since).some(({ amount }) => (sum += amount) === balance);
+}
+
+/** Reports both balances, and marks a read that's stale or wrong and a withdrawal that overdraws the account. */
+export const balances = defineMetric<Results>({
+  id: "balances",
+  start: () => ({ began: {}, remark: null }),
+  on: {
+    call: (state, { node }, world) => ({
+      ...state,
+      began: { ...state.began, [node!]: logOf(world).length },
+    }),
+    return(state, { id, node, data: { op, operation, outcome, value } }, world) {
+      if (outcome !== "ok") return state;
+      const remark = (text: Pick<Annotation, "word" | "eli5" | "expert">): Results => ({
+        ...state,
+        remark: { ...text, node: node!, cause: id },
+      });
+      if (operation.f === "read") {
+        if (hadBalance(world, value, state.began[node!] ?? 0)) return state;
+        const describe = projectionMatches(world) ? annotations.stale : annotations.wrong;
+        return remark(describe(node!, Number(value)));
+      }
+      const log = logOf(world);
+      const event = log.findLast((entry) => entry.client === node && entry.op === op);
+      const balance = event && event.amount < 0 ? balanceOf(log.slice(0, event.version)) : 0;
+      return balance < 0 ? remark(annotations.overdrawn(node!, balance)) : state;
+    },
+  },
+  read(_, world) {
+    const balance = balanceOf(logOf(world));
+    return [
+      metricValue("balance", "balance in the log", balance, {
+        kind: "current",
+        tone: balance < 0 ? "bad" : "plain",
+      }),
+      metricValue("projected", "balance in the projection", projectedIn(world).balance, {
+        kind: "current",
+        tone: projectionMatches(world) ? "plain" : "bad",
+      }),
+    ];
+  },
+  annotate: ({ remark }, before) => (remark === before.remark ? null : remark),
+});
+
 export interface Lag {
-  /** Seconds and events behind, at least `gap` seconds apart. */
+  /** Samples of the time in seconds and the lag in events, at least `gap` seconds apart. */
   readonly points: readonly (readonly [number, number])[];
   readonly gap: number;
   /** The projection's latest outage: when it crashed, when it restarted, and when it first had nothing left to do. */
@@ -95,7 +156,7 @@ function formulaFault(
   for (const { type, data } of events) {
     if (type === "restart" && data.wiped) return "a disk was wiped";
     if (type === "intervention" && MANUAL.has(data.what.type))
-      return "you changed the traffic by hand";
+      return "you changed the traffic manually";
   }
   for (const [from, to] of network.directions()) {
     const { latency } = network.link(from, to)!.conditions;
@@ -168,7 +229,7 @@ export const lag = defineMetric<Lag>({
   },
   read: (_, world) => [
     metricValue("events", "events", logOf(world).length, { kind: "current" }),
-    metricValue("lag", "projection behind by", lagOf(world), { kind: "current" }),
+    metricValue("lag", "projection lag", lagOf(world), { kind: "current" }),
   ],
   plots(state) {
     const { outage = 0, computed = null, fault = null } = outageOf(state) ?? {};
@@ -182,7 +243,7 @@ export const lag = defineMetric<Lag>({
     return [
       {
         id: "behind",
-        title: "How far the projection is behind",
+        title: "Projection lag",
         x: axis("seconds", { from: 0 }),
         y: axis("events", { from: 0 }),
         series: [

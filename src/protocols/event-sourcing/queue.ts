@@ -1,56 +1,50 @@
-/** A durable queue that keeps all that it is sent, also twice. Its one consumer fetches by offset, and waits if there is nothing new. */
-import { listProtocol } from "#sdk";
+/**
+ * A durable queue that keeps everything it receives, including duplicates. Its one consumer fetches by offset. If
+ * there's nothing new, the queue holds the request until there is (long polling).
+ */
+import { protocol } from "#sdk";
 import type { AccountEvent } from "./account.ts";
 import { BATCH, VIEW, type Batch, type Fetch, type Message, type Publish } from "./messages.ts";
 
 export interface Queue {
-  /** On disk. */
   readonly events: readonly AccountEvent[];
-  /** The offset that its consumer has last waited at. */
+  /** The offset of the latest fetch that had to wait. */
   readonly wanted: number;
 }
 
-const { machine, assign, persist, reply, send } = listProtocol<
-  Queue,
-  Record<never, never>,
-  Message
->()({
+const { machine, action } = protocol<Message, Record<never, never>, Queue>()({
+  initialContext: () => ({ events: [], wanted: 0 }),
+  durable: ["events"],
   guards: {
-    "has that": ({ events }, { offset }: Fetch) => offset < events.length,
-    "has something new": ({ events, wanted }) => wanted < events.length,
+    "has that offset": ({ events }, { offset }: Fetch) => offset < events.length,
+    "has new events": ({ events, wanted }) => wanted < events.length,
   },
-  delays: {},
 });
 
 function batch({ events }: Queue, offset: number): Batch {
   return { type: "Batch", offset, events: events.slice(offset, offset + BATCH) };
 }
 
+const enqueue = action((node, { events }: Publish) => {
+  node.assign({ events: [...node.context.events, ...events] });
+  node.reply({ type: "Published", version: events.at(-1)!.version });
+});
+const answerFetch = action((node, { offset }: Fetch) => node.reply(batch(node.context, offset)));
+const holdFetch = action((node, { offset }: Fetch) => node.assign({ wanted: offset }));
+const answerHeldFetch = action((node) => node.send(VIEW, batch(node.context, node.context.wanted)));
+
 export const queue = machine({
   id: "queue",
-  context: ({ input }) => ({ events: [], wanted: 0, ...input.disk }),
   initial: "idle",
   on: {
-    Publish: {
-      actions: [
-        assign(({ events }, more: Publish) => ({ events: [...events, ...more.events] })),
-        persist(({ events }) => ({ events })),
-        reply((_, { events }: Publish) => ({ type: "Published", version: events.at(-1)!.version })),
-      ],
-    },
+    Publish: { actions: enqueue },
     Fetch: [
-      { guard: "has that", actions: reply((here, { offset }: Fetch) => batch(here, offset)) },
-      { target: ".awaited", actions: assign((_, { offset }: Fetch) => ({ wanted: offset })) },
+      { guard: "has that offset", actions: answerFetch },
+      { target: ".awaited", actions: holdFetch },
     ],
   },
   states: {
     idle: {},
-    awaited: {
-      always: {
-        guard: "has something new",
-        target: "idle",
-        actions: send((here) => ({ to: VIEW, message: batch(here, here.wanted) })),
-      },
-    },
+    awaited: { always: { guard: "has new events", target: "idle", actions: answerHeldFetch } },
   },
 });

@@ -1,5 +1,6 @@
-/** What promises and meters see of the nodes: their disks. */
+/** Reads the nodes' disks for the invariants and metrics. */
 import type { World } from "#sdk";
+import { balanceOf } from "./account.ts";
 import { QUEUE, STORE, VIEW } from "./messages.ts";
 import type { Projected } from "./projection.ts";
 import type { Queue } from "./queue.ts";
@@ -8,6 +9,18 @@ import type { Stored } from "./store.ts";
 export const logOf = (world: World) => (world.node(STORE).disk as Partial<Stored>).log ?? [];
 export const queuedIn = (world: World) => (world.node(QUEUE).disk as Partial<Queue>).events ?? [];
 
-/** How many events of the log the projection has yet to apply. */
+export function projectedIn(world: World): Pick<Projected, "balance" | "version"> {
+  const { balance = 0, version = 0 } = world.node(VIEW).disk as Partial<Projected>;
+  return { balance, version };
+}
+
+/** Returns whether the projection equals the fold of the log up to the projection's own version. */
+export function projectionMatches(world: World): boolean {
+  const { balance, version } = projectedIn(world);
+  const log = logOf(world);
+  return version <= log.length && balance === balanceOf(log.slice(0, version));
+}
+
+/** Returns the number of events in the log that the projection hasn't applied yet. */
 export const lagOf = (world: World): number =>
-  Math.max(0, logOf(world).length - ((world.node(VIEW).disk as Partial<Projected>).version ?? 0));
+  Math.max(0, logOf(world).length - projectedIn(world).version);

@@ -1,9 +1,9 @@
 /**
- * The event store, with its outbox and the relay that empties it. An append checks the expected version and writes the event to log
- * and outbox in one transaction. The relay sends what is in the outbox to the queue, the oldest first, until the queue confirms it:
- * so every event arrives at least once, and first arrivals are in the order of the log.
+ * The event store, with its outbox and the relay that empties it. An append checks the expected version and writes the
+ * event to the log and the outbox in one transaction. The relay sends the outbox to the queue, oldest first, until the
+ * queue acknowledges it. Every event therefore arrives at least once, and the first copies arrive in log order.
  */
-import { listProtocol, MILLISECOND, ruleOn, type Settings } from "#sdk";
+import { protocol, MILLISECOND, ruleOn, type Settings } from "#sdk";
 import type { Account, AccountEvent } from "./account.ts";
 import type { logEvents } from "./text.ts";
 import {
@@ -16,7 +16,7 @@ import {
   type Snapshot,
 } from "./messages.ts";
 
-/** All of it is on disk. */
+/** The store's durable state. */
 export interface Stored {
   readonly log: readonly AccountEvent[];
   readonly outbox: readonly AccountEvent[];
@@ -28,89 +28,74 @@ export type Store = Stored & Settings;
 /** How long the relay waits for the queue, in local µs. */
 const RESEND = 600 * MILLISECOND;
 
-const { machine, assign, log, persist, reply, send } = listProtocol<
-  Store,
-  typeof logEvents,
-  Message
->()({
+const { machine, action } = protocol<Message, typeof logEvents, Store>()({
+  initialContext: ({ settings }) => ({ ...settings, log: [], outbox: [], snapshot: null }),
+  durable: ["log", "outbox", "snapshot"],
+  writeUnchanged: true,
   guards: {
-    "wrong version": (here, { event }: Append) =>
-      ruleOn(here, "expected-version") && event.version !== here.log.length + 1,
+    "wrong version": (context, { event }: Append) =>
+      ruleOn(context, "expected-version") && event.version !== context.log.length + 1,
     "is newer": ({ snapshot }, { account }: Snapshot) => account.version > (snapshot?.version ?? 0),
-    "something to publish": ({ outbox }) => outbox.length > 0,
-    "confirms something": ({ outbox }, { version }: Published) => outbox[0]!.version <= version,
+    "outbox has events": ({ outbox }) => outbox.length > 0,
+    "acknowledges an event": ({ outbox }, { version }: Published) => outbox[0]!.version <= version,
   },
   delays: { resend: () => RESEND },
 });
 
-const stream = reply(({ log, parameters, snapshot: latest }, { attempt }: Load) => {
-  const snapshot = parameters["snapshots"] === "0" ? null : latest;
-  return { type: "Stream", attempt, snapshot, events: log.slice(snapshot?.version ?? 0) };
+const sendStream = action((node, { attempt }: Load) => {
+  const { log, parameters } = node.context;
+  const snapshot = parameters["snapshots"] === "0" ? null : node.context.snapshot;
+  node.reply({ type: "Stream", attempt, snapshot, events: log.slice(snapshot?.version ?? 0) });
 });
 
-const reject = [
-  log("conflict", ({ log }, { event }: Append) => ({
-    expected: event.version - 1,
-    version: log.length,
-  })),
-  reply((_, { attempt }: Append) => ({ type: "Conflict", attempt })),
-];
+const reject = action((node, { attempt, event }: Append) => {
+  node.log("conflict", { expected: event.version - 1, version: node.context.log.length });
+  node.reply({ type: "Conflict", attempt });
+});
 
-const append = [
-  assign(({ log, outbox }, request: Append) => {
-    const event = { ...request.event, version: log.length + 1 };
-    return { log: [...log, event], outbox: request.outbox ? [...outbox, event] : outbox };
-  }),
-  persist(({ log, outbox }) => ({ log, outbox })),
-  log("appended", ({ log }, { event, outbox }: Append) => ({
-    version: log.length,
-    amount: event.amount,
-    expected: event.version - 1,
-    outbox,
-  })),
-  reply(({ log }, { attempt }: Append) => ({ type: "Appended", attempt, version: log.length })),
-];
-
-const keepSnapshot = [
-  assign((_, { account }: Snapshot) => ({ snapshot: account })),
-  persist(({ snapshot }) => ({ snapshot })),
-  log("snapshot-saved", (_, { account: { version, balance } }: Snapshot) => ({
+const append = action((node, request: Append) => {
+  const { log, outbox } = node.context;
+  const version = log.length + 1;
+  const event = { ...request.event, version };
+  node.assign({ log: [...log, event], outbox: request.outbox ? [...outbox, event] : outbox });
+  node.log("appended", {
     version,
-    balance,
-  })),
-];
+    amount: event.amount,
+    expected: request.event.version - 1,
+    outbox: request.outbox,
+  });
+  node.reply({ type: "Appended", attempt: request.attempt, version });
+});
 
-const removeFromOutbox = [
-  assign(({ outbox }, { version }: Published) => ({
-    outbox: outbox.filter((event) => event.version > version),
-  })),
-  persist(({ outbox }) => ({ outbox })),
-];
+const saveSnapshot = action((node, { account }: Snapshot) => {
+  node.assign({ snapshot: account });
+  node.log("snapshot-saved", { version: account.version, balance: account.balance });
+});
+
+const publishOutbox = action((node) =>
+  node.send(QUEUE, { type: "Publish", events: node.context.outbox.slice(0, BATCH) }),
+);
+
+const removeFromOutbox = action((node, { version }: Published) =>
+  node.assign({ outbox: node.context.outbox.filter((event) => event.version > version) }),
+);
 
 export const store = machine({
   id: "store",
-  context: ({ input }) => ({
-    ...input.settings,
-    log: [],
-    outbox: [],
-    snapshot: null,
-    ...input.disk,
-  }),
   initial: "idle",
   on: {
-    Load: { actions: stream },
+    Load: { actions: sendStream },
     Append: [{ guard: "wrong version", actions: reject }, { actions: append }],
-    Snapshot: { guard: "is newer", actions: keepSnapshot },
+    Snapshot: { guard: "is newer", actions: saveSnapshot },
   },
   states: {
-    idle: { always: { guard: "something to publish", target: "relaying" } },
+    idle: { always: { guard: "outbox has events", target: "relaying" } },
     relaying: {
-      entry: send(({ outbox }) => ({
-        to: QUEUE,
-        message: { type: "Publish", events: outbox.slice(0, BATCH) },
-      })),
+      entry: publishOutbox,
       after: { resend: { target: "relaying", reenter: true } },
-      on: { Published: { guard: "confirms something", target: "idle", actions: removeFromOutbox } },
+      on: {
+        Published: { guard: "acknowledges an event", target: "idle", actions: removeFromOutbox },
+      },
     },
   },
 });

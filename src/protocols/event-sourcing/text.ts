@@ -4,12 +4,13 @@ import {
   workloadParameter,
   integerRange,
   type LogEvents,
+  type NodeId,
   type Parameter,
   type Rule,
 } from "#sdk";
 import { formatAmount, formatMoney } from "./account.ts";
 
-// What the nodes tell. To a child, a pocket-money book is kept, and a blackboard shows the total.
+// In the child's versions, a family keeps an allowance book, and Grandpa copies the total to a chalkboard.
 
 interface At {
   readonly version: number;
@@ -20,21 +21,21 @@ interface Checked {
   readonly expected: number;
 }
 
-export const FOWLER = "Fowler 2005, Event Sourcing";
-export const OUTBOX = "Richardson, Transactional outbox";
-export const EXPECTED = "optimistic concurrency control";
+const FOWLER = "Fowler 2005, Event Sourcing";
+const OUTBOX = "Richardson, Transactional outbox";
+const EXPECTED = "optimistic concurrency control";
 
 export const logEvents = {
   folded: (
     n,
     { version, balance, events, snapshot }: At & Record<"events" | "snapshot", number>,
   ) => ({
-    eli5: `${n} adds up the book: ${formatMoney(balance)} coins.`,
+    eli5: `${n} adds up the book and gets ${formatMoney(balance)} coins.`,
     expert: `${n} folds ${plural(events, "{n} event", "{n} events")}${snapshot > 0 ? ` onto the snapshot of v${snapshot}` : ""}: the balance at v${version} is ${formatMoney(balance)}.`,
     source: FOWLER,
   }),
   refused: (n, { balance, amount }: Record<"balance" | "amount", number>) => ({
-    eli5: `${n} says no: there are only ${formatMoney(balance)} coins.`,
+    eli5: `${n} says no, because there are only ${formatMoney(balance)} coins.`,
     expert: `${n} refuses to withdraw ${-amount} from a balance of ${formatMoney(balance)}. No event is written.`,
     source: FOWLER,
     weight: "turn",
@@ -44,125 +45,138 @@ export const logEvents = {
     { version, amount, outbox }: Checked & { readonly amount: number; readonly outbox: boolean },
   ) => ({
     eli5: `Line ${version} of the book now says ${formatAmount(amount)}.`,
-    expert: `${n} appends ${formatAmount(amount)} as v${version}${outbox ? ", and puts it into the outbox in the same transaction" : ""}.`,
+    expert: `${n} appends ${formatAmount(amount)} as v${version}${outbox ? " and adds it to the outbox in the same transaction" : ""}.`,
     source: outbox ? OUTBOX : FOWLER,
   }),
   conflict: (n, { version, expected }: Checked) => ({
-    eli5: `Somebody else has written in the book meanwhile. ${n} says: “Add it up again!”`,
-    expert: `${n} rejects an append that expects v${expected}: the log is at v${version}.`,
+    eli5: "Someone else just wrote in the book. Time to add it up again!",
+    expert: `${n} rejects an append that expects v${expected}, because the log is at v${version}.`,
     source: EXPECTED,
     weight: "turn",
   }),
   "snapshot-saved": (n, { version, balance }: At) => ({
-    eli5: `A sticky note goes into the book: ${formatMoney(balance)} coins up to line ${version}.`,
+    eli5: `A sticky note in the book says that there were ${formatMoney(balance)} coins after line ${version}.`,
     expert: `${n} saves a snapshot: the balance at v${version} is ${formatMoney(balance)}.`,
     source: FOWLER,
   }),
   applied: (n, { version, balance }: At) => ({
-    eli5: `The blackboard now says ${formatMoney(balance)}.`,
-    expert: `${n} applies v${version}, and shows a balance of ${formatMoney(balance)}.`,
+    eli5: `The chalkboard now says ${formatMoney(balance)}.`,
+    expert: `${n} applies v${version} and now has a balance of ${formatMoney(balance)}.`,
     source: FOWLER,
   }),
   skipped: (n, { version }: Pick<At, "version">) => ({
-    eli5: `The blackboard is at line ${version} or further already, and stays as it is.`,
-    expert: `${n} skips v${version}: it is at that version or a later one.`,
+    eli5: `Grandpa is already past note ${version}, so he skips it.`,
+    expert: `${n} skips v${version} because it’s already at that version or a later one.`,
     source: OUTBOX,
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   projectionIsFold: {
     id: "projection-is-fold",
-    title: "The projection equals a fold over the log, up to its version",
-    eli5: "The blackboard may be late, but it is never wrong.",
+    title: "Correct projection: it matches the log up to its own version",
+    eli5: "The chalkboard can be late, but it’s never wrong.",
     source: FOWLER,
   },
   noLostUpdate: {
     id: "no-lost-update",
-    title: "No lost update: each event was decided on all events before it",
-    eli5: "Nobody writes in the book without having read all of it.",
+    title: "No lost update: each event is based on all earlier events",
+    eli5: "Everyone reads the whole book before writing in it.",
     source: EXPECTED,
   },
   savedIsPublished: {
     id: "saved-is-published",
-    title: "Every saved event is in the queue, or on its way there",
-    eli5: "The blackboard hears of every line in the book.",
+    title: "No lost events: every saved event is in the queue or on its way",
+    eli5: "Grandpa gets a note for every line in the book.",
     source: OUTBOX,
   },
 };
 
 export const verdicts = {
   unsaved: (version: number) => ({
-    eli5: `The blackboard counts a line ${version} that is not in the book.`,
-    expert: `The projection has applied v${version}, which is not in the log.`,
+    eli5: `The chalkboard includes line ${version}, but that line isn’t in the book.`,
+    expert: `The projection applied v${version}, which isn’t in the log.`,
   }),
   differs: (version: number, shown: number, fold: number) => ({
-    eli5: `The blackboard says ${formatMoney(shown)}, but the book adds up to ${formatMoney(fold)} at that line.`,
-    expert: `The projection shows ${formatMoney(shown)} at v${version}, but the log folds to ${formatMoney(fold)} there.`,
+    eli5: `The chalkboard says ${formatMoney(shown)}, but the book adds up to ${formatMoney(fold)} at that line.`,
+    expert: `The projection shows ${formatMoney(shown)} at v${version}, but the log adds up to ${formatMoney(fold)} at that version.`,
   }),
   lostUpdate: (version: number, seen: number, balance: number) => ({
-    eli5: `Line ${version} was written by somebody who had read only ${seen} lines. Now there are ${formatMoney(balance)} coins.`,
-    expert: `v${version} was decided at v${seen}, without what came in between. The balance is now ${formatMoney(balance)}.`,
+    eli5: `Someone wrote line ${version} after reading only ${seen} lines. Now there are ${formatMoney(balance)} coins.`,
+    expert: `v${version} was based on v${seen} and ignored the events since then. The balance is now ${formatMoney(balance)}.`,
   }),
   unpublished: (version: number) => ({
-    eli5: `Line ${version} is in the book, and nobody is going to tell the blackboard.`,
-    expert: `v${version} is saved, but it is not in the queue and nobody is going to publish it.`,
+    eli5: `Line ${version} is in the book, but Grandpa will never get a note about it.`,
+    expert: `v${version} is saved, but it isn’t in the queue and will never be published.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
-export const help = {
-  command: "What the command that it is handling would add to the balance.",
-  version: "The number of the latest event that it has.",
-  outbox: "Events that are saved, and that the queue has not confirmed yet.",
-  snapshot: "The account at one version. A handler folds only the events after it.",
-  entries: "All that it has been sent. An event that was sent twice counts twice.",
-  balance: "What it answers to a read.",
-  offset: "How many entries of the queue it has dealt with.",
-  backlog: "Events that it has fetched and not yet applied.",
+/** Remarks about a client's latest result. */
+export const annotations = {
+  stale: (client: NodeId, balance: number) => ({
+    word: "stale",
+    eli5: `${client} sees ${formatMoney(balance)} on the chalkboard, but that’s old news.`,
+    expert: `${client} read a stale balance of ${formatMoney(balance)}. The log had changed before the read began.`,
+  }),
+  wrong: (client: NodeId, balance: number) => ({
+    word: "wrong",
+    eli5: `${client} sees ${formatMoney(balance)} on the chalkboard, but the chalkboard is wrong.`,
+    expert: `${client} read a balance of ${formatMoney(balance)} from a projection that doesn’t match the log.`,
+  }),
+  overdrawn: (client: NodeId, balance: number) => ({
+    word: "overdrawn",
+    eli5: `${client} was promised more coins than the jar has.`,
+    expert: `${client}’s withdrawal took the balance to ${formatMoney(balance)}.`,
+  }),
 };
 
-// What each rule is for, and what history knows it by.
+/** Help for the inspector's rows, by name. */
+export const help = {
+  command: "How much the current command would change the balance.",
+  version: "The version of this node’s latest event.",
+  outbox: "Saved events that the queue hasn’t acknowledged yet.",
+  snapshot: "The account’s state at one version. A handler folds only the later events.",
+  entries: "The number of events in the queue, including duplicates.",
+  balance: "The balance that reads return.",
+  offset: "The number of queue entries that the projection has applied or skipped.",
+  backlog: "Events that the projection has fetched but not yet applied.",
+};
 
 export const rules: readonly Rule[] = [
   {
     id: "expected-version",
     label: "expected version",
-    eli5: "Write in the book only if nobody has written in it since you added it up.",
+    eli5: "Write in the book only if no one else wrote in it while you were adding.",
     expert:
-      "The store appends an event only if the log is still at the version that the handler has folded. Off: two handlers decide on the same state, and both events are stored.",
+      "The store appends an event only if the log is still at the version that the handler loaded. Without this rule, two handlers can act on the same balance, and both events are stored.",
     source: EXPECTED,
     realWorld:
-      "EventStoreDB answers such an append with WrongExpectedVersion. Elixir’s EventStore has the same check, and switches it off for an append with :any_version.",
+      "EventStoreDB rejects a conflicting append with WrongExpectedVersion. Elixir’s EventStore has the same check, which an append can skip by passing :any_version.",
   },
   {
     id: "outbox",
     label: "outbox",
-    eli5: "Write the note for the blackboard together with the line in the book, and keep it until it has arrived.",
+    eli5: "Every new line makes its own note, which waits in a tray until it gets to the mailbox.",
     expert:
-      "The event goes into an outbox in the transaction that saves it, and a relay publishes it from there. Off: the handler writes to store and queue itself, and one of the two writes may be missing.",
+      "One transaction writes the event to the log and the outbox, and a relay publishes it. Without this rule, the handler writes to the store and the queue separately, and either write can be lost.",
     source: OUTBOX,
     realWorld:
-      "Debezium is used as such a relay: it reads the inserts into an outbox table from the database’s own log, and publishes them to Kafka.",
+      "Debezium is a common relay. It reads the outbox table’s inserts from the database’s own log and publishes them to Kafka.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "speed",
     label: "Events applied per second",
-    help: "How fast the projection works. Steady traffic brings one event a second.",
+    help: "How fast the projection applies events. Steady traffic adds one event per second.",
     values: ["4", "2", "1.5", "1.1", "1.05", "1"].map((value) => ({ value, label: value })),
     range: { min: "0.1", max: "20" },
   },
   {
     id: "snapshots",
     label: "Snapshots",
-    help: "How often the account’s state is saved, so that a handler need not fold the whole log.",
+    help: "How often the account’s state is saved, so that a handler doesn’t have to fold the whole log.",
     values: [
       { value: "5", label: "Every 5 events" },
       { value: "0", label: "Never" },
@@ -172,7 +186,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "dual-write",
     label: "Write order without the outbox",
-    help: "In which order a handler writes to store and queue while the rule “outbox” is off.",
+    help: "Whether a handler saves or publishes first while the outbox is off.",
     values: [
       { value: "save-first", label: "Save first" },
       { value: "publish-first", label: "Publish first" },
@@ -181,11 +195,11 @@ export const parameters: readonly Parameter[] = [
   {
     id: "traffic",
     label: "Workload type",
-    help: "Who uses the account.",
+    help: "Which requests the clients send.",
     atStart: true,
     values: [
-      { value: "mixed", label: "Mixed", help: "Two clients deposit, withdraw and read." },
-      { value: "steady", label: "Steady", help: "One client deposits once a second." },
+      { value: "mixed", label: "Mixed", help: "Two clients deposit, withdraw, and read." },
+      { value: "steady", label: "Steady", help: "One client makes one deposit per second." },
     ],
   },
   workloadParameter,
