@@ -258,7 +258,7 @@ test("“Why?” on a check names the rule, even when no alert is showing", asyn
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/paxos?scene=1.3");
   await new Reader(page).waitForBeat(
-    "fig arrives late. All three accept that as well, so fig is chosen, too.",
+    "Fig arrives late, and all three accept it too. Now two values are chosen.",
   );
   await page.getByText("Lab", { exact: true }).click();
   await lab.openPanel("Checks");

@@ -1,4 +1,4 @@
-/** What acceptors say rests on their disks. */
+/** Tests that acceptors reply only after their disk writes finish. */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { learners } from "../../protocols/paxos/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-/** An acceptor’s slow disk. */
+/** The duration of a slow disk write. */
 const WRITE = 400 * MILLISECOND;
 
 function played(lines: string, seconds: number): Run {
@@ -19,7 +19,7 @@ function played(lines: string, seconds: number): Run {
   return run;
 }
 
-test("a learner that asks is told only what is on disk", () => {
+test("a learner that asks gets only values that are on disk", () => {
   const run = played("at 500ms fire p1 begin\nat 1.28s fire l1 ask", 4);
   const events = run.events(1, run.world.lastEvent);
   const logged = events.filter(
@@ -36,7 +36,7 @@ test("a learner that asks is told only what is on disk", () => {
   expect(learners.getContext(run.world.node("l1"))!.learned?.value).toBe("fig");
 });
 
-test("an acceptor whose wall clock is set back while it writes answers as soon as it has written", () => {
+test("setting back an acceptor’s wall clock during a write doesn’t delay its reply", () => {
   const acceptors = ["a1", "a2", "a3", "a4", "a5"];
   const set = acceptors.map((id) => `at 900ms clock ${id} -60s`).join("\n");
   const run = played(`at 500ms fire p1 begin\n${set}`, 2.5);

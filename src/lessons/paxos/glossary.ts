@@ -1,4 +1,4 @@
-/** The words of Paxos that only this lesson's texts use, in English. */
+/** The glossary terms for Paxos. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Paxos";
@@ -8,25 +8,25 @@ export const terms: readonly Term[] = [
     id: "proposer",
     term: "proposer",
     about: TOPIC,
-    eli5: "A friend who would like a name to be chosen, and asks the keepers for it.",
+    eli5: "A kid who asks the cooks for a favorite fruit.",
     expert:
-      "The role that issues proposals: it gathers promises (phase 1), then asks for acceptances (phase 2).",
+      "The role that issues proposals. It collects promises in phase 1 and acceptances in phase 2.",
     related: ["acceptor", "proposal-number", "duelling-proposers"],
   },
   {
     id: "acceptor",
     term: "acceptor",
     about: TOPIC,
-    eli5: "A keeper with a notebook, who promises, writes, and does not forget.",
+    eli5: "A cook who makes promises and writes a fruit on a slate.",
     expert:
-      "The role that promises and accepts. What it has promised and what it has accepted are its whole state, and on disk.",
+      "The role that promises ballots and accepts proposals. Its whole state is its highest promise and its last accepted proposal, both on disk.",
     related: ["promise", "persistent-state"],
   },
   {
     id: "paxos-learner",
     term: "learner (Paxos)",
     about: TOPIC,
-    eli5: "A child who only wants to know the name.",
+    eli5: "Someone who just wants to know which fruit won.",
     expert:
       "The role that finds out what is chosen: it counts acceptances until a majority has accepted one proposal.",
     related: ["chosen", "acceptor"],
@@ -36,9 +36,9 @@ export const terms: readonly Term[] = [
     term: "proposal number",
     also: ["ballot", "ballot number"],
     about: TOPIC,
-    eli5: "The number on a ticket. No two tickets have the same, and higher beats lower.",
+    eli5: "The number on a note. No two tries have the same number, and a bigger one beats a smaller one.",
     expert:
-      "What orders proposals. Proposers draw from disjoint sets and never use a number twice, so a number stands for one value.",
+      "The number that orders proposals. Proposers use disjoint sets of numbers and never reuse one, so each number stands for one value.",
     related: ["promise", "term"],
   },
   {
@@ -46,18 +46,18 @@ export const terms: readonly Term[] = [
     term: "prepare request",
     also: ["prepare", "phase 1"],
     about: TOPIC,
-    eli5: "“Will you turn away lower tickets? And have you written a name?”",
+    eli5: "“Will you throw away notes with smaller numbers? And what’s on your slate?”",
     expert:
-      "Phase 1 (a): asks for the promise to accept nothing numbered lower, and for the highest-numbered proposal that was accepted.",
+      "Phase 1a. It asks an acceptor to reject lower ballots and to report the highest-numbered proposal that it has accepted.",
     related: ["promise", "accept-request"],
   },
   {
     id: "promise",
     term: "promise",
     about: TOPIC,
-    eli5: "“From now on I turn away all tickets lower than yours.”",
+    eli5: "“From now on, I’ll throw away any note with a smaller number than yours.”",
     expert:
-      "Phase 1 (b): an acceptor’s answer to a prepare request numbered n. It will accept nothing numbered below n (P1a).",
+      "Phase 1b. An acceptor’s reply to a prepare request for ballot n, in which it agrees to reject ballots below n (P1a).",
     related: ["acceptor", "p2c"],
   },
   {
@@ -65,35 +65,35 @@ export const terms: readonly Term[] = [
     term: "accept request",
     also: ["accept", "phase 2"],
     about: TOPIC,
-    eli5: "“Please write this name into your notebook.”",
+    eli5: "“Please write this fruit on your slate.”",
     expert:
-      "Phase 2 (a): asks to accept a value under a number. It is accepted unless a higher number has been promised.",
+      "Phase 2a. It asks an acceptor to accept a value with a ballot. The acceptor agrees unless it has promised a higher ballot.",
     related: ["chosen", "proposer"],
   },
   {
     id: "chosen",
     term: "chosen",
     about: TOPIC,
-    eli5: "More than half have written the same name with the same ticket.",
+    eli5: "More than half of the cooks wrote the same fruit with the same number.",
     expert:
-      "A proposal is chosen when a majority of the acceptors have accepted it, each at some time. Nobody need know.",
+      "A proposal is chosen once a majority of the acceptors have accepted it, even if no node knows that yet.",
     related: ["majority", "consensus"],
   },
   {
     id: "p2c",
     term: "P2c",
     about: TOPIC,
-    eli5: "Before you ask for a name, make sure that no other one can have won.",
+    eli5: "Before you ask for a fruit, make sure that no other fruit could have won.",
     expert:
       "The invariant of the proof: a proposal (n, v) is issued only if some majority has accepted nothing below n, or v is the value of the highest-numbered proposal below n that its members have accepted.",
     related: ["invariant", "chosen"],
   },
   {
     id: "duelling-proposers",
-    term: "duelling proposers",
-    also: ["livelock", "dueling proposers"],
+    term: "dueling proposers",
+    also: ["livelock"],
     about: TOPIC,
-    eli5: "Two who overtake each other again and again, so that neither gets anything done.",
+    eli5: "Two kids keep interrupting each other, so neither one gets anything done.",
     expert:
       "A livelock: each proposer’s prepare request invalidates the other’s round between its phases (§2.4).",
     related: ["backoff", "flp", "safety-and-liveness"],
@@ -103,18 +103,18 @@ export const terms: readonly Term[] = [
     term: "backoff",
     also: ["random backoff", "exponential backoff"],
     about: TOPIC,
-    eli5: "Waiting for a while, by chance, before trying again.",
+    eli5: "Rolling a die to see how long to wait before you try again.",
     expert:
-      "After a failure, a random wait within a bound that doubles with each further one: it breaks the step in which rivals march.",
+      "A random wait after a failure, with a limit that doubles each time. It keeps competitors from retrying in lockstep.",
     related: ["proposer", "split-vote"],
   },
   {
     id: "distinguished-proposer",
     term: "distinguished proposer",
     about: TOPIC,
-    eli5: "The only one who is to ask, as long as it is awake.",
+    eli5: "The one kid who gets to send notes.",
     expert:
-      "The one proposer that an election lets issue proposals, so that nobody duels; a failed election costs progress, never safety.",
+      "The one proposer that’s elected to issue proposals, which prevents duels. A failed election can stop progress, but it never affects safety.",
     related: ["leader", "duelling-proposers"],
   },
 ];

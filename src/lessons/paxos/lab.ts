@@ -2,9 +2,11 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You want fig jam and your sister wants kiwi, but there’s only one pot. You both send numbered notes to the cooks, who have to settle on one fruit.",
+    five: "Mia wants fig jam and Ben wants kiwi, but there’s only one pot. They both send numbered notes to the cooks, who have to settle on one fruit.",
     student:
       "Each [proposer](term:proposer) wants its own value. A value is [chosen](term:chosen) once a majority of the acceptors accept it with the same ballot number, and the learners then find out which value won.",
+    expert:
+      "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
   },
   mainSetting: { rule: "adopt-highest-accepted" },
   start: ["fire p1 begin", "fire p1 again"],
@@ -17,9 +19,41 @@ export const lab: LabGuide = {
     {
       settings: { "adopt-highest-accepted": "off" },
       text: {
-        five: "Now you ask for your own fruit no matter what’s on the cooks’ slates. Figs and kiwis can end up in the same pot!",
+        five: "Now the kids ask for their own fruit no matter what’s on the cooks’ slates. Figs and kiwis can end up in the same pot!",
         student:
           "Proposers ignore what the acceptors have already accepted and always propose their own value. A later round can then choose a second value.",
+        expert:
+          "Proposers ignore the proposals reported in phase 1, so P2c no longer holds. Quorums still intersect, but nothing carries a chosen value into higher ballots.",
+      },
+    },
+    {
+      settings: { promise: "off" },
+      text: {
+        five: "The cooks aren’t keeping their promises, so a slow, old note can still change their slates.",
+        student:
+          "Acceptors accept ballots that they promised to reject. A delayed accept request can then choose a second value.",
+        expert:
+          "Without P1a, a phase 1 report can become false after it’s sent, because a lower ballot can still collect a majority.",
+      },
+    },
+    {
+      settings: { "durable-acceptor": "off" },
+      text: {
+        five: "The cooks aren’t writing anything down, so a cook who takes a nap forgets everything.",
+        student:
+          "Acceptors keep their state only in memory. One that restarts forgets what it accepted, so a later round can miss a chosen value.",
+        expert:
+          "Two majorities may share only one acceptor. If it restarts without its state, it can break its promise and omit its accepted proposal from the next one.",
+      },
+    },
+    {
+      settings: { backoff: "off" },
+      text: {
+        five: "No one waits before trying again, so the kids can keep interrupting each other.",
+        student:
+          "A rejected proposer retries immediately. [Dueling proposers](term:duelling-proposers) can then preempt each other forever.",
+        expert:
+          "Each prepare can land between the other proposer’s two phases, which is a livelock. Safety is unaffected, and FLP rules out a deterministic fix in an asynchronous network.",
       },
     },
     {
@@ -28,6 +62,8 @@ export const lab: LabGuide = {
         five: "You need an answer from more than half of the cooks. If too many are asleep, you try again with a higher number.",
         student:
           "Each phase needs responses from a [majority](term:majority) of the acceptors. With fewer than that, the round times out and the proposer retries with a higher ballot number.",
+        expert:
+          "With 2f + 1 acceptors, both phases tolerate f crashes. An acceptor recovers its promise and its accepted proposal from disk, so it can rejoin immediately.",
       },
     },
     {
@@ -36,6 +72,8 @@ export const lab: LabGuide = {
         five: "Anyone who’s awake can finish the job. They ask what’s on the slates, and go with the newest fruit they hear about.",
         student:
           "Paxos doesn’t depend on any one proposer. Another proposer can start a round, and it adopts the value with the highest ballot number that the acceptors report.",
+        expert:
+          "A promise isn’t a lock, so there’s nothing to release. Any higher ballot preempts the crashed proposer’s round and completes a value that might be chosen.",
       },
     },
     {
@@ -44,6 +82,8 @@ export const lab: LabGuide = {
         five: "Your notes have to reach more than half of the cooks. If they don’t, you try again with a higher number.",
         student:
           "A proposer can finish a round only if it can reach a [majority](term:majority) of the acceptors. Otherwise it times out and retries with a higher ballot number.",
+        expert:
+          "At most one side of a partition has a majority. A proposer on another side keeps raising its ballot, so it can preempt a round after the partition heals.",
       },
     },
     {
@@ -51,6 +91,8 @@ export const lab: LabGuide = {
         five: "First you ask the cooks what’s on their slates. If they’ve written down a fruit, you ask for that one, even if it isn’t your favorite.",
         student:
           "A proposer first collects [promises](term:promise) from a majority. If they report accepted values, it proposes the one with the highest ballot number. Learners only listen, so no round depends on them.",
+        expert:
+          "An uncontested round takes two round trips and two sequential disk writes at each acceptor. Once a value is chosen, every higher ballot proposes that value (P2c).",
       },
     },
   ],
@@ -58,7 +100,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a cook (a1) to put that cook to sleep. How many cooks have to stay awake?",
+        five: "Click a cook, like Owl, to put that cook to sleep. How many cooks have to stay awake?",
         student:
           "Click acceptors to crash them, one at a time. How many can be down before rounds stop completing?",
       },
@@ -73,7 +115,7 @@ export const lab: LabGuide = {
     {
       done: "rule adopt-highest-accepted off",
       text: {
-        five: "Turn off “adopt the highest accepted,” and wait. What ends up in the pot?",
+        five: "Turn off “go with the slates,” and wait. What ends up in the pot?",
         student:
           "Turn off “adopt the highest accepted,” and watch the next few rounds. Is there still only one chosen value?",
       },

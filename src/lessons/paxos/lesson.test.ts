@@ -13,11 +13,11 @@ const SETTINGS = [
 testLesson(scenario, {
   settings: (seed) => ({ ...SETTINGS[seed % SETTINGS.length] }),
   recovered({ world }, seed) {
-    // P2c is no promise to anybody, and holds all the same.
+    // This includes P2c, even though it isn't a guarantee to clients.
     for (const result of world.results)
       expect(result.expert ?? result.verdict, `seed ${seed}`).toBe("holds");
     const values = learnedValues(world);
-    expect(values, `seed ${seed}: both learners know`).toHaveLength(2);
-    expect(values[0], `seed ${seed}: and the same`).toBe(values[1]);
+    expect(values, `seed ${seed}: both learners have a value`).toHaveLength(2);
+    expect(values[0], `seed ${seed}: the learners agree`).toBe(values[1]);
   },
 });

@@ -1,27 +1,24 @@
-/**
- * The moments of a round that set-ups strike at, under the latencies and the slow disks of this lesson: messages take 115 to
- * 135 ms, writing takes 400 ms.
- */
+/** Scripts for the presets. Their timing assumes that messages take 115 to 135 ms and disk writes take 400 ms. */
 import { formatDuration, MILLISECOND, type NodeId } from "#sdk";
 
-/** So many ms after a round began all promises are in, and accept requests are on their way to everybody. */
+/** A time at which the accept requests are in flight, in ms after a round starts. */
 const SENDS_ACCEPT = 700;
 
-/** So many ms after a round began everybody has accepted and is writing; no answer has left. */
+/** A time at which the acceptors are writing the accepted value to disk, in ms after a round starts. */
 const ACCEPTED = 900;
 
-/** A second round that begins so many ms after the first overtakes it, is overtaken in turn, and so on. */
+/** Starting a second round this many ms after the first causes a duel. */
 export const OVERTAKES = 450;
 
-/** Where a script says `at`, so many ms from the start. */
+/** Schedules script lines at `ms` after the start of the run. */
 function at(ms: number, ...lines: readonly string[]): readonly string[] {
   return lines.map((line) => `at ${formatDuration(ms * MILLISECOND)} ${line}`);
 }
 
-/** When set-ups begin: the stage is there, and nothing moves yet. */
+/** When a preset’s first round starts, in ms. */
 const START = 500;
 
-/** p1 begins a round by hand, and what strikes so many ms later. */
+/** Returns a script in which p1 starts a round. Each fault happens `after` ms later. */
 export function roundOfP1(
   faults: readonly (readonly [after: number, ...lines: string[]])[] = [],
 ): readonly string[] {
@@ -36,14 +33,14 @@ function cuts(from: NodeId, to: readonly NodeId[]): string[] {
   return to.map((receiver) => `cut ${from}>${receiver}`);
 }
 
-/** p1's accept request reaches a1 alone, and p1 is gone. */
+/** Only a1 gets p1's accept request, and then p1 crashes. */
 export const ONE_ACCEPTS = roundOfP1([
   [SENDS_ACCEPT, ...cuts("p1", ["a2", "a3", "a4", "a5"])],
   [ACCEPTED, "crash p1"],
   [ACCEPTED + 600, "heal"],
 ]);
 
-/** Three of five accept fig, their answers reach nobody, and p1 is gone: chosen, and nobody knows. */
+/** Three of five acceptors choose fig, but p1 crashes and the learners are cut off, so no node knows it. */
 export const NOBODY_KNOWS = roundOfP1([
   [SENDS_ACCEPT, ...cuts("p1", ["a4", "a5"])],
   [ACCEPTED, "crash p1", "partition p1 l1 l2 | p2 a1 a2 a3 a4 a5"],

@@ -1,4 +1,4 @@
-/** What the lesson’s set-ups are for happens under many seeds, and chance decides what it should. */
+/** Tests that each preset shows what it describes, under many seeds. */
 import { describe, expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,10 +7,10 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { learnedValues, proposers } from "../../protocols/paxos/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-/** A set-up under another seed, played so long. */
+/** Plays a preset with the given seed for `seconds` simulated seconds. */
 function opened(preset: string, seed: number, seconds: number, ...lines: readonly string[]): Run {
   const chosen = scenario.presets.find(({ id }) => id === preset)!;
-  if (!("opens" in chosen)) throw new Error("a trouble, not a set-up");
+  if (!("opens" in chosen)) throw new Error(`Preset ${preset} doesn't start a new run.`);
   const text = [`scenario ${scenario.id}`, `seed ${seed}`, ...chosen.opens, ...lines].join("\n");
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(seconds * SECOND);
@@ -31,7 +31,7 @@ function reading(run: Run, id: string): number | null {
 }
 
 describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (seed) => {
-  test("a round that nothing disturbs: two round trips, two writes, 4n + nl messages", () => {
+  test("an uncontested round takes two round trips, two writes, and 4n + nl messages", () => {
     const run = opened("one-round", seed, 4);
     expect(learnedValues(run.world)).toEqual(["fig", "fig"]);
     const [acceptors, learners] = [5, 2];
@@ -42,7 +42,7 @@ describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (see
     expect(broken(run)).toEqual([]);
   });
 
-  test("a duel goes on and on, until they back off", () => {
+  test("a duel continues until backoff is turned on", () => {
     const run = opened("duel", seed, 20);
     expect(learnedValues(run.world)).toEqual([]);
     expect(broken(run)).toEqual(["progress"]);
@@ -51,7 +51,7 @@ describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (see
     expect(broken(ended)).toEqual([]);
   });
 
-  test("what one has accepted may be passed over, what is chosen never is", () => {
+  test("an accepted value can be replaced, but a chosen one can’t", () => {
     const one = opened("one-accepts", seed, 8, "at 3s fire p2 begin");
     expect(learnedValues(one.world)).toHaveLength(2);
     expect(new Set(learnedValues(one.world)).size).toBe(1);
@@ -61,20 +61,20 @@ describe.each(Array.from({ length: 20 }, (_, i) => i + 1))("under seed %d", (see
     expect([...broken(one), ...broken(chosen)]).toEqual([]);
   });
 
-  test("a promise that is not kept, or forgotten, lets two values be chosen", () => {
+  test("a broken or forgotten promise lets two values be chosen", () => {
     expect(broken(opened("old-ticket", seed, 6))).toEqual(["agreement", "p2c"]);
     expect(broken(opened("forgotten", seed, 6))).toEqual(["agreement", "p2c"]);
   });
 });
 
-test("one notebook decides or does not, as chance has it", () => {
+test("a value with one acceptance is adopted under some seeds but not others", () => {
   const values = Array.from({ length: 20 }, (_, i) => {
     return learnedValues(opened("one-accepts", i + 1, 8, "at 3s fire p2 begin").world)[0];
   });
   expect(new Set(values)).toEqual(new Set(["fig", "kiwi"]));
 });
 
-/** What the learners know after 11 s, under 30 seeds. */
+/** Returns the learned values after 11 s for each of 30 seeds. */
 function outcomes(...settings: readonly string[]): readonly (readonly string[])[] {
   return Array.from({ length: 30 }, (_, i) => {
     const text = [`scenario ${scenario.id}`, `seed ${i + 1}`, ...settings].join("\n");
@@ -84,12 +84,12 @@ function outcomes(...settings: readonly string[]): readonly (readonly string[])[
   });
 }
 
-test("each proposer’s value is chosen now and then", () => {
+test("each proposer’s value is chosen under some seed", () => {
   const chosen = outcomes("set proposers 3").map(([value]) => value);
   expect(new Set(chosen)).toEqual(new Set(["fig", "kiwi", "plum"]));
 });
 
-test("slow disks make duels, fast ones seldom do, and backoff ends them all", () => {
+test("duels are common with slow disks and rare with fast ones, and backoff ends them", () => {
   const undecided = (...settings: readonly string[]): number => {
     const runs = outcomes(...settings);
     return runs.filter((values) => values.length === 0).length / runs.length;

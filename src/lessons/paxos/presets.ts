@@ -1,17 +1,17 @@
-/** The lesson's set-ups, and troubles that fit the present moment. */
+/** The lab’s presets. Some start a new run, and the others act on the current one. */
 import { afterMs, majority, definePresets, type NodeId, type World } from "#sdk";
 import { acceptors, proposers } from "../../protocols/paxos/selectors.ts";
 import { presetTexts } from "./text.ts";
 import { NOBODY_KNOWS, ONE_ACCEPTS, OVERTAKES, roundOfP1 } from "./preset-scripts.ts";
 
-/** Has a proposer begin a round now, if it waits for the time to; nothing while it is in one. */
+/** Returns the script that makes a waiting proposer start a round now. */
 export function startRound(world: World, id: NodeId): readonly string[] {
   const { stateName, status } = world.node(id);
   const timer = { idle: "begin", done: "again", backingOff: "backoff" }[stateName];
   return status === "up" && timer !== undefined ? [`fire ${id} ${timer}`] : [];
 }
 
-/** Acceptors that are up, the first so many. */
+/** Returns the first `count` running acceptors. */
 function liveAcceptors(world: World, count: number): readonly NodeId[] {
   return acceptors
     .names(world)

@@ -1,30 +1,48 @@
 /**
- * Paxos: two friends want to name a kitten and ask five keepers of notebooks, who write slowly; two more want to know. One
- * name is chosen, no matter who sleeps and whatever is lost, and it may take chance to come to it.
+ * Two proposers compete to get five acceptors with slow disks to choose a value, and two learners wait for the
+ * result.
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
-import { acceptances, cost } from "../../protocols/paxos/metrics.ts";
+import { acceptances, cost, decided } from "../../protocols/paxos/metrics.ts";
 import { paxosLegend, paxosRenderers } from "../../protocols/paxos/view.ts";
 import { ACCEPTOR } from "../../protocols/paxos/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presets } from "./presets.ts";
-import { world } from "./selectors.ts";
+import { topology } from "./topology.ts";
 import { parameters, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
+const named = (prefix: string, names: readonly string[]) =>
+  Object.fromEntries(names.map((name, i) => [`${prefix}${i + 1}`, name]));
+
 export const scenario = lesson({
   id: "paxos",
-  ...world({ start: "self", proposers: "2", acceptors: "5", disks: "slow" }),
-  variant: world,
-  // Everybody talks with acceptors, and with nobody else.
+  ...topology({ start: "self", proposers: "2", acceptors: "5", disks: "slow" }),
+  variant: topology,
+  names: {
+    ...named("p", ["Alice", "Bob", "Carol", "Dave", "Erin"]),
+    ...named("a", "ABCDEFGHI".split("")),
+    ...named("l", ["Learner 1", "Learner 2"]),
+  },
+  childNames: {
+    ...named("p", ["Mia", "Ben", "Zoe", "Leo", "Ava"]),
+    ...named("a", ["Owl", "Fox", "Cat", "Duck", "Bear", "Pig", "Hen", "Goat", "Mole"]),
+    ...named("l", ["Grandma", "Grandpa"]),
+    acceptor: "cook",
+    ballot: "number",
+    partition: "wall",
+    Agreement: "One fruit only",
+    "adopt the highest accepted": "go with the slates",
+  },
+  // Links connect acceptors to the other roles, and nothing else.
   links: (from, to) =>
     (from.kind === ACCEPTOR) === (to.kind === ACCEPTOR) ? null : { latency: uniformMs(115, 135) },
   parameters,
   rules,
   monitors: [...consensus, p2c],
-  metrics: [acceptances, cost, ballots],
+  metrics: [acceptances, cost, decided, ballots],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

@@ -1,96 +1,96 @@
 /** The text that this lesson shows to learners. */
 import { integerRange, type Parameter, type Rule } from "#sdk";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "promise",
     label: "promise",
-    eli5: "Those who have promised to turn away lower tickets do so. Without it somebody with an old ticket is let in, and two names are chosen.",
+    eli5: "Cooks keep their promise to throw away notes with smaller numbers. Otherwise, an old note could put a second fruit in the pot.",
     expert:
-      "An acceptor that has promised n accepts nothing numbered lower (P1a). Off: accept requests of an overtaken round are accepted, and two majorities accept two values.",
+      "An acceptor that has promised ballot n rejects any lower ballot (P1a). Without this rule, a preempted round can still succeed, so two values can be chosen.",
     source: "Lamport 2001 §2.2, P1a",
     realWorld:
-      "ScyllaDB, found in 2020: a replica that had accepted a higher ballot which it had never been asked to promise let a lower one in afterwards, and two conflicting transactions could be committed (scylladb issue 6139). A proposer that sends accept requests also to those who have not promised, as here, must take an acceptance for a promise.",
+      "In 2020, a ScyllaDB replica that accepted a ballot without first promising it could later accept a lower one, so two conflicting transactions could commit (issue 6139). If accept requests go to every acceptor, as they do here, an acceptance has to count as a promise.",
   },
   {
     id: "adopt-highest-accepted",
     label: "adopt the highest accepted",
-    eli5: "If you hear that a name is written already, you ask for that name, not for your own. Without it the second to ask undoes what the first has got.",
+    eli5: "If a fruit is already on a slate, you ask for that fruit instead of your own. Otherwise, two fruits could end up in the pot.",
     expert:
-      "A proposer proposes the value of the highest-numbered proposal that its promises report, and its own only when they report none. Off: it always proposes its own, P2c is lost and with it agreement.",
+      "A proposer uses the reported value with the highest ballot, and its own value only if none is reported. Without this rule, it always proposes its own, which violates P2c and then agreement.",
     source: "Lamport 2001 §2.2, P2c",
     realWorld:
-      "Cassandra’s lightweight transactions keep it: a coordinator whose promises report a proposal that is accepted and not committed must first propose that one again, under its own ballot, before it may come to its own (Paxos.md beside the code, Basic scheme, step 4).",
+      "In Cassandra’s lightweight transactions, a coordinator that finds an accepted but uncommitted proposal has to finish it with its own ballot before proposing anything new (Paxos.md in the source tree, basic scheme, step 4).",
   },
   {
     id: "durable-acceptor",
     label: "durable acceptor",
-    eli5: "Promises and names are written into the notebook before one answers. What is only in the head is gone after a nap.",
+    eli5: "Cooks write everything on their slates before they answer. Otherwise, they’d forget it after a nap.",
     expert:
-      "An acceptor has on disk what it promises or accepts before it says so. Off: a restarted acceptor promises anew and reports nothing accepted, so that two majorities no longer share a witness.",
+      "An acceptor writes each promise and acceptance to disk before it replies. Without this rule, it forgets both in a restart, so the overlap between two majorities no longer protects a chosen value.",
     source: "Lamport 2001 §2.2 and §2.5",
     realWorld:
-      "Chubby keeps it and mistrusts its disks: a replica that has lost its state neither promises nor accepts until it has seen a whole instance that began after its return (Chandra, Griesemer and Redstone 2007, §5.1). ScyllaDB, 2020: the table that holds promises was pruned, or its rows expired, while older proposals were still on their way (scylladb issues 6154 and 6149).",
+      "In Chubby, a replica that has lost its state doesn’t promise or accept until it has seen one complete instance that started after its return (Chandra, Griesemer, and Redstone 2007, §5.1). In 2020, ScyllaDB could prune or expire promises while older proposals were still in flight (issues 6154 and 6149).",
   },
   {
     id: "backoff",
     label: "backoff",
-    eli5: "If you are turned away, you wait for a random while before you draw a higher ticket. Without it two may overtake each other for ever.",
+    eli5: "If the cooks say no, you roll a die and wait that long. Otherwise, two kids could keep interrupting each other forever.",
     expert:
-      "A proposer whose round failed waits for a random time within a bound that doubles. Off: it begins a higher round at once, and two may keep each other from ever finishing phase 2; nothing false is chosen, and nothing at all.",
+      "After a failed round, a proposer waits for a random time whose limit doubles with each failure. Without this rule, two proposers can preempt each other forever, so no value is chosen.",
     source: "Lamport 2001 §2.4",
     realWorld:
-      "Cassandra keeps it: it has no leader, its coordinators clash on busy rows, and each waits for a random time that grows with its attempts, by default up to 100 ms (ContentionStrategy). Where there is one leader at a time, as in Multi-Paxos, duels are rare.",
+      "Cassandra has no leader, so its coordinators compete for busy rows. Each one waits for a random time that grows with its attempts, up to 100 ms by default (ContentionStrategy). Duels are rare in systems with a leader, such as Multi-Paxos.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "start",
     label: "Start rounds",
-    help: "Whether proposers begin rounds by themselves, or only when a hand rings their timers, “begin” and “again”.",
+    help: "Whether proposers start rounds on their own, or only when you fire their “begin” and “again” timers.",
     atStart: true,
     values: [
       {
         value: "self",
         label: "Automatically",
-        help: "Each after 0.4 to 1.2 s, and again 6 s after a round that came through.",
+        help: "Each proposer starts after 0.4 to 1.2 s, and again 6 s after a successful round.",
       },
-      { value: "hand", label: "Manually", help: "Only a failed round is tried again by itself." },
+      { value: "hand", label: "Manually", help: "Proposers only retry failed rounds." },
     ],
   },
   {
     id: "acceptors",
     range: integerRange(3, 9),
     label: "Acceptors",
-    help: "How many there are. A majority of 5 is 3, of 4 also 3, of 3 it is 2.",
+    help: "The number of acceptors. A majority is 2 of 3, 3 of 4, or 3 of 5.",
     atStart: true,
     values: [
-      { value: "5", label: "5", help: "Two may be down." },
-      { value: "4", label: "4", help: "One may be down: no more than of 3." },
-      { value: "3", label: "3", help: "One may be down." },
+      { value: "5", label: "5", help: "Tolerates two crashes." },
+      { value: "4", label: "4", help: "Tolerates one crash, the same as three acceptors." },
+      { value: "3", label: "3", help: "Tolerates one crash." },
     ],
   },
   {
     id: "proposers",
     range: integerRange(1, 5),
     label: "Proposers",
-    help: "How many want another value each.",
+    help: "The number of proposers. Each one wants a different value.",
     atStart: true,
     values: [
-      { value: "2", label: "2", help: "fig and kiwi; odd numbers and even ones." },
-      { value: "3", label: "3", help: "fig, kiwi and plum; every third number each." },
+      { value: "2", label: "2", help: "They want fig and kiwi, and use odd and even ballots." },
+      {
+        value: "3",
+        label: "3",
+        help: "They want fig, kiwi, and plum, and each uses every third ballot.",
+      },
     ],
   },
   {
     id: "disks",
     range: { min: "1ms", max: "1s" },
-    label: "Acceptor disk speed",
-    help: "How long an acceptor writes before it answers. The longer, the easier a round is overtaken.",
+    label: "Disk write time",
+    help: "How long an acceptor’s disk write takes. Slower writes make a round easier to preempt.",
     atStart: true,
     values: [
       { value: "slow", label: "Slow (400 ms)" },
@@ -99,42 +99,42 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset, by its ID. */
 export const presetTexts = {
   "one-round": {
     label: "Single proposer",
     key: "O",
-    help: "A new run: p1 asks, and nobody is in its way.",
+    help: "Starts a new run in which p1 is the only active proposer.",
   },
   duel: {
     label: "Dueling proposers",
     key: "D",
-    help: "A new run without backoff: p1 and p2 overtake each other again and again.",
+    help: "Starts a new run without backoff, in which p1 and p2 keep preempting each other.",
   },
   "one-accepts": {
-    label: "Only a1 accepts",
+    label: "Only one acceptor accepts",
     key: "A",
-    help: "A new run: p1’s accept request reaches a1 alone, then p1 crashes. Nobody else asks by itself.",
+    help: "Starts a new run in which only a1 gets p1’s accept request, and then p1 crashes. You start the next round.",
   },
   "nobody-knows": {
     label: "Chosen, but nobody knows",
     key: "N",
-    help: "A new run: three of five accept p1’s value, their answers are lost, and p1 crashes. Nobody else asks by itself.",
+    help: "Starts a new run in which three of five acceptors accept p1’s value, their replies are lost, and p1 crashes. You start the next round.",
   },
   "old-ticket": {
     label: "Broken promises",
     key: "V",
-    help: "A new run without the rule “promise”: p2 overtakes p1, and p1’s accept requests are accepted all the same.",
+    help: "Starts a new run without the “promise” rule. p2 preempts p1, but the acceptors accept p1’s value anyway.",
   },
   forgotten: {
     label: "Acceptor loses its state",
     key: "W",
-    help: "A new run without the rule “durable acceptor”: a1, a2 and a3 accept p1’s value; a3 naps, and p2 asks a3, a4 and a5.",
+    help: "Starts a new run without the “durable acceptor” rule. a1, a2, and a3 accept p1’s value. Then a3 restarts, and p2 asks a3, a4, and a5.",
   },
   "ask-again": {
     label: "All propose now",
     key: "R",
-    help: "Every proposer that is not in a round begins one at this moment.",
+    help: "Every proposer that isn’t in a round starts one now.",
   },
   "majority-asleep": {
     label: "Crash a majority",

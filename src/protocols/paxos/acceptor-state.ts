@@ -1,25 +1,30 @@
-/** What an acceptor knows, what of it is on its disk, and the pure functions that move it. */
-import { ruleOn, type Boot, type Micros, type NodeId, type TypedEffectParams } from "#sdk";
+/** An acceptor’s state and the pure functions that update it. */
+import { ruleOn, type Boot, type Micros, type NodeId } from "#sdk";
 import type { Ballot, Proposal, PaxosMessage } from "./messages.ts";
 
 /** An acceptor's parameters. Times are local µs. */
 export interface AcceptorConfig {
-  /** How long its disk takes until what is written is safe. */
+  /** How long a disk write takes. */
   readonly write: Micros;
 }
 
-/** Answers that must not leave before what they say is on disk. */
-export interface Withheld {
-  /** When it will be, by the monotonic clock. */
+export interface Reply {
+  readonly to: NodeId;
+  readonly message: PaxosMessage;
+}
+
+/** Replies that are waiting for a disk write to finish. */
+interface Withheld {
+  /** When the write finishes, on the monotonic clock. */
   readonly due: Micros;
-  readonly sends: TypedEffectParams<PaxosMessage>["sendEach"];
+  readonly sends: readonly Reply[];
 }
 
 /** What survives a crash. */
 export interface AcceptorDisk {
-  /** The highest number that it has promised; 0 for none. It accepts nothing lower. */
+  /** The highest ballot that the acceptor has promised, or 0 for none. */
   readonly promised: Ballot;
-  /** What it has accepted last, which is of the highest number as long as promises are kept. */
+  /** The last accepted proposal. As long as promises are kept, it also has the highest ballot. */
   readonly accepted: Proposal | null;
 }
 
@@ -28,7 +33,7 @@ export interface AcceptorContext extends AcceptorDisk {
   readonly learners: readonly NodeId[];
   readonly config: AcceptorConfig;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** In the order of writing. */
+  /** The waiting replies, in the order of their writes. */
   readonly withheld: readonly Withheld[];
 }
 
@@ -45,12 +50,12 @@ export function startAcceptor({ id, members, config, settings, disk }: Boot): Ac
   };
 }
 
-/** P1a: it may accept a proposal unless it has promised a higher number. */
+/** An acceptor can accept a proposal unless it has promised a higher ballot (P1a). */
 export function mayAccept(context: AcceptorContext, { number }: Pick<Proposal, "number">): boolean {
   return number >= context.promised || !ruleOn(context, "promise");
 }
 
-/** With it, a promise would be worth something: the number is higher than any promised before. */
+/** An acceptor promises only a ballot that is higher than all the ones it has promised. */
 export function mayPromise({ promised }: AcceptorDisk, { number }: Pick<Proposal, "number">) {
   return number > promised;
 }
@@ -59,7 +64,7 @@ export function promise({ promised }: AcceptorDisk, { number }: Pick<Proposal, "
   return { promised: Math.max(promised, number) };
 }
 
-/** An acceptor that accepts a proposal has as good as promised its number. */
+/** Accepting a proposal also promises its ballot. */
 export function accept({ promised }: AcceptorDisk, { number, value }: Proposal): AcceptorDisk {
   return { promised: Math.max(promised, number), accepted: { number, value } };
 }

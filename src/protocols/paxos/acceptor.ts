@@ -1,172 +1,144 @@
 /**
- * Single-decree Paxos, an acceptor (Lamport 2001, §2.2). Asked to promise a number that is higher than any that it has
- * promised, it does, and says what it has accepted. It accepts every proposal unless it has promised a higher number (P1a).
- * To what it must refuse it answers with the number that it has promised, so that nobody waits in vain. Both what it has
- * promised and what it has accepted go to disk before it answers anybody (§2.5), learners that ask included, and the answer
- * leaves only when the disk is done; meanwhile it serves others.
+ * An acceptor in single-decree Paxos (Lamport 2001, §2.2). It promises any ballot that is higher than all the ones it
+ * has promised, and reports what it has accepted. It accepts any proposal unless it has promised a higher ballot
+ * (P1a). A rejection includes the promised ballot, so that the proposer can stop waiting.
+ *
+ * The acceptor writes its state to disk before it replies to anyone (§2.5), and it handles other requests during the
+ * write.
  */
 import {
-  listProtocol,
+  protocol,
   ruleOn,
   type NodeEvent,
   type NodeId,
-  type TypedEffectParams,
+  type ProtocolNode,
   type Received,
 } from "#sdk";
 import * as state from "./acceptor-state.ts";
-import type { AcceptorContext } from "./acceptor-state.ts";
-import type {
-  Accept,
-  Accepted,
-  Ask,
-  Prepare,
-  Promised,
-  Proposal,
-  PaxosMessage,
-} from "./messages.ts";
+import type { AcceptorContext, AcceptorDisk, Reply } from "./acceptor-state.ts";
+import type { Accept, Ask, Prepare, Proposal, PaxosMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
-const builder = listProtocol<AcceptorContext, typeof logEvents, PaxosMessage>()({
+type AcceptorNode = ProtocolNode<PaxosMessage, typeof logEvents, AcceptorContext>;
+
+const isDurable = (acceptor: AcceptorContext) => ruleOn(acceptor, "durable-acceptor");
+
+const { machine, action, restartTimer } = protocol<
+  PaxosMessage,
+  typeof logEvents,
+  AcceptorContext
+>()({
+  initialContext: state.startAcceptor,
+  durable: ["promised", "accepted"],
   guards: {
-    "asked before": ({ promised }, { number }: Prepare) => number === promised,
-    "has promised more": (acceptor, prepare: Prepare) => !state.mayPromise(acceptor, prepare),
+    "is a duplicate": ({ promised }, { number }: Prepare) => number === promised,
+    "ballot too low": (acceptor, prepare: Prepare) => !state.mayPromise(acceptor, prepare),
     "has promised a higher number": (acceptor, accept: Accept) =>
       !state.mayAccept(acceptor, accept),
-    "does not write": (acceptor) => !ruleOn(acceptor, "durable-acceptor"),
+    "skips the disk": (acceptor) => !isDurable(acceptor),
     "is writing": ({ withheld }) => withheld.length > 0,
     "more to write": ({ withheld }, { monotonic }: NodeEvent) =>
       withheld.some(({ due }) => due > monotonic),
   },
   delays: {
-    /** Until the next writing is done. */
+    /** The time until the next disk write finishes. */
     write: ({ withheld, config }, _, { monotonic }) => {
       const next = withheld.find(({ due }) => due > monotonic);
       return next ? next.due - monotonic : config.write;
     },
   },
 });
-const { assign, log, restart, reply, sendEach } = builder;
+function acceptedReplies(receivers: readonly NodeId[], { number, value }: Proposal): Reply[] {
+  return receivers.map((to) => ({ to, message: { type: "Accepted", number, value } }));
+}
 
-const persist = builder.persist(state.acceptorDisk);
+function sendAll(node: AcceptorNode, replies: readonly Reply[]): void {
+  for (const { to, message } of replies) node.send(to, message);
+}
 
-// ── Answers ───────────────────────────────────────────────────────────────────────────────────────────────────
+/** Updates the acceptor's state. A durable acceptor holds the replies until the disk write finishes. */
+function updateAndReply(
+  node: AcceptorNode,
+  changes: Partial<AcceptorDisk>,
+  sends: readonly Reply[],
+): void {
+  if (!isDurable(node.context)) {
+    node.assign(changes, { persist: false });
+    sendAll(node, sends);
+    return;
+  }
+  const { withheld, config } = node.context;
+  node.assign({
+    ...changes,
+    withheld: [...withheld, { due: node.monotonic + config.write, sends }],
+  });
+  node.persist();
+}
 
-type Answers = TypedEffectParams<PaxosMessage>["sendEach"];
+const promise = action((node, { from: to, number }: Received<Prepare>) => {
+  const { accepted } = node.context;
+  node.log("promised", { to, number, accepted, written: isDurable(node.context) });
+  updateAndReply(node, state.promise(node.context, { number }), [
+    { to, message: { type: "Promise", number, accepted } },
+  ]);
+});
 
-/** That it has accepted a proposal, to whom it matters. */
-const acceptedTo = (to: readonly NodeId[], { number, value }: Proposal): Answers => {
-  const message: Accepted = { type: "Accepted", number, value };
-  return to.map((receiver) => ({ to: receiver, message }));
-};
+const accept = action((node, request: Received<Accept>) => {
+  const { from, number, value } = request;
+  const { promised, learners } = node.context;
+  const data = { number, value, promised, written: isDurable(node.context) };
+  node.log(number >= promised ? "accepted" : "promise-broken", data);
+  updateAndReply(
+    node,
+    state.accept(node.context, request),
+    acceptedReplies([from, ...learners], request),
+  );
+});
 
-const answerPrepare = ({ accepted }: AcceptorContext, { from, number }: Received<Prepare>) => [
-  { to: from, message: { type: "Promise", number, accepted } satisfies Promised },
-];
-const answerAccept = ({ learners }: AcceptorContext, accept: Received<Accept>) =>
-  acceptedTo([accept.from, ...learners], accept);
-/** Nothing accepted is no answer: silence says as much. */
-const replyToAsk = ({ accepted }: AcceptorContext, { from }: Received<Ask>) =>
-  accepted === null ? [] : acceptedTo([from], accepted);
+const refuse = action((node, { type, from, number }: Received<Prepare | Accept>) => {
+  const { promised } = node.context;
+  node.reply({ type: "Nack", number, promised });
+  node.log("refused", { what: type, from, number, promised });
+});
 
-// ── What it does ──────────────────────────────────────────────────────────────────────────────────────────────
+/** Tells a learner what this acceptor has accepted, if anything, once all earlier disk writes have finished. */
+const replyToLearner = action((node, { from }: Received<Ask>) => {
+  const { accepted, withheld } = node.context;
+  const sends = accepted === null ? [] : acceptedReplies([from], accepted);
+  const last = withheld.at(-1);
+  if (last) node.assign({ withheld: [...withheld, { due: last.due, sends }] });
+  else sendAll(node, sends);
+});
 
-const promise = [
-  log("promised", (acceptor, { from, number }: Received<Prepare>) => ({
-    to: from,
-    number,
-    accepted: acceptor.accepted,
-    written: ruleOn(acceptor, "durable-acceptor"),
-  })),
-  assign(state.promise),
-] as const;
+const releaseReplies = action((node) => {
+  const { withheld } = node.context;
+  for (const { due, sends } of withheld) if (due <= node.monotonic) sendAll(node, sends);
+  node.assign({ withheld: withheld.filter(({ due }) => due > node.monotonic) });
+});
 
-/** Noted before it accepts, while it still knows what it had promised. */
-const acceptance =
-  (promiseKept: boolean) =>
-  (acceptor: AcceptorContext, { number, value }: Accept) =>
-    number >= acceptor.promised === promiseKept
-      ? {
-          number,
-          value,
-          promised: acceptor.promised,
-          written: ruleOn(acceptor, "durable-acceptor"),
-        }
-      : null;
+const logRecovery = action((node) => {
+  if (node.context.promised > 0) node.log("acceptor-recovered", state.acceptorDisk(node.context));
+});
 
-const accept = [
-  log("accepted", acceptance(true)),
-  log("promise-broken", acceptance(false)),
-  assign(state.accept),
-] as const;
-
-const refuse = [
-  reply(({ promised }, { number }: Received<Prepare | Accept>) => ({
-    type: "Nack",
-    number,
-    promised,
-  })),
-  log("refused", ({ promised }, { type, from, number }: Received<Prepare | Accept>) => ({
-    what: type,
-    from,
-    number,
-    promised,
-  })),
-] as const;
-
-/** The answer leaves when what it says is on disk. */
-const writeThen = <M>(answer: (acceptor: AcceptorContext, request: Received<M>) => Answers) =>
-  [
-    assign((acceptor, request: Received<M>) => {
-      const due = request.monotonic + acceptor.config.write;
-      return { withheld: [...acceptor.withheld, { due, sends: answer(acceptor, request) }] };
-    }),
-    persist,
-  ] as const;
-
-const answerWritten = [
-  sendEach(({ withheld }, { monotonic }: NodeEvent) =>
-    withheld.filter(({ due }) => due <= monotonic).flatMap(({ sends }) => sends),
-  ),
-  assign(({ withheld }, { monotonic }: NodeEvent) => ({
-    withheld: withheld.filter(({ due }) => due > monotonic),
-  })),
-] as const;
-
-/** An acceptor. `config` of its node is `AcceptorConfig`. */
-export const acceptor = builder.machine({
+/** An acceptor. Its node's `config` is an `AcceptorConfig`. */
+export const acceptor = machine({
   id: "acceptor",
-  context: ({ input }) => state.startAcceptor(input),
   initial: "ready",
-  entry: log("acceptor-recovered", (acceptor) =>
-    acceptor.promised === 0 ? null : state.acceptorDisk(acceptor),
-  ),
+  entry: logRecovery,
   on: {
-    Ask: [
-      {
-        guard: "is writing",
-        // It leaves when everything written so far is safe.
-        actions: assign((acceptor, message) => {
-          const { due } = acceptor.withheld.at(-1)!;
-          return {
-            withheld: [...acceptor.withheld, { due, sends: replyToAsk(acceptor, message) }],
-          };
-        }),
-      },
-      { actions: sendEach(replyToAsk) },
-    ],
+    Ask: { actions: replyToLearner },
     Prepare: [
-      // A copy of a request that it has answered.
-      { guard: "asked before" },
-      { guard: "has promised more", actions: refuse },
-      { guard: "does not write", actions: [...promise, sendEach(answerPrepare)] },
-      { guard: "is writing", actions: [...promise, ...writeThen(answerPrepare)] },
-      { target: ".writing", actions: [...promise, ...writeThen(answerPrepare)] },
+      { guard: "is a duplicate" },
+      { guard: "ballot too low", actions: refuse },
+      { guard: "skips the disk", actions: promise },
+      { guard: "is writing", actions: promise },
+      { target: ".writing", actions: promise },
     ],
     Accept: [
       { guard: "has promised a higher number", actions: refuse },
-      { guard: "does not write", actions: [...accept, sendEach(answerAccept)] },
-      { guard: "is writing", actions: [...accept, ...writeThen(answerAccept)] },
-      { target: ".writing", actions: [...accept, ...writeThen(answerAccept)] },
+      { guard: "skips the disk", actions: accept },
+      { guard: "is writing", actions: accept },
+      { target: ".writing", actions: accept },
     ],
   },
   states: {
@@ -174,8 +146,8 @@ export const acceptor = builder.machine({
     writing: {
       after: {
         write: [
-          { guard: "more to write", actions: [...answerWritten, restart("write")] },
-          { target: "ready", actions: answerWritten },
+          { guard: "more to write", actions: [releaseReplies, restartTimer("write")] },
+          { target: "ready", actions: releaseReplies },
         ],
       },
     },

@@ -1,8 +1,8 @@
-/** Proposals by their numbers, and the majorities that answer to them. */
+/** Helpers for comparing ballots and counting majorities. */
 import { majority, type NodeId } from "#sdk";
 import type { Proposal } from "./messages.ts";
 
-/** The proposal with the highest number; null when there is none. */
+/** Returns the proposal with the highest ballot, or null if there is none. */
 export function highestOf(proposals: readonly (Proposal | null)[]): Proposal | null {
   let highest: Proposal | null = null;
   for (const proposal of proposals)
@@ -10,7 +10,7 @@ export function highestOf(proposals: readonly (Proposal | null)[]): Proposal | n
   return highest;
 }
 
-/** With this acceptor's answer, more than half of all have given it. `have`: who has already. */
+/** Returns whether the acceptors in `have`, together with `from`, form a majority. */
 export function completes(
   { acceptors }: { readonly acceptors: readonly NodeId[] },
   have: readonly NodeId[],

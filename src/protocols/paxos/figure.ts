@@ -1,15 +1,22 @@
 /** The ballot table: what each acceptor has promised and accepted under each number. */
-import { defineChecks, majority, type NodeId, type TableCell, type TableRow } from "#sdk";
+import {
+  defineChecks,
+  majority,
+  valueColor,
+  type NodeId,
+  type TableCell,
+  type TableRow,
+} from "#sdk";
 import type { Ballot, PaxosMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { acceptors } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, PaxosMessage>();
 
-/** So many rows fit below the text: those of the highest numbers. */
+/** How many of the highest ballots the table shows. */
 const SHOWN = 4;
 
-/** What an acceptor has done under a number: accepted this value, or null for promised alone. */
+/** For one ballot, the value that each acceptor accepted, or null if it only promised. */
 type Row = ReadonlyMap<NodeId, string | null>;
 
 interface Ballots {
@@ -50,7 +57,7 @@ export const ballots = defineMetric<Ballots>({
     if (numbers.length === 0) return null;
     return {
       type: "table",
-      title: "Ballot by ballot: what each acceptor has done",
+      title: "What each acceptor did in each ballot",
       columns,
       rows: numbers.map((number): TableRow => {
         const row = rows.get(number)!;
@@ -69,13 +76,13 @@ export const ballots = defineMetric<Ballots>({
   },
 });
 
-/** Once it has promised more, an acceptor will accept nothing here. */
+/** Returns one cell. A ballot is closed at an acceptor that has promised a higher one. */
 function cellOf(
   number: Ballot,
   done: string | null | undefined,
   promised: Ballot,
 ): TableCell | null {
-  if (typeof done === "string") return { text: done, epoch: number };
+  if (typeof done === "string") return { text: done, epoch: valueColor(done) };
   if (promised > number) return { text: "closed", tone: "plain", state: "open" };
   return done === null ? { text: "promised", epoch: number, state: "open" } : null;
 }

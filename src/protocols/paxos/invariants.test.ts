@@ -1,6 +1,6 @@
 /**
- * What no rule takes away is shown to be watched by programs that lie: acceptors that say to have accepted what they have not.
- * And P2c is what the paper's words say, by trying every majority.
+ * Uses lying acceptors to trigger the checks that no rule can violate, and compares the P2c check with the paper’s
+ * definition.
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -17,12 +17,10 @@ function play(scenario: LessonScenario, lines: readonly string[]): Run {
   return new Run(scenario, parseScript([`scenario ${scenario.id}`, ...lines].join("\n")));
 }
 
-/** A program that says `value` wherever it tells what it has accepted. */
+/** Wraps an acceptor so that it always reports having accepted `value`. */
 function sayingAccepted(value: string, behavior: Behavior): Behavior {
   const lie = (effect: Effect): Effect =>
-    effect.type === "sendEach"
-      ? { ...effect, params: effect.params.map((send) => lied(send, value)) }
-      : effect;
+    effect.type === "send" ? { ...effect, params: lied(effect.params, value) } : effect;
   return {
     ...behavior,
     react(state, event) {
@@ -38,7 +36,7 @@ function lied(send: EffectParams["send"], value: string): EffectParams["send"] {
     : send;
 }
 
-/** All acceptors lie; p1 alone proposes its fig before long. */
+/** Returns a cluster in which every acceptor lies. */
 function liars(value: string): LessonScenario {
   const cluster = paxosCluster();
   return {
@@ -49,7 +47,7 @@ function liars(value: string): LessonScenario {
   };
 }
 
-/** The promises that are broken at the first break of any. */
+/** Returns the invariants that are violated at the time of the first violation. */
 function brokenFirst(run: Run): readonly string[] {
   violatedInvariant(run, 5 * SECOND);
   return run.world.results.flatMap(({ verdict }, i) =>
@@ -59,17 +57,17 @@ function brokenFirst(run: Run): readonly string[] {
 
 const P1_ALONE = ["at 1ms crash p2", "at 2ms fire p1 begin"];
 
-describe("what is promised is watched", () => {
-  test("validity: a value is learned that nobody has proposed", () => {
+describe("the checks detect violations", () => {
+  test("validity: a value is learned that no one proposed", () => {
     expect(brokenFirst(play(liars("mud"), P1_ALONE))).toContain("validity");
   });
 
-  test("learned only if chosen: a value is learned that is another proposer’s and not chosen", () => {
+  test("learned only if chosen: a learner learns a value that wasn’t chosen", () => {
     expect(brokenFirst(play(liars("kiwi"), P1_ALONE))).toEqual(["learned-is-chosen"]);
     expect(brokenFirst(play(liars("fig"), P1_ALONE))).toEqual([]);
   });
 
-  test("progress asks for repair first: with a majority down nothing is broken", () => {
+  test("progress isn’t violated while a majority is down", () => {
     const down = ["a1", "a2", "a3"].map((acceptor) => `at 1ms crash ${acceptor}`);
     const up = ["a1", "a2", "a3"].map((acceptor) => `at 30s restart ${acceptor}`);
     const run = play(paxosCluster(), [...down, ...up]);
@@ -77,13 +75,13 @@ describe("what is promised is watched", () => {
     expect(run.world.node("l1").stateName).toBe("learned");
   });
 
-  test("progress asks for somebody who proposes", () => {
+  test("progress isn’t violated if no proposer is active", () => {
     const manual = paxosCluster({ proposing: { beginLow: 1e9, beginHigh: 1e9, again: 1e9 } });
     const gone = ["at 1s fire p1 begin", "at 1.1s crash p1", "at 1.2s restart p1"];
     expect(violatedInvariant(play(manual, gone), 20 * SECOND)).toBe(null);
   });
 
-  test("progress: proposers that overtake each other at once never come to an end, those that wait do", () => {
+  test("dueling proposers make progress only with backoff", () => {
     const together = ["at 300ms fire p1 begin", "at 480ms fire p2 begin"];
     const steady = paxosCluster({ latency: { type: "fixed", value: 50_000 } });
     const idle = {
@@ -101,7 +99,7 @@ describe("what is promised is watched", () => {
   });
 });
 
-/** The paper's sentence, majority by majority. */
+/** Checks P2c as the paper states it, by trying every majority. */
 function safeByTheBook(
   { number, value }: Proposal,
   accepted: readonly (readonly Proposal[])[],
@@ -122,7 +120,7 @@ function safeByTheBook(
     });
 }
 
-test("P2c is judged as the paper words it", () => {
+test("the P2c check matches the paper’s definition", () => {
   // A number stands for one value only.
   const proposal = fc
     .integer({ min: 1, max: 6 })

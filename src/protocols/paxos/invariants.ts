@@ -1,7 +1,7 @@
 /**
- * What consensus is (Lamport 2001, §2.1: three requirements of safety, and that something is chosen in the end), and P2c, the
- * invariant by which the paper proves that only one value is chosen. A proposal is chosen when a majority of the acceptors have
- * accepted it, each at some time; whether anybody knows is another matter.
+ * The three safety requirements of consensus (Lamport 2001, §2.1), termination, and P2c, which is the invariant in
+ * the paper’s proof. A proposal is chosen once a majority of the acceptors have accepted it, whether or not any node
+ * knows that.
  */
 import {
   assuming,
@@ -39,20 +39,20 @@ const { defineInvariant, defineMonitor } = defineChecks<typeof logEvents>();
 
 // ── What is chosen ────────────────────────────────────────────────────────────────────────────────────────────
 
-/** So many proposals are remembered: far more than can be under way at once. */
+/** How many proposals are remembered. This is far more than can be in progress at the same time. */
 const REMEMBERED = 64;
 
-/** A proposal with everybody who has ever accepted it. */
+/** A proposal and every acceptor that has ever accepted it. */
 interface Ballots extends Proposal {
   readonly by: readonly NodeId[];
-  /** When the last of them did. */
+  /** The most recent acceptance. */
   readonly event: EventId;
 }
 
 interface Votes {
-  /** By number and value: with a lost disk two values may share a number. */
+  /** Keyed by ballot and value, because two values can share a ballot after a disk is lost. */
   readonly accepted: ReadonlyMap<string, Ballots>;
-  /** For each value that is chosen the proposal by which it first was, in this order. */
+  /** The first proposal that chose each value, in order. */
   readonly chosen: readonly Ballots[];
 }
 
@@ -62,7 +62,7 @@ function keyOf({ number, value }: Proposal): string {
   return `${number} ${value}`;
 }
 
-/** The votes with a step's acceptance; the very same when there is none. */
+/** Adds a step’s acceptance to the votes. Returns the same object if there is none. */
 function votesAfter(votes: Votes, step: StepView, world: World): Votes {
   const proposal = acceptanceIn(step);
   if (!proposal) return votes;
@@ -117,7 +117,7 @@ const validity = defineInvariant<Votes>({
   },
 });
 
-/** Whether it is a proposer's own value, be it up or down. */
+/** Returns whether this is the own value of any proposer, including a crashed one. */
 function isProposersValue(world: World, value: string): boolean {
   return proposers
     .all(world)
@@ -194,7 +194,7 @@ const progress = defineMonitor<Progress>({
   check: ({ result }) => result,
 });
 
-/** The four of them: what is promised, while what acceptors have written survives crashes. */
+/** The guarantees of consensus. All of them assume that disks survive crashes. */
 export const consensus: readonly Monitor[] = [
   assuming(agreement, disksSurvive),
   assuming(validity, disksSurvive),
@@ -213,14 +213,14 @@ interface Issued extends Proposal {
 interface Proposals {
   /** Everything that each acceptor has ever accepted, the newest last. */
   readonly accepted: ReadonlyMap<NodeId, readonly Proposal[]>;
-  /** The newest last. */
+  /** The issued proposals, oldest first. */
   readonly issued: readonly Issued[];
 }
 
-/** So many of each acceptor's proposals, and so many issued ones, are compared. */
+/** How many issued proposals, and how many acceptances per acceptor, the check remembers. */
 const COMPARED = 16;
 
-/** The last ones, with a new one among them. */
+/** Appends an element and keeps only the last `COMPARED`. */
 function withNew<T>(all: readonly T[] = [], element: T): readonly T[] {
   return [...all, element].slice(-COMPARED);
 }
@@ -230,8 +230,8 @@ function withNew<T>(all: readonly T[] = [], element: T): readonly T[] {
  * acceptors such that either no acceptor in S has accepted any proposal numbered less than n, or v is the value of the
  * highest-numbered proposal among all proposals numbered less than n accepted by the acceptors in S.
  *
- * It stays so for good, since the acceptors of S have promised: what is accepted later is compared, too. What the proof
- * stands on is no promise to anybody: its loss is told, and the run goes on.
+ * Promises keep this true forever, so later acceptances are checked too. P2c is a step in the proof and not a guarantee
+ * to clients, so a violation is reported without stopping the run.
  */
 export const p2c = defineInvariant<Proposals>({
   ...invariantInfo.p2c,
@@ -262,11 +262,7 @@ export const p2c = defineInvariant<Proposals>({
   },
 });
 
-/**
- * Whether there is such a majority for a proposal.
- *
- * @param accepted what each acceptor has ever accepted
- */
+/** Returns whether P2c holds for a proposal. `accepted` lists everything that each acceptor has ever accepted. */
 export function isSafe(
   { number, value }: Proposal,
   accepted: readonly (readonly Proposal[])[],

@@ -1,19 +1,20 @@
 /**
- * Single-decree Paxos, a learner (Lamport 2001, §2.3). Every acceptor tells every learner what it accepts; when more than half
- * have accepted the same proposal, its value is chosen, and the learner knows it. What it may have missed it asks for.
+ * A learner in single-decree Paxos (Lamport 2001, §2.3). Acceptors report every acceptance to every learner, and a
+ * learner knows that a value is chosen once a majority has accepted the same proposal. Until then, it polls the
+ * acceptors in case it missed a message.
  */
-import { listProtocol, type Boot, type Micros, type NodeId, type Received } from "#sdk";
+import { protocol, type Boot, type Micros, type NodeId, type Received } from "#sdk";
 import { completes } from "./ballots.ts";
 import type { Accepted, Proposal, PaxosMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
 /** A learner's parameters. Times are local µs. */
 export interface LearnerConfig {
-  /** While it does not know what is chosen, it asks the acceptors this often. */
+  /** How often the learner polls the acceptors until it learns a value. */
   readonly ask: Micros;
 }
 
-/** Who has said to have accepted a proposal. */
+/** A proposal and the acceptors that have reported accepting it. */
 interface Tally extends Proposal {
   readonly by: readonly NodeId[];
 }
@@ -22,7 +23,7 @@ interface Tally extends Proposal {
 export interface LearnerDisk {
   /** The value that it knows to be chosen. */
   readonly learned: Proposal | null;
-  /** Another value that a majority has accepted, too: what must never be. */
+  /** A second chosen value, which violates agreement. */
   readonly contradicted: Proposal | null;
 }
 
@@ -30,11 +31,11 @@ export interface LearnerContext extends LearnerDisk {
   readonly id: NodeId;
   readonly acceptors: readonly NodeId[];
   readonly config: LearnerConfig;
-  /** By number, the highest first; only the newest few. */
+  /** The tallies for the highest ballots, in descending order. */
   readonly tallies: readonly Tally[];
 }
 
-/** So many proposals are counted at once. */
+/** How many proposals a learner counts at a time. */
 const REMEMBERED = 8;
 
 function start({ id, members, config, disk }: Boot): LearnerContext {
@@ -49,12 +50,12 @@ function start({ id, members, config, disk }: Boot): LearnerContext {
   };
 }
 
-/** Who has accepted this proposal, as far as it has heard. */
+/** Returns the acceptors that have reported accepting this proposal. */
 function acceptedBy({ tallies }: LearnerContext, { number, value }: Proposal): readonly NodeId[] {
   return tallies.find((tally) => tally.number === number && tally.value === value)?.by ?? [];
 }
 
-/** It counts an acceptance. Received twice, it counts once. */
+/** Counts an acceptance and ignores duplicates. */
 function count(learner: LearnerContext, accepted: Received<Accepted>): Partial<LearnerContext> {
   const { number, value, from } = accepted;
   const by = acceptedBy(learner, accepted);
@@ -68,13 +69,15 @@ function count(learner: LearnerContext, accepted: Received<Accepted>): Partial<L
   return { tallies };
 }
 
-/** With this acceptance, more than half of all acceptors have accepted the proposal. */
+/** Returns whether this acceptance gives its proposal a majority. */
 const isChosen = (learner: LearnerContext, accepted: Received<Accepted>) =>
   completes(learner, acceptedBy(learner, accepted), accepted.from);
 
-const builder = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
+const { machine, action } = protocol<PaxosMessage, typeof logEvents, LearnerContext>()({
+  initialContext: start,
+  durable: ["learned", "contradicted"],
   guards: {
-    "knows already": ({ learned }) => learned !== null,
+    "has learned": ({ learned }) => learned !== null,
     "majority has accepted": isChosen,
     "majority has accepted another value": (learner, accepted: Received<Accepted>) =>
       learner.contradicted === null &&
@@ -83,62 +86,54 @@ const builder = listProtocol<LearnerContext, typeof logEvents, PaxosMessage>()({
   },
   delays: { ask: ({ config }) => config.ask },
 });
-const { broadcast, assign, log, restart } = builder;
 
-const countAcceptance = assign(count);
-const persist = builder.persist(({ learned, contradicted }) => ({ learned, contradicted }));
-const chosen = (learner: LearnerContext, { number, value }: Accepted) => ({
-  number,
-  value,
-  by: acceptedBy(learner, { number, value }),
+const countAcceptance = action((node, accepted: Received<Accepted>) => {
+  node.assign(count(node.context, accepted));
 });
 
-/** A learner. `config` of its node is `LearnerConfig`. */
-export const learner = builder.machine({
+const learn = action((node, { number, value }: Accepted) => {
+  node.assign({ learned: { number, value } });
+  node.persist();
+  node.log("learned", { number, value, by: acceptedBy(node.context, { number, value }) });
+});
+
+const recordConflict = action((node, { number, value }: Accepted) => {
+  node.assign({ contradicted: { number, value } });
+  node.persist();
+  const by = acceptedBy(node.context, { number, value });
+  node.log("contradicted", { number, value, by, learned: node.context.learned! });
+});
+
+const askAcceptors = action((node) => {
+  node.send(node.context.acceptors, { type: "Ask" });
+  node.restartTimer("ask");
+});
+
+/** A learner. Its node’s `config` is a `LearnerConfig`. */
+export const learner = machine({
   id: "learner",
-  context: ({ input }) => start(input),
   initial: "learning",
   states: {
     learning: {
-      always: { guard: "knows already", target: "learned" },
+      always: { guard: "has learned", target: "learned" },
       on: {
         Accepted: [
           {
             guard: "majority has accepted",
             target: "learned",
-            actions: [
-              countAcceptance,
-              assign((_, { number, value }: Accepted) => ({ learned: { number, value } })),
-              persist,
-              log("learned", chosen),
-            ],
+            actions: [countAcceptance, learn],
           },
           { actions: countAcceptance },
         ],
       },
-      after: {
-        ask: {
-          actions: [
-            broadcast(({ acceptors }) => ({ to: acceptors, message: { type: "Ask" } })),
-            restart("ask"),
-          ],
-        },
-      },
+      after: { ask: { actions: askAcceptors } },
     },
     learned: {
       on: {
         Accepted: [
           {
             guard: "majority has accepted another value",
-            actions: [
-              countAcceptance,
-              assign((_, { number, value }: Accepted) => ({ contradicted: { number, value } })),
-              persist,
-              log("contradicted", (learner, accepted: Accepted) => ({
-                ...chosen(learner, accepted),
-                learned: learner.learned!,
-              })),
-            ],
+            actions: [countAcceptance, recordConflict],
           },
           { actions: countAcceptance },
         ],

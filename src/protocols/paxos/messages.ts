@@ -1,12 +1,9 @@
-/**
- * The messages of single-decree Paxos (Lamport, “Paxos Made Simple”, 2001, §2.2 and §2.3). The paper names the requests; the
- * answers bear the names by which the field knows them.
- */
+/** The messages of single-decree Paxos (Lamport, “Paxos Made Simple,” 2001, §2.2 and §2.3). */
 
-/** A proposal's number; 0 stands for none. No two proposers share one. */
+/** A proposal number, or 0 for none. No two proposers share one. */
 export type Ballot = number;
 
-/** What is accepted and chosen: a value under a number. */
+/** A value and the ballot with which it was proposed. */
 export interface Proposal {
   readonly number: Ballot;
   readonly value: string;
@@ -18,7 +15,7 @@ export interface Prepare {
   readonly number: Ballot;
 }
 
-/** Phase 1b: the promise, with the proposal of the highest number that its sender has accepted. */
+/** Phase 1b: the promise, with the highest-numbered proposal that the sender has accepted. */
 export interface Promised {
   readonly type: "Promise";
   readonly number: Ballot;
@@ -30,12 +27,12 @@ export interface Accept extends Proposal {
   readonly type: "Accept";
 }
 
-/** Phase 2b: “I have accepted this”, to its proposer and to every learner; also the answer to a learner that asks. */
+/** Phase 2b: reports an acceptance to the proposer and every learner. It is also the reply to `Ask`. */
 export interface Accepted extends Proposal {
   readonly type: "Accepted";
 }
 
-/** “I have promised `promised`, and so `number` is too low” (§2.2: it informs the proposer, which should then abandon its proposal). */
+/** Rejects ballot `number`, because the sender has promised the higher ballot `promised` (§2.2). */
 export interface Nack {
   readonly type: "Nack";
   readonly number: Ballot;

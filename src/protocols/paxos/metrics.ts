@@ -1,4 +1,4 @@
-/** What an onlooker sees who has every notebook open: who has accepted what, when it was chosen, and what that took. */
+/** Metrics for how many acceptors have accepted a proposal, and for the cost of choosing a value. */
 import { defineChecks, majority, metricValue, durationValue, type Micros, type NodeId } from "#sdk";
 import type { PaxosMessage, Proposal } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -12,10 +12,7 @@ interface Count extends Proposal {
   readonly by: readonly NodeId[];
 }
 
-/**
- * How many acceptors have accepted the newest proposal that any has, which is the one with the highest number: with a majority it is
- * chosen, even if nobody knows.
- */
+/** Counts the acceptors that have accepted the highest-numbered proposal. With a majority, it is chosen. */
 export const acceptances = defineMetric<Count | null>({
   id: "acceptances",
   start: () => null,
@@ -40,21 +37,21 @@ export const acceptances = defineMetric<Count | null>({
   },
 });
 
-// ── What it took ──────────────────────────────────────────────────────────────────────────────────────────────
+// ── Cost ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
 interface Cost {
   readonly rounds: number;
-  /** When the first round began; null before. */
+  /** When the first round started, or null if none has. */
   readonly began: Micros | null;
-  /** Since then, until a learner knew. */
+  /** The messages sent before a learner learned the value. */
   readonly messages: number;
-  /** How long after that the first learner knew the value; null before it does. */
+  /** The time from the first round until a learner learned the value, or null if none has. */
   readonly took: Micros | null;
 }
 
 /**
- * Rounds, messages and time from the first round's beginning until a learner knows the value. A round that nothing disturbs
- * takes four one-way delays and two writes; n acceptors and l learners send and get 4n + nl messages in it.
+ * Counts rounds, messages, and time until a learner learns the value. An uncontested round takes four one-way delays
+ * and two disk writes, and it sends 4n + nl messages for n acceptors and l learners.
  */
 export const cost = defineMetric<Cost>({
   id: "cost",
@@ -74,8 +71,25 @@ export const cost = defineMetric<Cost>({
       ? { ...cost, took: time - cost.began }
       : cost,
   read: ({ rounds, messages, took }) => [
-    metricValue("rounds", "rounds begun", rounds),
-    metricValue("messages-to-learn", "messages until known", took === null ? null : messages),
-    durationValue("time-to-learn", "until known", took),
+    metricValue("rounds", "rounds started", rounds),
+    metricValue("messages-to-learn", "messages to learn", took === null ? null : messages),
+    durationValue("time-to-learn", "time to learn", took),
+  ],
+});
+
+/** The distinct values that proposers know to be chosen. More than one means that agreement is violated. */
+export const decided = defineMetric<readonly string[]>({
+  id: "decided",
+  start: () => [],
+  on: {
+    log: {
+      "round-completed": (values, { value }) =>
+        values.includes(value) ? values : [...values, value],
+    },
+  },
+  read: ({ length }) => [
+    metricValue("decided", "values known to be chosen", length, {
+      tone: length > 1 ? "bad" : "plain",
+    }),
   ],
 });

@@ -1,4 +1,4 @@
-/** What a proposer knows, what of it is on its disk, and the pure functions that move it. */
+/** A proposer’s state and the pure functions that update it. */
 import {
   between,
   nextBallot,
@@ -13,18 +13,18 @@ import type { Ballot, Promised, Proposal } from "./messages.ts";
 
 /** A proposer's parameters. Times are local µs. */
 export interface ProposerConfig {
-  /** The value that it would like to see chosen. */
+  /** The proposer’s own value. */
   readonly value: string;
-  /** How long after its start it begins its first round. */
+  /** The range of delays between booting and the first round. */
   readonly beginLow: Micros;
   readonly beginHigh: Micros;
   /** How long it waits for a majority in either phase. */
   readonly phaseTimeout: Micros;
-  /** After its first failure it waits up to so long before it tries again; after each further one up to twice as long. */
+  /** The longest wait after the first failure. It doubles with each further failure. */
   readonly backoff: Micros;
-  /** And never longer than this. */
+  /** The upper limit on that wait. */
   readonly longestBackoff: Micros;
-  /** How long after a round that came through it proposes again, and finds out anew what is chosen. */
+  /** How long the proposer waits after a successful round before it starts another one. */
   readonly again: Micros;
 }
 
@@ -36,22 +36,22 @@ export interface Vote {
 export interface ProposerContext {
   readonly id: NodeId;
   readonly acceptors: readonly NodeId[];
-  /** Its place among the proposers, and how many they are: by these its numbers are its own. */
+  /** The proposer’s index and the number of proposers. Together they determine which ballots it owns. */
   readonly index: number;
   readonly count: number;
   readonly config: ProposerConfig;
   readonly rules: Readonly<Record<string, boolean>>;
-  /** The number of its round, on disk; 0 before the first. */
+  /** The current ballot, which is on disk. It is 0 before the first round. */
   readonly number: Ballot;
-  /** The highest number that it has heard of. */
+  /** The highest ballot that the proposer has seen. */
   readonly heard: Ballot;
-  /** Promises for its number. */
+  /** The promises for the current ballot. */
   readonly promises: readonly Vote[];
   /** What it has asked the acceptors to accept in this round. */
   readonly proposal: Proposal | null;
-  /** Who has accepted that. */
+  /** The acceptors that have accepted `proposal`. */
   readonly acceptedBy: readonly NodeId[];
-  /** Rounds that have failed since one came through. */
+  /** How many rounds have failed since the last successful one. */
   readonly failures: number;
 }
 
@@ -74,7 +74,7 @@ export function startProposer({ id, members, config, settings, disk }: Boot): Pr
   };
 }
 
-/** A new round, under a number above all that it has used or heard of. */
+/** Starts a round with a ballot that is higher than any that the proposer has used or seen. */
 export function beginRound(context: ProposerContext): Partial<ProposerContext> {
   const number = nextBallot(Math.max(context.number, context.heard), context.index, context.count);
   return { number, heard: number, promises: [], proposal: null, acceptedBy: [] };
@@ -89,24 +89,24 @@ export function takePromise(
     : { promises: [...promises, { from, accepted }] };
 }
 
-/** The accepted proposal that binds it: the one with the highest number among its promises; null when it is free to choose. */
+/** Returns the reported proposal with the highest ballot, or null if the proposer is free to use its own value. */
 export function binding({ promises }: Pick<ProposerContext, "promises">): Proposal | null {
   return highestOf(promises.map(({ accepted }) => accepted));
 }
 
-/** What it asks to accept once a majority has promised. */
+/** Picks the proposal once a majority has promised. */
 export function propose(context: ProposerContext): Partial<ProposerContext> {
   const { number, config } = context;
   const bound = ruleOn(context, "adopt-highest-accepted") ? binding(context) : null;
   return { proposal: { number, value: bound?.value ?? config.value } };
 }
 
-/** Its round has failed. */
+/** Records a failed round and the ballot that preempted it. */
 export function fail(context: ProposerContext, promised: Ballot): Partial<ProposerContext> {
   return { heard: Math.max(context.heard, promised), failures: context.failures + 1 };
 }
 
-/** A random wait, within a bound that doubles with every failure. */
+/** Returns a random wait in local µs. Its upper bound doubles with every failure. */
 export function backoffTime({ config, failures }: ProposerContext, random: RandomValue): Micros {
   const { backoff, longestBackoff } = config;
   const bound = Math.min(longestBackoff, backoff * 2 ** Math.min(16, Math.max(0, failures - 1)));

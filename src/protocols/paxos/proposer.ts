@@ -1,15 +1,13 @@
 /**
- * Single-decree Paxos, a proposer (Lamport 2001, §2.2). It draws a number of its own, higher than any before, and asks every
- * acceptor to promise it (phase 1). With the promises of a majority it proposes a value: the one of the highest-numbered
- * proposal that any of them has accepted, or its own when none has accepted anything (phase 2). When a majority accepts, the
- * value is chosen. An acceptor that has promised a higher number says so, and the round is given up.
+ * A proposer in single-decree Paxos (Lamport 2001, §2.2). In phase 1, it picks a new, higher ballot and asks every
+ * acceptor to promise it. With promises from a majority, it starts phase 2 and proposes the reported value with the
+ * highest ballot, or its own value if none was reported. A rejection ends the round.
  *
- * Two proposers that always try again at once may keep each other from ever finishing (§2.4). The paper has one of them
- * distinguished by an election that uses chance or time; here chance does it directly: who fails waits for a random while,
- * longer with each failure. Requests go to all acceptors and not to some majority only. A proposer whose round came through
- * proposes again later, as one does to find out what is chosen (§2.3).
+ * Two proposers that retry immediately can preempt each other forever (§2.4). The paper elects a distinguished
+ * proposer, but this variant uses random exponential backoff. After a successful round, a proposer runs another one
+ * later, which tells the learners what was chosen (§2.3).
  */
-import { between, listProtocol, ruleOn, type Received } from "#sdk";
+import { between, protocol, ruleOn, type Received } from "#sdk";
 import { completes } from "./ballots.ts";
 import type { Accepted, Nack, Promised, PaxosMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -19,11 +17,9 @@ import { binding, type ProposerContext } from "./proposer-state.ts";
 const ofOtherRound = (proposer: ProposerContext, { number }: Promised | Accepted | Nack) =>
   number !== proposer.number;
 
-const { machine, broadcast, assign, log, persist } = listProtocol<
-  ProposerContext,
-  typeof logEvents,
-  PaxosMessage
->()({
+const { machine, action } = protocol<PaxosMessage, typeof logEvents, ProposerContext>()({
+  initialContext: state.startProposer,
+  durable: ["number"],
   guards: {
     "other round's promise": ofOtherRound,
     "majority has promised": (proposer, { from }: Received<Promised>) =>
@@ -46,14 +42,43 @@ const { machine, broadcast, assign, log, persist } = listProtocol<
   },
 });
 
-const takePromise = assign(state.takePromise);
-const takeAccepted = assign(
-  ({ acceptedBy }, { from }: Received<Accepted>): Partial<ProposerContext> =>
-    acceptedBy.includes(from) ? {} : { acceptedBy: [...acceptedBy, from] },
-);
+const prepare = action((node) => {
+  // The ballot is durable, so the proposer can't reuse it for another value after a crash.
+  node.assign(state.beginRound(node.context));
+  const { acceptors, number } = node.context;
+  node.send(acceptors, { type: "Prepare", number });
+  node.log("round-begun", { number });
+});
 
-/** The round is given up, because an acceptor has promised more or because a majority is silent. */
-const giveUp = <A extends readonly object[]>(...actions: A) =>
+const takePromise = action((node, promise: Received<Promised>) => {
+  node.assign(state.takePromise(node.context, promise));
+});
+
+const propose = action((node) => {
+  node.assign(state.propose(node.context));
+  const { acceptors, proposal, promises, config } = node.context;
+  node.send(acceptors, { type: "Accept", ...proposal! });
+  node.log("proposed", {
+    ...proposal!,
+    own: config.value,
+    promised: promises.map(({ from }) => from),
+    bound: binding(node.context),
+  });
+});
+
+const takeAccepted = action((node, { from }: Received<Accepted>) => {
+  const { acceptedBy } = node.context;
+  if (!acceptedBy.includes(from)) node.assign({ acceptedBy: [...acceptedBy, from] });
+});
+
+const complete = action((node) => {
+  const { proposal, acceptedBy, config } = node.context;
+  node.assign({ failures: 0 });
+  node.log("round-completed", { ...proposal!, by: acceptedBy, own: config.value });
+});
+
+/** Returns the transitions that abandon a round after a rejection or a timeout. */
+const giveUp = <A extends object>(actions: A) =>
   [
     { guard: "no backoff", target: "preparing", reenter: true, actions },
     { target: "backingOff", actions },
@@ -62,44 +87,40 @@ const giveUp = <A extends readonly object[]>(...actions: A) =>
 const refused = [
   { guard: "other round's refusal" },
   ...giveUp(
-    log("round-refused", (proposer, { from, promised }: Received<Nack>) => ({
-      by: from,
-      number: proposer.number,
-      promised,
-      waits: ruleOn(proposer, "backoff"),
-    })),
-    assign((proposer, { promised }: Nack) => state.fail(proposer, promised)),
+    action((node, { from, promised }: Received<Nack>) => {
+      const { number } = node.context;
+      node.log("round-refused", {
+        by: from,
+        number,
+        promised,
+        waits: ruleOn(node.context, "backoff"),
+      });
+      node.assign(state.fail(node.context, promised));
+    }),
   ),
 ] as const;
 
 const timedOut = giveUp(
-  log("round-timed-out", ({ number, proposal, promises, acceptedBy, acceptors }) => ({
-    number,
-    phase: proposal === null ? 1 : 2,
-    answers: proposal === null ? promises.length : acceptedBy.length,
-    acceptors: acceptors.length,
-  })),
-  assign((proposer) => state.fail(proposer, 0)),
+  action((node) => {
+    const { number, proposal, promises, acceptedBy, acceptors } = node.context;
+    node.log("round-timed-out", {
+      number,
+      phase: proposal === null ? 1 : 2,
+      answers: proposal === null ? promises.length : acceptedBy.length,
+      acceptors: acceptors.length,
+    });
+    node.assign(state.fail(node.context, 0));
+  }),
 );
 
-/** A proposer. `config` of its node is `ProposerConfig`. */
+/** A proposer. Its node’s `config` is a `ProposerConfig`. */
 export const proposer = machine({
   id: "proposer",
-  context: ({ input }) => state.startProposer(input),
   initial: "idle",
   states: {
     idle: { after: { begin: "preparing" } },
     preparing: {
-      entry: [
-        assign(state.beginRound),
-        // It is on disk before anybody hears it: after a crash it must not be used for another value.
-        persist(({ number }) => ({ number })),
-        broadcast(({ acceptors, number }) => ({
-          to: acceptors,
-          message: { type: "Prepare", number },
-        })),
-        log("round-begun", ({ number }) => ({ number })),
-      ],
+      entry: prepare,
       on: {
         Promise: [
           { guard: "other round's promise" },
@@ -111,19 +132,7 @@ export const proposer = machine({
       after: { phaseTimeout: timedOut },
     },
     accepting: {
-      entry: [
-        assign(state.propose),
-        broadcast(({ acceptors, proposal }) => ({
-          to: acceptors,
-          message: { type: "Accept", ...proposal! },
-        })),
-        log("proposed", (proposer) => ({
-          ...proposer.proposal!,
-          own: proposer.config.value,
-          promised: proposer.promises.map(({ from }) => from),
-          bound: binding(proposer),
-        })),
-      ],
+      entry: propose,
       on: {
         Accepted: [
           { guard: "other round's acceptance" },
@@ -136,14 +145,7 @@ export const proposer = machine({
     },
     backingOff: { after: { backoff: "preparing" } },
     done: {
-      entry: [
-        assign(() => ({ failures: 0 })),
-        log("round-completed", ({ proposal, acceptedBy, config }) => ({
-          ...proposal!,
-          by: acceptedBy,
-          own: config.value,
-        })),
-      ],
+      entry: complete,
       after: { again: "preparing" },
     },
   },

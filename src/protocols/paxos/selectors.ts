@@ -1,4 +1,4 @@
-/** Paxos as an onlooker sees it: for what is checked of it, and for set-ups that begin at a present state. */
+/** Reads the state of Paxos nodes for invariants, metrics, and presets. */
 import { nodeSelectors, type Micros, type NodeState, type StepView, type World } from "#sdk";
 import type { AcceptorContext } from "./acceptor-state.ts";
 import type { LearnerContext } from "./learner.ts";
@@ -13,19 +13,19 @@ export const proposers = nodeSelectors<ProposerContext>(PROPOSER);
 export const acceptors = nodeSelectors<AcceptorContext>(ACCEPTOR);
 export const learners = nodeSelectors<LearnerContext>(LEARNER);
 
-/** What an acceptor has accepted in this step; null when nothing. After a start, what its disk holds. */
+/** Returns what an acceptor accepted in this step, or null. After a restart, it returns what is on disk. */
 export function acceptanceIn(step: StepView): Proposal | null {
   const accepted = acceptors.getContext(step.node)?.accepted ?? null;
   return accepted === acceptors.contextBefore(step)?.accepted ? null : accepted;
 }
 
-/** What a proposer has begun to propose in this step; null when nothing. */
+/** Returns the proposal that a proposer issued in this step, or null. */
 export function proposalIn(step: StepView): Proposal | null {
   const proposal = proposers.getContext(step.node)?.proposal ?? null;
   return proposal === proposers.contextBefore(step)?.proposal ? null : proposal;
 }
 
-/** What a learner takes to be chosen since this step; null when it has learned nothing. */
+/** Returns what a learner learned in this step, or null. */
 export function learnedIn(step: StepView): Proposal | null {
   const { learned = null, contradicted = null } = learners.getContext(step.node) ?? {};
   const before = learners.contextBefore(step);
@@ -33,12 +33,12 @@ export function learnedIn(step: StepView): Proposal | null {
   return learned === (before?.learned ?? null) ? null : learned;
 }
 
-/** The values that learners know to be chosen, each its own. */
+/** Returns the value of each learner that has learned one. */
 export function learnedValues({ nodes }: World): readonly string[] {
   return nodes.flatMap((node) => learners.getContext(node)?.learned?.value ?? []);
 }
 
-/** Whether a proposer is in a round, or begins one by itself within so long. */
+/** Returns whether a proposer is in a round or will start one within `within` simulated µs. */
 export function willPropose(node: NodeState, within: Micros): boolean {
   const proposer = proposers.getContext(node);
   if (!proposer) return false;

@@ -1,4 +1,4 @@
-/** The pure parts: proposers' numbers, and the whole of both phases on any network that loses, repeats and reorders. */
+/** Property tests for ballots, and for both phases on a network that loses, duplicates, and reorders messages. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nextBallot, type Boot } from "#sdk";
@@ -28,8 +28,8 @@ import {
 const number = fc.nat(1_000);
 const proposers = fc.integer({ min: 1, max: 7 });
 
-describe("numbers", () => {
-  test("the next is the lowest above that is the proposer’s own", () => {
+describe("ballots", () => {
+  test("a proposer picks the lowest of its own ballots above the given one", () => {
     fc.assert(
       fc.property(number, proposers, fc.nat(6), (above, count, draw) => {
         const index = draw % count;
@@ -42,7 +42,7 @@ describe("numbers", () => {
     );
   });
 
-  test("no two proposers share one", () => {
+  test("no two proposers share a ballot", () => {
     fc.assert(
       fc.property(number, number, proposers, (a, b, count) => {
         const drawn = new Set(
@@ -53,7 +53,7 @@ describe("numbers", () => {
     );
   });
 
-  test("the highest proposal is one of them, and none is higher", () => {
+  test("highestOf returns the proposal with the highest ballot", () => {
     const proposal = fc.option(fc.record({ number, value: fc.string() }));
     fc.assert(
       fc.property(fc.array(proposal), (all) => {
@@ -93,7 +93,7 @@ function boot(id: string, disk: Boot["disk"], value = ""): Boot {
   };
 }
 
-test("the wait is random within a bound that doubles with every failure, up to the longest", () => {
+test("the backoff limit doubles with every failure, up to the maximum", () => {
   fc.assert(
     fc.property(fc.nat(40), fc.nat(0xffffffff), (failures, random) => {
       let context = startProposer(boot("p1", {}));
@@ -105,7 +105,7 @@ test("the wait is random within a bound that doubles with every failure, up to t
   );
 });
 
-/** What may happen next. Whatever was ever sent may be delivered at any time, any number of times, or never. */
+/** One step of a run. Any message that was sent can be delivered at any time, any number of times. */
 type Act =
   | { readonly does: "begin" | "restart proposer"; readonly at: number }
   | { readonly does: "deliver"; readonly which: number }
@@ -155,7 +155,7 @@ function play(acts: readonly Act[]): Synod {
   const proposing: ProposerContext[] = MEMBERS.proposer.map((id, i) =>
     startProposer(boot(id, {}, values[i]!)),
   );
-  // After a restart a proposer takes no promise in until it has begun a new round.
+  // After a restart, a proposer ignores promises until it starts a new round.
   const idle = new Set([0, 1, 2]);
   const accepting: AcceptorContext[] = MEMBERS.acceptor.map((id) => startAcceptor(boot(id, {})));
   const accepted: Proposal[][] = accepting.map(() => []);
@@ -196,7 +196,7 @@ function play(acts: readonly Act[]): Synod {
 
   for (const action of acts) {
     if (action.does === "deliver") {
-      // The newest more often than the oldest: so rounds come to an end.
+      // Prefer recent messages, so that rounds finish.
       const newest = soup.slice(-12);
       const from = action.which % 3 === 0 ? soup : newest;
       if (from.length > 0) deliver(from[action.which % from.length]!);
@@ -220,7 +220,7 @@ function play(acts: readonly Act[]): Synod {
   return { issued, accepted };
 }
 
-/** The values of proposals that two of the three have accepted. */
+/** Returns the values that two of the three acceptors have accepted with the same ballot. */
 function chosenIn({ issued, accepted }: Synod): ReadonlySet<string> {
   return new Set(
     issued
@@ -232,7 +232,7 @@ function chosenIn({ issued, accepted }: Synod): ReadonlySet<string> {
   );
 }
 
-test("however messages are lost, repeated and reordered, P2c holds and at most one value is chosen", () => {
+test("P2c and agreement hold when messages are lost, duplicated, and reordered", () => {
   let chosen = 0;
   let repeated = 0;
   fc.assert(
@@ -246,7 +246,7 @@ test("however messages are lost, repeated and reordered, P2c holds and at most o
     }),
     { numRuns: 500 },
   );
-  // The property speaks of something: many runs choose, many of them more than once.
+  // The test is meaningful only if many runs choose a value and issue several proposals.
   expect(chosen).toBeGreaterThan(100);
   expect(repeated).toBeGreaterThan(50);
 });

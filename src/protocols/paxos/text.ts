@@ -3,16 +3,16 @@ import { formatSeconds, type LogEvents, type Micros, type Narration, type NodeId
 import type { AcceptorDisk } from "./acceptor-state.ts";
 import type { Ballot, Proposal } from "./messages.ts";
 
-// Each note of Paxos as a sentence: to a child (tickets with numbers, keepers with notebooks, one name), and to an expert with the paper's section.
+// In the child's story, kids send numbered notes to cooks, who write a fruit for the jam on their slates.
 
-/** `own`: the proposer's own value. `bound`: the proposal to which its promises bind it. */
+/** `own` is the proposer’s own value, and `bound` is the reported proposal with the highest ballot. */
 interface Proposed extends Proposal {
   readonly own: string;
   readonly promised: readonly NodeId[];
   readonly bound: Proposal | null;
 }
 
-/** `promised`: the higher number that stands in the way of this one. */
+/** `promised` is the higher ballot that caused the rejection. */
 interface Refused {
   readonly number: Ballot;
   readonly promised: Ballot;
@@ -51,55 +51,55 @@ interface Acceptance extends Proposal {
 
 type Texts = Pick<Narration, "eli5" | "expert">;
 
-/** Why a proposer asks for this value. */
+/** Explains why a proposer picked this value. */
 function proposing(n: NodeId, data: Proposed): Texts {
   const { number, value, own, bound } = data;
   const promised = data.promised.join(", ");
   if (bound === null)
     return {
-      eli5: `${promised} have promised, and none of them has written a name. So ${n} may ask for its own: ${value}.`,
-      expert: `${n} has the promises of ${promised}, none of which has accepted anything: it is free to propose its own value, ${value}, under number ${number}.`,
+      eli5: `The cooks’ slates are empty, so ${n} can ask for ${value}.`,
+      expert: `${n} has promises from ${promised}. None of them reported a value, so ${n} proposes ${value} with ballot ${number}.`,
     };
   if (value !== bound.value)
     return {
-      eli5: `One of ${promised} has written ${bound.value} already. ${n} does not care, and asks for its own name: ${value}.`,
-      expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${bound.value}; ${n} ignores it and proposes ${value} under number ${number}.`,
+      eli5: `A cook already wrote ${bound.value}, but ${n} asks for ${value} anyway.`,
+      expert: `The promises from ${promised} report ${bound.value} from ballot ${bound.number}, but ${n} ignores that and proposes ${value} with ballot ${number}.`,
     };
   if (value === own)
     return {
-      eli5: `One of ${promised} has written ${value} already. That is what ${n} wants, too, and so it asks for it.`,
-      expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${n}’s own value, ${value}: it proposes that under number ${number}.`,
+      eli5: `A cook already wrote ${value}. That’s just what ${n} wants!`,
+      expert: `The highest ballot reported by ${promised} is ${bound.number}, with ${n}’s own value, so ${n} proposes ${value} with ballot ${number}.`,
     };
   return {
-    eli5: `One of ${promised} has written ${value} already. ${n} would like ${own}, but now it has to ask for ${value}.`,
-    expert: `Among the promises of ${promised} the highest accepted proposal is ${bound.number} with ${value}, which may be chosen: ${n} adopts it in place of ${own}, under number ${number}.`,
+    eli5: `${n} wants ${own}, but a cook already wrote ${value}. So ${n} asks for ${value}, too.`,
+    expert: `The highest ballot reported by ${promised} is ${bound.number}, with ${value}. It might be chosen, so ${n} proposes it instead of ${own}, with ballot ${number}.`,
   };
 }
 
-/** What an acceptor does when it promises. */
+/** Describes an acceptor’s promise. */
 function promising(n: NodeId, data: Promised): Texts {
   const { to, number, accepted, written } = data;
   if (!written)
     return {
-      eli5: `${n} promises ${to} to turn away all tickets below ${number}, and writes nothing down.`,
-      expert: `${n} promises number ${number} to ${to} at once; its disk does not say so.`,
+      eli5: `${n} promises ${to} to throw away notes below ${number}, but doesn’t write that down.`,
+      expert: `${n} promises ballot ${number} to ${to} without writing it to disk.`,
     };
   if (accepted === null)
     return {
-      eli5: `${n} writes down that it will turn away all tickets below ${number}. No name stands in its notebook.`,
-      expert: `${n} writes its promise of number ${number} to disk; it has accepted nothing.`,
+      eli5: `${n} promises to throw away notes below ${number}. There’s no fruit on the slate yet.`,
+      expert: `${n} promises ballot ${number} and writes that to disk. It has no accepted value to report.`,
     };
   return {
-    eli5: `${n} writes down that it will turn away all tickets below ${number}. It tells ${to} the name in its notebook: ${accepted.value}.`,
-    expert: `${n} writes its promise of number ${number} to disk and reports what it has accepted: ${accepted.value} under ${accepted.number}.`,
+    eli5: `${n} promises to throw away notes below ${number}, and tells ${to} that the slate says ${accepted.value}.`,
+    expert: `${n} promises ballot ${number}, writes that to disk, and reports ${accepted.value} from ballot ${accepted.number}.`,
   };
 }
 
 export const logEvents = {
   // ── A proposer ──────────────────────────────────────────────────────────────────────────────────────────────
   "round-begun": (n, { number }: { readonly number: Ballot }) => ({
-    eli5: `${n} draws ticket ${number} and asks every keeper: “Will you turn away all lower tickets from now on? And have you written a name already?”`,
-    expert: `${n} wrote number ${number} to disk and sends prepare requests to all acceptors.`,
+    eli5: `${n} sends note number ${number} to every cook: “What’s on your slate?”`,
+    expert: `${n} writes ballot ${number} to disk and sends a prepare request to every acceptor.`,
     source: "Lamport 2001 §2.2, phase 1 (a)",
   }),
   proposed: (n, data: Proposed) => ({
@@ -109,30 +109,30 @@ export const logEvents = {
   }),
   "round-refused": (n, { number, by, promised, waits }: RoundRefused) => ({
     eli5: waits
-      ? `${by} says no to ${n}: it has seen ticket ${promised}. ${n} takes a break before it draws a higher one.`
-      : `${by} says no to ${n}: it has seen ticket ${promised}. ${n} draws a higher one at once.`,
+      ? `${by} tells ${n}, “Too late! I’ve seen number ${promised}.” ${n} waits a little before trying again.`
+      : `${by} tells ${n}, “Too late! I’ve seen number ${promised}.” ${n} picks a bigger number right away.`,
     expert: waits
-      ? `${by} has promised ${promised}: ${n} abandons round ${number} and backs off for a random time.`
-      : `${by} has promised ${promised}: ${n} abandons round ${number} and begins another one at once.`,
+      ? `${by} has promised ballot ${promised}, so ${n} abandons ballot ${number} and backs off for a random time.`
+      : `${by} has promised ballot ${promised}, so ${n} abandons ballot ${number} and retries immediately.`,
     source: "Lamport 2001 §2.2 and §2.4",
   }),
   "round-timed-out": (n, { number, phase, answers, acceptors }: RoundTimedOut) => ({
-    eli5: `Too few keepers have answered ${n}: ${answers} of ${acceptors}. It gives ticket ${number} up.`,
+    eli5: `Only ${answers} of the ${acceptors} cooks answered, so ${n} gives up on number ${number}.`,
     expert:
       phase === 1
-        ? `${n} has ${answers} of ${acceptors} promises for number ${number}, no majority, and gives the round up.`
-        : `${n} knows of ${answers} of ${acceptors} acceptances of number ${number}, no majority, and gives the round up. Its value may be chosen all the same.`,
+        ? `${n} times out with ${answers} of ${acceptors} promises for ballot ${number}, which isn’t a majority.`
+        : `${n} times out with ${answers} of ${acceptors} acceptances for ballot ${number}. The value might still be chosen.`,
     source: "Lamport 2001 §2.2",
   }),
   "round-completed": (n, { number, value, by, own }: ByMajority & { readonly own: string }) => ({
     ...(value === own
       ? {
-          eli5: `${by.join(", ")} have written ${value}: more than half. The name is chosen, and it is the one that ${n} wanted.`,
-          expert: `${by.join(", ")} have accepted number ${number}: ${n} knows that its own value, ${value}, is chosen.`,
+          eli5: `Most of the cooks wrote ${value}, so ${n} gets ${value} jam!`,
+          expert: `${by.join(", ")} accepted ballot ${number}, so ${n} knows that ${value} is chosen.`,
         }
       : {
-          eli5: `${by.join(", ")} have written ${value}: more than half. The name is chosen, though ${n} had wanted ${own}.`,
-          expert: `${by.join(", ")} have accepted number ${number}: ${n} knows that ${value} is chosen, not its own ${own}.`,
+          eli5: `Most of the cooks wrote ${value}. It’s ${value} jam, even though ${n} wanted ${own}.`,
+          expert: `${by.join(", ")} accepted ballot ${number}, so ${n} knows that ${value} is chosen instead of ${own}.`,
         }),
     source: "Lamport 2001 §2.2 and §2.3",
     weight: "turn",
@@ -147,46 +147,46 @@ export const logEvents = {
   accepted: (n, { number, value, written }: Acceptance) => ({
     ...(written
       ? {
-          eli5: `${n} writes ${value} into its notebook, with ticket ${number} beside it.`,
-          expert: `${n} accepts number ${number} with ${value} and writes it to disk.`,
+          eli5: `${n} writes ${value} on the slate, next to number ${number}.`,
+          expert: `${n} accepts ${value} with ballot ${number} and writes it to disk.`,
         }
       : {
-          eli5: `${n} says that ${value} is fine, with ticket ${number}, and writes nothing down.`,
-          expert: `${n} accepts number ${number} with ${value}; its disk does not say so.`,
+          eli5: `${n} says yes to ${value}, but doesn’t write it down.`,
+          expert: `${n} accepts ${value} with ballot ${number} without writing it to disk.`,
         }),
     source: "Lamport 2001 §2.2, phase 2 (b)",
     weight: "detail",
   }),
   "promise-broken": (n, { number, value, promised }: Acceptance) => ({
     label: "promise broken",
-    eli5: `${n} had promised to turn away tickets below ${promised}. It takes ticket ${number} all the same, and writes ${value}.`,
-    expert: `${n} has promised ${promised} and accepts number ${number} with ${value} nevertheless.`,
+    eli5: `${n} promised to throw away notes below ${promised}, but takes number ${number} anyway and writes ${value}.`,
+    expert: `${n} accepts ${value} with ballot ${number}, even though it promised ballot ${promised}.`,
     source: "Lamport 2001 §2.2, P1a",
     weight: "turn",
   }),
   refused: (n, data: Refused & { readonly what: string; readonly from: NodeId }) => ({
-    eli5: `${n} turns ${data.from} away: it has seen ticket ${data.promised}, and ${data.number} is lower.`,
-    expert: `${n} refuses the ${data.what === "Prepare" ? "prepare" : "accept"} request ${data.number} of ${data.from}: it has promised ${data.promised}.`,
+    eli5: `${n} throws away the note from ${data.from}, because ${data.number} is less than ${data.promised}.`,
+    expert: `${n} rejects ${data.from}’s ${data.what.toLowerCase()} request for ballot ${data.number}, because it has promised ballot ${data.promised}.`,
     source: "Lamport 2001 §2.2, P1a",
     weight: "detail",
   }),
   "acceptor-recovered": (n, { promised, accepted }: AcceptorDisk) => ({
     ...(accepted === null
       ? {
-          eli5: `${n} is awake again and reads in its notebook: turn away all tickets below ${promised}.`,
-          expert: `${n} restarted: its disk holds its promise of ${promised}, and nothing accepted.`,
+          eli5: `${n} wakes up and reads the slate: throw away notes below ${promised}.`,
+          expert: `${n} restarts with its promise for ballot ${promised} on disk, and no accepted value.`,
         }
       : {
-          eli5: `${n} is awake again and reads in its notebook: the name ${accepted.value}, and to turn away all tickets below ${promised}.`,
-          expert: `${n} restarted: its disk holds its promise of ${promised} and the accepted proposal ${accepted.number} with ${accepted.value}.`,
+          eli5: `${n} wakes up and reads the slate: ${accepted.value}, and throw away notes below ${promised}.`,
+          expert: `${n} restarts with its promise for ballot ${promised} on disk, along with ${accepted.value} from ballot ${accepted.number}.`,
         }),
     source: "Lamport 2001 §2.5",
   }),
 
   // ── A learner ───────────────────────────────────────────────────────────────────────────────────────────────
   learned: (n, { number, value, by }: ByMajority) => ({
-    eli5: `${n} has heard from ${by.join(", ")}: more than half have written ${value}. That is the name!`,
-    expert: `${n} has heard from ${by.join(", ")} that they accepted number ${number}: it learns that ${value} is chosen.`,
+    eli5: `${n} hears that most of the cooks wrote ${value}. It’s ${value} jam!`,
+    expert: `${n} learns that ${value} is chosen, because ${by.join(", ")} accepted ballot ${number}.`,
     source: "Lamport 2001 §2.3",
     weight: "turn",
   }),
@@ -195,44 +195,42 @@ export const logEvents = {
     { number, value, by, learned }: ByMajority & { readonly learned: Proposal },
   ) => ({
     label: "two values chosen",
-    eli5: `${n} knows that the name is ${learned.value}, and now hears from ${by.join(", ")} that it is ${value}.`,
-    expert: `${n} learned ${learned.value} under number ${learned.number}; ${by.join(", ")} have accepted ${value} under number ${number}.`,
+    eli5: `${n} heard that it’s ${learned.value} jam, but now the cooks say ${value}!`,
+    expert: `${n} learned ${learned.value} from ballot ${learned.number}, but ${by.join(", ")} accepted ${value} with ballot ${number}.`,
     source: "Lamport 2001 §2.1",
     weight: "turn",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   agreement: {
     id: "agreement",
     title: "Agreement",
-    eli5: "One name is chosen, and never a second one.",
+    eli5: "Only one fruit goes in the pot.",
     source: "Lamport 2001 §2.1",
   },
   validity: {
     id: "validity",
     title: "Validity (non-triviality)",
-    eli5: "The name that is chosen is one that somebody wished for.",
+    eli5: "The fruit in the pot is one that someone asked for.",
     source: "Lamport 2001 §2.1; Lamport 2006, non-triviality",
   },
   learnedOnlyIfChosen: {
     id: "learned-is-chosen",
     title: "Learned only if chosen",
-    eli5: "Nobody says “this is the name” before it really is.",
+    eli5: "No one announces a fruit before it has really won.",
     source: "Lamport 2001 §2.1",
   },
   progress: {
     id: "progress",
-    title: "Progress: decided in the end",
-    eli5: "When everybody is awake and can talk again, the name is found before long, and everybody hears of it.",
+    title: "Termination",
+    eli5: "When everyone is awake and notes get through, a fruit wins soon, and everyone hears about it.",
     source: "Lamport 2001 §2.1 and §2.4",
   },
   p2c: {
     id: "p2c",
-    title: "P2c: a proposal carries on what may be chosen",
-    eli5: "A proposer asks for a name only after it has made sure that more than half cannot have agreed on another one.",
+    title: "P2c: proposals preserve any chosen value",
+    eli5: "You ask for a fruit only after making sure that no other fruit could have won.",
     source: "Lamport 2001 §2.2, P2c",
   },
 };
@@ -242,20 +240,20 @@ export const verdicts = {
     first: { value: string; by: readonly string[]; number: number },
     second: { by: readonly string[]; value: string; number: number },
   ) => ({
-    eli5: `${first.value} had been chosen, by ${first.by.join(", ")}. Now ${second.by.join(", ")} have written ${second.value}: two names are chosen.`,
-    expert: `Two values are chosen: ${first.value} under number ${first.number}, accepted by ${first.by.join(", ")}, and ${second.value} under number ${second.number}, accepted by ${second.by.join(", ")}.`,
+    eli5: `First ${first.value} won, and now ${second.value} has won, too. There are two fruits in the pot!`,
+    expert: `Two values are chosen: ${first.value} with ballot ${first.number} (by ${first.by.join(", ")}) and ${second.value} with ballot ${second.number} (by ${second.by.join(", ")}).`,
   }),
   neverProposed: (chosen: { value: string; number: number }) => ({
-    eli5: `${chosen.value} is chosen, and nobody had wished for it.`,
-    expert: `${chosen.value} is chosen under number ${chosen.number}, and is no proposer’s value.`,
+    eli5: `The cooks picked ${chosen.value}, but no one asked for it.`,
+    expert: `Ballot ${chosen.number} chose ${chosen.value}, which isn’t any proposer’s value.`,
   }),
   notChosen: (id: string, learned: { value: string; number: number }) => ({
-    eli5: `${id} says that the name is ${learned.value}, and it is not.`,
-    expert: `${id} learned ${learned.value} under number ${learned.number}, which no majority has accepted.`,
+    eli5: `${id} says that it’s ${learned.value} jam, but it isn’t.`,
+    expert: `${id} learned ${learned.value} from ballot ${learned.number}, which no majority accepted.`,
   }),
   nothingLearned: (id: string, since: Micros) => ({
-    eli5: `${id} still does not know the name, although enough has worked since ${formatSeconds(since)}.`,
-    expert: `${id} has learned no value, although a proposer has had a working majority since ${formatSeconds(since)}.`,
+    eli5: `${id} still doesn’t know which fruit won, even though notes have been getting through since ${formatSeconds(since)}.`,
+    expert: `${id} hasn’t learned a value, even though a proposer has had a working majority since ${formatSeconds(since)}.`,
   }),
   acceptedTooLate: (
     id: string,
@@ -264,30 +262,30 @@ export const verdicts = {
     number: number,
     value: string,
   ) => ({
-    eli5: `${id} has written ${accepts.value} under the old ticket ${accepts.number}, and ${proposer} had been told that nobody would.`,
-    expert: `${id} accepted ${accepts.value} under number ${accepts.number} although ${proposer} had issued number ${number} with ${value}: no majority S makes P2c true for it any more.`,
+    eli5: `${id} wrote ${accepts.value} from old note number ${accepts.number}, after ${proposer} was promised that no one would.`,
+    expert: `${id} accepted ${accepts.value} with ballot ${accepts.number} after ${proposer} proposed ${value} with ballot ${number}, so no majority satisfies P2c for that proposal.`,
   }),
   unsafeProposal: (proposer: string, value: string, number: number) => ({
-    eli5: `${proposer} asks for ${value}, and more than half may have agreed on another name already.`,
-    expert: `${proposer} issued ${value} under number ${number}, and no majority S makes P2c true for it.`,
+    eli5: `${proposer} asks for ${value}, but another fruit might have won already.`,
+    expert: `${proposer} proposed ${value} with ballot ${number}, but no majority satisfies P2c for that proposal.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows. */
 export const help = {
-  number: "The highest number that it has used. After a crash it goes on above it.",
-  "own value": "What it proposes when nothing binds it.",
-  promises: "Who has promised its number, and what they had accepted.",
-  "bound to":
-    "The proposal with the highest number among its promises: its value must be carried on.",
+  number:
+    "The highest ballot that this proposer has used. After a crash, it continues with a higher one.",
+  "own value": "What it proposes if no acceptor reports a value.",
+  promises: "The acceptors that promised its ballot, and what they reported.",
+  "must adopt": "The reported proposal with the highest ballot. The proposer has to use its value.",
   proposal: "What it asks the acceptors to accept.",
-  "accepted by": "With more than half of all, the value is chosen.",
-  "highest heard": "Its next number will be above this.",
-  failures: "Rounds given up since the last that came through. Each doubles the longest wait.",
-  promised: "It accepts nothing with a lower number.",
-  accepted: "What it has accepted last.",
-  writing: "Answers that leave when the disk is done.",
-  learned: "The value that it knows to be chosen.",
-  "contradicted by": "Another value that a majority has accepted. There must never be one.",
-  "has heard": "Who has said to have accepted what.",
+  "accepted by": "Once these acceptors form a majority, the value is chosen.",
+  "highest seen": "Its next ballot will be higher than this one.",
+  failures: "The failed rounds since the last success. Each one doubles the maximum backoff.",
+  promised: "This acceptor rejects any lower ballot.",
+  accepted: "The last proposal that it accepted.",
+  writing: "The replies that are waiting for a disk write.",
+  learned: "The value that this learner knows is chosen.",
+  "contradicted by": "A second chosen value, which violates agreement.",
+  reports: "The acceptances that the acceptors have reported.",
 };

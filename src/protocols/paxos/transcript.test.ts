@@ -1,6 +1,5 @@
 /**
- * Golden transcripts: what Paxos says and does in a few set pieces, as text that is reviewed like code. A change of behaviour
- * shows as a diff of these files; `npx vitest run <path> --update` writes them anew.
+ * Golden transcripts of typical Paxos runs. Update them with `npx vitest run <path> --update`, and review the diff.
  */
 import { expect, test } from "vitest";
 import { MILLISECOND, SECOND } from "#sdk";
@@ -9,7 +8,7 @@ import { paxosCluster } from "./testing/cluster.ts";
 
 const NEVER = 1_000 * SECOND;
 
-/** Everybody acts by hand alone. */
+/** In this cluster, only the script starts rounds. */
 const cluster = paxosCluster({
   latency: { type: "fixed", value: 10 * MILLISECOND },
   proposing: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
@@ -18,18 +17,18 @@ const cluster = paxosCluster({
 });
 
 /**
- * Messages take 10 ms, writing takes 20 ms: p1 asks at 1 s, has its promises at 1.040 and sends accept requests, which arrive at
- * 1.050; at 1.080 everybody knows.
+ * Messages take 10 ms, and disk writes take 20 ms. p1 sends prepares at 1 s and accepts at 1.04 s, and every node
+ * knows the result at 1.08 s.
  */
 const ROUND = "at 1s fire p1 begin";
 
-/** Its Prepare arrives while p1's accept requests are under way. */
+/** p2's prepare arrives while p1's accept requests are in flight. */
 const OVERTAKE = "at 1.035s fire p2 begin";
 
 const cut = (at: string, from: string, to: readonly string[]) =>
   to.map((receiver) => `at ${at} cut ${from}>${receiver}`);
 
-/** Only a1 accepts p1's proposal, and p1 is gone. */
+/** Only a1 accepts p1's proposal, and then p1 crashes. */
 const ONE_ACCEPTS = [
   ROUND,
   ...cut("1.035s", "p1", ["a2", "a3", "a4", "a5"]),
@@ -40,10 +39,10 @@ const ONE_ACCEPTS = [
 test.each<[string, readonly string[], number]>([
   ["an undisturbed round", [ROUND], 1.2],
   ["a duel", ["rule backoff off", ROUND, OVERTAKE], 1.13],
-  ["a duel that chance ends", [ROUND, OVERTAKE], 2.5],
+  ["a duel that backoff ends", [ROUND, OVERTAKE], 2.5],
   ["a proposer adopts a value", [...ONE_ACCEPTS, "at 2s fire p2 begin"], 2.2],
   [
-    "a value that was not chosen may be passed over",
+    "a value that was not chosen can be replaced",
     [
       ...ONE_ACCEPTS,
       "at 1.9s cut p2-a1",
@@ -82,7 +81,7 @@ test.each<[string, readonly string[], number]>([
     2.2,
   ],
   [
-    "acceptors that write nothing down",
+    "acceptors that skip the disk",
     [
       "rule durable-acceptor off",
       ...cut("0.9s", "p1", ["a4", "a5"]),

@@ -1,15 +1,20 @@
-/** How proposers, acceptors and learners show: a number is an epoch, so a round has one colour wherever it is seen. */
+/**
+ * Draws a proposer with the replies that it has collected, an acceptor with its accepted value, and a learner with
+ * the result.
+ */
 import {
   inMemory,
   createLegend,
   createMessageRenderer,
   onDisk,
   createRenderer,
+  majority,
   ruleOn,
   type Badge,
   type Cell,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import type { AcceptorContext, AcceptorDisk } from "./acceptor-state.ts";
@@ -37,31 +42,33 @@ const messages: MessageStyles<PaxosMessage> = {
     glyph: "triangle",
     tone: "leader",
     label: (proposal) => `accept ${formatProposal(proposal)}`,
+    varies: ({ value }) => ({ value }),
     legend: "accept",
   },
   Accepted: {
     glyph: "star",
     tone: "follower",
     label: (proposal) => `accepted ${formatProposal(proposal)}`,
+    varies: ({ value }) => ({ value }),
     legend: "accepted",
   },
   Nack: {
     glyph: "cross",
     tone: "crashed",
-    label: ({ number, promised }) => `no to ${number}: promised ${promised}`,
-    legend: "refused",
+    label: ({ number, promised }) => `reject ${number}: promised ${promised}`,
+    legend: "rejected",
   },
   Ask: {
     glyph: "ring",
     tone: "client",
-    label: "what is accepted?",
-    legend: "what is accepted?",
+    label: "any value?",
+    legend: "any value?",
   },
 };
 
 const message = createMessageRenderer(messages);
 
-/** `5: fig`. */
+/** Formats a proposal, as in `5: fig`. */
 function formatProposal(proposal: Proposal | null): string {
   return proposal === null ? "none" : `${proposal.number}: ${proposal.value}`;
 }
@@ -74,6 +81,10 @@ function cellOf({ number, value }: Proposal, settled: boolean, title: string): C
   return { text: `${number}: ${value}`, epoch: number, settled, title };
 }
 
+function rowOf(proposal: Proposal) {
+  return { value: proposal.value, text: formatProposal(proposal) };
+}
+
 // ── A proposer ────────────────────────────────────────────────────────────────────────────────────────────────
 
 const proposerStyles = {
@@ -83,17 +94,17 @@ const proposerStyles = {
     tone: "candidate",
     shape: "dashed",
     ring: "phaseTimeout",
-    legend: "asks for promises",
+    legend: "in phase 1",
   },
   accepting: {
     role: "proposing",
     tone: "leader",
     shape: "hexagon",
     ring: "phaseTimeout",
-    legend: "asks to accept",
+    legend: "in phase 2",
   },
   backingOff: { role: "waiting", tone: "plain", shape: "hexagon", ring: "backoff" },
-  done: { role: "done", tone: "leader", shape: "hexagon", ring: "again", isLeader: true },
+  done: { role: "done", tone: "leader", shape: "hexagon", ring: "again" },
 } satisfies Record<string, StateStyle>;
 
 const numberField = (number: Ballot) => onDisk({ number: number || "none" });
@@ -104,16 +115,38 @@ function proposerCaption(stateName: string, proposer: ProposerContext): string {
     case "preparing":
       return `${promises.length} of ${acceptors.length} promised`;
     case "accepting":
-      return `${proposal!.value}: ${acceptedBy.length} of ${acceptors.length} accepted`;
+      return `${acceptedBy.length} of ${acceptors.length} accepted`;
     case "done":
       return `${proposal!.value} is chosen`;
+    case "backingOff":
+      return "backing off";
     default:
       return `wants ${config.value}`;
   }
 }
 
+/** Returns whether the proposer is in yet another round after at least three failed ones. */
+function isStuck(stateName: string, { failures }: ProposerContext): boolean {
+  return failures >= 3 && (stateName === "preparing" || stateName === "accepting");
+}
+
+/** Returns the acceptors whose replies the proposer has in its current phase: promises first, then acceptances. */
+function certificateOf(
+  stateName: string,
+  proposer: ProposerContext,
+): NonNullable<NodeView["certificate"]> {
+  const { promises, proposal, acceptedBy, acceptors, config } = proposer;
+  const needed = majority(acceptors.length);
+  if (stateName === "preparing")
+    return { value: "promises", signers: promises.map(({ from }) => from), needed };
+  if (stateName === "accepting" || stateName === "done")
+    return { value: proposal!.value, signers: acceptedBy.slice(0, needed), needed };
+  return { value: config.value, signers: [], needed };
+}
+
 const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "number">>({
   body: "server",
+  room: { certificate: true },
   stateStyles: proposerStyles,
   logEvents,
   help,
@@ -124,8 +157,13 @@ const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "
       accepted ? `${from} (${formatProposal(accepted)})` : from,
     );
     return {
-      ...badgeOf(number, `its round has number ${number}`),
+      ...badgeOf(number, `its current ballot is ${number}`),
       caption: proposerCaption(stateName, proposer),
+      ...(isStuck(stateName, proposer) && {
+        caption: `${failures} rounds failed`,
+        severity: "bad",
+      }),
+      certificate: certificateOf(stateName, proposer),
       cells:
         proposal === null || stateName === "backingOff"
           ? []
@@ -135,10 +173,10 @@ const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "
         ...inMemory({
           "own value": config.value,
           promises: votes.join(" ") || "none",
-          "bound to": formatProposal(binding(proposer)),
+          "must adopt": formatProposal(binding(proposer)),
           proposal: formatProposal(proposal),
-          "accepted by": acceptedBy.join(" ") || "nobody",
-          "highest heard": heard || "none",
+          "accepted by": acceptedBy.join(" ") || "none",
+          "highest seen": heard || "none",
           failures,
         }),
       ],
@@ -146,15 +184,15 @@ const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "
   },
   down: ({ number = 0 }) => ({
     fields: numberField(number),
-    ...badgeOf(number, `its last round had number ${number}`),
+    ...badgeOf(number, `its last ballot was ${number}`),
   }),
 });
 
 function proposedCell(proposal: Proposal, chosen: boolean): Cell {
   const { number, value } = proposal;
   return chosen
-    ? cellOf(proposal, true, `${value} is chosen, under number ${number}`)
-    : cellOf(proposal, false, `it proposes ${value} under number ${number}`);
+    ? cellOf(proposal, true, `${value} is chosen with ballot ${number}`)
+    : cellOf(proposal, false, `it proposes ${value} with ballot ${number}`);
 }
 
 // ── An acceptor ───────────────────────────────────────────────────────────────────────────────────────────────
@@ -164,16 +202,17 @@ const acceptorStyles = {
   writing: { role: "acceptor", tone: "follower", shape: "circle", ring: "write" },
 } satisfies Record<string, StateStyle>;
 
-/** What an acceptor has promised and accepted. `fields`: where it keeps that. */
+/** Returns what an acceptor has promised and accepted. `fields` says whether that is on disk or in memory. */
 function acceptorHoldings(
   { promised = 0, accepted = null }: Partial<AcceptorDisk>,
   fields: typeof onDisk,
 ) {
   return {
-    ...badgeOf(promised, `has promised to accept nothing below ${promised}`),
-    // It cannot know whether what it has accepted is chosen: a higher number may replace it.
+    ...badgeOf(promised, `has promised to reject ballots below ${promised}`),
+    rows: accepted ? [rowOf(accepted)] : [],
+    // An acceptor can't know whether its value is chosen, so the cell is never settled.
     cells: accepted
-      ? [cellOf(accepted, false, `has accepted ${accepted.value} under number ${accepted.number}`)]
+      ? [cellOf(accepted, false, `has accepted ${accepted.value} with ballot ${accepted.number}`)]
       : [],
     fields: fields({ promised: promised || "none", accepted: formatProposal(accepted) }),
   };
@@ -181,6 +220,7 @@ function acceptorHoldings(
 
 const acceptorRenderer = createRenderer<AcceptorContext, AcceptorDisk>({
   body: "database",
+  room: { rows: 1, status: 0 },
   stateStyles: acceptorStyles,
   logEvents,
   help,
@@ -190,7 +230,7 @@ const acceptorRenderer = createRenderer<AcceptorContext, AcceptorDisk>({
     const { fields, ...holdings } = acceptorHoldings(acceptor, keeps);
     return {
       ...holdings,
-      ...(stateName === "writing" ? { caption: "writing …" } : {}),
+      ...(stateName === "writing" ? { caption: "writing to disk" } : {}),
       fields: [...fields, ...inMemory({ writing: acceptor.withheld.length || "nothing" })],
     };
   },
@@ -206,14 +246,16 @@ const learnerStyles = {
 
 function learnerHoldings({ learned = null, contradicted = null }: Partial<LearnerDisk>) {
   const conflict = contradicted === null ? {} : { conflict: true };
+  const latest = contradicted ?? learned;
   return {
+    rows: latest ? [{ value: latest.value, ...conflict }] : [],
     cells: [learned, contradicted]
       .filter((proposal) => proposal !== null)
       .map((proposal) => ({
         ...cellOf(
           proposal,
           true,
-          `knows that ${proposal.value} is chosen, under number ${proposal.number}`,
+          `knows that ${proposal.value} is chosen with ballot ${proposal.number}`,
         ),
         ...conflict,
       })),
@@ -226,29 +268,30 @@ function learnerHoldings({ learned = null, contradicted = null }: Partial<Learne
 
 function learnerCaption({ learned, contradicted, tallies, acceptors }: LearnerContext): string {
   if (learned)
-    return contradicted ? `${learned.value} or ${contradicted.value}?` : `it is ${learned.value}`;
+    return contradicted ? `${learned.value} or ${contradicted.value}?` : `learned ${learned.value}`;
   const [newest] = tallies;
-  return newest
-    ? `${newest.value}: ${newest.by.length} of ${acceptors.length} accepted`
-    : "has heard nothing";
+  return newest ? `${newest.value}: ${newest.by.length} of ${acceptors.length}` : "no value yet";
 }
 
 const learnerRenderer = createRenderer<LearnerContext, LearnerDisk>({
   body: "server",
+  room: { rows: 1 },
   stateStyles: learnerStyles,
   logEvents,
   help,
   message,
   view(learner) {
-    const { cells, fields } = learnerHoldings(learner);
+    const { rows, cells, fields } = learnerHoldings(learner);
     const heard = learner.tallies.map(
       (tally) => `${formatProposal(tally)} (${tally.by.join(" ")})`,
     );
     return {
       tone: learnerStyles.learned.tone,
       caption: learnerCaption(learner),
+      ...(learner.contradicted && { severity: "bad" }),
+      rows,
       cells,
-      fields: [...fields, ...inMemory({ "has heard": heard.join(", ") || "nothing" })],
+      fields: [...fields, ...inMemory({ reports: heard.join(", ") || "nothing" })],
     };
   },
   down: learnerHoldings,

@@ -1,4 +1,4 @@
-/** Two proposers (or three), five acceptors and two learners, for the tests of this protocol. */
+/** A test cluster with two or three proposers, five acceptors, and two learners. */
 import {
   lesson,
   MILLISECOND,
@@ -16,7 +16,7 @@ import type { ProposerConfig } from "../proposer-state.ts";
 import { proposer } from "../proposer.ts";
 import { paxosRenderers } from "../view.ts";
 
-/** What p1, p2 and p3 would like. */
+/** The values of p1, p2, and p3. */
 export const VALUES = ["fig", "kiwi", "plum"] as const;
 
 const usual: Omit<ProposerConfig, "value"> = {
@@ -37,8 +37,8 @@ interface Settings {
 }
 
 /**
- * Where nothing else is said, writing takes much longer than messages differ in their way: two proposers without backoff then
- * fall into step, each overtaking the other while the acceptors write.
+ * Creates the cluster. By default, a disk write takes much longer than the variation in message delays, so two
+ * proposers without backoff keep preempting each other.
  */
 export function paxosCluster({
   proposers = 2,
@@ -75,7 +75,7 @@ export function paxosCluster({
   });
 }
 
-/** Everybody talks with acceptors, and with nobody else. */
+/** Links connect acceptors to the other roles, and nothing else. */
 function related(from: string, to: string): boolean {
   return from === "acceptor" ? to !== "acceptor" : to === "acceptor";
 }

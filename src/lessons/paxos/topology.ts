@@ -1,4 +1,4 @@
-/** Who takes part, as chosen before the start: proposers, acceptors and two learners, and where they stand. */
+/** Creates and positions the proposers, the acceptors, and two learners. */
 import {
   nodeGroup,
   MILLISECOND,
@@ -17,10 +17,10 @@ import type { ProposerConfig } from "../../protocols/paxos/proposer-state.ts";
 import { proposer } from "../../protocols/paxos/proposer.ts";
 import { ACCEPTOR, LEARNER, PROPOSER } from "../../protocols/paxos/selectors.ts";
 
-/** The value that each proposer would like. */
+/** Each proposer’s own value. */
 const PROPOSED_VALUES = ["fig", "kiwi", "plum", "lime", "pear"];
 
-// An hour: nobody begins but by hand.
+// With a delay of an hour, only the user starts rounds.
 const NEVER = 3_600 * SECOND;
 
 const timeout = {
@@ -29,7 +29,7 @@ const timeout = {
   longestBackoff: 3_600 * MILLISECOND,
 };
 
-/** When proposers act by themselves, by the knob `start`. */
+/** When proposers start rounds, for each value of the `start` parameter. */
 const startConfigs: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof typeof timeout>>> =
   {
     self: {
@@ -40,19 +40,19 @@ const startConfigs: Readonly<Record<string, Omit<ProposerConfig, "value" | keyof
     hand: { beginLow: NEVER, beginHigh: NEVER, again: NEVER },
   };
 
-/** How long a disk takes, by the knob `disks`. */
+/** How long a disk write takes, for each named value of the `disks` parameter. */
 const disks: Readonly<Record<string, AcceptorConfig>> = {
   slow: { write: 400 * MILLISECOND },
   fast: { write: 40 * MILLISECOND },
 };
 
-const learnerIds: LearnerConfig = { ask: 3 * SECOND };
+const learnerConfig: LearnerConfig = { ask: 3 * SECOND };
 
 function ids(letter: string, count: number): readonly NodeId[] {
   return Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 }
 
-/** So many in a row, evenly; the middle ones hang a little lower, so that links do not lie on each other. */
+/** Spaces nodes evenly in a row. The middle ones sit `sag` lower, so that their links don’t overlap. */
 function row(all: readonly NodeId[], y: number, width: number, sag = 0): Record<NodeId, Position> {
   const middle = (all.length - 1) / 2;
   return Object.fromEntries(
@@ -63,8 +63,8 @@ function row(all: readonly NodeId[], y: number, width: number, sag = 0): Record<
   );
 }
 
-/** The nodes and their places under these choices. */
-export function world({
+/** Returns the nodes and the layout for these settings. */
+export function topology({
   proposers,
   acceptors,
   start,
@@ -89,17 +89,17 @@ export function world({
       behavior: acceptor,
       config: disks[disk!] ?? { write: numberOf(disk) },
     }),
-    ...nodeGroup(learners, { kind: LEARNER, behavior: learner, config: learnerIds }),
+    ...nodeGroup(learners, { kind: LEARNER, behavior: learner, config: learnerConfig }),
   ];
   const width = accepting.length === 3 ? 0.6 : accepting.length <= 5 ? 0.78 : 0.86;
-  // Over and under the gaps between acceptors, so that what stands under a node covers nobody.
+  // Proposers and learners line up with the gaps between acceptors.
   const between = (width * (accepting.length - 2)) / (accepting.length - 1);
   return {
     nodes,
     layout: {
-      ...row(proposerIds, 0.14, proposerIds.length === 2 ? between : 0.6),
-      ...row(accepting, 0.42, width, 0.05),
-      ...row(learners, 0.74, between),
+      ...row(proposerIds, 0.12, proposerIds.length === 2 ? between : 0.6),
+      ...row(accepting, 0.52, width, 0.03),
+      ...row(learners, 0.9, between),
     },
   };
 }
