@@ -43,3 +43,8 @@ test("total order isn't claimed after a delivery that the check no longer rememb
   const run = play(scenario, "set workload busy; at 5s pause n1; at 100s resume n1", 101);
   expect(resultOf(run, "total-order").reason).toContain("n1 delivered position");
 });
+
+test("the loss setting affects only the links between servers", () => {
+  const { network } = play(scenario, "set loss 20%", 0).world;
+  expect([1, 3].map((to) => network.link(0, to)!.conditions.loss)).toEqual([0.2, 0]);
+});

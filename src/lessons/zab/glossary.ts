@@ -8,18 +8,18 @@ export const terms: readonly Term[] = [
     term: "Zab",
     also: ["ZooKeeper Atomic Broadcast"],
     about: TOPIC,
-    eli5: "Friends build the same tower, and never put a block on thin air.",
+    eli5: "Friends build matching towers and never leave a hole.",
     expert:
-      "The broadcast protocol of ZooKeeper. A leader goes through discovery and synchronisation, and then broadcasts state changes in primary order (Junqueira, Reed and Serafini 2011).",
+      "ZooKeeper’s atomic broadcast protocol. A leader runs discovery and synchronization, and then broadcasts state changes in primary order (Junqueira, Reed, and Serafini 2011).",
     related: ["primary-order", "total-order-broadcast", "multi-paxos"],
   },
   {
     id: "zxid",
     term: "zxid",
     about: TOPIC,
-    eli5: "The label on a block: which captain called it, and as which of that captain’s blocks.",
+    eli5: "A label that says which captain called a block, and how many that captain had called so far.",
     expert:
-      "The id of a transaction in Zab: its leader’s epoch and a counter within that epoch. ZooKeeper packs the two into 64 bits.",
+      "The ID of a transaction in Zab: its leader’s epoch and a counter within that epoch. ZooKeeper packs the two into 64 bits.",
     related: ["zab", "epoch"],
   },
   {
@@ -28,7 +28,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A block stays only if all the blocks below it stay.",
     expert:
-      "Local: a server that delivers a change has delivered all earlier changes of that leader. Global: changes of an earlier leader are never delivered after those of a later one.",
+      "Local: a server that delivers a change has delivered all of that leader’s earlier changes. Global: an earlier leader’s changes are never delivered after a later leader’s.",
     related: ["primary-integrity", "primary-backup"],
   },
   {
@@ -37,7 +37,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A new captain knows all the glued blocks before calling a new one.",
     expert:
-      "Before a leader broadcasts, it has delivered every change of earlier epochs that any server ever delivers. So it computes its changes from the right state.",
+      "Before a leader broadcasts, it has delivered every change from earlier epochs that any server ever delivers, so it computes its changes from the right state.",
     related: ["zab"],
   },
 ];

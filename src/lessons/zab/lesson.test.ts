@@ -17,7 +17,7 @@ testLesson(scenario, {
     ]);
     const [state, ...others] = all.map((node) => servers.getContext(node)!.state);
     for (const other of others) expect(other, `seed ${seed}`).toEqual(state);
-    // Each change was computed from the one delivered before it, and no number was given out twice.
+    // Each change was computed from the one delivered before it, and no number was returned twice.
     expect(state!.value, `seed ${seed}`).toBe(state!.length);
     const numbers = run
       .history()

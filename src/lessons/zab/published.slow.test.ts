@@ -1,6 +1,6 @@
 /**
- * What a crash leaves of two transactions. The other side of the comparison is `multi-paxos/published.slow.test.ts`.
- * NETSPLIT_SAMPLE plays that many crashes.
+ * Measures which of two transactions survive a leader's crash. `multi-paxos/published.slow.test.ts` does the same for
+ * Multi-Paxos. NETSPLIT_SAMPLE sets the number of crashes.
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -19,7 +19,7 @@ function runExperiment(lines: string, crashes: number) {
   return { ...counted(), verdicts: run.world.results.map(({ verdict }) => verdict) };
 }
 
-test("at 30 % loss, the second transaction never survives without the first", () => {
+test("at 30% loss, the second transaction never survives without the first", () => {
   const { crashes, secondOnly, verdicts } = runExperiment("", CRASHES);
   console.log(`second only: ${secondOnly} of ${crashes} crashes, 0 computed`);
   expect(secondOnly).toBe(0);

@@ -1,10 +1,9 @@
-/** Three to nine servers keep a counter by Zab, and two clients increment and read it. */
+/** Three to nine servers replicate a counter with Zab, and two clients increment and read it. */
 import {
   afterMs,
   crashExperimentMetric,
   nodeGroup,
   ifFound,
-  circleLayout,
   isolate,
   lesson,
   definePresets,
@@ -17,15 +16,17 @@ import {
   isCrashExperimentOn,
   leaderFault,
   MILLISECOND,
+  numberOf,
+  type LessonScenario,
   type World,
 } from "#sdk";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
 import { presetTexts } from "./text.ts";
-import { epochs } from "../../protocols/zab/figures.ts";
+import { badDeliveries, clientResults, epochs } from "../../protocols/zab/metrics.ts";
 import { monitors } from "../../protocols/zab/invariants.ts";
-import { serverNode } from "../../protocols/zab/server.ts";
+import { serverNode } from "../../protocols/zab/machine.ts";
 import { servers } from "../../protocols/zab/state.ts";
 import { legend, renderers } from "../../protocols/zab/view.ts";
 import { lab } from "./lab.ts";
@@ -38,9 +39,9 @@ function ensemble(size: number) {
       ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ],
     layout: {
-      ...circleLayout(ids, { rx: 0.3 }),
-      c1: { x: 0.08, y: 0.16 },
-      c2: { x: 0.92, y: 0.88 },
+      ...Object.fromEntries(ids.map((id, i) => [id, { x: 0.5, y: 0.1 + (0.8 * i) / (size - 1) }])),
+      c1: { x: 0.08, y: 0.25 },
+      c2: { x: 0.08, y: 0.75 },
     },
     faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) >> 1 },
   };
@@ -85,19 +86,48 @@ const presets = definePresets(presetTexts, {
 
 const latencies = serviceLinks([80_000, 120_000], [50_000, 80_000]);
 
+/** Returns FIFO links. Those between servers lose this fraction of their messages. */
+const linksWith =
+  (loss: number): LessonScenario["links"] =>
+  (from, to) => {
+    const link = latencies(from, to);
+    return link && { ...link, order: "fifo", ...(from.kind === to.kind && { loss }) };
+  };
+
+const serverNames = (names: readonly string[]) =>
+  Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
+
 export const scenario = lesson({
   id: "zab",
   version: 2,
   ...ensemble(3),
-  variant: (choices) => ensemble(Number(choices["servers"])),
-  links(from, to) {
-    const link = latencies(from, to);
-    return link && { ...link, order: "fifo" };
+  variant: (choices) => ({
+    ...ensemble(Number(choices["servers"])),
+    links: linksWith(numberOf(choices["loss"])),
+  }),
+  // The names match those in Multi-Paxos, whose scenario some scenes use.
+  names: { c1: "Alice", c2: "Bob", ...serverNames("ABCDEFGHI".split("")) },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    ...serverNames(["Rosa", "Sam", "Lily", "Omar", "Tess", "Hugo", "Ivy", "Finn", "June"]),
+    "x =": "No.",
+    increment: "One more",
+    leader: "captain",
+    follower: "builder",
+    gap: "hole",
+    "no gaps": "no holes",
+    "No gaps": "No holes",
+    duplicate: "used twice",
+    "Primary order": "No holes",
+    "Total order": "Matching towers",
+    "Primary integrity": "No lost blocks",
   },
+  links: linksWith(0),
   parameters,
   rules,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [crashExperimentMetric("Zab", () => 0), epochs],
+  metrics: [crashExperimentMetric("Zab", () => 0), epochs, badDeliveries, clientResults],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),
   renderers,

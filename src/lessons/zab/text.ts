@@ -1,15 +1,15 @@
-/** What the lab's buttons say. */
+/** The text of the lab's presets. */
 export const presetTexts = {
   "crash-leader": {
     label: "Crash the leader",
-    help: "The leader is down for 6 s. Its successor goes through discovery and synchronisation.",
+    help: "The leader is down for 6 s. Its successor runs discovery and synchronization.",
   },
   "isolate-leader": {
     label: "Isolate the leader",
-    help: "For 6 s the leader reaches only c1. What it proposes in that time is discarded.",
+    help: "For 6 s, the leader can reach only c1. Whatever it proposes during that time is discarded.",
   },
   drill: {
     label: "Crash drill",
-    help: "Each leader stops with two transactions under way, at 30 % loss. The second never survives alone.",
+    help: "Each leader stops with two transactions in flight, at 30% message loss. The second never survives alone.",
   },
 };

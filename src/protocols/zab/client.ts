@@ -1,4 +1,7 @@
-/** A client increments the counter at the leader, and reads it at any server. It tells each server the latest zxid that it has seen. */
+/**
+ * A client increments the counter at the leader and reads it at any server. Each request carries the latest zxid that
+ * the client has seen.
+ */
 import {
   defineClient,
   drawAgain,

@@ -1,4 +1,4 @@
-/** What a server does for its leader. */
+/** The actions of a follower. A leader also uses the ones that adopt, deliver, and respond. */
 import type { ProtocolNode } from "#sdk";
 import type { logEvents } from "./text.ts";
 import {
@@ -24,7 +24,7 @@ export function promise(node: ZabNode, { from, epoch }: ReceivedMessage<"NewEpoc
   node.reply({ type: "AckEpoch", epoch, currentEpoch, history });
 }
 
-/** Replaces its history. What the snapshot covers was delivered elsewhere, so it may skip to there. */
+/** Replaces the server's history. Its snapshot was already delivered elsewhere, so the server can skip ahead to it. */
 export function adopt(node: ZabNode, history: History): void {
   const { state, history: own } = node.context;
   if (isSame(own, history)) return;
@@ -37,7 +37,7 @@ export function adopt(node: ZabNode, history: History): void {
   node.assign({ history, state: behind ? history.snapshot : state });
 }
 
-/** Epoch and history reach the disk together. A late copy of a NEWLEADER does not shorten the history. */
+/** Stores the leader's epoch and history in one disk write. A late duplicate of NEWLEADER never shortens the history. */
 export function synchronize(
   node: ZabNode,
   { from, epoch, history }: ReceivedMessage<"NewLeader">,
@@ -73,13 +73,13 @@ export function rejectGap(node: ZabNode, proposal: ReceivedMessage<"Propose">): 
   rejoin(node, proposal);
 }
 
-/** Like a follower whose connection has broken, it asks to be synchronised anew. */
+/** Asks to be synchronized again, as a real follower does after its connection breaks. */
 export function rejoin(node: ZabNode, { from }: ReceivedMessage<"Propose" | "Ping">): void {
   node.assign({ ...UNATTACHED, leader: from });
   node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch });
 }
 
-/** Delivers its history up to a committed transaction. A leader answers the clients. */
+/** Delivers the history up to a committed transaction. A leader also responds to the clients. */
 export function deliver(node: ZabNode, upTo: { readonly zxid: Zxid }, leads = false): void {
   for (const transaction of after(node.context.history, node.context.state.zxid)) {
     const { zxid, value, request, drill } = transaction;
@@ -98,7 +98,7 @@ export function answer(node: ZabNode, client: string, op: number, value: number)
   node.send(client, { type: "ClientReply", op, ok: true, value, reads: "x", leader: null, zxid });
 }
 
-/** From its own copy, without asking anybody. */
+/** Answers a read from the server's own copy, without contacting other servers. */
 export function read(node: ZabNode, { from, op }: ReceivedMessage<"ClientRequest">): void {
   answer(node, from, op, node.context.state.value);
 }

@@ -1,7 +1,7 @@
 /** A server's history of transactions, and the counter x that they change. */
 import type { CrashExperimentCommand, NodeId } from "#sdk";
 
-/** A transaction's id: its leader's epoch, and its number within that epoch, from 1. */
+/** A transaction's ID: its leader's epoch and its number within that epoch, starting at 1. */
 export interface Zxid {
   readonly epoch: number;
   readonly counter: number;
@@ -9,12 +9,12 @@ export interface Zxid {
 
 export const NO_ZXID: Zxid = { epoch: 0, counter: 0 };
 
-/** Below 0 when `a` is earlier than `b`, 0 when they are the same. */
+/** Returns a negative number if `a` is earlier than `b`, and 0 if they're equal. */
 export const compare = (a: Zxid, b: Zxid): number => a.epoch - b.epoch || a.counter - b.counter;
 
 export const formatZxid = ({ epoch, counter }: Zxid): string => `${epoch}:${counter}`;
 
-/** Whether `next` may stand right after `last`: it continues the epoch, or begins a later one. */
+/** Returns whether `next` can directly follow `last`, by continuing its epoch or starting a later one. */
 export function follows(next: Zxid, last: Zxid): boolean {
   return next.counter === 1
     ? next.epoch > last.epoch
@@ -29,7 +29,7 @@ export interface Transaction {
   readonly drill?: CrashExperimentCommand;
 }
 
-/** The counter after `length` transactions, of which `zxid` is the last, with each client's last increment and its result. */
+/** The counter after `length` transactions, ending with `zxid`. `sessions` has each client's last increment and result. */
 export interface State {
   readonly zxid: Zxid;
   readonly length: number;
@@ -37,7 +37,7 @@ export interface State {
   readonly sessions: Readonly<Record<NodeId, { readonly op: number; readonly value: number }>>;
 }
 
-/** A snapshot of delivered transactions, and all that came after it. */
+/** A snapshot of delivered transactions, and the transactions that follow it. */
 export interface History {
   readonly snapshot: State;
   readonly transactions: readonly Transaction[];
@@ -45,13 +45,13 @@ export interface History {
 
 export const INITIAL: State = { zxid: NO_ZXID, length: 0, value: 0, sessions: {} };
 
-/** So many delivered transactions stay in a history. */
+/** The number of delivered transactions that a history keeps outside its snapshot. */
 const KEPT = 4;
 
 export const lastZxid = ({ snapshot, transactions }: History): Zxid =>
   (transactions.at(-1) ?? snapshot).zxid;
 
-/** A zxid names one transaction. */
+/** Compares two histories by their zxids, each of which identifies one transaction. */
 export const isSame = (a: History, b: History): boolean =>
   compare(a.snapshot.zxid, b.snapshot.zxid) === 0 &&
   a.transactions.length === b.transactions.length &&
@@ -62,7 +62,7 @@ export function applied({ length, sessions }: State, { zxid, value, request }: T
   return { zxid, length: length + 1, value, sessions: next };
 }
 
-/** The state once the whole history is delivered. A leader computes the next change from it. */
+/** Returns the state after the whole history is delivered. A leader computes the next change from it. */
 export const tipOf = ({ snapshot, transactions }: History): State =>
   transactions.reduce(applied, snapshot);
 
@@ -71,11 +71,11 @@ export const appended = ({ snapshot, transactions }: History, next: Transaction)
   transactions: [...transactions, next],
 });
 
-/** The transactions after this one. */
+/** Returns the transactions that come after `zxid`. */
 export const after = ({ transactions }: History, zxid: Zxid): readonly Transaction[] =>
   transactions.filter((transaction) => compare(transaction.zxid, zxid) > 0);
 
-/** The same history, with older delivered transactions moved into its snapshot. */
+/** Returns the same history with older delivered transactions moved into its snapshot. */
 export function compacted(history: History, delivered: Zxid): History {
   const { snapshot, transactions } = history;
   const old = transactions.length - after(history, delivered).length - KEPT;

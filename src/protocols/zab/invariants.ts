@@ -1,4 +1,4 @@
-/** The properties of primary order broadcast (Junqueira et al. 2011), judged at each delivery. */
+/** The properties of primary order broadcast (Junqueira et al. 2011), checked at each delivery. */
 import {
   defineChecks,
   disksSurvive,
@@ -15,7 +15,7 @@ const { defineInvariant } = defineChecks<typeof logEvents>();
 /** The primary integrity check remembers this many epochs. */
 const REMEMBERED = 64;
 
-/** A transaction where it was proposed or delivered. */
+/** A transaction, with the node and the event that proposed or delivered it. */
 type Seen = Change & { readonly node: NodeId; readonly event: EventId };
 
 const evidence = (...seen: readonly Seen[]) => ({
@@ -23,7 +23,7 @@ const evidence = (...seen: readonly Seen[]) => ({
   events: seen.map(({ event }) => event),
 });
 
-/** Local and global at once: a server delivers each epoch's transactions from the first on, and epochs in rising order. */
+/** Checks local and global primary order: each epoch is delivered without gaps, and epochs only increase. */
 const primaryOrder = defineInvariant<null>({
   ...invariantInfo.primaryOrder,
   assumes: [disksSurvive],
@@ -47,7 +47,7 @@ interface Deliveries {
   readonly missed: string | null;
 }
 
-/** All servers deliver the same transaction at the same position. That is agreement, too. */
+/** All servers deliver the same transaction at the same position. This also covers agreement. */
 const totalOrder = defineInvariant<Deliveries>({
   ...invariantInfo.totalOrder,
   assumes: [disksSurvive],
@@ -76,7 +76,7 @@ interface Epochs {
   readonly latestDelivered: Seen | null;
 }
 
-/** Whether an epoch was opened without a delivered transaction of an earlier one. */
+/** Returns whether an epoch's first proposal was computed without a delivered transaction of an earlier epoch. */
 const misses = (opening: Seen, delivered: Seen) =>
   delivered.epoch < opening.epoch && compare(delivered, opening.previous) > 0;
 

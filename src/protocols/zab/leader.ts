@@ -1,4 +1,4 @@
-/** What a server does to become the leader, and as the leader. */
+/** The actions of a leader and of a server that is trying to become one. */
 import { ruleOn, type NodeId } from "#sdk";
 import { adopt, answer, deliver, type ZabNode } from "./follower.ts";
 import { after, appended, compare, lastZxid, NO_ZXID, tipOf, type Transaction } from "./history.ts";
@@ -42,7 +42,7 @@ export function offerEpoch(node: ZabNode): void {
   node.send(silent(node), { type: "NewEpoch", epoch: node.context.acceptedEpoch });
 }
 
-/** The later epoch counts first: a longer history of an earlier leader may have been discarded. */
+/** Compares epochs before zxids, because the end of an earlier leader's longer history may have been discarded. */
 function isLater(a: Report, b: Report): boolean {
   return (a.currentEpoch - b.currentEpoch || compare(lastZxid(a.history), lastZxid(b.history))) > 0;
 }
@@ -57,7 +57,7 @@ export function compareHistory(
     node.assign({ latest: report });
 }
 
-// ── Synchronisation ─────────────────────────────────────────────────────────────────────────────────────────────
+// ── Synchronization ─────────────────────────────────────────────────────────────────────────────────────────────
 
 export function beginSynchronization(node: ZabNode): void {
   const { latest, acceptedEpoch: epoch } = node.context;
@@ -101,7 +101,7 @@ function propose(node: ZabNode, origin: Pick<Transaction, "request" | "drill">):
   node.send(peers, { type: "Propose", epoch, transaction });
 }
 
-/** A repeated request is not carried out again. It is answered now, or when its transaction is delivered. */
+/** Proposes an increment unless it's a retry. A retry gets its response now or when its transaction is delivered. */
 export function increment(
   node: ZabNode,
   { from: client, op }: ReceivedMessage<"ClientRequest">,

@@ -1,4 +1,4 @@
-/** What Zab's servers say to each other. The stage shows the names of Junqueira et al. 2011. */
+/** Zab's messages. The canvas labels them with their names in Junqueira et al. 2011. */
 import type { ClientReply, ClientRequest, Received } from "#sdk";
 import type { History, Transaction, Zxid } from "./history.ts";
 
@@ -8,16 +8,16 @@ type OfEpoch<T extends string, More = unknown> = {
 } & Readonly<More>;
 
 export type ZabMessage =
-  /** `seen`: the latest zxid that the client has been told. */
+  /** `seen` is the latest zxid that the client has received. */
   | (ClientRequest & { readonly seen: Zxid })
   | (ClientReply & { readonly zxid?: Zxid })
-  /** Stands for the paper's leader oracle: the sender offers to lead. */
+  /** Replaces the paper's leader oracle: the sender offers to lead. */
   | { readonly type: "Nominate"; readonly stalled?: true }
-  /** Asks to join a leader. `epoch`: the last one that the sender has promised. */
+  /** Asks to join a leader. `epoch` is the last one that the sender promised. */
   | OfEpoch<"CEpoch">
   | OfEpoch<"NewEpoch">
   | OfEpoch<"AckEpoch", { currentEpoch: number; history: History }>
-  /** Without a history only where synchronisation is switched off. */
+  /** `history` is null only if the synchronization rule is off. */
   | OfEpoch<"NewLeader", { history: History | null }>
   | OfEpoch<"AckLeader", { zxid: Zxid }>
   | OfEpoch<"CommitLeader", { zxid: Zxid }>
@@ -25,7 +25,7 @@ export type ZabMessage =
   /** An ack and a commit cover all transactions up to `zxid`. */
   | OfEpoch<"Ack", { zxid: Zxid }>
   | OfEpoch<"Commit", { zxid: Zxid }>
-  /** `zxid`: the last committed transaction; `last`: the last proposed one. */
+  /** `zxid` is the last committed transaction, and `last` is the last proposed one. */
   | OfEpoch<"Ping", { zxid: Zxid; last: Zxid }>;
 
 export type ReceivedMessage<T extends ZabMessage["type"]> = Received<

@@ -1,4 +1,4 @@
-/** What a server knows. */
+/** A server's durable and volatile state. */
 import { majority, nodeSelectors, type NodeId, type Settings } from "#sdk";
 import { INITIAL, type History, type State, type Zxid } from "./history.ts";
 
@@ -13,7 +13,7 @@ export interface Stored {
   /** The last NEWLEADER that it has acknowledged: the paper's f.a. */
   readonly currentEpoch: number;
   readonly history: History;
-  /** What it has delivered. */
+  /** The result of the transactions that it has delivered. */
   readonly state: State;
 }
 
@@ -30,21 +30,21 @@ export type Report = Pick<Stored, "currentEpoch" | "history"> & { readonly from:
 export interface Server extends Stored, Settings {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
-  /** Whom it follows. */
+  /** The leader that it follows. */
   readonly leader: NodeId | null;
-  /** The peers that have answered it in this phase; during broadcast, since the last quorum check. */
+  /** The peers that have replied in this phase or, during broadcast, since the last quorum check. */
   readonly heard: readonly NodeId[];
-  /** How often it has sent its nomination in this election. */
+  /** How many times it has sent its nomination in this election. */
   readonly nominations: number;
-  /** The highest epoch that a CEPOCH has named. */
+  /** The highest epoch that a CEPOCH has reported. */
   readonly highestEpoch: number;
   /** The latest history that discovery has found. */
   readonly latest: Report | null;
-  /** How far each follower has the leader's history. */
+  /** The last zxid that each follower has acknowledged. */
   readonly acks: Readonly<Record<NodeId, Zxid>>;
 }
 
-/** A server's memory when it neither leads nor follows. */
+/** A server's volatile state when it neither leads nor follows. */
 export const UNATTACHED = {
   leader: null,
   heard: [],

@@ -1,4 +1,4 @@
-/** How servers, clients and their messages show. */
+/** Draws each server with its history beside it, so that the transactions line up. */
 import {
   clientRenderer,
   clientStyle,
@@ -11,6 +11,7 @@ import {
   type ClientContext,
   type MessageStyles,
   type NodeRenderer,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
@@ -39,7 +40,7 @@ const messages: MessageStyles<ZabMessage> = {
   Propose: {
     glyph: "square",
     tone: "leader",
-    label: ({ transaction }) => `PROPOSE ${formatZxid(transaction.zxid)} x=${transaction.value}`,
+    label: ({ transaction: { zxid, value } }) => `PROPOSE ${formatZxid(zxid)} (x = ${value})`,
     legend: "proposal",
   },
   Ack: { ...answer, label: ({ zxid }) => `ACK ${formatZxid(zxid)}` },
@@ -47,21 +48,67 @@ const messages: MessageStyles<ZabMessage> = {
   Ping: { glyph: "ring", tone: "leader", label: "ping", legend: "ping" },
 };
 
-const rising = { tone: "candidate", shape: "dashed", legend: "wants to lead" } as const;
+const candidate = { tone: "candidate", shape: "dashed", legend: "wants to lead" } as const;
 const follower = { tone: "follower", shape: "circle", ring: "leaderTimeout" } as const;
 
 const stateStyles = {
   broadcast: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
   following: { ...follower, role: "follower", legend: "follower" },
-  joining: { ...follower, role: "joining", shape: "dashed", legend: "joins a leader" },
+  joining: { ...follower, role: "joining", shape: "dashed", legend: "joining a leader" },
   looking: { role: "looking", tone: "plain", shape: "circle", ring: "electionTimeout" },
-  election: { ...rising, role: "election" },
-  discovery: { ...rising, role: "discovery" },
-  synchronisation: { ...rising, role: "sync" },
+  election: { ...candidate, role: "election" },
+  discovery: { ...candidate, role: "discovery" },
+  synchronisation: { ...candidate, role: "sync" },
   stopped: stoppedStyle,
 } satisfies Record<string, StateStyle>;
 
-function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
+type Tape = NonNullable<NodeView["tapes"]>[number];
+
+/** How many of a history’s last entries a view includes. */
+const SHOWN = 9;
+
+const GAP = { text: "gap", ink: 0, state: "conflict", title: "A change is missing here" } as const;
+
+/** Returns a history as a tape, colored by epoch. Each increment adds 1, so a skipped value of x is drawn as a gap. */
+function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
+  const entries: Tape["entries"][number][] = [];
+  for (const { zxid, value } of transactions) {
+    while (snapshot.value + entries.length + 1 < value) entries.push(GAP);
+    const delivered = compare(zxid, state.zxid) <= 0;
+    entries.push({
+      // An entry is too narrow for the key and three digits.
+      text: value < 100 ? `x = ${value}` : String(value),
+      ink: zxid.epoch,
+      tag: formatZxid(zxid),
+      title: `${formatZxid(zxid)} sets x to ${value} (${delivered ? "delivered" : "stored"})`,
+      ...(!delivered && { state: "pending" }),
+    });
+  }
+  const hidden = Math.max(0, entries.length - SHOWN);
+  return { first: snapshot.value + hidden + 1, entries: entries.slice(hidden) };
+}
+
+/** The status line for each state in which a server can’t answer reads. In the others, it shows x. */
+const PHASES: Readonly<Record<string, string>> = {
+  looking: "no leader",
+  joining: "joining",
+  election: "election",
+  discovery: "discovery",
+  synchronisation: "syncing",
+  stopped: "stopped",
+};
+
+function statusOf(
+  { state: { value, length } }: Server,
+  stateName: string,
+): Pick<NodeView, "caption" | "severity"> {
+  if (value > length)
+    return { caption: `x = ${value}, ${value - length} missing`, severity: "bad" };
+  return { caption: PHASES[stateName] ?? `x = ${value}` };
+}
+
+function stored(server: Stored) {
+  const { acceptedEpoch, currentEpoch, history, state } = server;
   const title = `has promised epoch ${acceptedEpoch}`;
   return {
     badge: { text: String(acceptedEpoch), epoch: acceptedEpoch, title },
@@ -76,6 +123,7 @@ function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
         title: `${formatZxid(zxid)} sets x to ${value}${settled ? ", delivered" : ""}`,
       };
     }),
+    tapes: [tapeOf(server)],
     fields: onDisk({
       acceptedEpoch,
       currentEpoch,
@@ -88,7 +136,7 @@ function stored({ acceptedEpoch, currentEpoch, history, state }: Stored) {
 
 const plainMessage = createMessageRenderer(messages);
 
-/** In a space–time diagram, the messages of the three phases bear their names. */
+/** Labels the messages of the three phases with their names in a space-time diagram. */
 const message: NodeRenderer["message"] = (sent) => {
   const view = plainMessage(sent);
   const mark = /^[A-Z-]+/.exec(view.label)?.[0];
@@ -97,9 +145,13 @@ const message: NodeRenderer["message"] = (sent) => {
 
 const plainClient = clientRenderer(message);
 
-/** Also says which number an increment has brought. */
+/** The standard client, which also shows the number that an increment returned. */
 const client: NodeRenderer = {
   ...plainClient,
+  answer: ({ operation, outcome, value }) =>
+    operation.f === "increment" && outcome === "ok"
+      ? { text: `Got ${String(value)}`, note: undefined }
+      : {},
   view(state, node) {
     const view = plainClient.view(state, node);
     const { value, context } = state as { value: unknown; context: ClientContext };
@@ -114,14 +166,21 @@ export const renderers = {
   client,
   server: createRenderer<Server, Stored>({
     body: "database",
+    room: { tapes: { count: 1, entries: 4 } },
     stateStyles,
     logEvents,
     help,
     message,
-    view(server) {
+    view(server, stateName) {
       const { fields, ...view } = stored(server);
-      const caption = `x = ${server.state.value}`;
-      return { ...view, caption, fields: [...fields, ...inMemory({ follows: server.leader })] };
+      return {
+        ...view,
+        ...statusOf(server, stateName),
+        ...(stateName === "broadcast" && {
+          tapes: [{ ...view.tapes[0]!, authority: server.currentEpoch }],
+        }),
+        fields: [...fields, ...inMemory({ follows: server.leader })],
+      };
     },
     down: (disk) => stored({ ...EMPTY, ...disk }),
   }),

@@ -1,7 +1,7 @@
 /**
- * Zab as in Junqueira, Reed & Serafini 2011. A server that has been elected finds the latest history of a majority (discovery), has a
- * majority store it (synchronisation), and only then proposes new transactions (broadcast). The paper leaves the election open: here
- * the first server whose timer rings asks those that have no leader.
+ * Zab, as in Junqueira, Reed, and Serafini 2011. An elected server finds the latest history in a majority (discovery),
+ * gets a majority to store it (synchronization), and only then proposes new transactions (broadcast). The paper doesn't
+ * specify the election. Here, the first server whose timer fires asks the servers that have no leader to follow it.
  */
 import {
   between,
@@ -57,7 +57,7 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof logEvents,
     "stalled, with a higher id": ({ id }, { from, stalled }: ReceivedMessage<"Nominate">) =>
       stalled === true && from > id,
     quorum: hasQuorum,
-    "quorum is synchronised": (server) => hasQuorum(server) || !ruleOn(server, SYNC),
+    "quorum is synchronized": (server) => hasQuorum(server) || !ruleOn(server, SYNC),
     increment: (_, { operation }: Request) => operation.f !== "read",
     "read, and not behind the client": ({ state }, { operation, seen }: Request) =>
       operation.f === "read" && compare(state.zxid, seen) >= 0,
@@ -78,7 +78,7 @@ const { machine, action, restartTimer } = protocol<ZabMessage, typeof logEvents,
   },
 });
 
-/** Sends what a phase waits for again, to those that have not answered. */
+/** Resends the current phase's request to the peers that haven't replied. */
 const retry = (send: (node: follower.ZabNode) => void) => ({
   actions: [action(send), restartTimer("retryInterval")],
 });
@@ -103,7 +103,7 @@ export const serverNode = machine({
   id: "server",
   on: {
     NewEpoch: { guard: "newer epoch", target: ".joining", actions: action(follower.promise) },
-    // Only the one server that a majority has promised an epoch sends NEWLEADER for it.
+    // A server sends NEWLEADER only after a majority promises its epoch, so each epoch has one sender.
     NewLeader: [
       { guard: "older epoch" },
       { target: ".joining", actions: action(follower.synchronize) },
@@ -167,7 +167,7 @@ export const serverNode = machine({
     },
     synchronisation: {
       entry: action(leader.beginSynchronization),
-      always: { guard: "quorum is synchronised", target: "broadcast" },
+      always: { guard: "quorum is synchronized", target: "broadcast" },
       on: { AckLeader: { guard: "current epoch", actions: action(leader.countAck) } },
       after: { retryInterval: retry(leader.offerHistory), quorumTimeout: "looking" },
     },
