@@ -8,9 +8,9 @@ export const terms: readonly Term[] = [
     term: "chain replication",
     also: ["head", "tail"],
     about: TOPIC,
-    eli5: "Copies stand in a row. News goes in at the front, and only the last one answers.",
+    eli5: "Helpers sit in a row. News goes in at the front, and only the last one answers.",
     expert:
-      "Replicas in a fixed order. The head orders writes, each server passes them to its successor, and the tail answers writes and reads. A master removes failed servers, so f + 1 replicas survive f failures.",
+      "Replication along a fixed order of servers. The head orders writes, each server forwards them to its successor, and the tail responds to both writes and reads. A master removes failed servers, so f + 1 replicas survive f failures.",
     related: ["primary-backup", "craq", "linearizability"],
   },
   {
@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "CRAQ",
     also: ["apportioned queries"],
     about: TOPIC,
-    eli5: "Anybody in the row may answer. One who is not sure asks the last one first.",
+    eli5: "Anyone in the row can answer. If they aren’t sure, they check with the last one first.",
     expert:
       "Chain Replication with Apportioned Queries. Any server answers a read of a clean key. For a dirty key, one with an unacknowledged write, it asks the tail which version is committed.",
     related: ["chain-replication"],

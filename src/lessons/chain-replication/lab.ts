@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, writeThenRead, type LabGuide } fr
 
 export const lab: LabGuide = {
   about: {
-    five: "Friends sit in a row and pass your note along. When the last friend has it, everyone has it. A teacher watches the row.",
+    five: "Animals sit in a row and pass your note along. When the last animal has it, everyone has it. A teacher watches the row.",
     student:
       "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
   },
@@ -36,23 +36,27 @@ export const lab: LabGuide = {
     {
       down: "server",
       text: {
-        five: "A note can’t get past a sleeping friend. The teacher waits a bit, then closes the gap if anyone is still awake.",
+        five: "A note can’t get past a sleeping animal. The teacher waits a bit, then closes the gap if anyone is still awake.",
         student:
           "A write must pass through every server in the chain. After 3 seconds without a [heartbeat](term:heartbeat), the master removes a server, as long as another one still has the data.",
+        expert:
+          "Removal starts a new epoch. A new tail commits its Sent list, and a server with a new successor resends that list, so each history stays a prefix of its predecessor’s.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "A note has to reach each friend in turn. The teacher only takes out friends who stop answering the teacher.",
+        five: "A note has to reach each animal in turn. The teacher only takes out animals who stop answering the teacher.",
         student:
           "The master removes only servers that it can’t hear. A cut between neighbors blocks writes for as long as both keep sending heartbeats to the master.",
+        expert:
+          "A server that’s cut off from the master loses its 2.5 s lease before it’s removed at 3 s, so it can’t serve stale reads. That requires the lease rule and bounded clock drift.",
       },
     },
     {
       settings: { "read-at-tail": "off" },
       text: {
-        five: "Any friend answers right away, even from a note that’s still in pencil.",
+        five: "Any animal answers right away, even from a note that’s still in pencil.",
         student:
           "Any server answers a read with its newest value, even if the tail hasn’t committed that value yet.",
       },
@@ -60,16 +64,20 @@ export const lab: LabGuide = {
     {
       settings: { reads: "apportioned" },
       text: {
-        five: "You can ask any friend. If their note is still in pencil, they check with the last friend first.",
+        five: "You can ask any animal. If their note is still in pencil, they check with the last animal first.",
         student:
           "With [CRAQ](term:craq), any server answers reads. If it has an uncommitted write for that key, it checks with the tail first.",
+        expert:
+          "Clean keys are read locally. A dirty key costs a version query to the tail, so reads stay [linearizable](term:linearizability), and the throughput gain shrinks as the write rate grows.",
       },
     },
     {
       text: {
-        five: "Only the last friend answers questions, because everyone has already seen that friend’s notes.",
+        five: "Only the last animal answers questions, because everyone has already seen that animal’s notes.",
         student:
           "Only the tail answers reads. Every server has already stored whatever the tail has, so a read returns only committed data.",
+        expert:
+          "Each server’s history is a prefix of its predecessor’s, and the tail serializes all commits and reads. That makes the chain [linearizable](term:linearizability) but limits read throughput to one server’s.",
       },
     },
   ],
@@ -77,28 +85,28 @@ export const lab: LabGuide = {
     {
       done: "crash n2",
       text: {
-        five: "Click n2 to put the middle friend to sleep. How long until notes get through again?",
+        five: "Click n2, who’s in the middle, for a nap. How long until notes get through again?",
         student: "Click n2 to crash the middle server. How long until writes commit again?",
       },
     },
     {
       done: "restart",
       text: {
-        five: "Wake your friend up. Where in the row do they sit now?",
+        five: "Wake n2 up. Who’s last in the row now?",
         student: "Restart the server. Where in the chain does it rejoin?",
       },
     },
     {
       done: "set reads apportioned",
       text: {
-        five: "Switch to “Any server.” Who answers the questions now?",
+        five: "Switch to “Anyone.” Who answers the questions now?",
         student: "Switch to “Any server (CRAQ).” Which servers answer c2’s reads now?",
       },
     },
     {
       done: "crash master",
       text: {
-        five: "Click master to put the teacher to sleep. Can you still ask questions?",
+        five: "Click the teacher to start a nap. Can you still ask questions?",
         student: "Crash the master and wait a few seconds. Which stops working, reads or writes?",
       },
     },

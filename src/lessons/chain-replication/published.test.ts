@@ -1,4 +1,4 @@
-/** A write takes n + 1 network delays and a read 2; the chain answers as many reads as its tail. */
+/** Tests that a write takes n + 1 network delays, a read takes 2, and the tail limits read throughput. */
 import { expect, test } from "vitest";
 import { MILLISECOND } from "#sdk";
 import { play } from "../testing/play.ts";
@@ -18,7 +18,7 @@ test.each([
 test.each([
   ["tail", 1000],
   ["apportioned", 10_000],
-])("ten servers that answer 1,000 reads a second each, %s: %i", (reads, computed) => {
+])("ten servers that answer 1,000 reads per second each, %s: %i", (reads, computed) => {
   const script = `set workload off; set replicas 10; set load on; set reads ${reads}`;
   const { world } = play(scenario, script, 5);
   const rates = world.metrics[scenario.metrics.indexOf(throughput)] as never;
@@ -26,7 +26,7 @@ test.each([
   expect(Math.abs(value! / computed - 1)).toBeLessThan(0.01);
 });
 
-test("a head that has lost its disk is removed, and joins again with every write", () => {
+test("a head that loses its disk is removed and rejoins with every write", () => {
   const script = `set workload off; at 1s client c1 write x A; at 2s crash n1; at 2.1s restart n1 wiped; at 9s client c2 read x`;
   const run = play(scenario, script, 14);
   expect(run.history().at(-1)!.data).toMatchObject({ outcome: "ok", value: "A" });

@@ -1,4 +1,4 @@
-/** A chain of servers with its master, two clients and, on request, a web server that makes load. */
+/** A chain of servers with a master, two clients, and an optional web server that generates read load. */
 import {
   afterMs,
   clientTimers,
@@ -31,7 +31,7 @@ import { chainIn, monitors } from "../../protocols/chain-replication/invariants.
 import { serverNode } from "../../protocols/chain-replication/server.ts";
 import { legend, renderers } from "../../protocols/chain-replication/view.ts";
 
-/** Servers stand on an arc from left to right, the master above them and the clients below. */
+/** Builds the nodes. The servers form an arc from left to right, with the master above and the clients below. */
 function cluster({ replicas = "3", load }: Choices) {
   const ids = Array.from({ length: Number(replicas) }, (_, i) => `n${i + 1}`);
   const hasLoad = offeredLoad(load) > 0;
@@ -55,11 +55,15 @@ function cluster({ replicas = "3", load }: Choices) {
   return {
     nodes,
     layout,
+    portrait: { ...layout, [MASTER]: { x: 0.5, y: 0 }, c1: { x: 0, y: 1 }, c2: { x: 1, y: 1 } },
     timers: ["heartbeat", "check", ...clientTimers, "lease"].concat(
       hasLoad ? ["nextBatch", "read"] : [],
     ),
   };
 }
+
+const serverNames = (names: string) =>
+  Object.fromEntries(names.split(" ").map((name, i) => [`n${i + 1}`, name]));
 
 function linked(from: NodeSpec, to: NodeSpec): boolean {
   const kinds = [from.kind, to.kind];
@@ -68,7 +72,31 @@ function linked(from: NodeSpec, to: NodeSpec): boolean {
 
 export const scenario = lesson({
   id: "chain-replication",
-  version: 2,
+  version: 3,
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    [MASTER]: "Master",
+    web: "Web",
+    ...serverNames("A B C D E F G H I J K L"),
+  },
+  childNames: {
+    c1: "Mia",
+    c2: "Ben",
+    [MASTER]: "Teacher",
+    web: "Visitors",
+    ...serverNames("Owl Fox Bear Duck Frog Cat Deer Goat Mole Pig Hen Dog"),
+    head: "first",
+    tail: "last",
+    removed: "skipped",
+    joining: "copying",
+    partition: "door",
+    "writes committed": "notes saved",
+    Reads: "Who answers",
+    "Tail only": "The last one",
+    "Any server (CRAQ)": "Anyone",
+  },
+  board: { figure: "chain", side: "below" },
   ...cluster({}),
   variant: (choices) => cluster(choices),
   links: (from, to) => (linked(from, to) ? { latency: uniformMs(80, 120), order: "fifo" } : null),

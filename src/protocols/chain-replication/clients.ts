@@ -1,12 +1,13 @@
-/** Who asks the chain: clients with one operation at a time, and a web server that sends reads at a fixed rate. */
+/** The chain's users: clients that run one operation at a time, and a web server that sends reads at a fixed rate. */
 import {
   defineClient,
   drawAgain,
-  listProtocol,
+  protocol,
   nextDataOperation,
   pick,
   SECOND,
   numberOf,
+  withPlace,
   type ClientConfig,
   type Settings,
 } from "#sdk";
@@ -25,14 +26,23 @@ export const clientConfig: ClientConfig = {
   retry: SECOND / 4,
 };
 
-/** c1 mostly writes, c2 mostly reads. A client learns the chain from the answers that it gets. */
+/** A client, which learns the chain from the responses that it gets. c1 mostly writes, and c2 mostly reads. */
 export const clientNode = defineClient<
   ClientConfig,
   Pick<Chain, "chain"> & Pick<Settings, "rules">
 >({
   initialState: ({ settings }, _, chain) => ({ chain, rules: settings.rules }),
   nextOperation: ({ op, id }, random) =>
-    nextDataOperation({ type: "data", keys, reads: id === "c1" ? 0.2 : 0.95 }, random, op + 1, id),
+    withPlace(
+      nextDataOperation(
+        { type: "data", keys, reads: id === "c1" ? 0.2 : 0.95 },
+        random,
+        op + 1,
+        id,
+      ),
+      op + 1,
+      id,
+    ),
   firstTarget(client, { f }, random) {
     if (f === "write") return client.chain[0]!;
     return readsAnywhere(client) ? pick(drawAgain(random, 3), client.chain) : client.chain.at(-1)!;
@@ -49,34 +59,28 @@ export function offeredLoad(load = "off"): number {
 
 export type Web = Chain & Settings;
 
-const { machine, assign, send, broadcast, restart } = listProtocol<
-  Web,
-  typeof logEvents,
-  ChainMessage
->()({
+const { machine, action, restartTimer } = protocol<ChainMessage, typeof logEvents, Web>()({
+  initialContext: ({ settings }) => ({ ...settings, epoch: 0, chain: [] }),
   guards: { "not older": (web, { epoch }: ReceivedMessage<"Chain">) => epoch >= web.epoch },
   delays: { nextBatch: () => SECOND / 2 },
 });
 
-const requestChain = send(() => ({ to: MASTER, message: { type: "GetChain" } }));
-const sendBatch = broadcast((web) => {
+const requestChain = action((node) => node.send(MASTER, { type: "GetChain" }));
+const adoptChain = action((node, { epoch, chain }: ReceivedMessage<"Chain">) =>
+  node.assign({ epoch, chain }),
+);
+const sendBatch = action((node) => {
+  const web = node.context;
   const to = readsAnywhere(web) ? web.chain : web.chain.slice(-1);
   const count = Math.round(offeredLoad(web.parameters["load"]) / 2 / to.length);
-  return { to, message: { type: "Reads", key: "x", count } };
+  node.send(to, { type: "Reads", key: "x", count });
 });
 
 export const webNode = machine({
   id: "web",
-  context: ({ input }) => ({ ...input.settings, epoch: 0, chain: [] }),
   entry: requestChain,
-  after: { nextBatch: { actions: [sendBatch, requestChain, restart("nextBatch")] } },
-  on: {
-    Chain: {
-      guard: "not older",
-      target: ".reading",
-      actions: assign((_, { epoch, chain }: ReceivedMessage<"Chain">) => ({ epoch, chain })),
-    },
-  },
+  after: { nextBatch: { actions: [sendBatch, requestChain, restartTimer("nextBatch")] } },
+  on: { Chain: { guard: "not older", target: ".reading", actions: adoptChain } },
   initial: "starting",
   states: { starting: {}, reading: {} },
 });

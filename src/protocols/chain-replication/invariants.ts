@@ -1,4 +1,4 @@
-/** What must hold, however the chain breaks and mends. */
+/** The chain's guarantees, which must hold through failures and repairs. */
 import {
   assuming,
   defineChecks,
@@ -27,7 +27,7 @@ import type { Server } from "./server.ts";
 export const servers = nodeSelectors<Server>(SERVER);
 const masters = nodeSelectors<Master>(MASTER);
 
-/** The chain as the master has decided it. */
+/** Returns the master's current chain. */
 export const chainIn = (world: World) =>
   masters.contextOrDisk(world.node(MASTER)).chain ?? servers.names(world);
 
@@ -36,7 +36,7 @@ function replicaOf(world: World, id: NodeId | undefined) {
   return complete ? replica : null;
 }
 
-/** Histories are not kept, so values are compared: a server's must be what its predecessor's were after the same update. */
+/** Servers keep no history, so this checks that a server's values match its predecessor's as of the same update. */
 const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>({
   ...invariantInfo,
   assumes: [disksSurvive],
@@ -86,7 +86,7 @@ function blockedBy(world: World, client: NodeId): string | null {
     return status === "up" && !world.network.link(index, master)!.cut;
   });
   if (!heard.some((id) => replicaOf(world, id)))
-    return "the master hears no server that has the data";
+    return "the master can’t hear from any server that has the data";
   for (const [i, id] of heard.entries()) {
     const fault = groupFault(world, [id, MASTER, ...heard.slice(i + 1, i + 2)], LIMITS);
     if (fault !== null) return fault;
@@ -98,7 +98,7 @@ function blockedBy(world: World, client: NodeId): string | null {
 
 export const monitors = [
   assuming(
-    // Promised from the start, so it never has to ask what is present.
+    // Linearizability is guaranteed from the start, so the check never needs the current values.
     linearizable({ invariant: () => "chain", present: () => new Map() }),
     disksSurvive,
     driftWithin(DEFAULT_FAULTS.drift),

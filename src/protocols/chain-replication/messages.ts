@@ -1,4 +1,4 @@
-/** What servers, master and clients send each other, and the names that they share. */
+/** The messages between servers, the master, and clients, and the constants that they share. */
 import { SECOND, type ClientReply, type ClientRequest, type NodeId, type Received } from "#sdk";
 import type { Replica, Update } from "./replica.ts";
 
@@ -9,11 +9,14 @@ export const READ_AT_TAIL = "read-at-tail";
 export const RESEND = "resend-sent";
 export const LEASED = "lease";
 
-/** A lease runs from the sending of a heartbeat. It ends before the master's `SILENCE` does, even if both clocks are 5 % off. */
+/**
+ * A lease starts when the heartbeat is sent. It expires before the master's `SILENCE` timeout, even if both clocks
+ * drift by 5%.
+ */
 export const LEASE = 2.5 * SECOND;
 export const SILENCE = 3 * SECOND;
 
-/** The servers from head to tail. Each change has the next `epoch`. */
+/** The servers from head to tail. Every change increments `epoch`. */
 export interface Chain {
   readonly epoch: number;
   readonly chain: readonly NodeId[];
@@ -24,7 +27,7 @@ export type ChainMessage = Readonly<
   | (ClientReply & { chain: Chain["chain"] })
   | { type: "Updates"; epoch: number; updates: readonly Update[] }
   | { type: "Ack"; epoch: number; seq: number }
-  /** `at`: the sender's monotonic clock. The master's answer repeats it, and so grants a lease. */
+  /** `at` is the sender's monotonic clock. The master grants a lease by echoing it. */
   | { type: "Heartbeat"; epoch: number; complete: boolean; at: number }
   | (Chain & { type: "Chain"; at: number | null })
   | { type: "GetChain" }

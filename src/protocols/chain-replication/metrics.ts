@@ -1,4 +1,4 @@
-/** What a longer chain costs, how many reads it serves, and the chain as a figure. */
+/** Metrics for latency and read throughput, and the figure that draws the chain's arrows. */
 import {
   axis,
   defineChecks,
@@ -12,6 +12,7 @@ import {
   formulaNote,
   isDisturbance,
   slidingWindow,
+  staleReads,
   totalsAt,
   withSample,
   type Micros,
@@ -185,7 +186,7 @@ export const throughput = defineMetric<Served>({
   read: (served, world) =>
     loadIn(world) > 0
       ? [
-          metricValue("reads", "reads a second", totalRate(served, world), {
+          metricValue("reads", "reads per second", totalRate(served, world), {
             kind: "throughput",
             measuredAt: world.time,
           }),
@@ -196,15 +197,15 @@ export const throughput = defineMetric<Served>({
     const readers = readsAnywhere(world.settings) ? chainIn(world).length : 1;
     const computed = Math.min(loadIn(world), (readers * SECOND) / READ_TIME);
     const row = ["whole chain", String(totalRate(served, world)), String(computed)] as const;
-    return comparison("Reads a second", [row], capacityFault(served, world));
+    return comparison("Reads per second", [row], capacityFault(served, world));
   },
   plots(served, world) {
     if (loadIn(world) === 0) return [];
     const names = servers.names(world);
     const bars = names.map((id, i) => [i, Math.round(rateAt(served, id, world))] as const);
-    const [x, y] = [axis("server", { names }), axis("reads a second", { from: 0, to: 1200 })];
+    const [x, y] = [axis("server", { names }), axis("reads per second", { from: 0, to: 1200 })];
     const series = [measuredSeries("served", "served", "bars", bars)];
-    return [{ id: "served", title: "Reads that each server answers", x, y, series }];
+    return [{ id: "served", title: "Reads answered by each server", x, y, series }];
   },
 });
 
@@ -215,4 +216,28 @@ const chain = figureMetric("chain", (world) => ({
     .map((to, i) => ({ from: chainIn(world)[i]!, to, tone: "plain" })),
 }));
 
-export const metrics = [latency, throughput, chain];
+const SERVERS_PER_ROW = 5;
+
+/** Shows each server's read rate as a table, which can be a board in both runs of a comparison. */
+const readsByServer: typeof throughput = {
+  id: "reads-by-server",
+  start: (world) => throughput.start(world),
+  observe: (served, step, world) => throughput.observe(served, step, world),
+  read: () => [],
+  figure(served, world) {
+    if (loadIn(world) === 0) return null;
+    const cells = servers.names(world).map((id) => {
+      const rate = Math.round(rateAt(served, id, world));
+      return rate > 0
+        ? ({ text: `${id}\n${rate}`, tone: "client" } as const)
+        : ({ text: `${id}\nidle`, state: "open" } as const);
+    });
+    const rows = Array.from({ length: Math.ceil(cells.length / SERVERS_PER_ROW) }, (_, i) => ({
+      label: "",
+      cells: cells.slice(i * SERVERS_PER_ROW, (i + 1) * SERVERS_PER_ROW),
+    }));
+    return { type: "table", title: "Reads per second at each server", rows };
+  },
+};
+
+export const metrics = [latency, throughput, chain, readsByServer, staleReads];

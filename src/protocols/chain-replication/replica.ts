@@ -1,4 +1,7 @@
-/** One server's copy of the data. As in CRAQ, an update stays apart from the committed values until the tail has it. */
+/**
+ * One server's copy of the data. As in CRAQ, an update is kept separate from the committed values until the tail has
+ * it.
+ */
 import type { NodeId } from "#sdk";
 
 /** A write, numbered by the head. */
@@ -14,9 +17,9 @@ export interface Replica {
   /** The last update that the tail is known to have, and the values up to it. */
   readonly committed: number;
   readonly values: Readonly<Record<string, unknown>>;
-  /** Each client's last committed operation, by which the head knows a repeated write. */
+  /** Each client's last committed operation, which lets the head detect duplicate writes. */
   readonly done: Readonly<Record<NodeId, number>>;
-  /** The paper's Sent: later updates, in order. */
+  /** The paper's Sent list: the updates after `committed`, in order. */
   readonly sent: readonly Update[];
 }
 
@@ -27,7 +30,7 @@ export const lastSeq = ({ sent, committed }: Replica) => sent.at(-1)?.seq ?? com
 export const isDirty = ({ sent }: Replica, key: string) =>
   sent.some((update) => update.key === key);
 
-/** The replica once the tail has everything up to `seq`. */
+/** Returns the replica with every update up to `seq` committed. */
 export function commit(replica: Replica, seq = lastSeq(replica)): Replica {
   return replica.sent
     .filter((update) => update.seq <= seq)

@@ -12,7 +12,7 @@ import {
 import type { Update } from "./replica.ts";
 import { LEASED, READ_AT_TAIL, RESEND } from "./messages.ts";
 
-// What servers and master tell of themselves. For a child, friends in a row pass a note along, and a teacher decides the row.
+// Log events. In the child's version, animals in a row pass notes along, and a teacher decides their order.
 
 export const PAPER = "van Renesse & Schneider 2004, §3";
 export const LEASES = "Gray & Cheriton 1989";
@@ -25,18 +25,18 @@ export const logEvents = {
     weight: "detail",
   }),
   committed: (tail, { seq, key, value }: Update) => ({
-    eli5: `${tail} is the last in the row, so everybody has ${formatValue(value)} now.`,
-    expert: `The tail ${tail} commits update ${seq}: ${key} = ${formatValue(value)}.`,
+    eli5: `${tail} is the last in the row, so everyone has ${formatValue(value)} now.`,
+    expert: `The tail, ${tail}, commits update ${seq}: ${key} = ${formatValue(value)}.`,
     source: PAPER,
   }),
   resent: (server, { to, count }: { to: NodeId; count: number }) => ({
-    eli5: `${server} is not sure that ${to} has every note, and passes them on again.`,
-    expert: `${server} sends its Sent list to ${to}: ${plural(count, "{n} update", "{n} updates")}.`,
+    eli5: `${server} isn’t sure that ${to} got every note, so ${server} sends them again.`,
+    expert: `${server} resends its Sent list to ${to}: ${plural(count, "{n} update", "{n} updates")}.`,
     source: PAPER,
   }),
   "lease-over": (server) => ({
-    eli5: `${server} has not heard from the teacher for a while, and stops answering questions.`,
-    expert: `The lease of ${server} has ended. It may answer no reads until it has a new one.`,
+    eli5: `${server} hasn’t heard from the teacher in a while and stops answering questions.`,
+    expert: `${server}’s lease expires, so it can’t answer reads until it gets a new one.`,
     source: LEASES,
   }),
   removed: (_, { servers }: { servers: readonly NodeId[] }) => ({
@@ -47,23 +47,23 @@ export const logEvents = {
   }),
   added: (_, { server }: { server: NodeId }) => ({
     eli5: `The teacher puts ${server} at the end of the row.`,
-    expert: `The master extends the chain with ${server}.`,
+    expert: `The master adds ${server} to the end of the chain.`,
     source: PAPER,
     weight: "turn",
   }),
   joined: (server, { from }: { from: NodeId }) => ({
-    eli5: `${server} has copied the whole notebook of ${from}.`,
-    expert: `${server} replaces its replica with a copy from ${from} and starts serving.`,
+    eli5: `${server} copies ${from}’s whole notebook.`,
+    expert: `${server} replaces its data with a copy from ${from} and starts serving.`,
     source: PAPER,
   }),
 } satisfies LogEvents;
 
-// What the chain's own promise is called, and what is said when it breaks.
+// The chain's own invariant and its violation.
 
 export const invariantInfo = {
   id: "update-propagation",
   title: "Update propagation",
-  eli5: "A server may be behind its predecessor, but it never skips an update.",
+  eli5: "You can be behind the one before you, but you never skip a note.",
   source: PAPER,
 };
 
@@ -75,55 +75,51 @@ export const diverged = (
   has: unknown,
   due: unknown,
 ) => ({
-  eli5: `${server} has missed a note: for ${key} it has ${formatValue(has)}, and should have ${formatValue(due)}.`,
+  eli5: `${server} missed a note and has ${formatValue(has)} instead of ${formatValue(due)}.`,
   expert: `After update ${seq}, ${key} is ${formatValue(due)} at ${predecessor} but ${formatValue(has)} at its successor ${server}.`,
 });
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  epoch: "The number of the chain. Servers ignore each other’s messages from other epochs.",
+  epoch: "The chain’s version number. Servers ignore each other’s messages from other epochs.",
   chain: "The servers from head to tail, as far as this node knows.",
   committed: "The number of the last update that the tail is known to have.",
-  Sent: "Updates that it has passed on and that the tail has not acknowledged yet.",
-  joining: "The new tail. It has not reported its copy yet.",
+  Sent: "Updates that this server forwarded and the tail hasn’t acknowledged yet.",
+  joining: "The new tail, until it reports that it has a copy.",
 };
-
-// The rules of the chain, and who keeps them.
 
 export const rules: readonly Rule[] = [
   {
     id: READ_AT_TAIL,
     label: "read at the tail",
-    eli5: "Only what the last in the row has may be told. Otherwise you can hear the new answer first and the old one later.",
+    eli5: "Only give out news that has reached the end of the row. Otherwise, someone could hear the new plan first and the old plan later.",
     expert:
-      "A read returns only what the tail has. Off: any server answers with its newest value, committed or not.",
+      "A read returns only what the tail has. With this off, any server returns its newest value, even if it isn’t committed.",
     source: PAPER,
     realWorld:
-      "The paper of 2004 measures a variant that reads anywhere, and calls it weak-chain. CRAQ (2009) reads anywhere too, but asks the tail about keys that are being written.",
+      "The 2004 paper measures a variant called weak-chain that reads from any server. CRAQ (2009) also reads from any server, but it checks with the tail for keys that are being written.",
   },
   {
     id: RESEND,
-    label: "send Sent again",
-    eli5: "Everybody keeps a note until the last in the row has it, and passes it on again if needed. Otherwise a lost note leaves a gap.",
+    label: "resend unacknowledged writes",
+    eli5: "Keep each note until it reaches the end of the row, and send it again if you need to. Otherwise, a dropped note is gone for good.",
     expert:
-      "A server sends unacknowledged updates again, and its successor accepts no gap. Off: each update is sent once, and the successor takes whatever comes next.",
+      "A server resends unacknowledged updates, and its successor rejects gaps. With this off, each update is sent once, and the successor accepts whatever comes next.",
     source: PAPER,
     realWorld:
-      "van Renesse and Schneider (2004) need the Sent list for one case of failure: that of a server in the middle.",
+      "In van Renesse and Schneider (2004), the Sent list exists to recover from the failure of a middle server.",
   },
   {
     id: LEASED,
     label: "read only with a lease",
-    eli5: "A child who has not heard from the teacher for a while stops answering. The row may have gone on without that child.",
+    eli5: "If you haven’t heard from the teacher in a while, stop answering. The row might have gone on without you.",
     expert:
-      "A server answers reads only while its lease from the master runs. Off: a tail that was cut off and removed keeps serving old values.",
+      "A server answers reads only while it holds a lease from the master. With this off, a tail that was cut off and removed keeps serving stale values.",
     source: LEASES,
     realWorld:
-      "The paper assumes that the master is never wrong about a failure. In DeepSeek’s 3FS, a service exits after half of the manager’s timeout without contact.",
+      "The paper assumes that the master is never wrong about a failure. In DeepSeek’s 3FS, a service exits if it can’t reach the cluster manager for half of the manager’s timeout.",
   },
 ];
-
-// What a learner may set: where reads go, the length of the chain, and the load.
 
 const plain = (...values: string[]) => values.map((value) => ({ value, label: value }));
 
@@ -137,14 +133,14 @@ export const parameters: readonly Parameter[] = [
       {
         value: "apportioned",
         label: "Any server (CRAQ)",
-        help: "Any server answers. While a write of the key is under way, it asks the tail first.",
+        help: "Any server answers. If a write to the key is in progress, it checks with the tail first.",
       },
     ],
   },
   {
     id: "replicas",
     label: "Replicas",
-    help: "How long the chain is.",
+    help: "The number of servers in the chain.",
     values: [...plain("3", "5"), { value: "10", label: "10", costly: true }],
     range: integerRange(2, 12),
     atStart: true,

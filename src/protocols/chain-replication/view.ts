@@ -1,4 +1,4 @@
-/** How servers, master and their messages show. */
+/** How nodes and messages look. A server shows its position and its values, with unacknowledged ones dashed. */
 import {
   clientRenderer,
   clientStyle,
@@ -8,6 +8,7 @@ import {
   createMessageRenderer,
   onDisk,
   createRenderer,
+  valueColor,
   type Cell,
   type Message,
   type MessageStyles,
@@ -18,11 +19,11 @@ import type { Web } from "./clients.ts";
 import { help, logEvents } from "./text.ts";
 import type { Decided, Master } from "./master.ts";
 import { LEASE, MASTER, SERVER, type ChainMessage } from "./messages.ts";
-import { EMPTY, type Update } from "./replica.ts";
-import type { Server, Stored } from "./server.ts";
+import { EMPTY, type Replica, type Update } from "./replica.ts";
+import { readsAnywhere, type Server, type Stored } from "./server.ts";
 
 const formatUpdate = ({ key, value }: Pick<Update, "key" | "value">) =>
-  `${key} ${formatValue(value)}`;
+  `${key} = ${formatValue(value)}`;
 
 const control = { glyph: "ring", tone: "plain", legend: "to and from the master" } as const;
 const copy = { glyph: "square", tone: "follower", legend: "copy for a new tail" } as const;
@@ -36,6 +37,7 @@ const messages: MessageStyles<ChainMessage> = {
     legend: "update",
     label: ({ updates }) =>
       updates.length > 2 ? `${updates.length} updates` : updates.map(formatUpdate).join(", "),
+    varies: ({ updates }) => ({ value: formatValue(updates.at(-1)?.value) }),
   },
   Ack: { glyph: "circle", tone: "candidate", legend: "ack", label: "ack" },
   Heartbeat: { ...control, label: "heartbeat" },
@@ -52,7 +54,7 @@ const messages: MessageStyles<ChainMessage> = {
   Values: { ...batch, label: ({ count }) => `${count} values` },
 };
 const viewOf = createMessageRenderer(messages);
-/** A chain has no leader, so a refusal that names nobody does not speak of one. */
+/** Renders a message. A chain has no leader, so a refusal isn't labeled “not the leader.” */
 function message(sent: Message): MessageView {
   const view = viewOf(sent);
   return view.label === "not the leader" ? { ...view, label: "refused" } : view;
@@ -70,16 +72,57 @@ const master: StateStyle = { role: "", tone: "plain", shape: "hexagon", legend: 
 const web: StateStyle = { role: "server", tone: "client", shape: "rounded" };
 
 function cellOf(update: Pick<Update, "key" | "value">, settled: boolean): Cell {
-  const title = settled ? "committed: the tail has it" : "in Sent: waits for the tail’s ack";
-  return { text: formatUpdate(update), epoch: 1, settled, title };
+  const title = settled
+    ? "committed: the tail has it"
+    : "in the Sent list: waiting for the tail’s ack";
+  return {
+    text: formatUpdate(update),
+    epoch: valueColor(formatValue(update.value)),
+    settled,
+    title,
+  };
 }
 
 const chainFields = ({ epoch = 1, chain }: Partial<Decided>) =>
   onDisk({ epoch, chain: chain?.join(" → ") ?? null });
 
+const ROWS = 2;
+
+/** Shows each key's newest unacknowledged value, and its committed value too if there is room. */
+function rowsOf({ values, sent }: Replica) {
+  const newest = Object.fromEntries(sent.map(({ key, value }) => [key, value]));
+  const rows = (all: Replica["values"], pending: boolean) =>
+    Object.entries(all).map(([key, value]) => ({ key, value: formatValue(value), pending }));
+  const all = [...rows(values, false), ...rows(newest, true)];
+  return all
+    .filter(({ key, pending }) => all.length <= ROWS || pending || !(key in newest))
+    .toSorted((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
+}
+
+/** Returns the status line, which shows the most urgent thing that affects reads. */
+function statusOf(server: Server, stateName: string) {
+  const { chain, lease, queue, replica, parameters } = server;
+  if (!stateName.startsWith("member")) return {};
+  const isTail = stateName === "member.tail";
+  if (lease === 0 && (isTail || readsAnywhere(server)))
+    return { caption: "no lease", severity: "warning" } as const;
+  const waiting = queue.reduce((sum, { read }) => sum + read.count, 0);
+  if (waiting > 0) return { caption: `${waiting} reads waiting` };
+  const [dirty] = replica.sent;
+  if (dirty)
+    return {
+      caption:
+        parameters["reads"] === "apportioned"
+          ? `${dirty.key} is dirty`
+          : `${replica.sent.length} in Sent list`,
+    };
+  return chain.length === 1 ? { caption: "head and tail" } : {};
+}
+
 function serverDisk({ replica = EMPTY, ...rest }: Partial<Stored>) {
   const { values, sent, committed } = replica;
   return {
+    rows: rowsOf(replica),
     cells: [
       ...Object.keys(values)
         .toSorted()
@@ -97,22 +140,20 @@ export const renderers = {
   client: clientRenderer(shared.message),
   [SERVER]: createRenderer<Server, Stored>({
     body: "database",
+    room: { role: true, rows: ROWS },
     ...shared,
     stateStyles: serverStyles,
-    view(server, stateName) {
-      const alone = stateName === "member.tail" && server.chain.length === 1;
-      return {
-        ...serverDisk(server),
-        ring: "lease",
-        ringSpan: LEASE,
-        ...(alone && { caption: "head and tail" }),
-        ...(stateName === "member.tail" && server.lease === 0 && { caption: "no lease" }),
-      };
-    },
+    view: (server, stateName) => ({
+      ...serverDisk(server),
+      ...statusOf(server, stateName),
+      ring: "lease",
+      ringSpan: LEASE,
+    }),
     down: serverDisk,
   }),
   [MASTER]: createRenderer<Master, Decided>({
     body: "server",
+    room: {},
     ...shared,
     stateStyles: { watching: master, extending: master },
     view: (known) => ({
@@ -123,10 +164,11 @@ export const renderers = {
   }),
   web: createRenderer<Web>({
     body: "server",
+    room: {},
     ...shared,
     stateStyles: { starting: web, reading: web },
     view: ({ epoch }) => ({ fields: inMemory({ epoch }) }),
   }),
 };
 
-export const legend = createLegend([serverStyles, { master, clientLook: clientStyle }], messages);
+export const legend = createLegend([serverStyles, { master, clientStyle }], messages);
