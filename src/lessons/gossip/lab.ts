@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "It’s a snow day! Kids pull names from a hat and call each other, until the news has spread through the whole school.",
     student:
-      "Members spread an update by contacting random peers in rounds. This [gossip](term:rumour-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
+      "Nodes spread an update by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },
   mainSetting: { parameter: "mode" },
   start: ["fire n1 news"],
@@ -19,7 +19,9 @@ export const lab: LabGuide = {
       text: {
         five: "No one kid is in charge of the news. If someone’s asleep, that call is wasted, but anyone else who knows can pass it on.",
         student:
-          "No member is special, so a crash only wastes the messages sent to it. Any other member that has the update can pass it on.",
+          "No node is special, so a crash only wastes the messages sent to it. Any other node that has the update can pass it on.",
+        expert:
+          "Peers are chosen without any failure detection, so crashes act like message loss. A restarted node keeps its update but doesn’t spread it, and relies on anti-entropy for any that it missed.",
       },
     },
     {
@@ -28,7 +30,9 @@ export const lab: LabGuide = {
       text: {
         five: "News can go around a broken phone line, but it can’t reach kids who are cut off. Later, kids compare notes to catch up.",
         student:
-          "Random contacts route around a cut link, but they can’t cross a partition. After it heals, periodic [anti-entropy](term:anti-entropy) finds the members that missed the update.",
+          "Random contacts route around a cut link, but they can’t cross a partition. After it heals, periodic [anti-entropy](term:anti-entropy) finds the nodes that missed the update.",
+        expert:
+          "Each side of a partition converges separately. After it heals, anti-entropy runs every 20 rounds, and any update that it finds becomes a rumor again.",
       },
     },
     {
@@ -36,7 +40,9 @@ export const lab: LabGuide = {
       text: {
         five: "News can go around a broken phone line. But if everyone stops telling it, kids who were cut off never find out.",
         student:
-          "Random contacts route around a cut link, but they can’t cross a partition. Without anti-entropy, members that are cut off until the rumor dies never get it.",
+          "Random contacts route around a cut link, but they can’t cross a partition. Without anti-entropy, nodes that are cut off until the rumor dies never get it.",
+        expert:
+          "Only infective nodes spread an update. Once every holder is removed, the state is stable, so healing the network changes nothing.",
       },
     },
     {
@@ -44,7 +50,9 @@ export const lab: LabGuide = {
       text: {
         five: "Kids who know the news call others to tell them. At the end, most calls go to kids who already know.",
         student:
-          "With [push](term:push-and-pull), members that have a new update send it to random peers. It spreads quickly at first, but reaching the last few members is slow.",
+          "With [push](term:push-and-pull), nodes that have a new update send it to random peers. It spreads quickly at first, but reaching the last few nodes is slow.",
+        expert:
+          "With a fan-out of 1 and no stopping, push takes about log₂ n + ln n rounds. A finite k ends the traffic but can leave a [residue](term:residue).",
       },
     },
     {
@@ -52,14 +60,18 @@ export const lab: LabGuide = {
       text: {
         five: "Everyone calls around and asks, “Anything new?” The phones keep ringing even when there’s no news.",
         student:
-          "With [pull](term:push-and-pull), every member asks random peers in every round. An update starts slowly and finishes quickly, and messages flow even when nothing is new.",
+          "With [pull](term:push-and-pull), every node asks random peers in every round. An update starts slowly and finishes quickly, and messages flow even when nothing is new.",
+        expert:
+          "While the holders stay infective, each round squares the susceptible fraction. The cost is a request from every node in every round.",
       },
     },
     {
       text: {
         five: "Kids who know the news tell it, and kids who don’t know ask. That way, it starts fast and finishes fast.",
         student:
-          "With [push-pull](term:push-and-pull), members that have the update send it, and the others ask for it. That combines push’s fast start with pull’s fast finish.",
+          "With [push-pull](term:push-and-pull), nodes that have the update send it, and the others ask for it. That combines push’s fast start with pull’s fast finish.",
+        expert:
+          "With a fan-out of 1 and no stopping, the informed count triples at first, and the total is about log₃ n + log₂ ln n rounds.",
       },
     },
   ],
@@ -75,15 +87,15 @@ export const lab: LabGuide = {
     {
       done: "heal",
       text: {
-        five: "Right-click a kid and fire the news timer. When the news stops spreading, use “Heal all.” Does everyone find out?",
+        five: "Right-click a kid to start some news. When the news stops spreading, use “Heal all.” Does everyone find out?",
         student:
-          "Right-click a member and fire its news timer. When the update stops spreading, use “Heal all.” Does the other side catch up?",
+          "Right-click a node and make an update there. When the update stops spreading, use “Heal all.” Does the other side catch up?",
       },
     },
     {
       done: "set mode pull",
       text: {
-        five: "Switch to Pull and start some more news. Do the phones ever stop ringing?",
+        five: "Switch to “Ask” and start some more news. Do the phones ever stop ringing?",
         student:
           "Switch to Pull and start another update. Do the messages stop once everyone has it?",
       },

@@ -6,17 +6,17 @@ import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
 const MODES = ["push", "pull", "push", "push-pull", "push"] as const;
-const LOSING = ["feedback-counter", "feedback-coin", "blind-counter", "blind-coin"] as const;
+const STOP_RULES = ["feedback-counter", "feedback-coin", "blind-counter", "blind-coin"] as const;
 
 testLesson(scenario, {
   lasts: 5 * SECOND,
   settings: (seed) => ({
     members: "20",
     mode: MODES[seed % MODES.length]!,
-    losing: LOSING[Math.floor(seed / 4) % LOSING.length]!,
+    losing: STOP_RULES[Math.floor(seed / 4) % STOP_RULES.length]!,
     k: String(1 + (seed % 3)),
   }),
-  // A second update, while the first is on its way.
+  // A second update starts while the first is still spreading.
   interventions: (seed) => [
     { at: 2 * SECOND, what: { type: "fire", node: `n${2 + (seed % 19)}`, timer: "news" } },
   ],
@@ -24,9 +24,10 @@ testLesson(scenario, {
     const news = newsOf(nodes[0]!.state);
     for (const { spec, status, state } of nodes) {
       expect(status, `seed ${seed}: ${spec.id}`).toBe("up");
-      expect(isSame(newsOf(state), news), `seed ${seed}: ${spec.id} knows what n1 knows`).toBe(
-        true,
-      );
+      expect(
+        isSame(newsOf(state), news),
+        `seed ${seed}: ${spec.id} has the same update as n1`,
+      ).toBe(true);
     }
   },
 });

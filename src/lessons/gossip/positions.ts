@@ -9,30 +9,45 @@ function gridFor(count: number) {
   return { rows, columns: Math.ceil(count / rows) };
 }
 
-/** Few stand in a ring; many in rows, set off against each other, so that each has as much room as may be. */
-export function positionsFor(count: number): Readonly<Record<NodeId, Position>> {
-  const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const positions = count > MAX_IN_RING ? inRows(count, gridFor(count)) : inRing(count);
-  return Object.fromEntries(ids.map((id, i) => [id, positions[i]!]));
+/** Places a small cluster in a ring (except on a phone) and a large cluster in a grid. */
+export function positionsFor(count: number) {
+  const byId = (positions: readonly Position[]): Record<NodeId, Position> =>
+    Object.fromEntries(positions.slice(0, count).map((position, i) => [`n${i + 1}`, position]));
+  return count > MAX_IN_RING
+    ? { layout: byId(inRows(count, gridFor(count))) }
+    : { layout: byId(inRing(count)), portrait: byId(inPhoneGrid(count)) };
 }
 
-/** A stage's width over its height, about. */
-const WIDE = 1.7;
+const PHONE_COLUMNS = 5;
+
+/** A phone is too short for a ring of bodies, so it gets a plain grid. */
+function inPhoneGrid(count: number): Position[] {
+  const rows = Math.ceil(count / PHONE_COLUMNS);
+  return Array.from({ length: count }, (_, i) => ({
+    x: ((i % PHONE_COLUMNS) + 0.5) / PHONE_COLUMNS,
+    y: (Math.floor(i / PHONE_COLUMNS) + 0.5) / rows,
+  }));
+}
+
+/** How many nodes fit across the canvas, divided by how many fit down it. */
+const ASPECT = 1.25;
+/** The ring's shape, from near 0 for a rectangle to 1 for an ellipse. */
+const ROUNDNESS = 0.55;
 const STEPS = 2_000;
 
-/** Equally far apart on a ring that fills the stage's corners: there is more room than on an ellipse. */
+/** Spaces nodes evenly around a rounded rectangle, which has more room than an ellipse. */
 function inRing(count: number): Position[] {
   const edge = Array.from({ length: STEPS + 1 }, (_, i): Position => {
     const angle = (2 * Math.PI * i) / STEPS;
     const [across, up] = [Math.sin(angle), Math.cos(angle)].map(
-      (value) => Math.sign(value) * Math.abs(value) ** 0.74,
+      (value) => Math.sign(value) * Math.abs(value) ** ROUNDNESS,
     ) as [number, number];
     return { x: 0.5 + 0.44 * across, y: 0.5 - 0.43 * up };
   });
   const lengths = [0];
   for (let i = 1; i <= STEPS; i++) {
     const [a, b] = [edge[i - 1]!, edge[i]!];
-    lengths.push(lengths[i - 1]! + Math.hypot(WIDE * (b.x - a.x), b.y - a.y));
+    lengths.push(lengths[i - 1]! + Math.hypot(ASPECT * (b.x - a.x), b.y - a.y));
   }
   const all = lengths.at(-1)!;
   return Array.from(
@@ -41,7 +56,7 @@ function inRing(count: number): Position[] {
   );
 }
 
-/** Where rows of two lengths fill up exactly, every other one is shorter by one; else all are equally long. */
+/** Fills a grid row by row. Every other row is one node shorter if all the nodes still fit. */
 function inRows(count: number, { rows, columns }: { rows: number; columns: number }): Position[] {
   const shorter = rows * columns - Math.floor(rows / 2) >= count;
   const step = 0.9 / (shorter ? columns - 1 : columns - 0.5);

@@ -1,8 +1,8 @@
-/** What may happen in the town, one key each. */
+/** The faults and setups that the lab offers as buttons. */
 import { ifFound, later, definePresets, type NodeId, type World } from "#sdk";
 import { presetTexts } from "./text.ts";
 
-/** Somebody who is up, another one at another time. */
+/** Returns a running node. The choice changes as the run advances. */
 export function pickLiveNode({ nodes, steps }: World): NodeId | null {
   for (let i = 0; i < nodes.length; i++) {
     const { spec, status } = nodes[(37 * steps + i) % nodes.length]!;

@@ -1,4 +1,4 @@
-/** How long members tell what others cannot hear, and what the readings call “left out”. */
+/** Tests when nodes stop spreading a rumor, and when the metrics report a residue. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -14,14 +14,14 @@ function played(lines: readonly string[], seconds: number): Run {
   return run;
 }
 
-function reading({ world }: Run, id: string): number | null {
+function metricOf({ world }: Run, id: string): number | null {
   const metricValues = scenario.metrics[0]!.read(world.metrics[0], world);
   return metricValues.find((metric) => metric.id === id)!.value;
 }
 
 const HALVES = `partition ${Array.from({ length: 20 }, (_, i) => `${i === 10 ? "| " : ""}n${i + 1}`).join(" ")}`;
 
-test("a message into a cut teaches nobody: half a network loses interest, though it cannot reach the rest", () => {
+test("nodes on one side of a partition stop spreading, because lost messages don’t reset the count", () => {
   const alone = ["rule anti-entropy off", "set members 20", "set k 2", `at 500ms ${HALVES}`];
   for (const seed of [3, 4, 8]) {
     const run = played([`seed ${seed}`, ...alone], 13);
@@ -35,15 +35,15 @@ test("a message into a cut teaches nobody: half a network loses interest, though
 
 const LARGE = ["seed 1", "set members 1000", "set k 1"];
 
-test("what a rumour has left out is told only if anti-entropy has not helped", () => {
-  expect(reading(played(LARGE, 13), "residue")).toBe(null);
+test("the residue is reported only if anti-entropy hasn’t helped", () => {
+  expect(metricOf(played(LARGE, 13), "residue")).toBe(null);
   const alone = played([...LARGE, "rule anti-entropy off"], 13);
-  expect(reading(alone, "published-residue")).toBe(18);
-  expect(Math.abs(reading(alone, "residue")! - 18)).toBeLessThan(4);
+  expect(metricOf(alone, "published-residue")).toBe(18);
+  expect(Math.abs(metricOf(alone, "residue")! - 18)).toBeLessThan(4);
 });
 
-test("a published residue stands only beside rumours that are told as its were", () => {
-  expect(reading(played(["seed 1", "set k 1", "set mode pull"], 1), "published-residue")).toBe(
+test("the published residue appears only under the paper’s settings", () => {
+  expect(metricOf(played(["seed 1", "set k 1", "set mode pull"], 1), "published-residue")).toBe(
     null,
   );
 });

@@ -1,7 +1,4 @@
-/**
- * Gossip: members who tell each other an update as neighbours tell a rumour. Everybody may be told by everybody; whom one tells, chance
- * decides. Up to a thousand members, so that log₂n + ln n is something to see.
- */
+/** A fully connected cluster of up to 1,000 nodes that spread an update by gossip. */
 import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
@@ -13,17 +10,29 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { positionsFor } from "./positions.ts";
 import { faultPresets } from "./presets.ts";
-import { parameters, rules } from "./text.ts";
+import { childWords, KIDS, LETTERS, parameters, rules } from "./text.ts";
 
-/** What so many members make different. A thousand calls in a round want more time to be looked at. */
+const namesFrom = (names: readonly string[]) =>
+  Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
+
+/** Names and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
+const SMALL_CLUSTER = {
+  names: namesFrom(LETTERS),
+  childNames: { ...namesFrom(KIDS), ...childWords },
+  board: { figure: "told", side: "below" },
+} as const;
+
+/** Returns the fields that depend on the number of nodes. The largest cluster plays more slowly. */
 const variantFor = (count: number) => ({
   nodes: members(count),
-  layout: positionsFor(count),
+  ...positionsFor(count),
   pace: count < 1_000 ? 0.5 : 0.25,
+  ...(count <= LETTERS.length && SMALL_CLUSTER),
 });
 
 export const scenario = lesson({
   id: "gossip",
+  childNames: childWords,
   ...variantFor(100),
   variant: ({ members: count }) => variantFor(numberOf(count)),
   links: () => LINK_CONDITIONS,

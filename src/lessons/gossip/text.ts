@@ -2,59 +2,55 @@
 import { integerRange, type Parameter, type Rule } from "#sdk";
 import { ANTI_ENTROPY, STABLE_STORAGE } from "../../protocols/epidemic/state.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: ANTI_ENTROPY,
     label: "anti-entropy",
-    eli5: "Every night each neighbour compares diaries with one other, and the one that has missed the news copies it. Without it, whom the rumour has missed never hears.",
+    eli5: "At bedtime, every kid compares notes with a friend. Otherwise, a kid who missed the calls never finds out.",
     expert:
-      "Every 20 rounds each site resolves its differences with one site drawn at random (push–pull); what was missing is a hot rumour again. Off: a rumour that has died out leaves its residue for ever.",
+      "Every 20 rounds, each node compares its copy with a random peer’s, and the one that’s behind starts spreading the newer update. With this off, nodes that a rumor missed never get it.",
     source: "Demers et al. 1987 §1.3, §1.5",
     realWorld:
-      "The designers of Grapevine (1982) proposed it, as people could not mend by hand what direct mail had lost, and did not build it; Xerox’s Clearinghouse did. Cassandra’s repair is anti-entropy started by its operators: DataStax’s manuals ask for it routinely, and a replica that misses a deletion for longer than gc_grace_seconds (10 days by default) brings the deleted row back. Serf and Consul exchange full states every 30 s (memberlist’s PushPullInterval on a LAN).",
+      "The designers of Grapevine (1982) proposed anti-entropy because lost updates were too hard to repair manually, and Xerox’s Clearinghouse implemented it. In Cassandra, operators have to run repairs regularly: a replica that misses a deletion for longer than gc_grace_seconds (10 days by default) brings the deleted row back. Serf and Consul exchange their full state every 30 s (memberlist’s PushPullInterval on a LAN).",
   },
   {
     id: STABLE_STORAGE,
     label: "stable storage",
-    eli5: "A neighbour who hears news writes it into a diary first. Without it, news that only one neighbour knew is gone when that neighbour faints.",
+    eli5: "Write the news in your notebook first. Otherwise, if you’re the only one who knows and you fall asleep, it’s forgotten.",
     expert:
-      "A site writes an update to disk before it does anything else with it. Off: updates are in memory only, and one that only crashed sites knew is lost.",
-    source: "as a database does; Demers et al. 1987 §1.2 keep queues of mail in stable storage",
+      "A node writes an update to disk before it does anything else with it. With this off, an update is lost if every node that has it crashes.",
+    source: "Demers et al. 1987 §1.2, which keeps mail queues in stable storage",
     realWorld:
-      "Redis Cluster writes each node’s view of the cluster to nodes.conf, with fsync, whenever a restart without it would be wrong (documentation of CLUSTER SAVECONFIG).",
+      "Redis Cluster writes each node’s view of the cluster to nodes.conf, with fsync, whenever a restart would otherwise lose something important (see the documentation of CLUSTER SAVECONFIG).",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "mode",
     label: "Mode",
-    help: "Who speaks first when two members meet: those who know, those who might not, or both.",
+    help: "Whether nodes send updates, ask for them, or do both.",
     values: [
-      { value: "push", label: "Push", help: "Who knows the news calls others and tells it." },
-      { value: "pull", label: "Pull", help: "Everybody calls others and asks for news." },
+      { value: "push", label: "Push", help: "Nodes that have the update send it to random peers." },
+      { value: "pull", label: "Pull", help: "Every node asks random peers for updates." },
       {
         value: "push-pull",
         label: "Push-pull",
-        help: "Everybody calls: who knows the news tells it, who does not asks for it.",
+        help: "Infective nodes send the update, and all other nodes ask for updates.",
       },
     ],
   },
   {
     id: "fan-out",
     label: "Fan-out",
-    help: "How many others a member calls in each round.",
+    help: "How many peers a node contacts in each round.",
     range: integerRange(1, 10),
     values: ["1", "2", "3", "4"].map((value) => ({ value, label: value })),
   },
   {
     id: "k",
     label: "Stop after (k)",
-    help: "After how many contacts that count a member loses interest and tells the news no more; or never, which is the simple epidemic.",
+    help: "How many contacts it takes for a node to stop spreading an update. The stopping rule says which ones count.",
     range: integerRange(1, 20),
     values: [
       { value: "4", label: "4 contacts" },
@@ -68,34 +64,30 @@ export const parameters: readonly Parameter[] = [
   {
     id: "losing",
     label: "Stopping rule",
-    help: "Which contacts count, and whether they are counted up to k or each ends the interest with probability 1/k.",
+    help: "Which contacts count, and whether a node stops after k of them or with probability 1/k at each.",
     values: [
       {
         value: "feedback-counter",
         label: "Feedback, counter",
-        help: "After k contacts in a row with such as knew the news.",
+        help: "Stop after k contacts in a row with peers that already had the update.",
       },
       {
         value: "feedback-coin",
         label: "Feedback, coin",
-        help: "With probability 1/k at each contact with somebody who knew.",
+        help: "Stop with probability 1/k whenever a peer already had the update.",
       },
-      {
-        value: "blind-counter",
-        label: "Blind, counter",
-        help: "After k contacts, with any sites.",
-      },
+      { value: "blind-counter", label: "Blind, counter", help: "Stop after any k contacts." },
       {
         value: "blind-coin",
         label: "Blind, coin",
-        help: "With probability 1/k at each contact, with any site.",
+        help: "Stop with probability 1/k after each contact.",
       },
     ],
   },
   {
     id: "members",
-    label: "Members",
-    help: "How many members there are. Chosen before a run starts.",
+    label: "Nodes",
+    help: "The number of nodes in the cluster.",
     range: integerRange(3, 1_000),
     values: [
       { value: "100", label: "100" },
@@ -107,36 +99,61 @@ export const parameters: readonly Parameter[] = [
   },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset's button, by ID. */
 export const presetTexts = {
   news: {
     label: "Start a rumor",
     key: "N",
-    help: "Somebody has news, at once. To choose who, click a member and ring its timer “news”.",
+    help: "One node makes an update. To choose the node, right-click it and make an update there.",
   },
   "bad-lines": {
     label: "50% message loss",
     key: "L",
-    help: "Half of all messages are lost for six seconds.",
+    help: "The network loses half of all messages for 6 seconds.",
   },
   river: {
     label: "Partition in half",
     key: "R",
-    help: "The town is cut in two for eight seconds: the first half of the names and the second.",
+    help: "A partition splits the cluster in half for 8 seconds.",
   },
   away: {
-    label: "Crash five members",
+    label: "Crash five nodes",
     key: "A",
-    help: "Five members crash and restart after seven seconds.",
+    help: "Five nodes crash, and they restart after 7 seconds.",
   },
   faint: {
     label: "Crash the source",
     key: "D",
-    help: "Somebody has news and crashes before telling anybody, and restarts after two seconds.",
+    help: "A node makes an update and crashes before sending it. It restarts after 2 seconds.",
   },
   thousand: {
-    label: "1,000 members",
+    label: "1,000 nodes",
     key: "M",
-    help: "Begins anew with a thousand members, none of whom loses interest.",
+    help: "Starts a new run with 1,000 nodes that never stop gossiping.",
   },
+};
+
+/** The nodes' names in a small cluster. The letters skip I, N, and O, which would be confusing in the text. */
+export const LETTERS = "A B C D E F G H J K L M P Q R S T U V W".split(" ");
+export const KIDS =
+  "Ava Ben Cal Dev Eli Fay Gus Hal Jo Kim Leo Mia Pia Quinn Ray Sam Tom Uma Val Wes".split(" ");
+
+/** The child's words for labels on the canvas and the controls. */
+export const childWords = {
+  Oslo: "Snow day!",
+  Rome: "School",
+  "susceptible: no update": "hasn’t heard",
+  "infective: spreading it": "calling",
+  "removed: stopped": "playing",
+  "has a later update": "has newer news",
+  susceptible: "hasn’t heard",
+  infective: "calling",
+  removed: "playing",
+  partition: "storm",
+  "have the update": "know the news",
+  "newly informed": "just heard",
+  Mode: "How kids share",
+  "Push-pull": "Both",
+  Push: "Tell",
+  Pull: "Ask",
 };

@@ -1,25 +1,25 @@
 /**
- * How many know the newest update, as a fold over steps: each looks at the node that has reacted, never at all of them. Only after a
- * hand's action everybody is counted again.
+ * Counts the members that have the newest update. To stay cheap in a large cluster, each step looks only at the node
+ * that acted. A full recount happens only after an intervention, a fault, or a new update.
  */
 import type { NodeState, StepView, TraceEvent, World } from "#sdk";
-import { isNewer, isSame, type EpidemicMessage, type News } from "./messages.ts";
+import { isNewer, isSame, RUMOR, type EpidemicMessage, type News } from "./messages.ts";
 import { isInfective, newsOf, newsOnDisk } from "./selectors.ts";
 
 export interface Census {
-  /** The update that counts most of all that were ever made; null before the first. */
+  /** The newest update ever made, or null before the first. */
   readonly newest: News | null;
-  /** How many members run, neither down nor paused. */
+  /** The number of running members, which are neither crashed nor paused. */
   readonly up: number;
-  /** How many of those know the newest update. */
+  /** The number of running members that have the newest update. */
   readonly known: number;
-  /** How many know it that are not down. */
+  /** The number of running or paused members that have it. */
   readonly holders: number;
-  /** How many of those tell it. */
+  /** The number of holders that are spreading it. */
   readonly infective: number;
-  /** How many messages on their way may make somebody know it. */
+  /** The number of in-flight messages that carry it. */
   readonly traveling: number;
-  /** How often it was sent: the paper's traffic, before it is divided by the number of members. */
+  /** How many times it was sent. Divided by the number of members, this is the paper's traffic. */
   readonly sent: number;
 }
 
@@ -32,7 +32,7 @@ const CHANGES: ReadonlySet<TraceEvent["type"]> = new Set([
   "error",
 ]);
 
-/** Whether a step did what changes who is there. */
+/** Returns whether a step may have changed which members are running. */
 export function changesMembers(events: readonly TraceEvent[]): boolean {
   return events.some(({ type }) => CHANGES.has(type));
 }
@@ -45,10 +45,10 @@ export function stoppedWithout({ up, newest }: Census, { nodes }: World): readon
   );
 }
 
-/** The update that a message may bring its receiver. */
+/** Returns the update that a message can deliver, or null. */
 function carried(message: { readonly type: string }): News | null {
   const typed = message as EpidemicMessage;
-  return typed.type === "Rumour" || typed.type === "Update" || typed.type === "Compare"
+  return typed.type === RUMOR || typed.type === "Update" || typed.type === "Compare"
     ? typed.news
     : null;
 }
@@ -81,7 +81,7 @@ const EMPTY: Omit<Census, "up"> = {
   sent: 0,
 };
 
-/** Monitors and meters that begin in the same world share their count. */
+/** Monitors and metrics that start in the same world share one census. */
 let opened: { readonly world: World; readonly census: Census } | null = null;
 
 export function startCensus(world: World): Census {
@@ -89,11 +89,11 @@ export function startCensus(world: World): Census {
   return opened.census;
 }
 
-/** The last step that was counted: all who watch ask for the same one. */
+/** Caches the last result, because every monitor and metric asks about the same step. */
 let last: { readonly before: Census; readonly step: StepView; readonly after: Census } | null =
   null;
 
-/** The census after a step; the very same one when nothing has changed. */
+/** Returns the census after a step. If nothing changed, it returns the same object. */
 export function takeCensus(before: Census, step: StepView, world: World): Census {
   if (last?.before === before && last.step === step) return last.after;
   const after = counted(before, step, world);

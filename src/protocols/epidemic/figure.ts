@@ -1,4 +1,4 @@
-/** Pictures of how an update spreads: from whom each member has it, and how many lack it, tell it or are silent. */
+/** Figures of an update's spread: who got it from whom, and how many members are in each state. */
 import {
   axis,
   measuredSeries,
@@ -18,7 +18,7 @@ import { modelCurve } from "./published.ts";
 import { limitIn, toneOf } from "./state.ts";
 import { configIn, newsOf } from "./selectors.ts";
 
-/** The last time that somebody was told, and what was before. */
+/** One delivery of an update, linked to the delivery before it. */
 interface Infection {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -26,7 +26,7 @@ interface Infection {
   readonly before: Infection | null;
 }
 
-/** Who told whom. Of several updates that a member has taken in, the last one counts. */
+/** Draws an arrow to each member from the peer that gave it its latest update. */
 export const infections: VisualMetric<Infection | null> = {
   id: "told",
   start: () => null,
@@ -50,7 +50,7 @@ export const infections: VisualMetric<Infection | null> = {
   },
 };
 
-/** So many rounds are foretold. */
+/** The number of rounds in the expected curve. */
 const ROUNDS = 30;
 
 interface Count {
@@ -63,7 +63,7 @@ interface Count {
 
 interface Groups {
   readonly census: Census;
-  /** When the newest update was made; null before the first. */
+  /** When the newest update was made, or null before the first. */
   readonly made: Micros | null;
   readonly last: Count;
   readonly fit: Fit;
@@ -79,7 +79,7 @@ function countOf({ up, known, infective }: Census, world: World, before: Count |
   };
 }
 
-/** How many should tell an update at the end of each round if chance were even and nobody lost interest. */
+/** Returns the expected number of infective members after each round, assuming that none of them stops. */
 function expected(made: Micros | null, world: World): Series["points"] {
   if (made === null) return [];
   const { round } = configIn(world);
@@ -89,7 +89,7 @@ function expected(made: Micros | null, world: World): Series["points"] {
   );
 }
 
-/** How many lack the newest update, tell it, and have it but are silent. */
+/** Plots how many members lack the newest update, are spreading it, and have stopped. */
 export const groups: VisualMetric<Groups> = {
   id: "groups-over-time",
   start(world) {
@@ -122,8 +122,11 @@ export const groups: VisualMetric<Groups> = {
         y: axis("nodes", { from: 0, to: world.nodes.length }),
         ...(fault !== null && { note: formulaNote(fault) }),
         series: [
-          { ...measuredSeries("lacking", "lack it", "steps", over("lacking")), tone: "plain" },
-          { ...measuredSeries("telling", "tell it", "steps", over("telling")), tone: "candidate" },
+          { ...measuredSeries("lacking", "susceptible", "steps", over("lacking")), tone: "plain" },
+          {
+            ...measuredSeries("telling", "infective", "steps", over("telling")),
+            tone: "candidate",
+          },
           ...(isSimple
             ? [
                 publishedSeries(
@@ -135,7 +138,7 @@ export const groups: VisualMetric<Groups> = {
               ]
             : [
                 {
-                  ...measuredSeries("silent", "silent", "steps", over("silent")),
+                  ...measuredSeries("silent", "removed", "steps", over("silent")),
                   tone: "follower",
                 } as const,
               ]),

@@ -1,4 +1,4 @@
-/** What rumour mongering with anti-entropy behind it promises, as monitors. */
+/** The guarantees of rumor mongering backed by anti-entropy. */
 import {
   HOLDS,
   notChecked,
@@ -17,21 +17,21 @@ import { isSame, type News } from "./messages.ts";
 import { ANTI_ENTROPY } from "./state.ts";
 import { configIn, newsOf, newsOnDisk } from "./selectors.ts";
 
-/** So many nodes at most are named as proof. */
-const NAMED = 12;
+/** The most nodes that a violation lists as evidence. */
+const MAX_NAMED = 12;
 
 /**
- * After so many nights without trouble nobody is left who has not heard: each night a share s of members that lack the update becomes
- * at most s² (who lacks it must meet another who does), and what is found missing is a rumour again. Starting with a single one of
- * a thousand who knows, six leave somebody out less than once in 10⁸ times.
+ * The number of fault-free anti-entropy periods within which every member should have the update. Each period
+ * reduces the susceptible fraction s to at most s², and restarts the rumor. Starting from one member in 1,000, six
+ * periods miss a member less than once in 10⁸ runs.
  */
 const ANTI_ENTROPY_PERIODS = 6;
 
 /** Returns how long `up` running members may take. Contacts with the others are wasted, so fewer members take longer. */
 function boundOf(world: World, up: number): Micros {
-  const { night, round } = configIn(world);
+  const { antiEntropyPeriod, round } = configIn(world);
   const slowdown = (world.nodes.length - 1) / (up - 1);
-  return Math.ceil((slowdown * (ANTI_ENTROPY_PERIODS + 1) * night * round) / 0.9);
+  return Math.ceil((slowdown * (ANTI_ENTROPY_PERIODS + 1) * antiEntropyPeriod * round) / 0.9);
 }
 
 /** Describes a fault among the running members. Every message has to arrive before its sender's next turn. */
@@ -43,28 +43,28 @@ function faultIn(world: World): string | null {
 function namesWhere(world: World, test: (state: unknown) => boolean): string[] {
   const names: string[] = [];
   for (const { spec, status, state } of world.nodes)
-    if (names.length < NAMED && status === "up" && test(state)) names.push(spec.id);
+    if (names.length < MAX_NAMED && status === "up" && test(state)) names.push(spec.id);
   return names;
 }
 
 // ── Everyone hears ────────────────────────────────────────────────────────────────────────────────────────────
 
-interface Hearing {
+interface Delivery {
   readonly census: Census;
   readonly fault: string | null;
-  /** Since when nothing has changed but who knows. */
+  /** The time of the last intervention, error, or new update. */
   readonly since: Micros;
-  /** The latest event that has to do with it. */
+  /** The latest relevant event. */
   readonly event: EventId;
   readonly result: CheckResult;
 }
 
 const NO_UPDATE = notChecked("there’s no update yet");
-const NO_SOURCE = notChecked("no running member has the update");
+const NO_SOURCE = notChecked("no running node has the update");
 const SPREADING = notChecked("the update still has time to spread");
 
-/** Every member that is up and can be reached learns the newest update, in the end. */
-export const everyoneHears: Monitor<Hearing> = {
+/** Checks that every running, reachable member eventually gets the newest update. */
+export const everyoneHears: Monitor<Delivery> = {
   ...invariantInfo.everyoneHears,
   start: (world) => ({
     census: startCensus(world),
@@ -77,15 +77,15 @@ export const everyoneHears: Monitor<Hearing> = {
     const census = takeCensus(state.census, step, world);
     const touched = step.events.some(({ type }) => type === "intervention" || type === "error");
     if (census === state.census && !touched && census.known === census.up) return state;
-    const anew = touched || census.newest !== state.census.newest;
+    const restarts = touched || census.newest !== state.census.newest;
     const fault = touched ? faultIn(world) : state.fault;
-    const since = anew ? world.time : state.since;
+    const since = restarts ? world.time : state.since;
     const event = step.events.at(-1)?.id ?? state.event;
-    const wasComplete = !anew && census.known === census.up && state.census.known === census.up;
+    const wasComplete = !restarts && census.known === census.up && state.census.known === census.up;
     const result = wasComplete
       ? state.result
       : checked(census, { fault, since, event }, state.result, world);
-    if (census === state.census && !anew && result === state.result) return state;
+    if (census === state.census && !restarts && result === state.result) return state;
     return { census, fault, since, event, result };
   },
   check: (state) => state.result,
@@ -93,7 +93,7 @@ export const everyoneHears: Monitor<Hearing> = {
 
 function checked(
   census: Census,
-  { fault, since, event }: Pick<Hearing, "fault" | "since" | "event">,
+  { fault, since, event }: Pick<Delivery, "fault" | "since" | "event">,
   before: CheckResult,
   world: World,
 ): CheckResult {
@@ -104,10 +104,10 @@ function checked(
     const [absent] = stoppedWithout(census, world);
     return absent ? notChecked(`${absent.spec.id} lacks the update and isn’t running`) : HOLDS;
   }
-  const backed = world.settings.rules[ANTI_ENTROPY] !== false;
+  const antiEntropy = world.settings.rules[ANTI_ENTROPY] !== false;
   const late = world.time - since > boundOf(world, up);
-  const died = !backed && infective === 0 && traveling === 0;
-  if (!died && !(late && (backed || fault !== null))) {
+  const died = !antiEntropy && infective === 0 && traveling === 0;
+  if (!died && !(late && (antiEntropy || fault !== null))) {
     if (fault === null) return SPREADING;
     return before.reason === fault ? before : notChecked(fault);
   }
@@ -121,24 +121,24 @@ function checked(
   if (fault === null)
     return {
       verdict: "violated",
-      ...verdicts.notHeard(missing, backed, world.time, newest.origin, world.time - since),
+      ...verdicts.notHeard(missing, antiEntropy, world.time, newest.origin, world.time - since),
       ...proof,
     };
-  const seen = `The update from ${newest.origin} hasn’t reached every running member.`;
+  const seen = `The update from ${newest.origin} hasn’t reached every running node.`;
   return notGuaranteed({ eli5: seen, expert: seen, ...proof }, fault);
 }
 
 // ── Nothing is forgotten ──────────────────────────────────────────────────────────────────────────────────────
 
-interface Keeping {
+interface Durability {
   readonly census: Census;
-  /** An update whose disk a hand has wiped: nobody promises that. */
+  /** The newest update at the time that a disk was wiped. Its loss is outside the fault model. */
   readonly wiped: News | null;
   readonly result: CheckResult;
 }
 
-/** An update that a site has taken in is somewhere: in a memory, on a disk, or on its way. */
-export const nothingForgotten: Monitor<Keeping> = {
+/** Checks that the newest update is always in a member's memory, on a disk, or in flight. */
+export const nothingForgotten: Monitor<Durability> = {
   ...invariantInfo.nothingForgotten,
   start: (world) => ({ census: startCensus(world), wiped: null, result: HOLDS }),
   observe(state, step, world) {
@@ -162,8 +162,8 @@ export const nothingForgotten: Monitor<Keeping> = {
       nodes: [newest.origin],
       events: event ? [event.id] : [],
     };
-    const excuse = "But a disk was wiped, and this holds only while disks survive.";
-    return { census, wiped, result: newest === wiped ? outOfModel(result, excuse) : result };
+    const reason = "But a disk was wiped, and this holds only while disks survive.";
+    return { census, wiped, result: newest === wiped ? outOfModel(result, reason) : result };
   },
   check: (state) => state.result,
 };

@@ -1,155 +1,196 @@
 /**
- * Epidemic algorithms for replicated database maintenance (Demers et al. 1987): an update spreads as a rumour does, and nobody
- * needs to know who has it.
+ * Epidemic algorithms for replicated database maintenance (Demers et al. 1987). An update spreads like a rumor, and no
+ * node has to track who has it.
  *
- * Everybody keeps a copy of one item; an update is a value with a timestamp, and the newer one counts. With respect to the newest
- * update a member is susceptible (has not heard it), infective (tells it) or removed (knows it and tells it no more). In each round
- * an infective member tells some others, drawn at random (push), or everybody asks some others (pull), or both (push–pull). What is
- * heard in one round is told from the next one on, as in the paper's cycles, and a contact is in vain if the other knew before the
- * round. Interest is lost after k contacts in a row, or with
- * probability 1/k at each; contacts count only if they were in vain (feedback), or all of them do (blind). Never losing interest is
- * the simple epidemic.
+ * Every member keeps a copy of one item, and the update with the later timestamp wins. A member is susceptible (it has
+ * no update), infective (it's spreading its update), or removed (it has stopped). In each round, infective members send
+ * to random peers (push), every member asks random peers (pull), or both (push-pull). As in the paper's cycles, a member
+ * starts spreading an update in the round after it arrives.
  *
- * A rumour may die out before everybody has heard it. Therefore every so many rounds each member compares what it knows with one
- * other (anti-entropy, push–pull); what is found missing is a hot rumour again (§1.5). What a member has taken in is on its disk.
+ * A member stops after k contacts (counter), or with probability 1/k at each one (coin). With feedback, a contact counts
+ * only if the peer had the update before that round. Without feedback (blind), every contact counts.
  *
- * Left out: databases of many items with their checksums and recent update lists, death certificates, connection limits and
- * hunting, spatial distributions.
+ * A rumor can die out before it reaches everyone, so each member periodically compares its copy with a random peer's
+ * (anti-entropy). An update that's found this way becomes a rumor again (§1.5).
+ *
+ * Left out: multiple items, checksums, recent update lists, death certificates, connection limits, hunting, and spatial
+ * distributions.
  */
-import { listProtocol, type Received, type StepInput } from "#sdk";
+import {
+  drawAgain,
+  protocol,
+  ruleOn,
+  type ProtocolNode,
+  type Received,
+  type StepInput,
+} from "#sdk";
 import {
   isNewer,
   isSame,
+  RUMOR,
   type Ask,
   type Compare,
   type EpidemicMessage,
   type Known,
   type Learned,
+  type News,
   type Rumor,
   type Update,
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import * as state from "./state.ts";
-import { maySpread, untilNextRound, type EpidemicContext } from "./state.ts";
+import { canSpread, roundAt, untilNextRound, type EpidemicContext } from "./state.ts";
 
-const builder = listProtocol<EpidemicContext, typeof logEvents, EpidemicMessage>()({
+const { machine, action, applySettings } = protocol<
+  EpidemicMessage,
+  typeof logEvents,
+  EpidemicContext
+>()({
+  initialContext: state.initialContext,
+  durable: ["news"],
   guards: {
-    "the disk knows news": ({ news }) => news !== null,
-    "it is news": (member, { news }: EpidemicMessage) => isNewer(news, member.news),
-    "the sender wants to know": state.wantsFeedback,
-    "the other lacks it": (member, { news }: Compare) => isNewer(member.news, news),
-    "told and the asker lacks it": (member, { news, monotonic }: Received<Ask>) =>
-      maySpread(member, monotonic) && isNewer(member.news, news),
-    "told and nothing counted yet": (member, { monotonic }: StepInput) =>
-      member.asked === "nobody" && maySpread(member, monotonic),
-    "k in vain": (member, { news, random }: Received<Known>) =>
-      isSame(news, member.news) && state.losesInterest(member, 1, random),
-    "about this news": (member, { news }: Known | Learned) => isSame(news, member.news),
-    "its last turn": (member, { monotonic, random }: StepInput) =>
-      maySpread(member, monotonic) &&
-      state.losesInterest(member, state.contactsAtTurn(member), random),
+    "has an update on disk": ({ news }) => news !== null,
+    "newer update": (member, { news }: EpidemicMessage) => isNewer(news, member.news),
+    "feedback is on": state.wantsFeedback,
+    "sender is behind": (member, { news }: Compare) => isNewer(member.news, news),
+    "spreading, sender is behind": (member, { news, monotonic }: Received<Ask>) =>
+      canSpread(member, monotonic) && isNewer(member.news, news),
+    "spreading, first to ask": (member, { monotonic }: StepInput) =>
+      member.asked === "nobody" && canSpread(member, monotonic),
+    "enough wasted contacts": (member, { news, random }: Received<Known>) =>
+      isSame(news, member.news) && state.shouldStop(member, 1, random),
+    "same update": (member, { news }: Known | Learned) => isSame(news, member.news),
+    "last round": (member, { monotonic, random }: StepInput) =>
+      canSpread(member, monotonic) &&
+      state.shouldStop(member, state.contactsAtTurn(member), random),
   },
   delays: {
     round: untilNextRound,
     idle: state.untilIdleTurn,
-    news: ({ id, config: { first, start, own } }, _, { monotonic }) =>
-      id === first && monotonic < start ? start - monotonic : own,
+    news: ({ id, config: { first, start, updatePeriod } }, _, { monotonic }) =>
+      id === first && monotonic < start ? start - monotonic : updatePeriod,
   },
 });
-const { assign, log, reply, restart, restartTimer } = builder;
 
-const takeTurn = (infective: boolean) =>
-  builder.sendEach((member, heard: StepInput) => state.turnOf(member, infective, heard));
+type Member = ProtocolNode<
+  EpidemicMessage,
+  typeof logEvents,
+  EpidemicContext,
+  "round" | "idle" | "news"
+>;
 
-const persist = builder.persist(({ news, rules }) =>
-  rules[state.STABLE_STORAGE] === false ? null : { news },
+/** Sends this round's messages: a rumor or a question to each chosen peer, and a comparison if one is due. */
+function takeTurn(node: Member, infective: boolean): void {
+  const { context, random } = node;
+  const { config, peers, news } = context;
+  const mode = state.modeIn(context);
+  const pushes = infective && mode !== "pull";
+  if (pushes || mode !== "push") {
+    const message: EpidemicMessage = pushes ? { type: RUMOR, news: news! } : { type: "Ask", news };
+    for (const peer of peers.drawSome(random, state.fanOutIn(context))) node.send(peer, message);
+  }
+  const isDue = roundAt(config, node.monotonic) % config.antiEntropyPeriod === 0;
+  if (isDue && ruleOn(context, state.ANTI_ENTROPY))
+    node.send(peers.draw(drawAgain(random, 101)), { type: "Compare", news });
+}
+
+/** Replaces the member's update, and resets the counts that decide when it stops spreading it. */
+function store(node: Member, news: News): void {
+  const since = roundAt(node.context.config, node.monotonic);
+  node.assign(
+    { news, since, contacts: 0, informedPeer: false, asked: "nobody" },
+    { persist: ruleOn(node.context, state.STABLE_STORAGE) },
+  );
+}
+
+const makeUpdate = action((node) => {
+  const news = state.ownNews(node.context, node.now);
+  store(node, news);
+  node.log("news", { number: news.number });
+  node.restartTimer("news", node.context.config.updatePeriod);
+});
+
+const acceptRumor = action((node, { from, news }: Received<Rumor>) => {
+  store(node, news);
+  node.log("heard", { from, number: news.number, origin: news.origin });
+  if (state.wantsFeedback(node.context)) node.reply({ type: "Learned", news });
+});
+
+const catchUp = action((node, { from, news }: Received<Update | Compare>) => {
+  store(node, news!);
+  node.log("caught-up", { from, number: news!.number, origin: news!.origin });
+});
+
+/** Answers a redundant rumor. The contact wasn't wasted if the update first arrived in this same round. */
+const sendFeedback = action((node, { news }: Rumor) => {
+  const isFresh = isSame(news, node.context.news) && !canSpread(node.context, node.monotonic);
+  node.reply({ type: isFresh ? "Learned" : "Known", news });
+});
+
+const sendUpdate = action((node) => node.reply({ type: "Update", news: node.context.news! }));
+
+const answerAsk = action((node) => {
+  node.reply({ type: RUMOR, news: node.context.news! });
+  node.assign({ asked: "lacking" });
+});
+
+const countWastedAsk = action((node) => node.assign({ asked: "knowing" }));
+const countWastedPush = action((node) => node.assign({ contacts: node.context.contacts + 1 }));
+const countUsefulPush = action((node) => node.assign({ informedPeer: true }));
+
+const spread = action((node) => {
+  takeTurn(node, true);
+  node.assign(state.countTurn(node.context));
+  node.restartTimer("round");
+});
+const spreadOnceMore = action((node) => takeTurn(node, true));
+
+const takeIdleTurn = action((node) => {
+  takeTurn(node, false);
+  node.restartTimer("idle");
+});
+
+/** Moves the next turn to the next round, because an idle member may have to start pulling under the new settings. */
+const rescheduleTurn = action((node) => {
+  node.restartTimer("round");
+  node.restartTimer("idle", untilNextRound(node.context, node.random, node));
+});
+
+const logStop = action((node) => {
+  const { news, parameters } = node.context;
+  node.log("lost-interest", {
+    number: news!.number,
+    k: parameters["k"]!,
+    how: parameters["losing"]!,
+  });
+});
+const logRestart = action((node) =>
+  node.log("woke-knowing", { number: node.context.news!.number }),
 );
 
-const acceptNews = (as: "heard" | "caught-up") => [
-  assign((member, { news, monotonic }: Received<Rumor | Update>) =>
-    state.infect(member, news, monotonic),
-  ),
-  persist,
-  log(as, (_, { from, news: { number, origin } }: Received<Rumor | Update>) => ({
-    from,
-    number,
-    origin,
-  })),
-];
+const idle = { after: { idle: { actions: takeIdleTurn } } };
 
-const answer = (type: "Rumour" | "Update") => reply(({ news }) => ({ type, news: news! }));
-
-const logLost = log("lost-interest", ({ news, parameters }) => ({
-  number: news!.number,
-  k: parameters["k"]!,
-  how: parameters["losing"]!,
-}));
-
-const idle = { after: { idle: { actions: [takeTurn(false), restart("idle")] } } };
-
-/** A member. `config` of its node is `EpidemicConfig`; its peers are all others of its kind. */
-export const epidemicNode = builder.machine({
+/** A member. Its node's `config` is an `EpidemicConfig`, and its peers are all the other nodes of its kind. */
+export const epidemicNode = machine({
   id: "epidemic",
-  context: ({ input }) => state.initialContext(input),
   on: {
-    settings: {
-      actions: [
-        ...builder.applySettings(),
-        restart("round"),
-        // A member that has slept through rounds may have to ask in them now.
-        restartTimer((member, heard: StepInput) => ({
-          label: "idle",
-          delay: untilNextRound(member, heard.random, heard),
-        })),
-      ],
-    },
-    Rumour: [
-      {
-        guard: "it is news",
-        target: ".infective",
-        actions: [
-          ...acceptNews("heard"),
-          reply((member, { news }: Rumor) =>
-            state.wantsFeedback(member) ? { type: "Learned", news } : null,
-          ),
-        ],
-      },
-      {
-        guard: "the sender wants to know",
-        actions: reply((member, { news, monotonic }) => {
-          const heardInThisRound = isSame(news, member.news) && !maySpread(member, monotonic);
-          return { type: heardInThisRound ? "Learned" : "Known", news };
-        }),
-      },
+    settings: { actions: [...applySettings(), rescheduleTurn] },
+    [RUMOR]: [
+      { guard: "newer update", target: ".infective", actions: acceptRumor },
+      { guard: "feedback is on", actions: sendFeedback },
     ],
-    Update: { guard: "it is news", target: ".infective", actions: acceptNews("caught-up") },
+    Update: { guard: "newer update", target: ".infective", actions: catchUp },
     Compare: [
-      { guard: "it is news", target: ".infective", actions: acceptNews("caught-up") },
-      { guard: "the other lacks it", actions: answer("Update") },
+      { guard: "newer update", target: ".infective", actions: catchUp },
+      { guard: "sender is behind", actions: sendUpdate },
     ],
   },
-  after: {
-    news: {
-      target: ".infective",
-      actions: [
-        assign((member, { now, monotonic }) =>
-          state.infect(member, state.ownNews(member, now), monotonic),
-        ),
-        persist,
-        log("news", ({ news }) => ({ number: news!.number })),
-        restartTimer(({ config }) => ({ label: "news", delay: config.own })),
-      ],
-    },
-  },
+  after: { news: { target: ".infective", actions: makeUpdate } },
   initial: "waking",
   states: {
     waking: {
       always: [
-        {
-          guard: "the disk knows news",
-          target: "removed",
-          actions: log("woke-knowing", ({ news }) => ({ number: news!.number })),
-        },
+        { guard: "has an update on disk", target: "removed", actions: logRestart },
         { target: "susceptible" },
       ],
     },
@@ -157,25 +198,19 @@ export const epidemicNode = builder.machine({
     infective: {
       on: {
         Known: [
-          { guard: "k in vain", target: "removed", actions: logLost },
-          { guard: "about this news", actions: assign(({ vain }) => ({ vain: vain + 1 })) },
+          { guard: "enough wasted contacts", target: "removed", actions: logStop },
+          { guard: "same update", actions: countWastedPush },
         ],
-        Learned: { guard: "about this news", actions: assign(() => ({ taught: true })) },
+        Learned: { guard: "same update", actions: countUsefulPush },
         Ask: [
-          {
-            guard: "told and the asker lacks it",
-            actions: [answer("Rumour"), assign(() => ({ asked: "lacking" }))],
-          },
-          {
-            guard: "told and nothing counted yet",
-            actions: assign(() => ({ asked: "knowing" })),
-          },
+          { guard: "spreading, sender is behind", actions: answerAsk },
+          { guard: "spreading, first to ask", actions: countWastedAsk },
         ],
       },
       after: {
         round: [
-          { guard: "its last turn", target: "removed", actions: [takeTurn(true), logLost] },
-          { actions: [takeTurn(true), assign(state.countTurn), restart("round")] },
+          { guard: "last round", target: "removed", actions: [spreadOnceMore, logStop] },
+          { actions: spread },
         ],
       },
     },

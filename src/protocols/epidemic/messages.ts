@@ -1,44 +1,47 @@
-/** What members tell each other. An update is one object, shared by all who know it. */
+/** The messages between members. An update is a single object, shared by every member and message that has it. */
 import type { Micros, NodeId } from "#sdk";
 
-/** An update of the one item that everybody keeps a copy of. Of two updates the one with the larger timestamp counts. */
+/** An update to the one item that every member stores. The update with the later timestamp wins. */
 export interface News {
-  /** The timestamp: the origin's clock, in local µs, then the origin's name. */
+  /** The timestamp, in µs on the origin's clock. The origin's ID breaks ties. */
   readonly at: Micros;
   readonly origin: NodeId;
-  /** The origin had known of so many before; the first is 1. */
+  /** One more than the number of the update that this one replaced at its origin. The first is 1. */
   readonly number: number;
 }
 
-/** Every message is about the newest update that its sender knows. */
+/** Every message refers to one update. */
 interface NewsMessage<Type extends string, Known = News> {
   readonly type: Type;
   readonly news: Known;
 }
 
-/** Rumour mongering: a member that finds the news interesting tells it, unasked or asked. */
-export type Rumor = NewsMessage<"Rumour">;
-/** Feedback: the receiver of a rumour knew it. */
+/** The type of a rumor. Message types are part of the run hash, so changing this spelling would break saved runs. */
+export const RUMOR = "Rumour";
+
+/** An infective member's update, either pushed or sent in reply to `Ask`. */
+export type Rumor = NewsMessage<typeof RUMOR>;
+/** Feedback that the rumor's receiver already had the update. */
 export type Known = NewsMessage<"Known">;
-/** Feedback: the receiver of a rumour did not know it before this round. */
+/** Feedback that the rumor's receiver didn't have the update before this round. */
 export type Learned = NewsMessage<"Learned">;
-/** Pull: is there anything newer than this? */
+/** A pull request for anything newer than this update. */
 export type Ask = NewsMessage<"Ask", News | null>;
-/** Anti-entropy: all that the sender knows, for comparison. */
+/** An anti-entropy request, which carries the sender's update. */
 export type Compare = NewsMessage<"Compare", News | null>;
-/** The answer to a comparison, where the receiver knew more. */
+/** The reply to `Compare` when the receiver's update is newer. */
 export type Update = NewsMessage<"Update">;
 
 export type EpidemicMessage = Rumor | Known | Learned | Ask | Compare | Update;
 
-/** Whether one update counts more than what is known so far. */
+/** Returns whether `one` is newer than `other`. Any update is newer than null. */
 export function isNewer(one: News | null, other: News | null): boolean {
   if (one === null || one === other) return false;
   if (other === null) return true;
   return one.at === other.at ? one.origin > other.origin : one.at > other.at;
 }
 
-/** Whether two are the same update. */
+/** Returns whether both are the same update, or both are null. */
 export function isSame(one: News | null, other: News | null): boolean {
   return (
     one === other ||

@@ -1,4 +1,4 @@
-/** How far the newest update has come, round by round, and what was left when nobody told it any more; beside what is published. */
+/** Measures how the newest update spreads and how many members it misses, next to the published values. */
 import {
   axis,
   measuredSeries,
@@ -14,58 +14,58 @@ import {
 import { fitAfter, settingIn, settingKey, startFit, type Fit } from "./assumptions.ts";
 import { startCensus, stoppedWithout, takeCensus, type Census } from "./census.ts";
 import { modelCurve, residueOf, roundsToAll, serfShare, type Setting } from "./published.ts";
-import { limitIn, losingIn } from "./state.ts";
+import { limitIn, stopRuleIn } from "./state.ts";
 import { configIn } from "./selectors.ts";
 
-/** More rounds than these are not drawn. */
-const LONG = 60;
+/** The most rounds that the plot shows. */
+const MAX_ROUNDS = 60;
 /** The plot of residues goes up to at least this k. */
 const MIN_LIMITS = 5;
 
 interface Left {
-  /** How many rumours have died so, and the sum of the shares that had not heard. */
+  /** The number of rumors that died out, and the sum of their residues. */
   readonly rumors: number;
   readonly shares: number;
 }
 
 interface Spread {
   readonly census: Census;
-  /** When the round after the update's began: its first round. */
+  /** The start of the update's first round, which is the one after it was made. */
   readonly from: Micros;
-  /** How many knew it at the end of each round; of round 0, before anybody was told. */
+  /** How many members had the update at the end of each round, starting with round 0. */
   readonly curve: readonly number[];
-  /** After how many rounds every member knew it; null until then. */
+  /** The rounds that it took to reach every member, or null until then. */
   readonly rounds: number | null;
-  /** Whether anti-entropy has brought it to somebody: what is left then says nothing of the rumour alone. */
+  /** Whether anti-entropy delivered it to any member. If so, the residue doesn't describe the rumor alone. */
   readonly repaired: boolean;
-  /** Whether it has died out by itself, and what was left then. */
+  /** The number of members missed and the traffic when the rumor died out, or null if it hasn't. */
   readonly died: { readonly left: number; readonly traffic: number } | null;
-  /** Under what the residues below were measured. */
+  /** The settings under which `residues` were measured. */
   readonly setting: string;
   readonly fit: Fit;
-  /** Of rumors that have died without any fault, by k. */
+  /** The residues of rumors that died out without any fault, by k. */
   readonly residues: Readonly<Partial<Record<number, Left>>>;
 }
 
-/** Pushed to one contact a round, without loss: most formulas are about that. */
+/** Returns whether this is push with a fan-out of 1 and no loss, which most formulas assume. */
 function isPlain({ mode, fanOut, loss }: Setting): boolean {
   return mode === "push" && fanOut === 1 && loss === 0;
 }
 
-/** What is published of rumours as they are told here. */
+/** Returns the published residue for the current settings and this k, or null if there is none. */
 function publishedResidue(world: World, k: number): number | null {
-  return isPlain(settingIn(world)) ? residueOf(losingIn(world.settings), k) : null;
+  return isPlain(settingIn(world)) ? residueOf(stopRuleIn(world.settings), k) : null;
 }
 
 function formulaOf(setting: Setting): string {
-  return isPlain(setting) ? "log₂n + ln n" : "rounds, published";
+  return isPlain(setting) ? "log₂n + ln n" : "published rounds";
 }
 
 /** Names the assumption that keeps the formulas for the number of rounds from applying, or returns null. */
 function roundsFault({ fit, repaired }: Spread, world: World): string | null {
   if (fit.fault !== null) return fit.fault;
   if (limitIn(world.settings) !== null)
-    return "members stop spreading the update, since k isn’t “Never”";
+    return "nodes stop spreading the update, since k isn’t “Never”";
   return repaired ? "anti-entropy helped to spread the update" : null;
 }
 
@@ -79,16 +79,16 @@ function roundsBegun({ from }: Spread, world: World): number {
   return Math.max(0, Math.floor((world.time - from) / configIn(world).round) + 1);
 }
 
-/** The rounds that have ended by now, of which nothing is written yet, end with what was known before this step. */
+/** Extends the curve over the rounds that have ended, using the count from before this step. */
 function endRounds(state: Spread, world: World): Spread {
-  const ended = Math.min(LONG + 1, roundsBegun(state, world));
+  const ended = Math.min(MAX_ROUNDS + 1, roundsBegun(state, world));
   if (ended <= state.curve.length) return state;
   const curve = [...state.curve];
   while (curve.length < ended) curve.push(state.census.known);
   return { ...state, curve };
 }
 
-/** An update has died out: what it has left counts among those told by this k. */
+/** Records the residue of a rumor that has died out. */
 function end(state: Spread, census: Census, world: World): Spread {
   const n = world.nodes.length;
   const missed = census.up - census.known + stoppedWithout(census, world).length;
@@ -101,7 +101,7 @@ function end(state: Spread, census: Census, world: World): Spread {
   return { ...state, died, residues: { ...state.residues, [k]: left } };
 }
 
-/** Rounds, traffic and residue of the newest update. */
+/** Measures the newest update's rounds, traffic, and residue. */
 export const spreading: VisualMetric<Spread> = {
   id: "spread",
   start: (world) => ({
@@ -145,7 +145,7 @@ export const spreading: VisualMetric<Spread> = {
     }
     next = endRounds(next, world);
     if (census === next.census) return next;
-    // Written out: V8 copies a copy of a copy field by field, and this happens at most steps of a crowd.
+    // The fields are listed because spreading an already spread object is slow in V8, and this runs on most steps.
     const { from, curve, rounds, repaired, died, setting, residues, fit } = next;
     next = { census, from, curve, rounds, repaired, died, setting, residues, fit };
     if (
@@ -176,14 +176,14 @@ export const spreading: VisualMetric<Spread> = {
     const k = limitIn(world.settings);
     const residue = k === null ? null : publishedResidue(world, k);
     return [
-      metricValue("known", "are up and have heard", newest && (100 * known) / n, {
+      metricValue("known", "running and up to date", newest && (100 * known) / n, {
         kind: "current",
         unit: "%",
         tone: newest !== null && known === n ? "good" : "plain",
       }),
       metricValue(
         "rounds",
-        rounds === null ? "rounds so far" : "rounds until all had heard",
+        rounds === null ? "rounds so far" : "rounds to reach every node",
         newest && (rounds ?? Math.max(0, roundsBegun(state, world) - 1)),
       ),
       computedValue(
@@ -193,14 +193,14 @@ export const spreading: VisualMetric<Spread> = {
         roundsFault(state, world) ??
           (expected === null ? "it assumes that pull loses no messages" : null),
       ),
-      metricValue("traffic", "messages a member", newest && tenths(sent / n)),
-      metricValue("residue", "left out when it died", died && (100 * died.left) / n, {
+      metricValue("traffic", "messages per node", newest && tenths(sent / n)),
+      metricValue("residue", "missed by the rumor", died && (100 * died.left) / n, {
         unit: "%",
         tone: died !== null && died.left > 0 ? "bad" : "plain",
       }),
       computedValue(
         "published-residue",
-        "left out, published",
+        "published residue",
         residue && 100 * residue,
         fit.fault ?? residueFault(world),
         {
@@ -216,7 +216,7 @@ function tenths(value: number): number {
   return Math.round(10 * value) / 10;
 }
 
-/** Of a share: to hundredths of a percent. */
+/** Converts a fraction to a percentage with two decimals. */
 function percent(share: number): number {
   return Math.round(10_000 * share) / 100;
 }
@@ -228,7 +228,7 @@ function spreadOf(state: Spread, world: World): Plot {
   const expected = fault === null ? roundsToAll(setting) : null;
   const rounds = Math.max(
     12,
-    Math.min(LONG, Math.max(Math.ceil(1.5 * (expected ?? 10)), curve.length)),
+    Math.min(MAX_ROUNDS, Math.max(Math.ceil(1.5 * (expected ?? 10)), curve.length)),
   );
   const byRound = (shares: readonly number[]) =>
     shares.slice(0, rounds + 1).map((share, i) => [i, percent(share)] as const);
@@ -236,9 +236,9 @@ function spreadOf(state: Spread, world: World): Plot {
   const end = expected === null ? null : Math.round(100 * expected) / 100;
   return {
     id: "spread",
-    title: "Who has heard, round by round",
+    title: "Nodes reached, by round",
     x: axis("rounds", { from: 0, to: rounds }),
-    y: axis("have heard", { unit: "%", from: 0, to: 100 }),
+    y: axis("reached", { unit: "%", from: 0, to: 100 }),
     ...(fault !== null && { note: formulaNote(fault) }),
     series: [
       measuredSeries(
@@ -252,7 +252,7 @@ function spreadOf(state: Spread, world: World): Plot {
         : [
             publishedSeries(
               "model",
-              "expected, if nobody loses interest",
+              "expected if no node stops",
               "line",
               byRound(modelCurve(setting, rounds)),
             ),
@@ -287,20 +287,20 @@ function residuesBy(residues: Spread["residues"], world: World): Plot {
     });
   return {
     id: "residue",
-    title: "Who is left out when a rumour dies, by k",
+    title: "Nodes that a rumor misses, by k",
     x: axis("k", { from: 0, to: limits.length - 1, names: limits.map(String) }),
-    y: axis("left out", { unit: "%", from: 0 }),
+    y: axis("missed", { unit: "%", from: 0 }),
     ...(fault !== null && { note: formulaNote(fault) }),
     series: [
       measuredSeries(
         "measured",
-        "fault-free rumors of this run, on average",
+        "average of this run’s fault-free rumors",
         "bars",
         byLimit((k) => residues[k] && residues[k].shares / residues[k].rumors),
       ),
       publishedSeries(
         "published",
-        "pushed to one contact a round",
+        "published for push with fan-out 1",
         "points",
         byLimit((k) => publishedResidue(world, k)),
       ),

@@ -1,16 +1,16 @@
-/** Members as lessons and tests put them together: `n1`, `n2`, …, one of which has news first. */
+/** Builds the members `n1`, `n2`, and so on for lessons and tests. */
 import { MILLISECOND, SECOND, uniformMs, type LinkConditions, type NodeSpec } from "#sdk";
 import { epidemicNode } from "./machine.ts";
 import { MEMBER, type EpidemicConfig } from "./state.ts";
 
-/** In a round there is time for a question and its answer: at most 150 ms, and twice a message's way of at most 150 ms. */
+/** A round fits a request and its reply: a turn starts within 150 ms, and each message takes at most 150 ms. */
 export const DEFAULT_CONFIG: EpidemicConfig = {
   round: 500 * MILLISECOND,
   spread: 150 * MILLISECOND,
-  night: 20,
+  antiEntropyPeriod: 20,
   first: "n1",
   start: SECOND,
-  own: 86_400 * SECOND,
+  updatePeriod: 86_400 * SECOND,
 };
 
 export const LINK_CONDITIONS: Partial<LinkConditions> = { latency: uniformMs(75, 150) };

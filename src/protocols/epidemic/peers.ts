@@ -1,31 +1,31 @@
 import { between, drawAgain, type NodeId, type RandomValue } from "#sdk";
 
-/** More draws than these are not made in search of one who has not been drawn yet. */
+/** The most random draws per requested peer. It bounds the search for distinct peers. */
 const TRIES = 8;
 
 /**
- * The others, to draw from. All members share one list of names; it never changes, so that neither a fingerprint nor an inspector
- * of the state has to see it.
+ * A member's peers. All members share one list of IDs that never changes, so it's private, which hides it from state
+ * fingerprints and the inspector.
  */
 export class Peers {
   readonly #self: NodeId;
   readonly #names: readonly NodeId[];
 
-  /** @param names of all members, the own one among them. */
+  /** @param names - The IDs of all members, including `self`. */
   constructor(self: NodeId, names: readonly NodeId[]) {
     this.#self = self;
     this.#names = names;
   }
 
-  /** One of the others, each as likely. */
+  /** Returns a peer, chosen uniformly at random. */
   draw(random: RandomValue): NodeId {
     const last = this.#names.length - 1;
     const name = this.#names[between(random, 0, last - 1)]!;
-    // The last name stands in the own one's place.
+    // The last ID takes the place of the member's own.
     return name === this.#self ? this.#names[last]! : name;
   }
 
-  /** So many different others, as far as there are. */
+  /** Returns up to `count` distinct random peers. */
   drawSome(random: RandomValue, count: number): readonly NodeId[] {
     const drawn: NodeId[] = [];
     const wanted = Math.min(count, this.#names.length - 1);

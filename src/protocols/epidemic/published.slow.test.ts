@@ -1,8 +1,7 @@
 /**
- * Rumours as they really spread against what is published of them. Rounds of the simple epidemic: summed over rounds and seeds, what
- * was expected of each round from what was known before it must be met within four standard deviations (a sum of martingale
- * differences, whose variance binomial trials bound). Times and residues: means of independent runs, within four of their own
- * standard errors, as they scatter among themselves, and what the papers’ figures are rounded by.
+ * Compares simulated rumors with published results. For the simple epidemic, the differences between each round's
+ * actual and expected counts must sum to within four standard deviations (they form a martingale with at most
+ * binomial variance). Mean times and residues must be within four standard errors, plus the papers' rounding.
  */
 import { describe, expect, test } from "vitest";
 import { SECOND, type LessonScenario } from "#sdk";
@@ -23,7 +22,7 @@ import serf from "./serf.fixture.json";
 
 describe("formulas", () => {
   test("Serf’s convergence simulator", () => {
-    /** The rounds after which its file tells the share. */
+    /** The rounds for which the fixture lists the informed fraction. */
     const ROUNDS = [0, 1, 2, 3, 5, 8, 10];
     for (const [name, { conv, rounds_to_99_99 }] of Object.entries(serf.cases)) {
       const [n, fanOut, loss] = [...name.matchAll(/=([\d.]+)/g)].map(([, number]) =>
@@ -38,7 +37,7 @@ describe("formulas", () => {
     }
   });
 
-  test("one contact, very many members: s·e^(s−1) by push, s² by pull", () => {
+  test("for large n, a round leaves s·e^(s−1) with push and s² with pull", () => {
     const setting = { n: 1e7, fanOut: 1, loss: 0 };
     for (const s of [0.9, 0.5, 0.1]) {
       const known = setting.n * (1 - s);
@@ -49,17 +48,17 @@ describe("formulas", () => {
     }
   });
 
-  test("residues: a fifth for k = 1 and 6 % for k = 2, as the paper says of rumours", () => {
+  test("the residue is 20% for k = 1 and 6% for k = 2, as in the paper", () => {
     expect(residueOf("feedback-coin", 1)).toBeCloseTo(0.2, 2);
     expect(residueOf("feedback-coin", 2)).toBeCloseTo(0.06, 2);
     expect(residueOf("blind-counter", 1)).toBe(1);
-    // Whatever a rumour is lost by, s = e^(−m).
+    // Under every stopping rule, s = e^(−m).
     for (const rows of Object.values(DEMERS_PUSH))
       for (const { residue, traffic } of rows)
         expect(Math.exp(-traffic) / residue).toBeCloseTo(1, 0);
   });
 
-  test("the expected curve doubles at first, and ends with everybody", () => {
+  test("the expected curve doubles at first, and reaches every member", () => {
     const curve = modelCurve({ n: 1_000, mode: "push", fanOut: 1, loss: 0 }, 30);
     expect(curve[5]).toBeCloseTo(0.0314, 4);
     expect(curve[30]).toBeGreaterThan(0.9999);
@@ -101,8 +100,8 @@ describe.each<[Mode, number, number]>([
   ["pull", 1, 0],
   ["pull", 2, 0.3],
   ["push-pull", 1, 0],
-])("the simple epidemic by %s, %d contacts a round, %d lost", (mode, fanOut, loss) => {
-  test("each round tells as many as expected, and the last hears when published", () => {
+])("the simple epidemic with %s, fan-out %d, and loss %d", (mode, fanOut, loss) => {
+  test("each round and the total time match the formulas", () => {
     const n = 100;
     const scenario = gossipCluster(n);
     const parameters = { mode, "fan-out": String(fanOut), k: "never" };
@@ -136,7 +135,7 @@ describe.each<[Mode, number, number]>([
   });
 });
 
-describe("rumours that die leave as many out as published", () => {
+describe("the measured residue matches the published one", () => {
   test.each([
     ["feedback-counter", 1],
     ["feedback-counter", 2],
@@ -151,7 +150,7 @@ describe("rumours that die leave as many out as published", () => {
     const runs = Array.from({ length: 8 }, (_, i) =>
       runSpread(scenario, i + 1, { k: String(k), losing }),
     );
-    // A rumour may die with the first who tell it; the published figures are of those that take hold.
+    // A rumor can die in its first few contacts. The published figures cover only rumors that take off.
     const taken = runs.flatMap(({ died }) =>
       died !== null && died.left < 0.8 * n
         ? [died]
@@ -164,7 +163,7 @@ describe("rumours that die leave as many out as published", () => {
     console.log(
       `${losing}, k = ${k}: ${left.mean.toFixed(4)} ± ${left.error.toFixed(4)} measured over ${taken.length}, ${published} published`,
     );
-    // Formulas for very many members and tables of two digits: 5 %. The differential equation of feedback and coin knows no rounds.
+    // Allow 5% for large-n formulas and two-digit tables, and more for the differential equation, which has no rounds.
     const coarse = losing === "feedback-coin" ? 0.15 : 0.05;
     expect(Math.abs(left.mean - published)).toBeLessThan(
       4 * left.error + coarse * published + 1 / n,

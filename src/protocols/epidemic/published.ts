@@ -1,8 +1,8 @@
 /**
- * What papers and formulas say of epidemics. `n` is the number of members, `fanOut` how many each contacts in a round, `loss` the share
- * of messages that never arrive; shares are 0 to 1.
+ * Published formulas and measurements for epidemics. `n` is the number of members, `fanOut` is the number of peers
+ * that each one contacts per round, and `loss` is the fraction of messages lost. Fractions go from 0 to 1.
  */
-import type { Losing, Mode } from "./state.ts";
+import type { StopRule, Mode } from "./state.ts";
 
 export interface Setting {
   readonly n: number;
@@ -12,23 +12,24 @@ export interface Setting {
 }
 
 /**
- * The share that has not heard after one more round of the simple epidemic, if `known` members have heard before it: the exact
- * expectation. For one contact and many members it is s·e^(s−1) by push and s² by pull (Pittel 1987, Demers et al. 1987 §1.3).
+ * Returns the expected susceptible fraction after one more round of the simple epidemic, if `known` members have the
+ * update. For a fan-out of 1 and large n, it is s·e^(s−1) with push and s² with pull (Pittel 1987; Demers et al.
+ * 1987 §1.3).
  */
 export function susceptibleAfter(
   { n, mode, fanOut, loss }: Setting,
   susceptible: number,
   known: number,
 ): number {
-  // Not told by any of those who know, each of whom draws so many others.
+  // The probability that no informed member pushes to a given member.
   const missProbability = (1 - (fanOut * (1 - loss)) / (n - 1)) ** known;
-  // Asks only such as do not know, or in vain.
+  // The probability that none of a member's questions gets an answer.
   const unanswered = (1 - ((1 - loss) ** 2 * known) / (n - 1)) ** fanOut;
   if (mode === "push") return susceptible * missProbability;
   return susceptible * unanswered * (mode === "pull" ? 1 : missProbability);
 }
 
-/** The share that has heard after 0, 1, 2, … rounds of the simple epidemic, beginning with one member, as if chance were even. */
+/** Returns the expected informed fraction after each round of the simple epidemic, starting with one member. */
 export function modelCurve(setting: Setting, rounds: number): readonly number[] {
   const shares = [1 / setting.n];
   let susceptible = 1 - 1 / setting.n;
@@ -39,14 +40,14 @@ export function modelCurve(setting: Setting, rounds: number): readonly number[] 
   return shares;
 }
 
-/** The logistic curve by which Serf's documentation simulates its convergence: the share that has heard after so many rounds. */
+/** Returns the informed fraction after a round, according to the logistic curve in Serf's convergence simulator. */
 export function serfShare({ n, fanOut, loss }: Omit<Setting, "mode">, round: number): number {
   return 1 / (1 + (n + 1) * Math.exp((-fanOut / 2) * (1 - loss) * round));
 }
 
 /**
- * In how many rounds everybody has heard, up to a constant; null where no simple formula is known. Push: Pittel 1987 for one contact,
- * and Doerr & Kostrygin 2017 for several and for loss; pull and push–pull without loss: the latter.
+ * Returns the rounds needed to reach every member, up to a constant, or null if no simple formula is known. The
+ * formula for push with a fan-out of 1 is from Pittel 1987, and the others are from Doerr & Kostrygin 2017.
  */
 export function roundsToAll({ n, mode, fanOut, loss }: Setting): number | null {
   const success = fanOut * (1 - loss);
@@ -56,14 +57,14 @@ export function roundsToAll({ n, mode, fanOut, loss }: Setting): number | null {
   return Math.log(n) / Math.log(growth) + Math.log(Math.log(n)) / Math.log(1 + fanOut);
 }
 
-/** What is known of a rumour that dies: who has not heard, and how often it was sent for each member. */
+/** The fraction of members that a rumor misses, and the number of messages sent per member. */
 export interface Residue {
   readonly residue: number;
   readonly traffic: number;
 }
 
-/** Demers et al. 1987, tables 1 and 2: rumours pushed among 1,000 sites to one contact a round, by k = 1 to 5. */
-export const DEMERS_PUSH: Readonly<Partial<Record<Losing, readonly Residue[]>>> = {
+/** Tables 1 and 2 of Demers et al. 1987: push among 1,000 sites with a fan-out of 1, for k = 1 to 5. */
+export const DEMERS_PUSH: Readonly<Partial<Record<StopRule, readonly Residue[]>>> = {
   "feedback-counter": [
     { residue: 0.18, traffic: 1.7 },
     { residue: 0.037, traffic: 3.3 },
@@ -80,22 +81,22 @@ export const DEMERS_PUSH: Readonly<Partial<Record<Losing, readonly Residue[]>>> 
   ],
 };
 
-/** The solution below 1 of s = e^(−a(1−s)); 1 where there is no other. */
+/** Returns the smallest solution of s = e^(−a(1−s)), which is 1 if a ≤ 1. */
 function finalSize(a: number): number {
   if (a <= 1) return 1;
   let share = 0;
-  // The map is increasing and its least fixed point attracts from below.
+  // The function is increasing, so iterating from 0 converges to its smallest fixed point.
   for (let i = 0; i < 400; i++) share = Math.exp(-a * (1 - share));
   return share;
 }
 
 /**
- * The share that has not heard when a pushed rumour has died out, by one contact a round and without loss; null where nothing is published.
- * Feedback and coin: s = e^(−(k+1)(1−s)) (Demers et al. 1987 §1.4). Blind and counter: everybody who hears makes k contacts, so that
- * by the paper's s = e^(−m) it is s = e^(−k(1−s)). The other two: its tables.
+ * Returns the published residue for push with a fan-out of 1 and no loss, or null if there is none. For feedback and
+ * coin, s = e^(−(k+1)(1−s)) (Demers et al. 1987 §1.4). For blind and counter, every informed member makes k
+ * contacts, so the paper's s = e^(−m) gives s = e^(−k(1−s)). The other two rules use the paper's tables.
  */
-export function residueOf(losing: Losing, k: number): number | null {
-  if (losing === "feedback-coin") return finalSize(k + 1);
-  if (losing === "blind-counter") return finalSize(k);
-  return DEMERS_PUSH[losing]?.[k - 1]?.residue ?? null;
+export function residueOf(stopRule: StopRule, k: number): number | null {
+  if (stopRule === "feedback-coin") return finalSize(k + 1);
+  if (stopRule === "blind-counter") return finalSize(k);
+  return DEMERS_PUSH[stopRule]?.[k - 1]?.residue ?? null;
 }

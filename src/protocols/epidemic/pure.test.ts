@@ -1,4 +1,4 @@
-/** Properties of what the machine computes with: drawing others, and which update counts. */
+/** Property tests for choosing peers, ordering updates, and scheduling turns. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isNewer, isSame, type News } from "./messages.ts";
@@ -13,7 +13,7 @@ const news: fc.Arbitrary<News> = fc.record({
   number: fc.constant(1),
 });
 
-test("a member never draws itself, and no other twice", () => {
+test("a member never picks itself or the same peer twice", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 40 }),
@@ -33,7 +33,7 @@ test("a member never draws itself, and no other twice", () => {
   );
 });
 
-test("each other is as likely, also for the last of all", () => {
+test("every peer is equally likely, for every member", () => {
   const names = ["n1", "n2", "n3", "n4", "n5"];
   for (const own of names) {
     const peers = new Peers(own, names);
@@ -46,7 +46,7 @@ test("each other is as likely, also for the last of all", () => {
   }
 });
 
-test("updates are totally ordered, and nothing is older than any", () => {
+test("updates are totally ordered, and any update is newer than none", () => {
   fc.assert(
     fc.property(news, news, news, (a, b, c) => {
       expect([isNewer(a, b), isNewer(b, a), isSame(a, b)].filter(Boolean)).toHaveLength(1);
@@ -60,7 +60,7 @@ test("updates are totally ordered, and nothing is older than any", () => {
   );
 });
 
-test("a turn comes in the next round, in its first moments; an idle member’s by push with the next night", () => {
+test("a turn comes early in the next round, or at the next comparison for an idle member that pushes", () => {
   fc.assert(
     fc.property(fc.nat(100_000_000), random, (now, drawn) => {
       const context = {
@@ -70,12 +70,14 @@ test("a turn comes in the next round, in its first moments; an idle member’s b
       const turn = now + untilNextRound(context, drawn, { monotonic: now });
       expect(roundAt(DEFAULT_CONFIG, turn)).toBe(roundAt(DEFAULT_CONFIG, now) + 1);
       expect(turn % DEFAULT_CONFIG.round).toBeLessThanOrEqual(DEFAULT_CONFIG.spread);
-      const night = roundAt(
+      const comparison = roundAt(
         DEFAULT_CONFIG,
         now + untilIdleTurn(context, drawn, { monotonic: now }),
       );
-      expect(night % DEFAULT_CONFIG.night).toBe(0);
-      expect(night - roundAt(DEFAULT_CONFIG, now)).toBeLessThanOrEqual(DEFAULT_CONFIG.night);
+      expect(comparison % DEFAULT_CONFIG.antiEntropyPeriod).toBe(0);
+      expect(comparison - roundAt(DEFAULT_CONFIG, now)).toBeLessThanOrEqual(
+        DEFAULT_CONFIG.antiEntropyPeriod,
+      );
     }),
   );
 });

@@ -1,24 +1,24 @@
-/** What onlookers (judges, meters, set-ups) may see of a member. */
+/** Reads a member's state for invariants, metrics, and presets. */
 import type { NodeState, Snapshot, World } from "#sdk";
 import type { News } from "./messages.ts";
 import type { EpidemicConfig, EpidemicContext, EpidemicDisk } from "./state.ts";
 
-/** What a node's memory knows; null while it knows nothing or is down. */
+/** Returns the update in a node's memory, or null if it has none or is down. */
 export function newsOf(state: unknown): News | null {
   return (state as Snapshot<EpidemicContext> | undefined)?.context.news ?? null;
 }
 
-/** Whether a node's memory finds interesting what it knows. */
+/** Returns whether a node is spreading its update. */
 export function isInfective(state: unknown): boolean {
   return (state as Snapshot | undefined)?.value === "infective";
 }
 
-/** What a node's disk keeps. */
+/** Returns the update on a node's disk, or null. */
 export function newsOnDisk({ disk }: NodeState): News | null {
   return (disk as EpidemicDisk).news ?? null;
 }
 
-/** The parameters that all members share. */
+/** Returns the configuration that all members share. */
 export function configIn({ nodes }: World): EpidemicConfig {
   return nodes[0]!.spec.config as EpidemicConfig;
 }

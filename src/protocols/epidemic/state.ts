@@ -1,4 +1,6 @@
-/** What a member knows, and the pure functions that decide whom it tells and when it loses interest. */
+/**
+ * A member's state, and the pure functions that decide when it takes a turn and when it stops spreading an update.
+ */
 import {
   between,
   drawAgain,
@@ -7,40 +9,42 @@ import {
   type Boot,
   type Micros,
   type NodeId,
-  type TypedEffectParams,
   type RandomValue,
   type Settings,
   type StepInput,
 } from "#sdk";
-import type { Compare, News, EpidemicMessage } from "./messages.ts";
+import type { News } from "./messages.ts";
 import { Peers } from "./peers.ts";
 
 /** The kind of node that gossips. */
 export const MEMBER = "member";
 
-/** Off: nobody compares; whom the rumour has missed stays without. */
+/** With this rule off, members never compare copies, so one that the rumor missed never gets the update. */
 export const ANTI_ENTROPY = "anti-entropy";
-/** Off: what is heard is kept in memory only. */
+/** With this rule off, updates are kept only in memory. */
 export const STABLE_STORAGE = "stable-storage";
 
-/** Who speaks first: those who know, those who might not, or both. */
+/** Whether members send updates to their peers, ask their peers for updates, or both. */
 export type Mode = "push" | "pull" | "push-pull";
 
-/** How interest is lost: only by contacts that were in vain, or by any; after k of them, or by a coin at each. */
-export type Losing = "feedback-counter" | "feedback-coin" | "blind-counter" | "blind-coin";
+/**
+ * When a member stops spreading an update. Either only wasted contacts count (feedback) or all do (blind), and it
+ * stops after k of them (counter) or with probability 1/k at each (coin).
+ */
+export type StopRule = "feedback-counter" | "feedback-coin" | "blind-counter" | "blind-coin";
 
-/** Times in local µs; the same for all members. */
+/** The configuration that all members share. Times are in µs on the member's clock. */
 export interface EpidemicConfig {
   readonly round: Micros;
-  /** Members act at some moment within so long after a round's beginning. */
+  /** Each member takes its turn at a random time within this span after a round starts. */
   readonly spread: Micros;
-  /** Every so many rounds each member compares with one other. */
-  readonly night: number;
-  /** The member that has news first, and when. */
+  /** The number of rounds between two anti-entropy comparisons. */
+  readonly antiEntropyPeriod: number;
+  /** The member that makes the first update, at the time `start`. */
   readonly first: NodeId;
   readonly start: Micros;
-  /** After how long a member has news of its own, unless a hand is quicker. */
-  readonly own: Micros;
+  /** How long a member waits before it makes an update by itself. The user can fire that timer sooner. */
+  readonly updatePeriod: Micros;
 }
 
 export interface EpidemicContext extends Settings {
@@ -48,13 +52,13 @@ export interface EpidemicContext extends Settings {
   readonly peers: Peers;
   readonly config: EpidemicConfig;
   readonly news: News | null;
-  /** The round in which it was heard; it is told from the next one on. */
+  /** The round in which the update arrived. The member spreads it from the next round on. */
   readonly since: number;
-  /** Contacts that count towards the loss of interest; of those in vain, only such as came one after the other. */
-  readonly vain: number;
-  /** Whether somebody has learned the news from it since its last turn. */
-  readonly taught: boolean;
-  /** Whether members have asked since the last round, and whether all of them knew. */
+  /** The contacts that count toward stopping. With feedback, these are consecutive wasted contacts. */
+  readonly contacts: number;
+  /** Whether a peer has reported since the last turn that the update was new to it. */
+  readonly informedPeer: boolean;
+  /** Who has asked since the last turn: nobody, only peers that had the update, or a peer that lacked it. */
   readonly asked: "nobody" | "knowing" | "lacking";
 }
 
@@ -63,17 +67,17 @@ export interface EpidemicDisk {
   readonly news?: News;
 }
 
-export function initialContext({ id, members, disk, settings, config }: Boot): EpidemicContext {
+export function initialContext({ id, members, settings, config }: Boot): EpidemicContext {
   return {
     id,
     peers: new Peers(id, members[MEMBER] ?? []),
     config: config as EpidemicConfig,
     parameters: settings.parameters,
     rules: settings.rules,
-    news: (disk as EpidemicDisk).news ?? null,
+    news: null,
     since: -1,
-    vain: 0,
-    taught: false,
+    contacts: 0,
+    informedPeer: false,
     asked: "nobody",
   };
 }
@@ -90,21 +94,21 @@ export function fanOutIn({ parameters }: Parameters): number {
   return numberOf(parameters["fan-out"] ?? "1");
 }
 
-/** Interest is lost after k contacts, or with probability 1/k at each; null: never. */
+/** Returns the stopping rule's k, or null if members never stop. */
 export function limitIn({ parameters }: Parameters): number | null {
   const k = parameters["k"] ?? "never";
   return k === "never" ? null : numberOf(k);
 }
 
-export function losingIn({ parameters }: Parameters): Losing {
-  return (parameters["losing"] ?? "feedback-counter") as Losing;
+export function stopRuleIn({ parameters }: Parameters): StopRule {
+  return (parameters["losing"] ?? "feedback-counter") as StopRule;
 }
 
 function isBlind(settings: Parameters): boolean {
-  return losingIn(settings).startsWith("blind");
+  return stopRuleIn(settings).startsWith("blind");
 }
 
-/** Whether a receiver of a rumour should say whether it knew. */
+/** Returns whether a rumor's receiver should say if it already had the update. */
 export function wantsFeedback(settings: Parameters): boolean {
   return limitIn(settings) !== null && !isBlind(settings) && modeIn(settings) !== "pull";
 }
@@ -117,7 +121,7 @@ export function roundAt({ round }: EpidemicConfig, now: Micros): number {
   return Math.floor(now / round);
 }
 
-/** How long it is until the member's turn in such a round comes, or in the next one. */
+/** Returns the time until the member's turn in the given round, in µs. */
 function untilTurnIn(
   config: EpidemicConfig,
   round: number,
@@ -135,41 +139,23 @@ export function untilNextRound(
   return untilTurnIn(config, roundAt(config, monotonic) + 1, monotonic, random);
 }
 
-/** How long it is until a member that tells nothing has something to do: at once where it asks, else when all compare. */
+/** Returns the time until a non-infective member's turn: the next round if it pulls, or else the next comparison. */
 export function untilIdleTurn(context: EpidemicContext, random: RandomValue, clock: Clock): Micros {
   if (modeIn(context) !== "push") return untilNextRound(context, random, clock);
   const { config } = context;
-  const night = (Math.floor(roundAt(config, clock.monotonic) / config.night) + 1) * config.night;
-  return untilTurnIn(config, night, clock.monotonic, random);
+  const period = config.antiEntropyPeriod;
+  const round = (Math.floor(roundAt(config, clock.monotonic) / period) + 1) * period;
+  return untilTurnIn(config, round, clock.monotonic, random);
 }
 
-/** Whether the member may tell what it knows: it has heard it in an earlier round. */
-export function maySpread({ config, since }: EpidemicContext, now: Micros): boolean {
+/** Returns whether the member got its update in an earlier round, and can therefore spread it. */
+export function canSpread({ config, since }: EpidemicContext, now: Micros): boolean {
   return since < roundAt(config, now);
-}
-
-/** What a member sends in its turn of a round. `infective`: it finds its news interesting. */
-export function turnOf(
-  context: EpidemicContext,
-  infective: boolean,
-  { monotonic, random }: Clock & Pick<StepInput, "random">,
-): TypedEffectParams<EpidemicMessage>["sendEach"] {
-  const { config, rules, peers, news } = context;
-  const mode = modeIn(context);
-  const pushes = infective && mode !== "pull";
-  const called = pushes || mode !== "push" ? peers.drawSome(random, fanOutIn(context)) : [];
-  const message: EpidemicMessage = pushes ? { type: "Rumour", news: news! } : { type: "Ask", news };
-  const sends = called.map((to): TypedEffectParams<EpidemicMessage>["send"] => ({ to, message }));
-  if (rules[ANTI_ENTROPY] !== false && roundAt(config, monotonic) % config.night === 0) {
-    const compare: Compare = { type: "Compare", news };
-    sends.push({ to: peers.draw(drawAgain(random, 101)), message: compare });
-  }
-  return sends;
 }
 
 // ── News ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** News that begins here. */
+/** Creates an update whose timestamp is later than that of the member's current one. */
 export function ownNews({ id, news }: EpidemicContext, now: Micros): News {
   return {
     at: news === null ? now : Math.max(now, news.at + 1),
@@ -178,36 +164,27 @@ export function ownNews({ id, news }: EpidemicContext, now: Micros): News {
   };
 }
 
-/** What is new to a member is interesting, until interest is lost. */
-export function infect(
-  { config }: EpidemicContext,
-  news: News,
-  now: Micros,
-): Partial<EpidemicContext> {
-  return { news, since: roundAt(config, now), vain: 0, taught: false, asked: "nobody" };
-}
-
-/** Of two updates that know nothing of each other, the second has another colour. */
+/** Returns the color of a spreading update. One that is concurrent with the first update gets a different color. */
 export function toneOf({ number, origin }: News, first: NodeId): "candidate" | "leader" {
   return number === 1 && origin !== first ? "leader" : "candidate";
 }
 
-// ── Interest ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Stopping ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Whether so many contacts that count, and as many before as were counted, end the interest. */
-export function losesInterest(
+/** Returns whether the member stops spreading its update after this many additional contacts. */
+export function shouldStop(
   context: EpidemicContext,
   contacts: number,
   random: RandomValue,
 ): boolean {
   const k = limitIn(context);
   if (k === null || contacts === 0) return false;
-  if (losingIn(context).endsWith("counter")) return context.vain + contacts >= k;
+  if (stopRuleIn(context).endsWith("counter")) return context.contacts + contacts >= k;
   for (let i = 0; i < contacts; i++) if (happens(drawAgain(random, 201 + i), 1 / k)) return true;
   return false;
 }
 
-/** The contacts of a turn, and of those who asked before it, that count towards the loss of interest. */
+/** Returns how many contacts count toward stopping in this turn, including peers' questions since the last one. */
 export function contactsAtTurn(context: EpidemicContext): number {
   const { asked } = context;
   if (!isBlind(context)) return asked === "knowing" ? 1 : 0;
@@ -215,15 +192,15 @@ export function contactsAtTurn(context: EpidemicContext): number {
 }
 
 /**
- * What is counted when a turn has come that is not the last. With feedback, counting begins anew where somebody has learned something
- * since the turn before. A contact that brings no answer counts as nothing: nobody knows what became of it.
+ * Returns the member's counts after a turn. With feedback, a useful contact resets the count. A contact that gets no
+ * reply doesn't count, because its outcome is unknown.
  */
 export function countTurn(context: EpidemicContext): Partial<EpidemicContext> {
-  const { vain, taught, asked } = context;
-  const useful = asked === "lacking" || taught;
+  const { contacts, informedPeer, asked } = context;
+  const useful = asked === "lacking" || informedPeer;
   return {
-    vain: useful && !isBlind(context) ? 0 : vain + contactsAtTurn(context),
-    taught: false,
+    contacts: useful && !isBlind(context) ? 0 : contacts + contactsAtTurn(context),
+    informedPeer: false,
     asked: "nobody",
   };
 }

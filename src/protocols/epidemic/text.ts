@@ -2,79 +2,87 @@
 import { formatSeconds, formatSpan, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
 import type { News } from "./messages.ts";
 
-// Each note as a sentence: to a child (neighbours who telephone each other), and to an expert with its source.
-
 type Numbered = Pick<News, "number">;
-type Received = Pick<News, "number" | "origin"> & { readonly from: NodeId };
+type Identified = Pick<News, "number" | "origin">;
+type Arrival = Identified & { readonly from: NodeId };
+
+const CITIES = "Oslo Rome Lima Bern Kyiv Riga Doha Nice Bali Fiji".split(" ");
+
+/** Returns the word that stands for an update's value. The protocol compares only timestamps, so messages omit it. */
+export function valueOf({ number, origin }: Identified): string {
+  return CITIES[(3 * (number - 1) + Number(origin.slice(1)) - 1) % CITIES.length]!;
+}
+
+// Log events. In the child's version, classmates call each other with news.
 
 export const logEvents = {
-  news: (n, { number }: Numbered) => ({
-    eli5: `${n} has news! At the next tick of the clock the first calls are made.`,
-    expert: `An update is made at ${n}, number ${number}. The site is infective; it tells from its next round on.`,
+  news: (node, { number }: Numbered) => ({
+    eli5: `${node} has news and is about to start calling!`,
+    expert: `${node} writes ${valueOf({ number, origin: node })} and will start spreading it in the next round.`,
     source: "Demers et al. 1987 §1.4",
     weight: "turn",
   }),
-  heard: (n, { from, number, origin }: Received) => ({
-    eli5: `${n} hears the news from ${from}.`,
-    expert: `${n} takes in update ${number} of ${origin} from ${from} and is infective.`,
+  heard: (node, arrival: Arrival) => ({
+    eli5: `${node} hears the news from ${arrival.from}.`,
+    expert: `${node} gets ${valueOf(arrival)} from ${arrival.from} and becomes infective.`,
     source: "Demers et al. 1987 §1.4",
     weight: "detail",
   }),
-  "caught-up": (n, { from, number }: Received) => ({
-    eli5: `${n} had missed the news. Comparing notes with ${from} at night brings it, and ${n} starts calling others.`,
-    expert: `Anti-entropy with ${from} finds that ${n} lacks update ${number}; it is a hot rumour again.`,
+  "caught-up": (node, arrival: Arrival) => ({
+    eli5: `${node} missed the news, but finds out by comparing notes with ${arrival.from}.`,
+    expert: `${node} gets ${valueOf(arrival)} through anti-entropy with ${arrival.from} and starts spreading it.`,
     source: "Demers et al. 1987 §1.5",
   }),
-  "lost-interest": (n, { number, how, k }: Numbered & Readonly<Record<"how" | "k", string>>) => ({
-    eli5: `${n} has heard “I know that already” often enough, and tells it no more.`,
-    expert: `${n} is removed: interest in update ${number} is lost by ${how} with k = ${k}.`,
+  "lost-interest": (node, { how, k }: Numbered & Readonly<Record<"how" | "k", string>>) => ({
+    eli5: `${node} decides that it’s old news and stops calling.`,
+    expert: `${node} stops spreading the update (${how}, k = ${k}).`,
     source: "Demers et al. 1987 §1.4",
     weight: "detail",
   }),
-  "woke-knowing": (n, { number }: Numbered) => ({
-    eli5: `${n} is back and reads the news in the diary.`,
-    expert: `${n} restarts with update ${number} on its disk, removed: that it was a hot rumour only its memory knew.`,
+  "woke-knowing": (node, { number }: Numbered) => ({
+    eli5: `${node} wakes up and finds the news in a notebook.`,
+    expert: `${node} restarts with update ${number} on disk, but it doesn’t resume spreading it.`,
     source: "Demers et al. 1987 §1.2",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
+// The invariants and their violations.
 
 export const invariantInfo = {
   everyoneHears: {
     id: "everyone-hears",
-    title: "Every update reaches every site",
-    eli5: "Everybody who is there and can be reached hears the news in the end.",
+    title: "Every update reaches every node",
+    eli5: "Everyone who’s awake and has a working phone hears the news sooner or later.",
     source: "Demers et al. 1987 §1.5",
   },
   nothingForgotten: {
     id: "nothing-forgotten",
     title: "Durability",
-    eli5: "News that somebody has heard is never forgotten by all.",
-    source: "as a database promises; Demers et al. 1987 §1.2 keep queues of mail in stable storage",
+    eli5: "Once there’s news, someone always remembers it.",
+    source: "Demers et al. 1987 §1.2, which keeps mail queues in stable storage",
   },
 };
 
 export const verdicts = {
-  notHeard: (missing: number, backed: boolean, time: Micros, origin: string, waited: Micros) => ({
-    eli5: `Nobody tells the news any more, and ${plural(missing, "{n} neighbour has", "{n} neighbours have")} not heard it.`,
-    expert: backed
-      ? `At ${formatSeconds(time)} ${plural(missing, "{n} site still lacks", "{n} sites still lack")} the update of ${origin}, ${formatSpan(waited)} after the last trouble.`
-      : plural(
-          missing,
-          `At ${formatSeconds(time)} no site is infective and no rumour is on its way, but {n} site lacks the update of ${origin}. Without anti-entropy it never learns of it.`,
-          `At ${formatSeconds(time)} no site is infective and no rumour is on its way, but {n} sites lack the update of ${origin}. Without anti-entropy they never learn of it.`,
-        ),
-  }),
+  notHeard(missing: number, antiEntropy: boolean, time: Micros, origin: string, waited: Micros) {
+    const lack = `${plural(missing, "{n} node still lacks", "{n} nodes still lack")} the update from ${origin}`;
+    return {
+      eli5: `The calls have stopped, and ${plural(missing, "{n} kid", "{n} kids")} never heard the news.`,
+      expert: antiEntropy
+        ? `At ${formatSeconds(time)}, ${lack}, ${formatSpan(waited)} after the last fault.`
+        : `At ${formatSeconds(time)}, the rumor has died out, but ${lack}. Without anti-entropy, nothing will deliver it.`,
+    };
+  },
   forgotten: (origin: string) => ({
-    eli5: `${origin} had news, and now nobody knows it any more.`,
-    expert: `The update of ${origin} is in no memory, on no disk and on no link: it is lost with all who knew it.`,
+    eli5: `${origin} had news, but now no one remembers it.`,
+    expert: `The update from ${origin} is lost. It isn’t in any node’s memory, on any disk, or in flight.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** Help for the inspector's rows, by name. */
 export const help = {
-  interest:
-    "An infective member tells its news until enough contacts have counted: those in vain, or all of them where it is blind.",
-  news: "The newest update it knows: the origin’s number, its name, and its clock. The larger timestamp counts. On disk, while rule “stable storage” is on.",
+  stops:
+    "When this node will stop spreading its update. With feedback, only wasted contacts count. With a blind rule, they all do.",
+  update:
+    "The newest update that this node has, with its origin and timestamp. It’s saved to disk if stable storage is on.",
 };

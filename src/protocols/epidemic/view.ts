@@ -1,4 +1,4 @@
-/** How a member and what it says show. */
+/** How members and their messages look. A member shows its state, its value, and that value's timestamp as a badge. */
 import {
   inMemory,
   createLegend,
@@ -6,31 +6,58 @@ import {
   onDisk,
   createRenderer,
   SECOND,
-  type Badge,
+  valueColor,
   type MessageStyles,
   type NodeRenderer,
   type StateStyle,
   type Tone,
 } from "#sdk";
-import { help, logEvents } from "./text.ts";
-import type { EpidemicMessage, News } from "./messages.ts";
-import { limitIn, losingIn, toneOf, type EpidemicContext, type EpidemicDisk } from "./state.ts";
+import { help, logEvents, valueOf } from "./text.ts";
+import { RUMOR, type EpidemicMessage, type News } from "./messages.ts";
+import { limitIn, stopRuleIn, toneOf, type EpidemicContext, type EpidemicDisk } from "./state.ts";
 
-/** Every message bears the number of its news, where it has any. */
-const numbered = {
-  label: ({ type, news }: EpidemicMessage) => (news === null ? type : `${type} ${news.number}`),
-  varies: ({ news }: EpidemicMessage) => ({
-    fields: [{ name: "news", value: describeNews(news) }],
-  }),
+function createLook(news: News) {
+  const value = valueOf(news);
+  const seconds = news.at / SECOND;
+  const description = `${value}, from ${news.origin} at ${seconds.toFixed(2)} s`;
+  return {
+    value,
+    description,
+    parts: {
+      rows: [{ value, text: value }],
+      badge: {
+        text: seconds.toFixed(seconds < 9.95 ? 1 : 0),
+        epoch: valueColor(value),
+        title: `timestamp ${seconds.toFixed(2)} s`,
+      },
+    },
+  };
+}
+
+/** Caches how each update looks, because up to a thousand members and their messages share it. */
+const looks = new WeakMap<News, ReturnType<typeof createLook>>();
+
+function lookOf(news: News) {
+  if (!looks.has(news)) looks.set(news, createLook(news));
+  return looks.get(news)!;
+}
+
+const describeNews = (news: News | null) => (news === null ? "none" : lookOf(news).description);
+const messageFields = ({ news }: EpidemicMessage) => ({
+  fields: [{ name: "update", value: describeNews(news) }],
+});
+const carriesValue = {
+  label: ({ news }: { news: News }) => lookOf(news).value,
+  varies: messageFields,
 };
 
 const messages: MessageStyles<EpidemicMessage> = {
-  Rumour: { ...numbered, glyph: "circle", tone: "candidate", legend: "Rumour" },
-  Known: { ...numbered, glyph: "cross", tone: "follower", legend: "Known: “I knew that”" },
-  Learned: { ...numbered, glyph: "ring", tone: "leader", legend: "Learned: “That is news to me”" },
-  Ask: { ...numbered, glyph: "ring", tone: "plain", legend: "Ask: “Anything new?”" },
-  Compare: { ...numbered, glyph: "diamond", tone: "client", legend: "Compare (anti-entropy)" },
-  Update: { ...numbered, glyph: "star", tone: "leader", legend: "Update (anti-entropy)" },
+  [RUMOR]: { ...carriesValue, glyph: "circle", tone: "candidate" },
+  Known: { label: "already knew", varies: messageFields, glyph: "cross", tone: "follower" },
+  Learned: { label: "new to me", varies: messageFields, glyph: "ring", tone: "leader" },
+  Ask: { label: "any news?", varies: messageFields, glyph: "ring", tone: "plain" },
+  Compare: { label: "compare", varies: messageFields, glyph: "diamond", tone: "client" },
+  Update: { ...carriesValue, glyph: "star", tone: "leader" },
 };
 
 const stateStyles = {
@@ -38,82 +65,59 @@ const stateStyles = {
     role: "susceptible",
     tone: "plain",
     shape: "circle",
-    legend: "susceptible: has not heard",
+    legend: "susceptible: no update",
   },
   infective: {
     role: "infective",
     tone: "candidate",
     shape: "circle",
     ring: "round",
-    legend: "infective: tells it",
+    legend: "infective: spreading it",
   },
-  removed: {
-    role: "removed",
-    tone: "follower",
-    shape: "circle",
-    legend: "removed: knows it, tells it no more",
-  },
+  removed: { role: "removed", tone: "follower", shape: "circle", legend: "removed: stopped" },
 } satisfies Record<string, StateStyle>;
 
-/** Those who know one update and those who know the next look different. */
-const SETTLED: readonly Tone[] = [stateStyles.removed.tone, "leader", "client"];
+/** The colors of removed members. They alternate, so that dots with consecutive updates look different. */
+const REMOVED_TONES: readonly Tone[] = [stateStyles.removed.tone, "leader", "client"];
 
-const later: StateStyle = {
-  ...stateStyles.removed,
-  tone: "leader",
-  legend: "removed: knows a later one",
-};
+const later: StateStyle = { ...stateStyles.removed, tone: "leader", legend: "has a later update" };
 
 export const epidemicLegend = createLegend([stateStyles, { later }], messages);
 
+const newsField = (news: News | null) => onDisk({ update: describeNews(news) });
+
+function describeStopping(member: EpidemicContext): string {
+  const limit = limitIn(member);
+  if (limit === null) return "never";
+  return stopRuleIn(member).endsWith("coin")
+    ? `with probability 1/${limit} per contact`
+    : `after ${limit} counted (${member.contacts} so far)`;
+}
+
 const renderer = createRenderer<EpidemicContext, EpidemicDisk>({
   body: "server",
+  room: { role: true, rows: 1, status: 0 },
   stateStyles,
   logEvents,
   help,
   message: createMessageRenderer(messages),
-  view(member, stateName) {
-    const { news, config } = member;
-    return {
-      ...(stateName === "infective" ? { tone: toneOf(news!, config.first) } : {}),
-      ...(stateName === "removed" ? { tone: SETTLED[(news!.number - 1) % SETTLED.length]! } : {}),
-      ...badgeOf(news),
-      fields: [
-        ...newsField(news),
-        ...inMemory({ interest: stateName === "infective" ? describeInterest(member) : "none" }),
-      ],
-    };
+  view({ news, config }, stateName) {
+    if (news === null) return {};
+    const tone =
+      stateName === "infective"
+        ? toneOf(news, config.first)
+        : REMOVED_TONES[(news.number - 1) % REMOVED_TONES.length]!;
+    return { ...lookOf(news).parts, tone };
   },
-  down: ({ news = null }) => ({ ...badgeOf(news), fields: newsField(news) }),
+  fields: (member, stateName) => [
+    ...newsField(member.news),
+    ...inMemory({ stops: stateName === "infective" ? describeStopping(member) : null }),
+  ],
+  down: ({ news = null }) => ({ ...(news && lookOf(news).parts), fields: newsField(news) }),
 });
 
-/** Nobody knows when somebody will change something. */
+/** The member's renderer. It hides the `news` timer's countdown, because an update is unpredictable. */
 export const memberRenderer: NodeRenderer = {
   ...renderer,
   randomTimers: { news: "make an update" },
 };
-
-/** The first update needs no number: a member that knows any knows this one. */
-function badgeOf(news: News | null): { readonly badge?: Badge } {
-  if (news === null || news.number === 1) return {};
-  const { number, origin } = news;
-  return {
-    badge: { text: String(number), epoch: number, title: `news ${number}, from ${origin}` },
-  };
-}
-
-function describeNews(news: News | null): string {
-  return news === null
-    ? "nothing"
-    : `${news.number}, from ${news.origin} at ${(news.at / SECOND).toFixed(2)} s`;
-}
-
-const newsField = (news: News | null) => onDisk({ news: describeNews(news) });
-
-function describeInterest(member: EpidemicContext): string {
-  const limit = limitIn(member);
-  if (limit === null) return "for ever";
-  return losingIn(member).endsWith("coin")
-    ? `until a coin falls so, once in ${limit} throws`
-    : `${member.vain} of ${limit} contacts counted`;
-}

@@ -1,4 +1,4 @@
-/** Members without a lesson, for tests: so many, everyone linked with everyone. */
+/** A fully connected cluster of members, for tests that need no lesson. */
 import { lesson, SECOND } from "#sdk";
 import { bareParameter, bareRule } from "../../../sim/testing/bare.ts";
 import { everyoneHears, nothingForgotten } from "../invariants.ts";
