@@ -1,4 +1,4 @@
-/** The words of peer-to-peer distribution, in English. */
+/** The glossary terms for peer-to-peer file distribution. */
 import type { Term } from "#sdk";
 
 const TOPIC = "Scaling out";
@@ -9,7 +9,7 @@ export const terms: readonly Term[] = [
     term: "peer-to-peer",
     also: ["P2P", "swarm"],
     about: TOPIC,
-    eli5: "Every child who gets a page also copies it for others.",
+    eli5: "Every kid who gets a page also copies it for others.",
     expert:
       "Each participant is both client and server, so capacity grows with demand. The peers that exchange one file are its swarm.",
     related: ["client-and-server", "rarest-first", "tit-for-tat"],
@@ -18,9 +18,9 @@ export const terms: readonly Term[] = [
     id: "rarest-first",
     term: "rarest first",
     about: TOPIC,
-    eli5: "Ask for the page that the fewest children have.",
+    eli5: "Ask for the page that the fewest kids have.",
     expert:
-      "A peer downloads first the chunks that the fewest of its neighbours have. That keeps peers useful to each other, and the file whole when a source leaves (Cohen 2003).",
+      "A peer first downloads the chunks that the fewest of its neighbors have. That gives peers something to trade and helps the file survive when a source leaves (Cohen 2003).",
     related: ["peer-to-peer"],
   },
   {
@@ -28,18 +28,17 @@ export const terms: readonly Term[] = [
     term: "tit for tat",
     also: ["choking"],
     about: TOPIC,
-    eli5: "You give first to those who have given to you.",
+    eli5: "Share first with the kids who shared with you.",
     expert:
-      "A peer uploads to the neighbours from which it downloads fastest, and refuses (chokes) the others. An optimistic unchoke tries one other neighbour regardless (Cohen 2003).",
+      "A peer uploads to the neighbors that upload to it the fastest, and refuses (chokes) the others. An optimistic unchoke tries one other neighbor at random (Cohen 2003).",
     related: ["free-rider"],
   },
   {
     id: "free-rider",
     term: "free rider",
     about: TOPIC,
-    eli5: "A child who takes pages and never copies one.",
-    expert:
-      "A peer that downloads and does not upload. It adds demand to a swarm, but no capacity.",
+    eli5: "A kid who takes pages but never copies any for others.",
+    expert: "A peer that downloads but doesn’t upload. It adds demand to a swarm, but no capacity.",
     related: ["tit-for-tat"],
   },
 ];

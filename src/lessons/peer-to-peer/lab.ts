@@ -16,17 +16,21 @@ export const lab: LabGuide = {
     {
       settings: { sharing: "off" },
       text: {
-        five: "Only the teacher copies pages. Every kid has to wait for her, and nobody gets a page without her.",
+        five: "Only the teacher copies pages. Every kid has to wait for her, and no one gets a page without her.",
         student:
           "With peer uploads off, every chunk comes from the server. Each extra peer adds to the download time, and a peer that can’t reach the server gets nothing.",
+        expert:
+          "With one uplink, the distribution time is at least NF/uₛ, which is linear in the number of peers.",
       },
     },
     {
       down: "server",
       text: {
-        five: "The kids can swap the pages they already have. If only the teacher had a page, nobody can get it.",
+        five: "The kids can swap the pages they already have. If only the teacher had a page, no one can get it.",
         student:
           "Peers can trade the chunks they already have. They can only finish without the server if every chunk has reached a peer that shares it.",
+        expert:
+          "The swarm can finish only if the sharing peers’ bitfields cover the whole file. [Rarest first](term:rarest-first) gets there after the fewest uploads from the server.",
       },
     },
     {
@@ -35,6 +39,8 @@ export const lab: LabGuide = {
         five: "A sleeping kid keeps their pages. Everyone else can get those pages from the teacher or another kid.",
         student:
           "A peer keeps its chunks on disk and continues when it comes back. Meanwhile, the others can get those chunks from anyone else who has them.",
+        expert:
+          "A peer’s bitfield is durable, and it announces its chunks after a restart. An uploader that unchokes a silent peer wastes its uplink until the offer times out.",
       },
     },
     {
@@ -43,13 +49,17 @@ export const lab: LabGuide = {
         five: "A page can get to you through any friend who shares. You don’t have to reach the teacher yourself.",
         student:
           "A peer can download from any neighbor that shares, so chunks can travel around a cut link. A group that’s cut off completely can only trade what it has.",
+        expert:
+          "Chunks spread along any path of sharing peers in the overlay. A side of a partition without the server converges on the union of its bitfields.",
       },
     },
     {
       text: {
         five: "Every kid who shares is one more pencil. Once everyone has the whole book, there’s nothing left to copy.",
         student:
-          "Every peer that shares adds upload capacity, so the server doesn’t have to send every copy. Uploads stop when nobody needs another chunk.",
+          "Every peer that shares adds upload capacity, so the server doesn’t have to send every copy. Uploads stop when no one needs another chunk.",
+        expert:
+          "Each node unchokes one interested neighbor at a time. With every uplink busy, the distribution time approaches max(F/uₛ, NF/(uₛ + Nu)).",
       },
     },
   ],
@@ -57,7 +67,7 @@ export const lab: LabGuide = {
     {
       done: "crash server",
       text: {
-        five: "Click the server to send the teacher home. Can the kids finish? To start over, use “Restart” under “More tools.”",
+        five: "Click the teacher to send her home. Can the kids finish? To start over, use “Restart” under “More tools.”",
         student:
           "Crash the server mid-download. Can the peers finish? To start another download, use “Restart” under “More tools.”",
       },
@@ -65,7 +75,7 @@ export const lab: LabGuide = {
     {
       done: "set sharing off",
       text: {
-        five: "Start over with “Restart” under “More tools,” and turn off “Peer uploads.” How long does the teacher take alone?",
+        five: "Start over with “Restart” under “More tools,” and turn off “Kids share.” How long does the teacher take alone?",
         student:
           "Use “Restart” under “More tools,” then turn off “Peer uploads.” How long does the server take alone?",
       },
@@ -73,7 +83,7 @@ export const lab: LabGuide = {
     {
       done: "set peers 10",
       text: {
-        five: "Turn uploads back on. Set Peers to 10 under “More tools” to start a bigger class. Does it take much longer?",
+        five: "Turn sharing back on. Set Peers to 10 under “More tools” to start a bigger class. Does it take much longer?",
         student:
           "Turn uploads back on, then set Peers to 10 under “More tools” to start a new download. Is it much slower?",
       },

@@ -1,4 +1,4 @@
-/** Distributions as they run here, timed against the bound and against what the lesson says of them. */
+/** Checks simulated distribution times against the lower bound and the numbers in the lesson. */
 import { expect, test } from "vitest";
 import type { LessonScenario } from "#sdk";
 import type { Run } from "../../sim/run.ts";
@@ -15,7 +15,7 @@ function metricOf({ scenario: { metrics }, world }: Run<LessonScenario>) {
   return { values, plots: metric.plots!(state, world) };
 }
 
-// A simulated second stands for a minute. A hundred peers are timed by the claims of `runs/5-hundred.txt`.
+// A simulated second represents a minute. The claims in `runs/5-hundred.txt` cover 100 peers.
 test.each([
   { peers: 30, chunks: 100, sharing: "off", hours: 3, tolerance: 0.05 },
   { peers: 10, chunks: 200, sharing: "on", hours: 0.505, tolerance: 0.06 },

@@ -1,4 +1,4 @@
-/** One file, one server, and peers that all want the file at once. */
+/** One file, one server, and peers that all want the file at the same time. */
 import { lesson, definePresets, SECOND, DEFAULT_FAULTS } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
@@ -15,13 +15,31 @@ export const scenario = lesson({
   id: "peer-to-peer",
   ...swarmOf({ peers: "4", chunks: "8", uplink: "1", riders: "none" }),
   variant: (choices) => swarmOf(choices),
+  childNames: {
+    server: "Teacher",
+    chunk: "page",
+    file: "book",
+    swarm: "class",
+    Peers: "Kids",
+    "Free riders": "Never share",
+    "Peer uploads": "Kids share",
+    "peers with the file": "kids with the book",
+    "chunks received": "pages copied",
+    "leecher: still downloading": "still needs pages",
+    "seed: has the whole file": "has the whole book",
+    "free rider: never uploads": "never shares",
+    measured: "it took",
+    "lower bound": "best possible",
+    "sent by the server": "teacher’s part",
+  },
+  board: { figure: "chunks", side: "below" },
   parameters,
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
   metrics: [chunkTable, progress],
-  dashboard: ["chunks", "time"],
+  dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],
     thirty: THIRTY,

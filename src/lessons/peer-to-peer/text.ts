@@ -1,20 +1,20 @@
-/** What the presets’ buttons say. */
+/** The text of the presets' buttons. */
 export const presetTexts = {
   leaves: {
     label: "Crash the server",
     key: "S",
-    help: "From now on the peers have only each other.",
+    help: "The peers have to finish with the chunks that they already have.",
   },
   thirty: {
     label: "30-peer swarm",
-    help: "A new run: 30 peers, a large file, and a server that is ten times as fast as a peer.",
+    help: "Starts a run with 30 peers, a large file, and a server that’s ten times as fast as a peer.",
   },
   alone: {
     label: "Server only",
-    help: "A new run with the same 30 peers, but none of them uploads.",
+    help: "Starts a run with the same 30 peers, but only the server uploads.",
   },
   riders: {
     label: "Free riders",
-    help: "A new run with the same 30 peers, but every fourth never uploads.",
+    help: "Starts a run with the same 30 peers, but one in four never uploads.",
   },
 };

@@ -1,4 +1,4 @@
-/** Which chunks of the file somebody has: `0110` stands for the second and the third of four. Chunks are numbered from 1. */
+/** The chunks that a node has, numbered from 1. For example, `0110` means chunks 2 and 3 of four. */
 export type Bitfield = string;
 
 const ONE = "1".charCodeAt(0);
@@ -6,7 +6,7 @@ const ONE = "1".charCodeAt(0);
 export const none = (chunks: number): Bitfield => "0".repeat(chunks);
 export const every = (chunks: number): Bitfield => "1".repeat(chunks);
 
-/** The empty text has nothing. Reading beyond its end would say so too, but slows every call down. */
+/** Returns whether the chunk is present. The length check avoids reading past the end, which is slow. */
 export const has = (bits: Bitfield, chunk: number): boolean =>
   chunk <= bits.length && bits.charCodeAt(chunk - 1) === ONE;
 
@@ -21,7 +21,7 @@ export function countOf(bits: Bitfield): number {
   return count;
 }
 
-/** The chunks that are in `bits` and not in `but`, the lowest first. */
+/** Lists the chunks that are in `bits` but not in `but`, in ascending order. */
 export function chunksIn(bits: Bitfield, but: Bitfield = ""): number[] {
   const chunks: number[] = [];
   for (let chunk = 1; chunk <= bits.length; chunk++)
@@ -29,7 +29,7 @@ export function chunksIn(bits: Bitfield, but: Bitfield = ""): number[] {
   return chunks;
 }
 
-/** Whether there is such a chunk. */
+/** Returns whether `bits` has a chunk that `than` lacks. */
 export function hasMore(bits: Bitfield, than: Bitfield = ""): boolean {
   for (let chunk = 1; chunk <= bits.length; chunk++)
     if (has(bits, chunk) && !has(than, chunk)) return true;

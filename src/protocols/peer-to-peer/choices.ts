@@ -1,19 +1,19 @@
-/** The two decisions of a swarm (Cohen 2003): which chunk to ask for, and whom to upload to. */
+/** A swarm's two decisions (Cohen 2003): which chunk to request, and which neighbor to upload to. */
 import { pick, ruleOn, type NodeId, type RandomValue, type Received } from "#sdk";
 import { chunksIn, has, hasMore, isWhole } from "./bitfield.ts";
 import { RAREST_FIRST, TIT_FOR_TAT, type SwarmNode, type Unchoke } from "./state.ts";
 
-/** One unchoke in so many is optimistic, as one of BitTorrent's four upload slots is. */
+/** Every fourth unchoke is optimistic, like one of BitTorrent's four upload slots. */
 const OPTIMISTIC = 4;
 
-/** Those with the lowest score. */
+/** Returns the items that tie for the lowest score. */
 function lowest<T>(all: readonly T[], scoreOf: (one: T) => number): T[] {
   const scores = all.map(scoreOf);
   const least = Math.min(...scores);
   return all.filter((_, i) => scores[i] === least);
 }
 
-/** The chunk to ask for, of those that it neither has nor waits for; null: there is none. */
+/** Chooses an offered chunk that the peer neither has nor is downloading. Returns null if there is none. */
 export function chunkToRequest(
   node: SwarmNode,
   { known, fetching }: Pick<SwarmNode, "known" | "fetching">,
@@ -25,7 +25,7 @@ export function chunkToRequest(
   if (!ruleOn(node, RAREST_FIRST)) return wanted[0]!;
   const others = Object.values(known);
   const copiesOf = (chunk: number): number => {
-    // What has never left the server is rarer than anything else.
+    // A chunk that the server has never uploaded is the rarest of all.
     if (uploaded !== undefined && !has(uploaded, chunk)) return 0;
     let copies = 0;
     for (const bits of others) if (has(bits, chunk)) copies++;
@@ -34,7 +34,7 @@ export function chunkToRequest(
   return pick(random, lowest(wanted, copiesOf));
 }
 
-/** As far as it knows, that neighbour lacks a chunk that it has. */
+/** Returns whether, as far as the node knows, the neighbor lacks one of its chunks. */
 export const seemsInterested = ({ have, known, declined }: SwarmNode, neighbor: NodeId): boolean =>
   hasMore(have, known[neighbor]) && !declined.includes(neighbor);
 
@@ -43,7 +43,7 @@ export interface Choice {
   readonly why: "in turn" | "gave most" | "optimistic" | "at random";
 }
 
-/** Whom to unchoke. At least one neighbour must seem interested. */
+/** Chooses the neighbor to unchoke. At least one neighbor must seem interested. */
 export function neighborToUnchoke(node: SwarmNode, random: RandomValue): Choice {
   const { neighbors, givers } = node;
   if (node.role === "server") {

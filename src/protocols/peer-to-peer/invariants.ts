@@ -1,4 +1,4 @@
-/** What the two rules promise: the server wastes no upload while the swarm lacks a chunk, and peers return favours. */
+/** The swarm's invariants: the server repeats no chunk until it has uploaded all of them, and peers reciprocate. */
 import {
   defineChecks,
   disksSurvive,
@@ -36,7 +36,7 @@ export const eachChunkOnce = defineInvariant<ReadonlyMap<number, EventId>>({
   },
 });
 
-/** Remembers the peers whose last unchoke has passed over a neighbour that had given to them. */
+/** Remembers the peers whose latest unchoke skipped a neighbor that had uploaded to them. */
 export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
   ...invariantInfo.reciprocation,
   assumes: [disksSurvive],

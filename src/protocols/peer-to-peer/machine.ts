@@ -2,7 +2,7 @@
  * A swarm modeled on BitTorrent (Cohen 2003), with one upload at a time. A node with a free uplink unchokes one neighbor, which either
  * requests a chunk or says that it isn't interested. When the upload finishes, the node chooses again. Downloads are unlimited.
  *
- * The server runs the same program. It starts with every chunk and unchokes the peers in turn.
+ * The server runs the same protocol. It starts with every chunk and unchokes the peers in turn.
  */
 import { protocol, ruleOn, SECOND, type Boot, type Received } from "#sdk";
 import { countOf, every, has, isWhole, none, withChunk } from "./bitfield.ts";
@@ -19,11 +19,11 @@ import {
   type Unchoke,
 } from "./state.ts";
 
-/** How long a node waits for the answer to an `Unchoke`, and for a chunk beyond the time of its upload. */
+/** How long a node waits for a reply to `Unchoke`, and how much longer than the upload time it waits for a chunk. */
 const TIMEOUT = 2 * SECOND;
-/** Tit for tat remembers who sent so many chunks. */
+/** The number of recent chunks whose senders tit for tat remembers. */
 const REMEMBERED = 8;
-/** A peer tells all its neighbours what it has about so often in one download. Its other messages tell it, too. */
+/** Roughly how many times a peer sends `Have` during a download. Its other messages carry its bitfield too. */
 const ANNOUNCEMENTS = 8;
 
 function initialContext({ config, settings }: Boot): SwarmNode {
@@ -56,16 +56,16 @@ const { machine, action } = protocol<SwarmMessage, typeof logEvents, SwarmNode>(
   initialContext,
   durable: ["have", "uploaded"],
   guards: {
-    "shares, and somebody seems interested": (node) =>
+    "can upload to a neighbor": (node) =>
       (node.role === "server" || (node.role === "peer" && node.parameters["sharing"] === "on")) &&
       node.neighbors.some((neighbor) => seemsInterested(node, neighbor)),
-    "is from the unchoked one": ({ to }, { from }: Received<SwarmMessage>) => from === to,
+    "from the unchoked peer": ({ to }, { from }: Received<SwarmMessage>) => from === to,
     // A request that was held up answers an older `Unchoke`, and its chunk may have been uploaded since.
     "answers this unchoke": (node, { from, chunk }: Received<Request>) =>
       from === node.to &&
       has(node.have, chunk) &&
       (!has(node.uploaded, chunk) || isWhole(node.uploaded) || !ruleOn(node, RAREST_FIRST)),
-    "lacks it": ({ have }, { chunk }: Piece) => !has(have, chunk),
+    "lacks the chunk": ({ have }, { chunk }: Piece) => !has(have, chunk),
   },
   delays: {
     upload: ({ uploadTime }) => uploadTime,
@@ -162,13 +162,13 @@ export const swarmNode = machine({
   initial: "idle",
   on: {
     Unchoke: { actions: answerUnchoke },
-    Piece: { guard: "lacks it", actions: storePiece },
+    Piece: { guard: "lacks the chunk", actions: storePiece },
     Have: { actions: recordBitfield },
   },
   states: {
     idle: {
       always: {
-        guard: "shares, and somebody seems interested",
+        guard: "can upload to a neighbor",
         target: "unchoking",
         actions: unchoke,
       },
@@ -178,7 +178,7 @@ export const swarmNode = machine({
       on: {
         Request: { guard: "answers this unchoke", target: "uploading", actions: startUpload },
         NotInterested: {
-          guard: "is from the unchoked one",
+          guard: "from the unchoked peer",
           target: "idle",
           actions: recordDecline,
         },

@@ -1,4 +1,4 @@
-/** Who has which chunk, and how long it takes until all have the file, beside the bounds of Kurose and Ross. */
+/** Shows who has which chunk, and compares the distribution time with the bounds from Kurose and Ross. */
 import {
   axis,
   defineChecks,
@@ -13,6 +13,7 @@ import {
   faultInStep,
   formulaNote,
   numberOf,
+  type Figure,
   type Micros,
   type NodeState,
   type TableCell,
@@ -20,31 +21,70 @@ import {
 } from "#sdk";
 import { countOf, has, isWhole } from "./bitfield.ts";
 import type { logEvents } from "./text.ts";
-import { PEER, SERVER, type NodeConfig, type SwarmNode } from "./state.ts";
+import { PEER, SERVER, type NodeConfig, type Piece, type SwarmNode } from "./state.ts";
 import { copyTimeOf, FEW_CHUNKS } from "./swarm.ts";
 
 const peers = nodeSelectors<SwarmNode>(PEER);
 const configOf = ({ spec }: NodeState): NodeConfig => spec.config as NodeConfig;
+const bitfieldOf = (node: NodeState): string => peers.contextOrDisk(node).have ?? "0";
 const chunksOf = ({ settings }: World): number => numberOf(settings.parameters["chunks"]);
 
+/** The number of cells in a progress bar. */
+const BAR_CELLS = 6;
+
+/** Draws the average progress of the peers that upload and of the free riders, for a swarm too big to list. */
+function progressBars(world: World): Figure {
+  const groups = [
+    ["peer", "Peers"],
+    ["free rider", "Free riders"],
+  ] as const;
+  return {
+    type: "table",
+    title: "How much of the file they have",
+    rows: groups.flatMap(([role, label]) => {
+      const group = peers.all(world).filter((node) => configOf(node).role === role);
+      if (group.length === 0) return [];
+      const stored = group.reduce((sum, node) => sum + countOf(bitfieldOf(node)), 0);
+      const fraction = stored / (group.length * chunksOf(world));
+      const cells = Array.from({ length: BAR_CELLS }, (_, i): TableCell =>
+        i < Math.floor(fraction * BAR_CELLS)
+          ? { text: "●", tone: role === "peer" ? "follower" : "candidate" }
+          : { text: "○", state: "open" },
+      );
+      return [{ label, cells, note: `${Math.round(100 * fraction)}%` }];
+    }),
+  };
+}
+
 export const chunkTable = figureMetric("chunks", (world) => {
-  if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return null;
+  if (chunksOf(world) > FEW_CHUNKS || world.nodes.length > 11) return progressBars(world);
   const chunks = Array.from({ length: chunksOf(world) }, (_, i) => i + 1);
+  const running = world.nodes.filter(({ status }) => status !== "crashed");
+  const inFlight = [...world.packets.values()].flatMap(({ message }) =>
+    message.type === "Piece" ? [(message as Piece).chunk] : [],
+  );
+  const missing = chunks.filter(
+    (chunk) =>
+      !inFlight.includes(chunk) &&
+      !running.some((node) => node.spec.id === SERVER || has(bitfieldOf(node), chunk)),
+  );
   return {
     type: "table",
     title: "Who has which chunk",
-    columns: chunks.map(String),
     rows: peers.all(world).map((node) => {
       const { have = "", fetching = [] } = peers.contextOrDisk(node);
-      const cellOf = (chunk: number): TableCell | null => {
+      const cellOf = (chunk: number): TableCell => {
         const text = String(chunk);
-        if (has(have, chunk)) return { text, epoch: chunk };
+        if (has(have, chunk))
+          return { text, epoch: chunk, ...(node.status === "crashed" && { state: "gone" }) };
+        if (missing.includes(chunk)) return { text: "×", tone: "traitor" };
         return fetching.some((download) => download.chunk === chunk)
-          ? { text, state: "open" }
-          : null;
+          ? { text, epoch: chunk, state: "open" }
+          : { text: "·", state: "open" };
       };
       return { label: node.spec.id, cells: chunks.map(cellOf) };
     }),
+    below: missing.length === 0 ? "" : `Missing from the swarm: ${missing.join(", ")}`,
   };
 });
 
@@ -61,27 +101,27 @@ interface Progress extends Stored {
   readonly received: number;
   /** Why the lower bound may not hold, or null. A crash or a cut only slows a download, so the bound survives those. */
   readonly fault: string | null;
-  /** How it stood about sixty times in a whole download. */
+  /** About sixty snapshots over the course of a download. */
   readonly samples: readonly Stored[];
 }
 
-/** What a simulated second stands for. */
+/** Returns the unit of time that one simulated second represents. */
 const unitOf = (world: World) => (chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds");
 
 const seconds = (time: Micros): number => Math.round((10 * time) / SECOND) / 10;
 
-/** The least time in which so many peers can get the file, if so many of them upload. With none, it is that of the server alone. */
+/** Returns the lower bound, in µs, on the time for `count` peers to get the file if `uploading` of them upload. */
 function boundOf(world: World, count: number, uploading: number): Micros {
   const server = numberOf(world.settings.parameters["uplink"]);
   return copyTimeOf(chunksOf(world)) * Math.max(1 / server, count / (server + uploading));
 }
 
-/** How it stands: `took` is when the last peer got its last chunk, null until then. */
+/** Summarizes the download. `took` is the time at which the last peer finished, or null until then. */
 function summarize(state: Progress, world: World) {
   const all = peers.all(world);
   const riders = all.filter((node) => configOf(node).role === "free rider").length;
-  const done = all.filter((node) => isWhole(peers.contextOrDisk(node).have ?? "0")).length;
-  // Once peers have helped, the time of the server alone is no bound any more.
+  const done = all.filter((node) => isWhole(bitfieldOf(node))).length;
+  // Once peers have uploaded anything, the bound for the server alone no longer applies.
   const helped = state.fromServer < state.received;
   const uploading =
     helped || world.settings.parameters["sharing"] === "on" ? all.length - riders : 0;
@@ -92,6 +132,8 @@ function summarize(state: Progress, world: World) {
 
 export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "time",
+  // The table and plots describe the whole download, so they stay true after it ends.
+  current: true,
   start: () => ({
     at: 0,
     sharers: 0,
@@ -115,7 +157,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
         peers
           .all(world)
           .filter((node) => configOf(node).role === role)
-          .reduce((sum, node) => sum + countOf(peers.contextOrDisk(node).have ?? "0"), 0);
+          .reduce((sum, node) => sum + countOf(bitfieldOf(node)), 0);
       const [sharers, riders] = [stored("peer"), stored("free rider")];
       if (sharers === state.sharers && riders === state.riders) return state;
       return {
@@ -149,20 +191,28 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     const { done, took, bound } = summarize(state, world);
     return [
       metricValue("done", "peers with the file", done, { kind: "current" }),
-      percentValue("server", "chunks from the server", state.fromServer, state.received),
-      metricValue("took", `${unitOf(world)} for all`, took),
-      computedValue("bound", "computed: at least", bound, state.fault),
+      percentValue("server", "chunks from the server", state.fromServer, state.received, {
+        measuredAt: state.at,
+      }),
+      metricValue("took", `${unitOf(world)} to finish`, took, { measuredAt: state.at }),
+      computedValue("bound", "lower bound", bound, state.fault),
     ];
   },
   figure(state, world) {
-    const { count, done, took, bound } = summarize(state, world);
-    const time = took === null ? `${done} so far` : took.toFixed(1);
+    const { done, took, bound } = summarize(state, world);
+    const time = took === null ? `${done} done so far` : took.toFixed(1);
     return {
       type: "table",
-      title: `Until all ${count} peers have the file, in ${unitOf(world)}`,
+      title: `Time to share the file, in ${unitOf(world)}`,
       rows: [
         { label: "measured", cells: [{ text: time, tone: "leader" }] },
-        { label: "at least", cells: [{ text: state.fault === null ? bound.toFixed(1) : "–" }] },
+        { label: "lower bound", cells: [{ text: state.fault === null ? bound.toFixed(1) : "–" }] },
+        {
+          label: "sent by the server",
+          cells: [
+            { text: `${Math.round((100 * state.fromServer) / Math.max(1, state.received))}%` },
+          ],
+        },
       ],
       ...(state.fault !== null && { note: formulaNote(state.fault) }),
     };
@@ -181,7 +231,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     return [
       {
         id: "scaling",
-        title: "Time until all have the file",
+        title: "Time until every peer has the file",
         ...(state.fault !== null && { note: formulaNote(state.fault) }),
         x: axis("peers", { from: 0 }),
         y: axis(unitOf(world), { from: 0 }),
@@ -192,7 +242,10 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
             "line",
             bounds(0).filter(([, time]) => time <= top),
           ),
-          { ...publishedSeries("swarm", "swarm, at least", "line", bounds(1)), tone: "follower" },
+          {
+            ...publishedSeries("swarm", "swarm", "line", bounds(1)),
+            tone: "follower",
+          },
           {
             ...measuredSeries("run", "this run", "points", took === null ? [] : [[count, took]]),
             tone: "leader",
@@ -214,7 +267,7 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
             : [
                 {
                   ...measuredSeries("riders", "free riders", "line", curve("riders", riders)),
-                  tone: "traitor" as const,
+                  tone: "candidate" as const,
                 },
               ]),
         ],

@@ -1,4 +1,4 @@
-/** What the server and the peers send, and what they remember. The messages have BitTorrent's names, and each tells what its sender has. */
+/** The swarm's messages and state. The messages have BitTorrent's names, and each carries its sender's bitfield. */
 import type { Micros, NodeId, Settings } from "#sdk";
 import type { Bitfield } from "./bitfield.ts";
 
@@ -6,10 +6,10 @@ interface BitfieldMessage<T extends string> {
   readonly type: T;
   readonly have: Bitfield;
 }
-/** “You may ask me for one chunk.” The server adds which chunks it has ever uploaded. */
+/** Invites the receiver to request one chunk. The server also lists the chunks that it has already uploaded. */
 export type Unchoke = BitfieldMessage<"Unchoke"> & { readonly uploaded?: Bitfield };
 export type Request = BitfieldMessage<"Request"> & { readonly chunk: number };
-/** The end of a chunk's upload. */
+/** Delivers a chunk when its upload finishes. */
 export type Piece = BitfieldMessage<"Piece"> & { readonly chunk: number };
 export type SwarmMessage =
   | Unchoke
@@ -20,35 +20,35 @@ export type SwarmMessage =
 
 export interface NodeConfig {
   readonly chunks: number;
-  /** Those to which it may upload. The server has all peers, and is nobody's neighbour. */
+  /** The peers that this node can upload to. The server lists every peer, and no peer lists the server. */
   readonly neighbors: readonly NodeId[];
-  /** How long its uplink needs for one chunk, in local µs. */
+  /** The time to upload one chunk, in local µs. */
   readonly uploadTime: Micros;
   /** A free rider never uploads. */
   readonly role: "server" | "peer" | "free rider";
 }
 
-/** What a crash leaves in place. */
+/** The state that survives a crash. */
 export interface NodeDisk {
   readonly have: Bitfield;
-  /** Of the server: the chunks that it has uploaded at least once. */
+  /** The chunks that the server has uploaded at least once. Peers don't use this. */
   readonly uploaded: Bitfield;
 }
 
 export interface SwarmNode extends NodeDisk, NodeConfig, Settings {
-  /** What each other node has, by its last message. */
+  /** Each other node's bitfield, as of its latest message. */
   readonly known: Readonly<Record<NodeId, Bitfield>>;
-  /** What it has asked for and from whom; after `until`, by its monotonic clock, it may ask another. */
+  /** The downloads in progress. After `until` on the monotonic clock, the chunk can be requested from someone else. */
   readonly fetching: readonly {
     readonly from: NodeId;
     readonly chunk: number;
     readonly until: Micros;
   }[];
-  /** The neighbours that sent its last chunks, once for each chunk. */
+  /** The neighbors that sent its most recent chunks, with one entry per chunk. */
   readonly givers: readonly NodeId[];
-  /** Who has just wanted nothing, or has not answered. */
+  /** The neighbors that recently declined an unchoke or didn't reply. */
   readonly declined: readonly NodeId[];
-  /** How often it has unchoked somebody, whom last, and which chunk that one has asked for. */
+  /** The number of unchokes so far, the latest unchoked peer, and the chunk that it requested. */
   readonly unchokes: number;
   readonly to: NodeId | null;
   readonly chunk: number | null;
@@ -57,7 +57,7 @@ export interface SwarmNode extends NodeDisk, NodeConfig, Settings {
 export const SERVER = "server";
 export const PEER = "peer";
 
-/** Off: a peer asks for the lowest chunk that it lacks. */
+/** With this rule off, a peer requests the first chunk that it lacks. */
 export const RAREST_FIRST = "rarest-first";
-/** Off: a peer unchokes any interested neighbour, at random. */
+/** With this rule off, a peer unchokes a random interested neighbor. */
 export const TIT_FOR_TAT = "tit-for-tat";

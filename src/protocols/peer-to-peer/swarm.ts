@@ -1,4 +1,4 @@
-/** A server and its peers under the choices at the start: who knows whom, how fast each uploads, where each stands. */
+/** Builds a swarm from the starting parameters: its nodes, overlay, upload speeds, and layout. */
 import {
   circleLayout,
   LARGE_CLUSTER,
@@ -15,13 +15,15 @@ import {
 import { swarmNode } from "./machine.ts";
 import { PEER, SERVER, type NodeConfig } from "./state.ts";
 
-/** A file of no more chunks is small: each chunk and each message can be watched. */
+/** A file with at most this many chunks is small enough to show each chunk and message. */
 export const FEW_CHUNKS = 8;
 
-/** How long a peer needs to upload the whole file once. For a large file a simulated second stands for a minute. */
+/** Returns the time for a peer to upload one copy, in µs. For a large file, a simulated second represents a minute. */
 export const copyTimeOf = (chunks: number): Micros => (chunks <= FEW_CHUNKS ? chunks : 60) * SECOND;
 
-/** How far away on a circle of all peers the neighbours are, on each side. Near and far ones keep every way short. */
+/**
+ * The distances to a peer's neighbors in each direction around a circle. Mixing near and far ones keeps paths short.
+ */
 const DISTANCES: Readonly<Record<number, readonly number[]>> = {
   30: [1, 2, 3, 5, 8, 14],
   100: [1, 2, 5, 10, 22, 49],
@@ -45,7 +47,7 @@ function neighborsOf(index: number, peers: readonly NodeId[]): NodeId[] {
   return distances.flatMap((by) => [peers[(index + by) % peers.length]!, peers.at(index - by)!]);
 }
 
-/** Few stand in a circle with the server; many around it, in rings of 30 to 60. */
+/** Puts a small swarm in one circle with the server, and a large one in rings of up to 60 around it. */
 function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
   if (peers.length <= 10) return circleLayout([SERVER, ...peers], { rx: 0.36, ry: 0.34 });
   const rings = Math.ceil(peers.length / 60);
@@ -58,12 +60,19 @@ function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> 
   return layout;
 }
 
-/** The share of free riders that each named value stands for. */
+/** The fraction of free riders for each named value. */
 const NAMED_SHARES: Readonly<Record<string, number>> = { none: 0, some: 0.25 };
+
+/** The names of the peers in a swarm of up to 30. A larger swarm shows IDs. */
+const NAMES = [
+  "Alice Bob Carol Dave Erin Frank Grace Henry Iris Jack",
+  "Kim Leo Mia Ned Oz Pat Quinn Ray Sara Tom",
+  "Uma Vic Wendy Xavi Yara Zack Amy Ben Cleo Dan",
+].flatMap((line) => line.split(" "));
 
 export function swarmOf(
   choices: Choices,
-): Pick<LessonScenario, "nodes" | "layout" | "links" | "pace"> {
+): Pick<LessonScenario, "nodes" | "layout" | "links" | "pace" | "names"> {
   const chunks = numberOf(choices["chunks"]);
   const peers = Array.from({ length: numberOf(choices["peers"]) }, (_, i) => `p${i + 1}`);
   const uploadTime = Math.ceil(copyTimeOf(chunks) / chunks);
@@ -101,6 +110,11 @@ export function swarmOf(
         ? { latency, order: "fifo" }
         : null,
     layout: layoutOf(peers),
+    names: {
+      [SERVER]: "Server",
+      ...(peers.length <= NAMES.length &&
+        Object.fromEntries(peers.map((id, i) => [id, NAMES[i]!]))),
+    },
     pace: small ? 0.7 : 3,
   };
 }

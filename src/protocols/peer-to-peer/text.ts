@@ -1,17 +1,15 @@
-/** The text that this protocol shows to learners. */
+/** The text that this protocol shows to learners. In the child's story, a class copies the teacher's picture book. */
 import { plural, integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import type { Choice } from "./choices.ts";
 import { RAREST_FIRST, TIT_FOR_TAT } from "./state.ts";
 
-// What nodes tell of themselves: to a child, a class in which everybody wants a copy of the teacher's picture book.
-
 const source = "Cohen 2003";
 
-const REASONS: Readonly<Record<Choice["why"], readonly [simple: string, expert: string]>> = {
-  "in turn": ["whose turn it is", "which is next in turn"],
-  "gave most": ["who has given the most pages lately", "which has sent it the most chunks lately"],
-  optimistic: ["just to try somebody", "optimistically: at random, whatever it has given"],
-  "at random": ["picked by chance", "drawn at random"],
+const REASONS: Readonly<Record<Choice["why"], readonly [eli5: string, expert: string]>> = {
+  "in turn": ["who is next in line", "who is next in line"],
+  "gave most": ["who has shared the most lately", "who has sent the most chunks recently"],
+  optimistic: ["just to give someone a chance", "as a random optimistic unchoke"],
+  "at random": ["just by luck", "chosen at random"],
 };
 
 export const logEvents = {
@@ -22,8 +20,8 @@ export const logEvents = {
   }),
   unanswered: (node, { to }: { readonly to: NodeId }) => ({
     label: "no answer",
-    eli5: `${to} does not answer, so ${node} looks for somebody else.`,
-    expert: `${node} has no request from ${to} in time, and chokes it again.`,
+    eli5: `${to} doesn’t answer, so ${node} looks for someone else.`,
+    expert: `${node} times out waiting for a request from ${to}, and chokes that peer again.`,
     source,
   }),
   stored: (
@@ -45,73 +43,67 @@ export const logEvents = {
   completed: (node, _: object) => ({
     label: "has the file",
     eli5: `${node} has the whole book.`,
-    expert: `${node} has all chunks.`,
+    expert: `${node} has the whole file.`,
     source,
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   eachChunkOnce: {
     id: "each-chunk-once",
-    title: "The server uploads every chunk once before any twice",
-    eli5: "The teacher copies no page again while another has never been copied.",
+    title: "The server sends all chunks before repeating one",
+    eli5: "The teacher copies every page once before she copies any page again.",
     source: "Cohen 2003; BEP 16",
   },
   reciprocation: {
     id: "reciprocation",
-    title: "Reciprocation: no peer passes over its givers twice in a row",
-    eli5: "Children who have given you pages mostly come first.",
+    title: "No peer skips its uploaders twice in a row",
+    eli5: "Kids who shared with you usually get your pages first.",
     source: "Cohen 2003; BEP 3",
   },
 };
 
 export const verdicts = {
   again: (chunk: number, missing: number) => ({
-    eli5: `The teacher copies page ${chunk} again, though no child has ${plural(missing, "one of the others", "{n} of the others")} yet.`,
-    expert: `The server uploads chunk ${chunk} again, while ${plural(missing, "one chunk has", "{n} chunks have")} never left it.`,
+    eli5: `The teacher copies page ${chunk} again, even though she hasn’t copied ${plural(missing, "one of the other pages", "{n} other pages")} at all.`,
+    expert: `The server uploads chunk ${chunk} again, although ${plural(missing, "one chunk has", "{n} chunks have")} never been uploaded.`,
   }),
   passedOver: (node: NodeId, giver: NodeId, other: NodeId) => ({
-    eli5: `${giver} has given pages to ${node} and wants one. But ${node} again picks somebody who has given nothing lately: ${other}.`,
-    expert: `For the second time in a row ${node} unchokes a neighbour that has given it nothing lately, now ${other}, while ${giver} has and is interested.`,
+    eli5: `${giver} shared with ${node} and wants a page back. But ${node} picks ${other}, who hasn’t shared lately.`,
+    expert: `For the second time in a row, ${node} skips an interested neighbor that recently uploaded to it. This time it unchokes ${other} instead of ${giver}.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, keyed by row name. */
 export const help = {
-  chunks: "The parts of the file that it has.",
-  uploads: "The chunk that occupies its uplink now.",
-  "waits for": "Chunks that it has asked for. It asks nobody else for them.",
-  "last givers": "The peers that sent its last eight chunks. Tit for tat prefers them.",
+  chunks: "The parts of the file that this node has.",
+  uploading: "The chunk that this node is sending right now.",
+  downloading: "The chunks that this peer has requested. It won’t ask anyone else for them.",
+  "recent uploaders": "The neighbors that sent the last eight chunks. Tit for tat favors them.",
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: RAREST_FIRST,
     label: "rarest first",
-    eli5: "Ask for the page that the fewest children have.",
+    eli5: "Ask for the page that the fewest kids have.",
     expert:
-      "A peer asks for the chunk with the fewest copies that it knows of. Off: it asks in the file’s order, so all have the same chunks, and the last ones exist only on the server.",
+      "A peer requests the chunk with the fewest known copies. Without this rule, peers download in order, so they all have the same chunks and only the server has the last ones.",
     source: "Cohen 2003",
     realWorld:
-      "BitTorrent keeps it. Legout, Urvoy-Keller and Michiardi (2006) measured real swarms and found that it keeps the diversity of the pieces close to ideal.",
+      "BitTorrent uses this rule. Legout, Urvoy-Keller, and Michiardi (2006) measured real swarms and found that it keeps piece diversity close to ideal.",
   },
   {
     id: TIT_FOR_TAT,
     label: "tit for tat",
-    eli5: "Copy pages first for the children who have copied pages for you.",
+    eli5: "Share first with the kids who shared with you.",
     expert:
-      "A peer unchokes the interested neighbour that has lately sent it the most; every fourth time it draws one at random. Off: it always draws, and a free rider is served as well as anybody.",
+      "A peer unchokes the interested neighbor that recently sent it the most, and picks at random every fourth time. Without this rule, it always picks at random, so free riders do as well as anyone.",
     source: "Cohen 2003; BEP 3",
     realWorld:
-      "Gnutella had no such rule. Adar and Huberman found in 2000 that almost 70 % of its users shared no files.",
+      "Gnutella had no such rule. In 2000, Adar and Huberman found that almost 70% of its users shared no files.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
@@ -126,7 +118,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "peers",
     label: "Peers",
-    help: "How many want the file. Each has up to twelve neighbors.",
+    help: "How many peers want the file. Each has up to twelve neighbors.",
     range: integerRange(1, 300),
     atStart: true,
     values: [
@@ -138,7 +130,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "chunks",
     label: "File size",
-    help: "A peer uploads a file of up to 8 chunks at one chunk per second, and a larger one in 60 s, which stand for an hour.",
+    help: "A peer uploads a file of up to 8 chunks at one chunk per second. A larger file takes 60 s, which represents an hour.",
     range: integerRange(1, 200, "chunks"),
     atStart: true,
     values: [
@@ -161,7 +153,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "riders",
     label: "Free riders",
-    help: "Peers that download and never upload.",
+    help: "The fraction of peers that download but never upload.",
     range: { min: "0%", max: "90%" },
     atStart: true,
     values: [

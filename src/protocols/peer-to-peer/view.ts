@@ -1,4 +1,4 @@
-/** How the server, the peers and their messages show. */
+/** Draws the server and the peers with how much of the file they have and what they're uploading. */
 import {
   inMemory,
   createLegend,
@@ -6,6 +6,7 @@ import {
   onDisk,
   createRenderer,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { chunksIn, countOf, isWhole } from "./bitfield.ts";
@@ -15,9 +16,14 @@ import { FEW_CHUNKS } from "./swarm.ts";
 
 const styles = {
   server: { role: "source", tone: "leader", shape: "square", legend: "server" },
-  peer: { role: "peer", tone: "follower", shape: "circle", legend: "peer: still lacks chunks" },
+  peer: { role: "peer", tone: "follower", shape: "circle", legend: "leecher: still downloading" },
   seed: { role: "seed", tone: "leader", shape: "hexagon", legend: "seed: has the whole file" },
-  "free rider": { role: "free rider", tone: "traitor", shape: "diamond", legend: "never uploads" },
+  "free rider": {
+    role: "free rider",
+    tone: "candidate",
+    shape: "diamond",
+    legend: "free rider: never uploads",
+  },
 } satisfies Record<string, StateStyle>;
 
 const messages: MessageStyles<SwarmMessage> = {
@@ -25,7 +31,7 @@ const messages: MessageStyles<SwarmMessage> = {
     glyph: "triangle",
     tone: "candidate",
     label: "unchoke",
-    legend: "unchoke: you may ask",
+    legend: "unchoke: an offer to upload",
   },
   Request: {
     glyph: "diamond",
@@ -53,39 +59,35 @@ const messages: MessageStyles<SwarmMessage> = {
   },
 };
 
+/** The value whose color marks the file. */
+const FILE_INK = "0";
+
 function listOf(have: string): string {
   if (have.length > FEW_CHUNKS) return `${countOf(have)} of ${have.length}`;
   return isWhole(have) ? "all" : chunksIn(have).join(" ") || "none";
 }
 
-/** The most chunks that fit inside a node. Beyond that, it shows a count. */
-const MAX_CELLS = 5;
-
-/** What its disk tells, whether it is up or down. */
-function stored({ have }: Partial<NodeDisk>) {
+/** Shows the chunks on a node's disk, whether the node is up or down. */
+function stored({ have }: Partial<NodeDisk>): Partial<NodeView> {
   if (have === undefined) return {};
-  const chunks = chunksIn(have);
-  const fields = onDisk({ chunks: listOf(have) });
-  if (have.length > FEW_CHUNKS) {
-    const text = `${Math.floor((100 * chunks.length) / have.length)} %`;
-    return { fields, badge: { text, title: `has ${text} of the file` } };
-  }
-  if (chunks.length > MAX_CELLS) {
-    const text = `${chunks.length} of ${have.length}`;
-    return { fields, cells: [{ text, epoch: 2, settled: true, title: `chunks: ${listOf(have)}` }] };
-  }
-  const cellOf = (chunk: number) => ({
-    text: String(chunk),
-    epoch: chunk,
-    settled: true,
-    title: `chunk ${chunk}`,
-  });
-  return { fields, cells: chunks.map(cellOf) };
+  const count = countOf(have);
+  const amount =
+    have.length > FEW_CHUNKS
+      ? `${Math.floor((100 * count) / have.length)}%`
+      : `${count} of ${have.length}`;
+  const whole = isWhole(have);
+  const title = `chunks: ${listOf(have)}`;
+  return {
+    fields: onDisk({ chunks: listOf(have) }),
+    rows: [{ value: FILE_INK, text: whole ? "whole file" : amount, pending: !whole, title }],
+    cells: [{ text: amount, settled: whole, title }],
+  };
 }
 
-function rendererAs({ legend: _, ...style }: StateStyle) {
+function rendererAs({ legend: _, ...style }: StateStyle, body: "server" | "user") {
   return createRenderer<SwarmNode, NodeDisk>({
-    body: "server",
+    body,
+    room: { rows: 1, status: 1 },
     stateStyles: { idle: style, unchoking: style, uploading: { ...style, ring: "upload" } },
     logEvents,
     help,
@@ -96,14 +98,15 @@ function rendererAs({ legend: _, ...style }: StateStyle) {
       const { fields = [], ...shown } = stored(node);
       const upload = stateName === "uploading" ? `${chunk} to ${to}` : null;
       const rows = inMemory({
-        uploads: upload,
-        "waits for":
+        uploading: upload,
+        downloading:
           fetching.map((download) => `${download.chunk} from ${download.from}`).join(", ") || null,
-        "last givers": givers.join(" ") || null,
+        "recent uploaders": givers.join(" ") || null,
       });
       return {
         ...own,
         ...shown,
+        ...(role === "free rider" && { caption: "free rider", severity: "warning" }),
         ...(upload && chunks <= FEW_CHUNKS && { caption: `sends ${upload}` }),
         fields: [...fields, ...rows],
       };
@@ -112,6 +115,9 @@ function rendererAs({ legend: _, ...style }: StateStyle) {
   });
 }
 
-export const renderers = { server: rendererAs(styles.server), peer: rendererAs(styles.peer) };
+export const renderers = {
+  server: rendererAs(styles.server, "server"),
+  peer: rendererAs(styles.peer, "user"),
+};
 
 export const legend = createLegend([styles], messages);
