@@ -14,7 +14,7 @@ test.each([
   });
 });
 
-test("a peak from a higher limit doesn't stand beside the bound of a lower one", () => {
+test("lowering the limit discards the earlier peak", () => {
   expect(
     metricValueOf(play(scenario, "set limiter log; at 5s set limit 2", 8), "minute").value,
   ).toBe(2);

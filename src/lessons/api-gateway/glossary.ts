@@ -7,9 +7,9 @@ export const terms: readonly Term[] = [
     id: "api-gateway",
     term: "API gateway",
     about: TOPIC,
-    eli5: "One door for the whole house, with a doorkeeper who shows you the way.",
+    eli5: "One door for the whole club, with a doorkeeper who checks your card and knows every desk.",
     expert:
-      "A reverse proxy in front of several services. It routes requests and does what all services need, such as authentication and rate limiting.",
+      "A reverse proxy in front of several services. It routes requests and handles concerns that they share, such as authentication, rate limiting, and TLS.",
     related: ["microservices", "rate-limit"],
   },
   {
@@ -17,18 +17,18 @@ export const terms: readonly Term[] = [
     term: "rate limit",
     also: ["throttling", "fixed window", "sliding log"],
     about: TOPIC,
-    eli5: "You may only come so many times a minute.",
+    eli5: "You only get a few turns each minute.",
     expert:
-      "A bound on a client’s requests per unit of time. A fixed window counts by the clock’s intervals. A sliding log counts back from each request.",
+      "A cap on a client’s requests per unit of time. A fixed window resets its count at regular times. A sliding log counts backward from each request.",
     related: ["token-bucket"],
   },
   {
     id: "token-bucket",
     term: "token bucket",
     about: TOPIC,
-    eli5: "Each visit costs a coin from your jar. New coins drop in slowly.",
+    eli5: "Each question costs a coin from your jar. New coins drop in slowly.",
     expert:
-      "A rate limiter that holds up to b tokens and gains r a second. Each request takes one, so at most b + r·t requests pass in t seconds.",
+      "A rate limiter that holds up to b tokens and gains r per second. Each request spends one, so it allows at most b + r·t requests in t seconds.",
     related: ["rate-limit"],
   },
   {
@@ -37,7 +37,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A few guests try the new thing first.",
     expert:
-      "A new version gets a small share of real requests. Its results are compared with the old version’s before it gets more.",
+      "A release that sends a small fraction of real traffic to a new version, and compares its results with the old version’s before sending more.",
     related: ["api-gateway"],
   },
 ];

@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The movie club has one door and a doorkeeper. Alice and a pushy robot have real club cards. Eve drew hers with crayons.",
+    five: "The movie club has one door, and Gus guards it. Alice and Robot have real club cards. Eve drew hers with crayons.",
     student:
       "Every request goes through an [API gateway](term:api-gateway), which can check its API key and apply a [rate limit](term:rate-limit) before routing it to a service. Alice and a bot have valid keys, but Eve doesn’t.",
   },
@@ -21,48 +21,70 @@ export const lab: LabGuide = {
     {
       down: "gateway",
       text: {
-        five: "The doorkeeper is the only way to reach the desks. Nobody gets through a door while its doorkeeper is asleep.",
+        five: "Every question has to go past a doorkeeper. Nobody gets through Gus’s door while he’s asleep.",
         student:
           "Clients can only reach the services through a gateway, so a lone gateway is a single point of failure. Its rate limit counters are in memory and reset after a crash.",
+        expert:
+          "Gateways share no state. A restart drops the pending requests, gives every key a full allowance, and forgets any canary rollback.",
       },
     },
     {
       down: "service",
       text: {
-        five: "Each question belongs to one desk. If that desk doesn’t answer, the doorkeeper says sorry. The other desks aren’t affected.",
+        five: "Each question belongs to one desk. If that desk doesn’t answer, Gus says sorry. The other desks aren’t affected.",
         student:
           "The gateway routes each path to its own service. If that service doesn’t respond within a second, the gateway returns a 504 error. Other paths aren’t affected.",
+        expert:
+          "The gateway has no health checks, retries, or circuit breaker, so each request to that service waits out the 1 s timeout and still counts toward the key’s limit.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "Every question goes to the doorkeeper and then to a desk. There’s no other way around a broken line.",
+        five: "Every question goes to Gus and then to a desk. There’s no other way around a broken line.",
         student:
-          "A request needs two links: client to gateway, and gateway to service. If the second one is cut, the gateway returns a 504 error after a second.",
+          "A request needs two links: client to gateway, and gateway to service. If the second one is cut, the gateway returns a 504 error after 1 second.",
+        expert:
+          "A 504 means that the outcome is unknown, because either the request or the response may have been lost. The canary analysis counts it as the service’s failure.",
       },
     },
     {
       settings: { authenticate: "off" },
       text: {
-        five: "The doorkeeper isn’t checking cards, so even a crayon card gets in.",
+        five: "Gus isn’t checking cards, so even a crayon card gets in.",
         student:
           "Without authentication, the gateway accepts any API key. The services don’t check keys themselves, so they serve Eve too.",
+        expert:
+          "Counters are per key, so without authentication, a client could also escape the rate limit by inventing new keys.",
       },
     },
     {
       settings: { "rate-limit": "off" },
       text: {
-        five: "The doorkeeper still turns Eve away, but lets the robot ask as often as it likes. Alice waits in the same line.",
+        five: "Gus still turns Eve away, but he lets Robot ask as often as it likes. Alice waits in the same line.",
         student:
           "The gateway still rejects Eve’s key with a 401 error. With no rate limit, though, one client can fill a service’s queue and delay everyone else.",
+        expert:
+          "Each service has one unbounded FIFO queue. Above 100 requests per second, it grows until every client’s requests exceed the gateway’s 1 s timeout.",
+      },
+    },
+    {
+      settings: { limiter: "window" },
+      text: {
+        five: "Gus counts each guest’s questions and starts a fresh page every minute. He still turns Eve away.",
+        student:
+          "A fixed window counts each key’s requests and resets every minute. A client can use one full limit just before the reset and another just after it.",
+        expert:
+          "Windows follow the gateway’s wall clock, so up to twice the limit can pass around a boundary, and setting the clock can open a new window.",
       },
     },
     {
       text: {
-        five: "The doorkeeper turns Eve away on purpose, because her card is fake. Guests who ask too often have to wait, too.",
+        five: "Gus turns Eve away on purpose, because her card is fake. Guests who ask too often have to wait, too.",
         student:
           "Some requests are meant to fail. The gateway rejects Eve’s invalid key with a 401 error, and any key that’s over its rate limit with a 429.",
+        expert:
+          "The gateway checks the key (401), the route (404), and the key’s limit (429), in that order. Limits are per key and per gateway, so they don’t bound a service’s total load.",
       },
     },
   ],
@@ -70,21 +92,21 @@ export const lab: LabGuide = {
     {
       done: "crash tickets",
       text: {
-        five: "Click the tickets desk to put it to sleep. Can Alice still ask about movies?",
-        student: "Crash the tickets service. Do Alice’s requests for /films still succeed?",
+        five: "Click the ticket desk to put it to sleep. Can Alice still ask about movies?",
+        student: "Crash tickets. Can Alice still get the movie list?",
       },
     },
     {
       done: "crash g1",
       text: {
-        five: "Put the doorkeeper, g1, to sleep. Can anyone reach a desk?",
+        five: "Put Gus to sleep. Can anyone reach a desk?",
         student: "Crash g1. Can anyone reach the services that are still up?",
       },
     },
     {
       done: "rule rate-limit off",
       text: {
-        five: "Use “Heal all,” then turn off “rate limit.” Does anyone stop the robot now?",
+        five: "Use “Heal all,” then turn off the question limit. Does anyone stop Robot now?",
         student:
           "Use “Heal all,” then turn off “rate limit.” How many of the bot’s requests get through now?",
       },

@@ -1,4 +1,4 @@
-/** What a limit of 100 a minute lets through, against the formulas. A request arrives every 4 ms from second 59.5 on. */
+/** Compares what a limit of 100 per minute allows with the formulas. A request arrives every 4 ms, starting at 59.5 s. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";

@@ -1,4 +1,4 @@
-/** Two apps and a bot call a cinema’s services through one or more gateways. */
+/** Two apps and a bot call a movie theater's services through one or more gateways. */
 import {
   clientTimers,
   lesson,
@@ -30,6 +30,7 @@ const service = {
   config: { workers: 1, service: 10 * MILLISECOND } satisfies QueueConfig,
 };
 const SERVICES = ["tickets", STABLE, CANARY];
+const DOORKEEPERS = ["Gus", "Gail", "Greg", "Gina", "Glen", "Gwen"];
 
 function column(x: number, ids: readonly string[]) {
   const gap = Math.min(0.32, 0.78 / (ids.length - 1));
@@ -47,9 +48,48 @@ const withGateways = (ids: readonly string[]) => ({
     ...SERVICES.map((id): NodeSpec => ({ id, ...service })),
   ],
   layout: {
-    ...column(0.14, ["alice", "bot", "eve"]),
-    ...column(0.44, ids),
-    ...column(0.74, SERVICES),
+    ...column(0.12, ["alice", "bot", "eve"]),
+    ...column(0.45, ids),
+    ...column(0.86, SERVICES),
+  },
+  portrait: {
+    alice: { x: 0, y: 0 },
+    eve: { x: 1, y: 0 },
+    bot: { x: 0, y: 0.3 },
+    ...Object.fromEntries(ids.map((id, i) => [id, { x: 0.2, y: 0.6 + (0.4 * i) / ids.length }])),
+    tickets: { x: 1, y: 0.35 },
+    [STABLE]: { x: 1, y: 0.68 },
+    [CANARY]: { x: 1, y: 1 },
+  },
+  names: {
+    alice: "Alice",
+    eve: "Eve",
+    bot: "Bot",
+    tickets: "Tickets",
+    [STABLE]: "Films",
+    [CANARY]: "Films v2",
+    ...Object.fromEntries(
+      ids.map((id, i) => [id, ids.length > 1 ? `Gateway ${i + 1}` : "Gateway"]),
+    ),
+  },
+  childNames: {
+    bot: "Robot",
+    tickets: "Ticket desk",
+    [STABLE]: "Movie desk",
+    [CANARY]: "New desk",
+    ...Object.fromEntries(ids.map((id, i) => [id, DOORKEEPERS[i]!])),
+    "200 OK": "Here you go!",
+    "401": "Stop!",
+    Unauthorized: "Fake card",
+    "429": "Wait!",
+    "Over the limit": "Too many",
+    "504": "Sorry!",
+    "Gateway Timeout": "Too slow",
+    authenticate: "card check",
+    "rate limit": "question limit",
+    "rate-limited": "told to wait",
+    "rejected keys": "fake cards",
+    "Results by version": "How the questions went",
   },
 });
 

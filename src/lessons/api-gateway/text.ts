@@ -1,11 +1,11 @@
-/** Prepared troubles of the lab. */
+/** The lab's presets. */
 import type { Preset } from "#sdk";
 
 export const presets: readonly Preset[] = [
   {
     id: "window-boundary",
     label: "Burst at the window boundary",
-    help: "A fixed window of 100 a minute. The bot floods for one second, just as g1’s clock starts a new minute.",
+    help: "With a fixed window of 100 per minute, the bot floods the gateway for one second, just as a new minute starts.",
     opens: [
       "set limiter window",
       "set limit 100",
@@ -18,13 +18,13 @@ export const presets: readonly Preset[] = [
   {
     id: "bad-release",
     label: "Deploy a buggy canary",
-    help: "Half of the requests for /films go to a buggy version, until the analysis after 30 s.",
+    help: "Half of the movie list requests go to a buggy version until the canary analysis runs, 30 seconds later.",
     opens: ["set limit 100", "set canary 50%"],
   },
   {
     id: "forget-counters",
     label: "Restart the gateway",
-    help: "The bot uses up its 3 tokens. Then g1 restarts, and the bucket is full again.",
+    help: "The bot spends its three tokens. Then the gateway restarts with a full bucket.",
     opens: ["set limit 3", "at 3.2s crash g1", "at 4s restart g1"],
   },
 ];

@@ -1,7 +1,7 @@
-/** The public API of a cinema: its paths, its API keys and its HTTP statuses. */
+/** A movie theater's public API: its paths, API keys, and HTTP status codes. */
 import type { ClientReply, ClientRequest, NodeId } from "#sdk";
 
-/** The path is the key of the operation. */
+/** A client's request. The operation's `key` is the path. */
 export interface ApiRequest extends ClientRequest {
   readonly apiKey: string;
 }
@@ -13,7 +13,7 @@ export const CANARY = "films2";
 /** The service for each path. */
 export const ROUTES: Readonly<Record<string, NodeId>> = { films: STABLE, tickets: "tickets" };
 
-/** The keys that were issued, by their owners. */
+/** The valid API keys, by owner. */
 export const API_KEYS = { alice: "k7Qa", bot: "m2Xb" };
 export const isIssued = (apiKey: string) => Object.values(API_KEYS).includes(apiKey);
 
@@ -26,7 +26,7 @@ const STATUSES = {
 };
 export type Status = keyof typeof STATUSES;
 
-/** The answer to a client. After a 504 the service may still do the work. */
+/** Builds the response to a client. After a 504, the service may still do the work. */
 export const replyWith = (op: number, status: Status): ClientReply => ({
   type: "ClientReply",
   op,

@@ -1,8 +1,8 @@
-/** Who calls the API: apps, which wait for each answer, and a bot, which sends at a fixed rate and ignores the answers. */
+/** The API's callers: apps, which wait for each response, and a bot, which sends at a fixed rate and ignores responses. */
 import {
   defineClient,
-  listProtocol,
   pick,
+  protocol,
   SECOND,
   numberOf,
   type ClientConfig,
@@ -30,12 +30,17 @@ export const appNode = defineClient<AppConfig, object>({
 });
 
 export interface Bot extends Pick<Settings, "parameters"> {
-  /** It uses them in turn. */
+  /** The bot alternates between these gateways. */
   readonly gateways: readonly NodeId[];
   readonly sent: number;
 }
 
-const builder = listProtocol<Bot, Record<never, never>, ApiRequest>()({
+const { machine, action, applySettings } = protocol<ApiRequest, Record<never, never>, Bot>()({
+  initialContext: ({ settings, members }) => ({
+    parameters: settings.parameters,
+    gateways: members["gateway"]!,
+    sent: 0,
+  }),
   guards: {
     on: ({ parameters }) => numberOf(parameters["bot"]) > 0,
     off: ({ parameters }) => numberOf(parameters["bot"]) === 0,
@@ -45,33 +50,27 @@ const builder = listProtocol<Bot, Record<never, never>, ApiRequest>()({
   },
 });
 
-const send = [
-  builder.send(({ gateways, sent }) => ({
-    to: gateways[sent % gateways.length]!,
-    message: {
-      type: "ClientRequest",
-      op: sent + 1,
-      operation: { f: "request", key: "films" },
-      apiKey: API_KEYS.bot,
-    },
-  })),
-  builder.assign(({ sent }) => ({ sent: sent + 1 })),
-];
+const sendRequest = action((node) => {
+  const { gateways, sent } = node.context;
+  node.send(gateways[sent % gateways.length]!, {
+    type: "ClientRequest",
+    op: sent + 1,
+    operation: { f: "request", key: "films" },
+    apiKey: API_KEYS.bot,
+  });
+  node.assign({ sent: sent + 1 });
+  node.restartTimer("nextRequest");
+});
 
-export const botNode = builder.machine({
+export const botNode = machine({
   id: "bot",
-  context: ({ input }) => ({
-    parameters: input.settings.parameters,
-    gateways: input.members["gateway"]!,
-    sent: 0,
-  }),
-  on: { settings: { actions: builder.applySettings({ bot: ["nextRequest"] }) } },
+  on: { settings: { actions: applySettings({ bot: ["nextRequest"] }) } },
   initial: "idle",
   states: {
     idle: { always: { guard: "on", target: "sending" } },
     sending: {
       always: { guard: "off", target: "idle" },
-      after: { nextRequest: { actions: [...send, builder.restart("nextRequest")] } },
+      after: { nextRequest: { actions: sendRequest } },
     },
   },
 });

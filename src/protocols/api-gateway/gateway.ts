@@ -1,16 +1,17 @@
 /**
- * An API gateway. It checks a request’s API key, its path and the key’s rate limit, in this order, and then forwards it to a service.
- * A share of the stable service’s requests goes to the canary, until a periodic analysis finds that the canary fails more often.
+ * An API gateway. It checks a request’s API key, its path, and the key’s rate limit, in this order, and then forwards it to a service.
+ * A fraction of the stable service’s requests goes to the canary, until a periodic analysis finds that the canary fails more often.
  * All state is in memory, and gateways share none of it.
  */
 import {
   happens,
-  listProtocol,
   nodeSelectors,
+  protocol,
   ruleOn,
   SECOND,
   type ClientReply,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Request,
   type Response,
@@ -28,12 +29,12 @@ import {
 import type { logEvents } from "./text.ts";
 import { limiterOf, type Counter } from "./limiters.ts";
 
-/** Off: any API key is accepted. */
+/** The rule that rejects unknown API keys. */
 export const AUTHENTICATE = "authenticate";
-/** Off: no request is refused for its rate. */
+/** The rule that rejects requests over a key's rate limit. */
 export const RATE_LIMIT = "rate-limit";
 
-/** A canary is rolled back with at least so many failures, and a failure rate so far above the stable version’s. */
+/** A rollback requires this many failures, and a failure rate that exceeds the stable version's by this margin. */
 const ROLLBACK = { failures: 3, margin: 0.2 };
 
 /** A request that was forwarded and has not been answered. */
@@ -45,14 +46,16 @@ export interface Forwarded {
 }
 
 export interface Gateway extends Settings {
-  /** By API key. */
+  /** The limiter's state for each API key. */
   readonly counters: Readonly<Record<string, Counter>>;
+  /** The last client that the limiter checked, and the requests that it had left afterward. Only the view reads this. */
+  readonly latest: { readonly client: NodeId; readonly left: number } | null;
   readonly pending: readonly Forwarded[];
   /** How many requests it has forwarded since it started. */
   readonly forwarded: number;
-  /** How requests have ended since the release began, by service. */
+  /** Each service's successes and failures since the release began. */
   readonly results: Readonly<Record<NodeId, { readonly ok: number; readonly failed: number }>>;
-  /** The canary’s share of requests, in percent. */
+  /** The percentage of requests that go to the canary. */
   readonly weight: number;
 }
 
@@ -65,6 +68,8 @@ function failureRate(gateway: Gateway, service: NodeId): number {
   return failed / Math.max(1, ok + failed);
 }
 
+type GatewayMessage = Request | ClientReply;
+type GatewayNode = ProtocolNode<GatewayMessage, typeof logEvents, Gateway>;
 type Incoming = Received<ApiRequest>;
 /** A response, or the timeout in its place. */
 type Ending = Pick<Response, "id">;
@@ -85,11 +90,15 @@ const changed =
 const limitChanged = changed("limit", "limiter");
 const releaseChanged = changed("canary", "release");
 
-const { machine, assign, log, reply, send, setTimer, cancelTimer, applySettings } = listProtocol<
-  Gateway,
-  typeof logEvents,
-  Request | ClientReply
->()({
+const { machine, action, applySettings } = protocol<GatewayMessage, typeof logEvents, Gateway>()({
+  initialContext: ({ settings }) => ({
+    ...settings,
+    ...newRelease(settings),
+    counters: {},
+    latest: null,
+    pending: [],
+    forwarded: 0,
+  }),
   guards: {
     "unknown API key": (gateway, { apiKey }: Incoming) =>
       ruleOn(gateway, AUTHENTICATE) && !isIssued(apiKey),
@@ -107,85 +116,85 @@ const { machine, assign, log, reply, send, setTimer, cancelTimer, applySettings 
   delays: { analysis: () => 30 * SECOND },
 });
 
-const refuse = (status: Status, reason: "unauthorized" | "not-found" | "throttled") => [
-  log(reason, (_, { from }: Incoming) => ({ client: from })),
-  reply((_, { op }: Incoming) => replyWith(op, status)),
-];
+/** Remembers how much of its limit the request's sender has left. */
+function recordAllowance(node: GatewayNode, { from, apiKey }: Incoming): void {
+  const left = limiterOf(node.context).left(node.context.counters[apiKey] ?? [], node);
+  node.assign({ latest: { client: from, left } });
+}
 
-const forward = [
-  assign((gateway, request: Incoming) => {
-    const { from: client, op, operation, apiKey, random } = request;
-    const route = ROUTES[operation.key!]!;
-    const service = route === STABLE && happens(random, gateway.weight / 100) ? CANARY : route;
-    const id = `${service}.${client}.${op}`;
-    const counter = limiterOf(gateway).take(gateway.counters[apiKey] ?? [], request);
-    return {
-      ...(ruleOn(gateway, RATE_LIMIT) && { counters: { ...gateway.counters, [apiKey]: counter } }),
-      pending: [...without(gateway, { id }), { id, client, op, service }],
-      forwarded: gateway.forwarded + 1,
-    };
-  }),
-  log("forwarded", ({ pending }) => pending.at(-1)!),
-  send(({ pending }) => {
-    const { id, service } = pending.at(-1)!;
-    return { to: service, message: { type: "Request", id, attempt: 1 } };
-  }),
-  setTimer(({ pending }) => {
-    const { id } = pending.at(-1)!;
-    return { id, label: "timeout", delay: SECOND, event: { type: "timeout", id } };
-  }),
-];
+const reject = (status: Status, reason: "unauthorized" | "not-found" | "throttled") =>
+  action((node, request: Incoming) => {
+    if (reason === "throttled") recordAllowance(node, request);
+    node.log(reason, { client: request.from });
+    node.reply(replyWith(request.op, status));
+  });
 
-const answer = (status: Status, result: "ok" | "failed") => [
-  cancelTimer((_, { id }: Ending) => ({ id })),
-  send((gateway, ending: Ending) => {
-    const { client, op } = pendingOf(gateway, ending)!;
-    return { to: client, message: replyWith(op, status) };
-  }),
-  assign((gateway, ending: Ending) => {
-    const { service } = pendingOf(gateway, ending)!;
+const forward = action((node, request: Incoming) => {
+  const gateway = node.context;
+  const { from: client, op, operation, apiKey } = request;
+  if (ruleOn(gateway, RATE_LIMIT)) {
+    const counter = limiterOf(gateway).take(gateway.counters[apiKey] ?? [], node);
+    node.assign({ counters: { ...gateway.counters, [apiKey]: counter } });
+    recordAllowance(node, request);
+  }
+  const route = ROUTES[operation.key!]!;
+  const service = route === STABLE && happens(node.random, gateway.weight / 100) ? CANARY : route;
+  const id = `${service}.${client}.${op}`;
+  const forwarded = { id, client, op, service };
+  node.assign({
+    pending: [...without(gateway, forwarded), forwarded],
+    forwarded: gateway.forwarded + 1,
+  });
+  node.log("forwarded", forwarded);
+  node.send(service, { type: "Request", id, attempt: 1 });
+  node.setTimer("timeout", SECOND, { id, data: { id } });
+});
+
+/** Responds to the client, and counts the result for the canary analysis. */
+const respond = (status: Status, result: "ok" | "failed") =>
+  action((node, ending: Ending) => {
+    const gateway = node.context;
+    const forwarded = pendingOf(gateway, ending)!;
+    const { id, client, op, service } = forwarded;
+    if (result === "failed") node.log("timed-out", forwarded);
+    node.cancelTimer(id);
+    node.send(client, replyWith(op, status));
     const before = resultsOf(gateway, service);
-    return {
+    node.assign({
       pending: without(gateway, ending),
       results: { ...gateway.results, [service]: { ...before, [result]: before[result] + 1 } },
-    };
-  }),
-];
+    });
+  });
+
+/** A new limit resets the counters, and a new release resets the canary analysis. */
+const resetForSettings = action((node, event: Changed) => {
+  if (limitChanged(node.context, event)) {
+    node.log("counters-reset", {});
+    node.assign({ counters: {}, latest: null });
+  }
+  if (releaseChanged(node.context, event)) node.assign(newRelease(event.settings));
+});
+
+const rollBack = action((node) => {
+  node.log("rolled-back", {});
+  node.assign({ weight: 0 });
+});
 
 export const gatewayNode = machine({
   id: "gateway",
-  context: ({ input: { settings } }) => ({
-    ...settings,
-    ...newRelease(settings),
-    counters: {},
-    pending: [],
-    forwarded: 0,
-  }),
-  entry: log("counters-reset", () => ({})),
+  entry: action((node) => node.log("counters-reset", {})),
   on: {
     ClientRequest: [
-      { guard: "unknown API key", actions: refuse(401, "unauthorized") },
-      { guard: "no route", actions: refuse(404, "not-found") },
-      { guard: "over the limit", actions: refuse(429, "throttled") },
+      { guard: "unknown API key", actions: reject(401, "unauthorized") },
+      { guard: "no route", actions: reject(404, "not-found") },
+      { guard: "over the limit", actions: reject(429, "throttled") },
       { actions: forward },
     ],
-    Response: { guard: "is pending", actions: answer(200, "ok") },
-    timeout: {
-      guard: "is pending",
-      actions: [
-        log("timed-out", (gateway, ending: Ending) => pendingOf(gateway, ending)!),
-        ...answer(504, "failed"),
-      ],
-    },
+    Response: { guard: "is pending", actions: respond(200, "ok") },
+    timeout: { guard: "is pending", actions: respond(504, "failed") },
     settings: {
       actions: [
-        log("counters-reset", (gateway, event: Changed) =>
-          limitChanged(gateway, event) ? {} : null,
-        ),
-        assign((gateway, event: Changed) => ({
-          ...(limitChanged(gateway, event) && { counters: {} }),
-          ...(releaseChanged(gateway, event) && newRelease(event.settings)),
-        })),
+        resetForSettings,
         ...applySettings({ canary: ["analysis"], release: ["analysis"] }),
       ],
     },
@@ -197,10 +206,7 @@ export const gatewayNode = machine({
       always: { guard: "canary off", target: "stable" },
       after: {
         analysis: [
-          {
-            guard: "canary is worse",
-            actions: [log("rolled-back", () => ({})), assign(() => ({ weight: 0 }))],
-          },
+          { guard: "canary is worse", actions: rollBack },
           { target: "canary", reenter: true },
         ],
       },

@@ -1,4 +1,4 @@
-/** What the services may rely on. The judges look at what is forwarded, never at a gateway’s counters. */
+/** The gateway's guarantees. The checks look only at forwarded requests, never at a gateway's counters. */
 import {
   clocksAgree,
   defineChecks,
@@ -20,7 +20,7 @@ const { defineInvariant } = defineChecks<typeof logEvents>();
 
 export const onlyKnownClients = defineInvariant<null>({
   id: "only-known-clients",
-  title: "Only clients with a valid API key are let through",
+  title: "Only clients with a valid API key get through",
   eli5: "Nobody gets in without a club card.",
   source: "RFC 9110, §15.5.2",
   start: () => null,
@@ -29,8 +29,8 @@ export const onlyKnownClients = defineInvariant<null>({
       forwarded(_, { client, service }, { node, id }) {
         if (client in API_KEYS) return null;
         return violated({
-          eli5: `${client} has no real club card, but ${node} has opened the door.`,
-          expert: `${node} has forwarded a request to ${service}, although ${client} has no valid API key.`,
+          eli5: `${client} doesn’t have a real club card, but ${node} opened the door.`,
+          expert: `${node} forwarded a request to ${service}, although ${client} has no valid API key.`,
           nodes: [client, node],
           events: [id],
         });
@@ -39,7 +39,7 @@ export const onlyKnownClients = defineInvariant<null>({
   },
 });
 
-/** What a node’s own clocks show now. */
+/** Returns the current readings of a node's clocks. */
 export const clocksOf = ({ clock }: NodeState, { time }: World): Clocks => ({
   now: readClock(clock, time),
   monotonic: readMonotonic(clock, time),
@@ -49,7 +49,7 @@ export const clocksOf = ({ clock }: NodeState, { time }: World): Clocks => ({
 const remembered = ({ parameters }: Settings): number =>
   Math.max(300, 3 * numberOf(parameters["limit"]));
 
-/** Whether the newest of these requests, which comes first, is one too many. */
+/** Returns whether the newest request exceeds the limit. The list starts with the newest. */
 function exceeds(passed: readonly Clocks[], { parameters }: Settings): boolean {
   const newest = passed[0]!;
   if (parameters["limiter"] === "window")
@@ -66,8 +66,8 @@ export const withinLimit = defineInvariant<
   Readonly<Record<NodeId, Record<NodeId, readonly Clocks[]>>>
 >({
   id: "within-limit",
-  title: "Between restarts, each gateway keeps its limiter’s bound",
-  eli5: "Each doorkeeper stops a guest who comes too often.",
+  title: "Each gateway enforces its rate limit between restarts",
+  eli5: "Each doorkeeper stops a guest who asks too often.",
   source: "RFC 6585, §4",
   assumes: [clocksAgree],
   start: () => ({}),
@@ -83,8 +83,8 @@ export const withinLimit = defineInvariant<
             [node]: { ...all[node], [client]: passed.slice(0, remembered(world.settings)) },
           };
         return violated({
-          eli5: `${client} has come too often, but ${node} has opened the door again.`,
-          expert: `${node} has forwarded more requests of ${client} than the rate limit allows.`,
+          eli5: `${client} asked too many times, but ${node} didn’t say stop.`,
+          expert: `${node} forwarded more requests from ${client} than the rate limit allows.`,
           nodes: [client, node],
           events: [id],
         });

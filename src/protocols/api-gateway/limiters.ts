@@ -1,4 +1,4 @@
-/** Three ways to enforce “so many requests a minute”, as pure functions of one API key’s counter. */
+/** Three ways to enforce a limit on requests per minute, as pure functions of one API key's counter. */
 import { MINUTE, numberOf, type Micros, type NodeEvent, type Settings } from "#sdk";
 
 export type Clocks = Pick<NodeEvent, "now" | "monotonic">;
@@ -7,11 +7,11 @@ export type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 export type Counter = readonly number[];
 
 interface Limiter {
-  /** How many requests may pass at this moment. A token bucket may have a fraction. */
+  /** Returns how many requests are allowed right now. For a token bucket, this can be fractional. */
   left(counter: Counter, clocks: Clocks): number;
-  /** The counter after a request has passed. */
+  /** Returns the counter after one more request is allowed. */
   take(counter: Counter, clocks: Clocks): Counter;
-  /** The most that can pass within a span, by formula, with both ends included. */
+  /** Returns the most requests that can be allowed within `span` µs, including both ends. */
   bound(span: Micros): number;
 }
 
@@ -51,6 +51,6 @@ function slidingLog(limit: number): Limiter {
 
 const LIMITERS = { bucket: tokenBucket, window: fixedWindow, log: slidingLog };
 
-/** The limiter that the knobs `limiter` and `limit` choose. */
+/** Returns the limiter that the `limiter` and `limit` parameters select. */
 export const limiterOf = ({ parameters }: Pick<Settings, "parameters">): Limiter =>
   LIMITERS[parameters["limiter"] as keyof typeof LIMITERS](numberOf(parameters["limit"]));

@@ -1,4 +1,4 @@
-/** How many of the bot’s requests really pass, beside the formula; and tables of what the first gateway knows. */
+/** Compares the bot's forwarded requests with the limiter's bound, and draws tables of the first gateway's state. */
 import {
   axis,
   defineChecks,
@@ -33,13 +33,13 @@ const row = (label: string, ...values: readonly (number | string)[]): TableRow =
 
 /** The bot’s requests that any gateway has forwarded, in true time. */
 interface Passed {
-  /** Those of the last 60 s. */
+  /** The times of the requests in the last 60 s. */
   readonly times: readonly Micros[];
-  /** The most within 1 s, and within 60 s. */
+  /** The peak count in any 1 s, and in any 60 s. */
   readonly second: number;
   readonly minute: number;
   readonly curve: readonly (readonly [seconds: number, inLastMinute: number])[];
-  /** What has let a gateway exceed its bound since the measurement began, as a clause. */
+  /** The fault that allowed a gateway to exceed its bound during this measurement, as a clause. */
   readonly fault: string | null;
   /** The limiter and limit that are being measured. */
   readonly limit: string;
@@ -51,14 +51,14 @@ const limitOf = ({ settings: { parameters } }: World): string =>
   `${parameters["limiter"]} ${parameters["limit"]}`;
 
 const MAX_POINTS = 500;
-/** Refused requests extend the curve at most this often, in seconds, which keeps a flood cheap. */
+/** Rejected requests extend the curve at most this often, in seconds, which keeps a flood cheap. */
 const RESOLUTION = 0.03;
 
 function count(before: Passed, now: Micros, added: readonly Micros[]): Passed {
   const [last = 0] = before.curve.at(-1) ?? [];
   if (added.length === 0 && now / SECOND - last < RESOLUTION) return before;
   const times = [...before.times.filter((time) => now - time <= MINUTE), ...added];
-  // A flat stretch needs only its two ends.
+  // A flat segment needs only its two endpoints.
   const flat = [-1, -2].every((i) => before.curve.at(i)?.[1] === times.length);
   return {
     ...before,
@@ -117,7 +117,7 @@ export const worst = defineMetric<Passed>({
   },
   read: ({ minute }) => [metricValue("minute", "bot’s peak in 60 s", minute)],
   figure({ second, minute, fault }, world) {
-    const table = { type: "table", title: "The most that the bot got through" } as const;
+    const table = { type: "table", title: "The bot’s peak allowed requests" } as const;
     const obstacle = ruleOn(world.settings, RATE_LIMIT) ? fault : "the rate limit is off";
     if (obstacle !== null) {
       const rows = [row("in 1 s", second), row("in 60 s", minute)];
@@ -137,7 +137,7 @@ export const worst = defineMetric<Passed>({
     return [
       {
         id: "passed",
-        title: "Let through in the last 60 s",
+        title: "Allowed in the last 60 s",
         x: axis("time", { unit: "s" }),
         y: axis("requests", {
           from: 0,
@@ -161,12 +161,12 @@ const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table,
   });
 
 export const routes = table("routes", () => ({
-  title: "Routes of g1: path and service",
-  rows: Object.entries(ROUTES).map(([path, service]) => row(`/${path}`, service)),
+  title: "Routing table",
+  rows: Object.entries(ROUTES).map(([path, service]) => row(`“/${path}”`, service)),
 }));
 
 export const issued = table("issued", () => ({
-  title: "API keys that g1 knows",
+  title: "Valid API keys",
   rows: Object.entries(API_KEYS).map(([owner, apiKey]) => row(owner, apiKey)),
 }));
 
@@ -188,9 +188,16 @@ export const allowance = table("allowance", (gateway, world) => ({
 }));
 
 export const versions = table("versions", (gateway) => ({
-  title: "Results at g1, by version",
+  title: "Results by version",
   columns: ["OK", "failed"],
-  rows: [STABLE, CANARY].map((id) =>
-    row(id, resultsOf(gateway, id).ok, resultsOf(gateway, id).failed),
-  ),
+  rows: [STABLE, CANARY].map((id): TableRow => {
+    const { ok, failed } = resultsOf(gateway, id);
+    return {
+      label: id,
+      cells: [
+        { text: String(ok) },
+        { text: String(failed), ...(failed > 0 && { tone: "traitor" }) },
+      ],
+    };
+  }),
 }));

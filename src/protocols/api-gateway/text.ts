@@ -2,50 +2,50 @@
 import { workloadParameter, integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
 import { AUTHENTICATE, RATE_LIMIT, type Forwarded } from "./gateway.ts";
 
-// What gateways and services tell. For a child, a doorkeeper lets guests into a cinema club.
+// In the child's story, a doorkeeper lets guests into a movie club.
 
 type Refused = Pick<Forwarded, "client">;
 
 export const logEvents = {
   forwarded: (gateway, { client, service }: Forwarded) => ({
     eli5: `${gateway} shows ${client} the way to ${service}.`,
-    expert: `${gateway} forwards a request of ${client} to ${service}.`,
+    expert: `${gateway} forwards a request from ${client} to ${service}.`,
     weight: "detail",
   }),
   unauthorized: (gateway, { client }: Refused) => ({
-    eli5: `${gateway} tells ${client}: “This is not a real club card.”`,
-    expert: `${gateway} does not know the API key of ${client} and answers 401.`,
+    eli5: `${gateway} tells ${client}, “That’s not a real club card.”`,
+    expert: `${gateway} doesn’t recognize ${client}’s API key and returns 401.`,
     source: "RFC 9110, §15.5.2",
   }),
   "not-found": (gateway, { client }: Refused) => ({
-    eli5: `${gateway} tells ${client}: “We have no such desk.”`,
-    expert: `${gateway} has no route for the request of ${client} and answers 404.`,
+    eli5: `${gateway} tells ${client}, “We don’t have a desk for that.”`,
+    expert: `${gateway} has no route for ${client}’s request and returns 404.`,
     source: "RFC 9110, §15.5.5",
   }),
   throttled: (gateway, { client }: Refused) => ({
-    eli5: `${gateway} tells ${client}: “You come too often. Try later.”`,
-    expert: `${client} has reached the rate limit. ${gateway} answers 429.`,
+    eli5: `${gateway} tells ${client}, “That’s too many questions. Try again later.”`,
+    expert: `${client} is over the rate limit, so ${gateway} returns 429.`,
     source: "RFC 6585, §4",
   }),
   "timed-out": (gateway, { client, service }: Forwarded) => ({
-    eli5: `${gateway} tells ${client}: “Sorry, ${service} takes too long.”`,
-    expert: `${service} has not answered in time. ${gateway} sends 504 to ${client}.`,
+    eli5: `${gateway} tells ${client}, “Sorry, that desk is taking too long.”`,
+    expert: `${service} didn’t respond in time, so ${gateway} returns 504 to ${client}.`,
     source: "RFC 9110, §15.6.5",
   }),
   "rolled-back": (gateway) => ({
-    eli5: `${gateway} sends no more guests to the new desk.`,
-    expert: `Too many requests to the canary have failed. ${gateway} rolls the release back.`,
+    eli5: `${gateway} stops sending questions to the new desk.`,
+    expert: `Too many requests to the canary failed, so ${gateway} rolls back the release.`,
     source: "The Site Reliability Workbook, ch. 16",
     weight: "turn",
   }),
   "counters-reset": (gateway) => ({
-    eli5: `${gateway} starts counting on an empty page.`,
-    expert: `${gateway} starts with new counters: each API key has its full allowance.`,
+    eli5: `${gateway} starts counting on a fresh page.`,
+    expert: `${gateway} resets its counters, so every API key has its full allowance.`,
     weight: "detail",
   }),
   "started-empty": (service) => ({
-    eli5: `${service} opens again. Nobody is in the queue.`,
-    expert: `${service} has restarted with an empty queue.`,
+    eli5: `${service} opens again, and nobody is in line.`,
+    expert: `${service} restarts with an empty queue.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
@@ -56,25 +56,25 @@ export const rules: readonly Rule[] = [
   {
     id: AUTHENTICATE,
     label: "authenticate",
-    eli5: "The doorkeeper checks each club card. Without that, anybody gets in.",
+    eli5: "The doorkeeper checks every club card. Without this rule, anyone can get in.",
     expert:
-      "A request with an unknown API key gets 401. Off: it reaches a service, which checks nothing.",
+      "A request with an unknown API key gets a 401. Without this rule, it reaches a service, which doesn’t check keys.",
     source: "RFC 9110, §15.5.2",
     realWorld: "Broken authentication is second in the OWASP API Security Top 10 of 2023.",
   },
   {
     id: RATE_LIMIT,
     label: "rate limit",
-    eli5: "The doorkeeper stops a guest who comes too often. Without that, one guest can keep everybody waiting.",
+    eli5: "The doorkeeper stops a guest who asks too often. Without this rule, one guest can keep everyone waiting.",
     expert:
-      "A request over its API key’s limit gets 429. Off: one client can fill a service’s queue.",
+      "A request over its API key’s limit gets a 429. Without this rule, one client can fill a service’s queue.",
     source: "RFC 6585, §4",
     realWorld:
-      "Amazon API Gateway and Envoy’s local rate limit filter both use a token bucket and answer 429 when it is empty.",
+      "Amazon API Gateway and Envoy’s local rate limit filter both use a token bucket and return 429 when it is empty.",
   },
 ];
 
-// What a learner may set: the rate limit, the traffic and the release.
+// The settings for the rate limit, the traffic, and the release.
 
 export const parameters: readonly Parameter[] = [
   {
@@ -85,23 +85,27 @@ export const parameters: readonly Parameter[] = [
       {
         value: "bucket",
         label: "Token bucket",
-        help: "Holds one minute’s tokens and refills steadily.",
+        help: "Holds a minute’s worth of tokens and refills steadily.",
       },
-      { value: "window", label: "Fixed window", help: "Counts by the clock’s minutes." },
-      { value: "log", label: "Sliding log", help: "Counts the last 60 s." },
+      {
+        value: "window",
+        label: "Fixed window",
+        help: "Resets its count at the start of each minute.",
+      },
+      { value: "log", label: "Sliding log", help: "Counts the requests in the last 60 seconds." },
     ],
   },
   {
     id: "limit",
     label: "Rate limit",
-    help: "Requests a minute for each API key, at each gateway. A change resets the counters.",
+    help: "Requests per minute for each API key, at each gateway. A change resets the counters.",
     values: ["20", "3", "100"].map((value) => ({ value, label: `${value} per minute` })),
     range: integerRange(1, 600, "per minute"),
   },
   {
     id: "bot",
     label: "Bot traffic",
-    help: "How many requests the bot sends. A service can answer 100 a second.",
+    help: "How many requests the bot sends. A service can handle 100 per second.",
     values: [
       { value: "2", label: "2 per second" },
       { value: "0", label: "Off" },
@@ -112,14 +116,14 @@ export const parameters: readonly Parameter[] = [
   {
     id: "canary",
     label: "Canary traffic",
-    help: "The share of requests for /films that goes to the new version, films2.",
+    help: "The percentage of movie list requests that go to the new version.",
     values: [0, 10, 50, 100].map((share) => ({ value: `${share}%`, label: `${share}%` })),
     range: { min: "0%", max: "100%" },
   },
   {
     id: "release",
     label: "New version",
-    help: "With its bug, films2 needs 10 s for a request on average, instead of 10 ms.",
+    help: "The buggy version takes 10 s per request on average, instead of 10 ms.",
     values: [
       { value: "buggy", label: "Buggy" },
       { value: "healthy", label: "Healthy" },
