@@ -5,12 +5,12 @@ import { scenario } from "./scenario.ts";
 
 test("the formula takes any probability and any number of leaves", () => {
   const run = play(scenario, "set slow 2%; set servers 7; rule hedge off", 0.1);
-  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "13.2 %");
+  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "13.2%");
 });
 
 test("a hedge that is too late to help leaves the probability at p", () => {
   const run = play(scenario, "set slow 10%; set fan-out 1; set hedge-after 900ms", 0.1);
-  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "10 %");
+  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "10%");
 });
 
 test.each([

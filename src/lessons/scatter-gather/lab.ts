@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You ask the librarian for the best books about cats. She sends a helper to each shelf, so one sleepy helper can keep you waiting.",
+    five: "Alice asks the librarian for the best books about cats. She sends a helper to each shelf, so one sleepy helper can keep Alice waiting.",
     student:
       "In a [scatter-gather](term:scatter-gather) search, the root queries the shards in parallel and merges their results. Each shard is stored on two leaf servers, and the slowest shard sets the latency.",
   },
@@ -16,17 +16,21 @@ export const lab: LabGuide = {
     {
       down: "root",
       text: {
-        five: "Only the librarian can send the helpers out. While she’s asleep, nobody looks for your books.",
+        five: "Only the librarian can send the helpers out. While she’s asleep, nobody looks for Alice’s books.",
         student:
           "Every search goes through the root, so it’s a single point of failure, however many leaves are up.",
+        expert:
+          "The root keeps the search in memory, and the client never resends, so a search that’s in progress when the root crashes times out.",
       },
     },
     {
       settings: { hedge: "on", deadline: "on" },
       text: {
-        five: "If a helper takes too long, the librarian asks another one with the same books. When time’s up, you get whatever they’ve found.",
+        five: "If a helper takes too long, the librarian asks another one who knows the same shelf. When time’s up, Alice gets whatever they’ve found.",
         student:
-          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result), which counts as a success here.",
+          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result), which counts as a success here even if it’s empty.",
+        expert:
+          "With independent delays, hedging cuts the probability of a slow shard from p to p². A crashed first replica adds the hedge delay to every search, because the root has no failure detector. The success rate includes partial and empty results.",
       },
     },
     {
@@ -34,14 +38,18 @@ export const lab: LabGuide = {
       text: {
         five: "The librarian asks only one helper per shelf. If that helper doesn’t come back, she waits until time’s up and leaves that shelf out.",
         student:
-          "Without hedging, the root asks only one replica of each shard. If that leaf is silent, the root waits until the deadline and returns a [partial result](term:partial-result), which counts as a success here.",
+          "Without hedging, the root asks only one replica of each shard. If that leaf is silent, the root waits until the deadline and returns a [partial result](term:partial-result), which counts as a success here even if it’s empty.",
+        expert:
+          "A search with fan-out n hits a straggler with probability 1 − (1 − p)ⁿ, and one unreachable leaf makes every search last until the deadline. The success rate includes partial and empty results.",
       },
     },
     {
       text: {
-        five: "The librarian waits until she’s heard about every shelf. If one shelf never gets checked, you get no books at all.",
+        five: "The librarian waits until she’s heard about every shelf. If one shelf never gets checked, Alice gets no books at all.",
         student:
           "Without a deadline, the root waits for every shard. If one shard never responds, the client gets no result at all.",
+        expert:
+          "The root never retransmits, so without a deadline, losing every query or response for one shard blocks the search until the client times out.",
       },
     },
   ],
@@ -49,7 +57,7 @@ export const lab: LabGuide = {
     {
       done: "crash s2",
       text: {
-        five: "Click s2 to put a helper to sleep. Who checks that shelf now?",
+        five: "Click s2 to put her to sleep. Who checks her shelf now?",
         student:
           "Crash s2. Which leaf answers for its shard, and how much longer does a search take?",
       },
@@ -57,14 +65,14 @@ export const lab: LabGuide = {
     {
       done: "rule hedge off",
       text: {
-        five: "Turn off “hedged requests” while s2 is asleep. How long do you wait now?",
+        five: "Turn off “ask a friend” while s2 is asleep. How long does Alice wait now?",
         student: "Turn off “hedged requests” while s2 is down, and watch the latency.",
       },
     },
     {
       done: "crash s3",
       text: {
-        five: "Turn “hedged requests” back on and put s3 to sleep, too. Does every shelf get checked?",
+        five: "Turn “ask a friend” back on and put s3 to sleep, too. Does every shelf get checked?",
         student:
           "Turn “hedged requests” back on and crash s3 as well. How many shards does each result cover?",
       },

@@ -1,10 +1,10 @@
-/** Searches as they end here, against Dean & Barroso 2013 and 1 − (1 − p)ⁿ. The reference’s table was measured with five seeds. */
+/** Compares simulated searches with Dean and Barroso's formula, 1 − (1 − p)ⁿ. The reference's table used five seeds. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { latency } from "../../protocols/scatter-gather/latency.ts";
+import { latency } from "../../protocols/scatter-gather/metrics.ts";
 import { scenario } from "./scenario.ts";
 
 const runs = import.meta.glob<string>("./runs/*.txt", {
@@ -13,12 +13,12 @@ const runs = import.meta.glob<string>("./runs/*.txt", {
   eager: true,
 });
 
-/** Measured, not judged: that is quicker. */
+/** Creates a run without monitors, which is faster. */
 const runOf = (text: string) =>
   new Run({ ...scenario, monitors: [] }, parseScript(text, scriptSchemaOf(scenario)));
 const contextOf = ({ world }: Run) => world.metrics[0] as ReturnType<typeof latency.start>;
 
-/** The share of slow searches and the extra queries for each query, over a thousand searches for each seed. */
+/** Returns the fractions of slow searches and of extra queries, over 1,000 searches per seed. */
 function measure(seeds: number, lines: string) {
   const all = Array.from({ length: seeds }, (_, i) => {
     const run = runOf(`scenario scatter-gather\nseed ${i + 1}\nset servers 100\n${lines}`);
@@ -31,30 +31,30 @@ function measure(seeds: number, lines: string) {
   return { slow, extra };
 }
 
-test("of searches that ask 100 servers, 63 % are slow", () => {
+test("63% of searches are slow at a fan-out of 100", () => {
   expect(Math.abs(measure(1, "rule hedge off").slow - 0.633968)).toBeLessThan(0.028);
 });
 
-test("of searches that ask 10 servers, 10 % are slow", () => {
+test("10% of searches are slow at a fan-out of 10", () => {
   expect(Math.abs(measure(2, "rule hedge off\nset fan-out 10").slow - 0.0956179)).toBeLessThan(
     0.017,
   );
 });
 
-test("hedging leaves 1 % slow, for 1 % more queries", () => {
+test("with hedging, 1% of searches are slow, for 1% more queries", () => {
   const { slow, extra } = measure(1, "");
   expect(Math.abs(slow - 0.00995066)).toBeLessThan(0.0057);
   expect(Math.abs(extra - 0.01)).toBeLessThan(0.001);
 });
 
 test.each([
-  ["3-many-searches", 358.8, ["63 %", "63.4 %"]],
-  ["6-hedged-searches", 266, ["1 %", "1 %", "1.1 %", "1 %"]],
-  ["6-often-slow", 383.2, ["65.5 %", "63.4 %", "9.7 %", "10 %"]],
-])("the table of %s shows what its scene says", (name, seconds, cells) => {
+  ["3-many-searches", 358.8, ["63%", "63.4%"]],
+  ["6-hedged-searches", 266, ["1%", "1%", "1.1%", "1%"]],
+  ["6-often-slow", 383.2, ["65.5%", "63.4%", "9.7%", "10%"]],
+])("the table of%s matches its caption", (name, seconds, cells) => {
   const run = runOf(runs[`./runs/${name}.txt`]!);
   run.seek(seconds * SECOND);
   const table = JSON.stringify(latency.figure!(contextOf(run), run.world));
   expect(table).toContain("200 searches");
-  expect(table.match(/[\d.]+ %/g)).toEqual(cells);
+  expect(table.match(/[\d.]+%/g)).toEqual(cells);
 });

@@ -18,7 +18,8 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { HOP_MS, latency } from "../../protocols/scatter-gather/latency.ts";
+import { HOP_MS, latency } from "../../protocols/scatter-gather/metrics.ts";
+import { timeline } from "../../protocols/scatter-gather/figure.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
   bothReplicasQueried,
@@ -38,7 +39,7 @@ const client = defineClient({
   nextOperation: (_, random) => ({ f: "search", key: pick(random, WORDS) }),
 });
 
-/** The client asks once: its patience ends before its first attempt does. */
+/** The client never resends a search, because its overall timeout is shorter than one attempt. */
 const config: ClientConfig = {
   servers: ROOT,
   thinkLow: SECOND / 2,
@@ -48,7 +49,9 @@ const config: ClientConfig = {
   retry: SECOND,
 };
 
-/** Leaves stand in rows below the root. */
+const HELPERS = ["Max", "Zoe", "Sam", "Ivy"];
+
+/** Creates the nodes and their names, with the leaves in rows below the root. */
 function withServers(count: number) {
   const ids = shardsUpTo(count).map(firstReplica);
   const [columns, first] = count > 10 ? [count > 40 ? 20 : 10, 0.34] : [count, 0.72];
@@ -64,6 +67,25 @@ function withServers(count: number) {
       ...nodeGroup(ids, { kind: LEAF, behavior: leaf }),
     ],
     layout: { [USER]: { x: 0.14, y: 0.05 }, [ROOT]: { x: 0.5, y: 0.05 }, ...leaves },
+    portrait: { [USER]: { x: 0.02, y: 0.02 }, [ROOT]: { x: 0.8, y: 0.02 }, ...leaves },
+    names: {
+      [USER]: "Alice",
+      [ROOT]: "Root",
+      ...Object.fromEntries(ids.map((id, i) => [id, `Leaf ${i + 1}`])),
+    },
+    childNames: {
+      [ROOT]: "Librarian",
+      ...Object.fromEntries(ids.map((id, i) => [id, HELPERS[i] ?? `Helper ${i + 1}`])),
+      Shard: "Shelf",
+      shard: "shelf",
+      shards: "shelves",
+      leaf: "helper",
+      "slow leaf": "napping helper",
+      hedged: "asked a friend",
+      "no hits": "no books",
+      "hedged requests": "ask a friend",
+      "hedged searches": "times she asked a friend",
+    },
   };
 }
 
@@ -78,7 +100,8 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency],
+  metrics: [latency, timeline],
+  board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: [{ f: "search", label: "search", arguments: ["key"] }],

@@ -1,13 +1,13 @@
-/** What the presets’ buttons say, by their ids. */
+/** The text of the presets' buttons, keyed by ID. */
 export const presetTexts = {
-  straggler: { label: "Straggler", key: "S", help: "s2 is paused for four seconds." },
+  straggler: { label: "Straggler", key: "S", help: "Pauses s2 for four seconds." },
   "lost-shard": {
     label: "Lose a shard",
     key: "L",
-    help: "Both replicas of shard 2, s2 and s3, are down for six seconds.",
+    help: "Crashes both replicas of shard 2 for six seconds.",
   },
   hundred: {
     label: "100 servers",
-    help: "A new run with 100 leaves and no hedging. Turn the rule on and compare.",
+    help: "Starts a run with 100 leaves and no hedging. Turn the rule on and compare.",
   },
 };

@@ -1,4 +1,4 @@
-/** What the root promises. None of it depends on how long messages take, on clocks or on disks. */
+/** The root's invariants. None of them depends on message delays, clocks, or disks. */
 import {
   firstEventId,
   defineChecks,
@@ -11,12 +11,12 @@ import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
 import { tuning } from "./settings.ts";
-import { best, scored, scoresOf, secondReplica, shardsUpTo } from "./shards.ts";
+import { bestScores, secondReplica, shardsUpTo } from "./shards.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, SearchMessage>();
 const roots = nodeSelectors<Root>(ROOT);
 
-/** Compares each reply with a search through all pages of the shards that have answered. */
+/** Compares each reply with a full search of the shards that responded. */
 export const honestResult = defineInvariant<null>({
   ...invariantInfo.honestResult,
   start: () => null,
@@ -25,7 +25,7 @@ export const honestResult = defineInvariant<null>({
       ClientReply(_, { value }, { id }, world) {
         const { word, shards, searched, missing } = roots.getContext(world.node(ROOT))!;
         const answered = shardsUpTo(shards).filter((shard) => !missing.includes(shard));
-        const right = scoresOf(best(answered.flatMap((shard) => scored(shard, word))));
+        const right = bestScores(answered, word);
         const proof = { nodes: [ROOT], events: [id] };
         if (searched !== answered.length)
           return violated({ ...verdicts.miscounted(searched, answered.length), ...proof });
@@ -35,7 +35,7 @@ export const honestResult = defineInvariant<null>({
   },
 });
 
-/** Remembers the shards whose second replica has been asked in this search. */
+/** Remembers the shards whose second replica was queried during this search. */
 export const bothReplicasQueried = defineInvariant<readonly number[]>({
   ...invariantInfo.bothReplicasAsked,
   start: () => [],
@@ -58,7 +58,7 @@ export const bothReplicasQueried = defineInvariant<readonly number[]>({
   },
 });
 
-/** Broken when the root waits, and no timer, no message and no slow leaf can end that. */
+/** This invariant is violated when the root is waiting and no timer, message, or slow leaf can end the wait. */
 const searchEnds = defineInvariant<null>({
   ...invariantInfo.everySearchEnds,
   start: () => null,

@@ -1,70 +1,81 @@
 /**
- * A leaf server as in the example of Dean & Barroso 2013: it answers most queries at once, and a few after a second. Each query is slow
- * by its own chance and delays no other, so there is no queue.
+ * A leaf server, as in the example by Dean and Barroso (2013). It answers most queries immediately, and a few after one
+ * second. Each query is slow independently and doesn't delay any other, so there is no queue.
  */
-import { drawAgain, happens, listProtocol, SECOND, type Received, type Settings } from "#sdk";
+import {
+  drawAgain,
+  happens,
+  protocol,
+  SECOND,
+  type ProtocolNode,
+  type Received,
+  type Settings,
+} from "#sdk";
 import type { logEvents } from "./text.ts";
 import type { Answer, Query } from "./messages.ts";
 import { ROOT } from "./root.ts";
 import { tuning } from "./settings.ts";
-import { best, scored } from "./shards.ts";
+import { best, scored, shardsOn } from "./shards.ts";
 
 export const LEAF = "leaf";
 
-/** How long a slow answer takes, in local µs. */
+/** How long a slow response takes, in µs on the leaf's clock. */
 export const STALL = SECOND;
 
 export interface Leaf {
   readonly settings: Settings;
+  /** The shards that it stores. */
+  readonly shards: readonly number[];
   /** How many slow queries it has had, and how many of them it is still working on. */
   readonly stalls: number;
   readonly pending: number;
+  /** Its latest response, or null if it has stalled since then. */
   readonly last: Answer | null;
 }
 
-interface Done {
-  readonly type: "done";
-  readonly query: Query;
-}
-
-function answerTo({ op, shard, word }: Query): Answer {
-  return { type: "Answer", op, shard, hits: best(scored(shard, word)) };
-}
-
-const { machine, assign, send, setTimer, log } = listProtocol<Leaf, typeof logEvents, Answer>()({
+const { machine, action } = protocol<Answer, typeof logEvents, Leaf>()({
+  initialContext: ({ id, settings }) => ({
+    settings,
+    shards: shardsOn(id, tuning(settings).servers),
+    stalls: 0,
+    pending: 0,
+    last: null,
+  }),
   guards: {
-    "slow by chance": ({ settings }, { random, shard }: Received<Query>) =>
+    "randomly slow": ({ settings }, { random, shard }: Received<Query>) =>
       happens(drawAgain(random, shard), tuning(settings).slow),
     "all answered": ({ pending }) => pending === 0,
   },
-  delays: {},
 });
 
-const answer = send(({ last }) => ({ to: ROOT, message: last! }));
+function respond(
+  node: ProtocolNode<Answer, typeof logEvents, Leaf>,
+  { op, shard, word }: Query,
+): void {
+  const last: Answer = { type: "Answer", op, shard, hits: best(scored(shard, word)) };
+  node.assign({ last });
+  node.send(ROOT, last);
+}
 
-const stall = [
-  assign(({ stalls, pending }) => ({ stalls: stalls + 1, pending: pending + 1, last: null })),
-  setTimer(({ stalls }, query: Query) => {
-    const event: Done = { type: "done", query };
-    return { id: `stall.${stalls}`, label: "stall", delay: STALL, event };
-  }),
-  log("stalled", (_, { shard }: Query) => ({ shard })),
-];
+const respondNow = action((node, query: Query) => respond(node, query));
+
+const stall = action((node, query: Query) => {
+  const stalls = node.context.stalls + 1;
+  node.assign({ stalls, pending: node.context.pending + 1, last: null });
+  node.setTimer("stall", STALL, { id: `stall.${stalls}`, data: { query } });
+  node.log("stalled", { shard: query.shard });
+});
+
+const respondLate = action((node, { query }: { readonly query: Query }) => {
+  node.assign({ pending: node.context.pending - 1 });
+  respond(node, query);
+});
 
 export const leaf = machine({
   id: "leaf",
-  context: ({ input }) => ({ settings: input.settings, stalls: 0, pending: 0, last: null }),
   on: {
-    Query: [
-      { guard: "slow by chance", target: ".slow", actions: stall },
-      { actions: [assign((_, query: Query) => ({ last: answerTo(query) })), answer] },
-    ],
-    done: {
-      actions: [
-        assign(({ pending }, { query }: Done) => ({ pending: pending - 1, last: answerTo(query) })),
-        answer,
-      ],
-    },
+    Query: [{ guard: "randomly slow", target: ".slow", actions: stall }, { actions: respondNow }],
+    stall: { actions: respondLate },
   },
   initial: "ready",
   states: { ready: {}, slow: { always: { guard: "all answered", target: "ready" } } },

@@ -1,4 +1,4 @@
-/** What the root and its leaves send. `op` is the client’s number of the search. */
+/** The messages between the root and its leaves. `op` is the client's operation number for the search. */
 import type { ClientReply } from "#sdk";
 import type { Hit } from "./shards.ts";
 
@@ -18,7 +18,7 @@ export interface Answer {
   readonly hits: readonly Hit[];
 }
 
-/** What the client is told, as `about` of the reply. The reply’s value is the scores of the best hits. */
+/** How many shards a result covers. It's sent in the reply's `about` field, and the reply's value holds the scores. */
 export type Coverage = { readonly searched: number; readonly shards: number };
 
 export type SearchMessage = Query | Answer | ClientReply;

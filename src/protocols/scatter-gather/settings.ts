@@ -1,21 +1,21 @@
-/** The rules’ ids, and the knobs as numbers. */
+/** The IDs of the rules, and functions that read the parameters as numbers. */
 import { numberOf, type Micros, type Settings } from "#sdk";
 
-/** Off: each shard is asked once. */
+/** Without this rule, the root queries only one replica of each shard. */
 export const HEDGE = "hedge";
-/** Off: the root waits for all shards, however long that takes. */
+/** Without this rule, the root waits for every shard, however long that takes. */
 export const DEADLINE = "deadline";
-/** Off: the root counts answers, even two for the same shard. */
+/** Without this rule, the root counts every response, even a second one for the same shard. */
 export const COUNT_ONCE = "count-once";
 
-/** `fanOut`: how many shards a search needs. `slow`: the probability of a slow answer. */
+/** Returns the number of leaves, the number of shards that a search needs, and the probability of a slow response. */
 export const tuning = ({ parameters }: Settings) => ({
   servers: numberOf(parameters["servers"]),
   fanOut: Math.min(numberOf(parameters["servers"]), numberOf(parameters["fan-out"]) || Infinity),
   slow: numberOf(parameters["slow"]),
 });
 
-/** In local µs from the start of a search. */
+/** Returns the time from the start of a search to the hedge or the deadline, in µs on the root's clock. */
 export const timeTo = (what: "hedge" | "deadline", { parameters }: Settings): Micros =>
   numberOf(parameters[`${what}-after`]);
 

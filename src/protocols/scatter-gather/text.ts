@@ -10,7 +10,7 @@ import {
 import type { Coverage } from "./messages.ts";
 import { COUNT_ONCE, DEADLINE, HEDGE } from "./settings.ts";
 
-// What root and leaves tell of themselves. For a child, a librarian sends helpers to the shelves.
+// In the child's story, a librarian sends helpers to search the shelves.
 
 const source = "Dean & Barroso 2013";
 
@@ -25,101 +25,97 @@ export const logEvents = {
     source,
   }),
   stalled: (leaf, { shard }: OfShard) => ({
-    eli5: `${leaf} has dozed off at shelf ${shard}.`,
-    expert: `${leaf} is slow: its answer for shard ${shard} takes a second longer.`,
+    eli5: `${leaf} dozes off at shelf ${shard}.`,
+    expert: `${leaf} is slow, so its response for shard ${shard} takes an extra second.`,
     source,
   }),
   hedged: (_, { queries }: { readonly queries: number }) => ({
     eli5: `The librarian asks a second helper about ${plural(queries, "{n} shelf", "{n} shelves")}.`,
-    expert: `The root asks the second replica of ${plural(queries, "{n} missing shard", "{n} missing shards")}.`,
+    expert: `The root sends a hedged request for ${plural(queries, "{n} missing shard", "{n} missing shards")}.`,
     source,
   }),
   replied: (_, { searched, shards, scores }: Coverage & { readonly scores: string }) => ({
     eli5:
       searched === shards
-        ? "The librarian hands over the best books."
-        : `Time is up. The librarian hands over the best books from ${searched} of the shelves.`,
+        ? "The librarian gives Alice the best books."
+        : `Time’s up! The librarian gives Alice the best books from ${searched} of the shelves.`,
     expert:
       searched === shards
-        ? `The root has counted all answers and replies with the hits ${scores}.`
-        : `The deadline has passed. The root replies with a partial result: ${searched} of ${plural(shards, "{n} shard", "{n} shards")}.`,
+        ? `The root has counted enough responses, so it replies with the scores ${scores}.`
+        : `At the deadline, the root replies with a partial result: ${searched} of ${plural(shards, "{n} shard", "{n} shards")}.`,
     source,
   }),
   discarded: (_, { shard }: OfShard) => ({
     eli5: `Books from shelf ${shard} arrive, but the librarian no longer needs them.`,
-    expert: `The root discards an answer for shard ${shard}: it no longer waits for it.`,
+    expert: `The root discards a response for shard ${shard} that it no longer needs.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
 
-// What each promise is called, and what is said when it is broken.
-
 export const invariantInfo = {
   honestResult: {
     id: "honest-result",
-    title: "A result has the best hits of as many shards as it says",
-    eli5: "You get the best books found, and are told how many shelves were searched.",
+    title: "A result covers as many shards as it claims",
+    eli5: "The librarian tells the truth about how many shelves were searched.",
     source: "Elasticsearch documentation, Search API",
   },
   bothReplicasAsked: {
     id: "both-replicas-asked",
-    title: "No shard is given up before both replicas were asked",
+    title: "The root tries both replicas of a missing shard",
     eli5: "The librarian asks both helpers before she gives up on a shelf.",
     source: "Dean & Barroso 2013, “Hedged requests”",
   },
   everySearchEnds: {
     id: "every-search-ends",
-    title: "The root never waits for ever",
-    eli5: "The librarian does not wait for ever for a helper.",
+    title: "The root never waits forever",
+    eli5: "The librarian doesn’t wait forever for a helper.",
     source: "Dean & Barroso 2013, “Good enough”",
   },
 };
 
 export const verdicts = {
   miscounted: (said: number, answered: number) => ({
-    eli5: `The librarian says that ${said} shelves were searched. But she has heard about only ${answered}.`,
-    expert: `The root reports ${said} shards as searched, but has the hits of only ${answered}.`,
+    eli5: `The librarian says that ${said} shelves were searched, but she only heard about ${answered}.`,
+    expert: `The root claims to have searched ${said} shards, but it has hits from only ${answered}.`,
   }),
   wrongHits: (right: string) => ({
-    eli5: "The librarian has not picked the best books that her helpers found.",
-    expert: `The best hits of the searched shards have the scores ${right}. The root has returned others.`,
+    eli5: "The librarian didn’t pick the best books that her helpers found.",
+    expert: `The best scores in the searched shards are ${right}, but the root returned different ones.`,
   }),
   notAsked: (shard: number, replica: string) => ({
-    eli5: `The librarian gives up on shelf ${shard}. She never asked ${replica}, who has the same books.`,
-    expert: `The result lacks shard ${shard}. ${replica} has a copy of it and was never asked.`,
+    eli5: `The librarian gives up on shelf ${shard}. She never asked ${replica}, who knows that shelf too.`,
+    expert: `The result is missing shard ${shard}, but the root never asked ${replica}, which has a copy.`,
   }),
   hangs: (shard: number) => ({
-    eli5: `The librarian waits for shelf ${shard}, but nobody is searching it. You get no books at all.`,
-    expert: `The root waits for shard ${shard} without a deadline, and no answer can come any more.`,
+    eli5: `The librarian waits for shelf ${shard}, but nobody is searching it. Alice gets no books at all.`,
+    expert: `The root is waiting for shard ${shard} with no deadline, and no response is coming.`,
   }),
 };
 
-/** What the inspector’s rows are for, by their names. */
+/** The help text for the inspector's rows, keyed by row name. */
 export const help = {
-  word: "What the client has searched for last.",
-  missing: "The shards whose hits are not in the result.",
-  stalls: "How many of its answers have been slow since it started.",
+  word: "The client’s latest search term.",
+  missing: "The shards whose hits aren’t in the result.",
+  stalls: "How many slow responses this leaf has had since it started.",
 };
-
-// The root’s rules, and where they are used.
 
 export const rules: readonly Rule[] = [
   {
     id: HEDGE,
     label: "hedged requests",
-    eli5: "If a helper takes long, the librarian asks another one who has the same books. Without it, one sleepy helper holds everybody up.",
+    eli5: "If a helper takes too long, the librarian asks another one who knows the same shelf.",
     expert:
-      "After the hedge delay, the root asks the second replica of each missing shard. Off: one slow leaf delays the search, and one crashed leaf costs a shard.",
+      "After the hedge delay, the root asks the second replica of each missing shard. Without this rule, one slow leaf delays the search, and one crashed leaf loses a shard.",
     source: "Dean & Barroso 2013, “Hedged requests”",
     realWorld:
-      "In a Bigtable benchmark at Google, hedging after 10 ms cut the 99.9th percentile from 1,800 ms to 74 ms, for 2 % more requests.",
+      "In a Bigtable benchmark at Google, hedging after 10 ms cut the 99.9th percentile from 1,800 ms to 74 ms, with 2% more requests.",
   },
   {
     id: DEADLINE,
     label: "deadline",
-    eli5: "When time is up, you get the books found so far. Without it you may get none at all.",
+    eli5: "When time’s up, Alice gets the books that the helpers have found so far.",
     expert:
-      "At the deadline the root replies with a partial result. Off: if one shard never answers, the root never replies.",
+      "At the deadline, the root replies with a partial result. Without this rule, it never replies if one shard never responds.",
     source: "Dean & Barroso 2013, “Good enough”",
     realWorld:
       "By default, Elasticsearch returns partial results when shards fail or time out (allow_partial_search_results).",
@@ -127,15 +123,13 @@ export const rules: readonly Rule[] = [
   {
     id: COUNT_ONCE,
     label: "count each shard once",
-    eli5: "The librarian ticks off each shelf. Without it she may count one shelf twice and forget another.",
+    eli5: "The librarian checks off each shelf, so she never counts one twice.",
     expert:
-      "The root uses only the first answer for each shard. Off: two answers for one shard make a partial result look complete.",
+      "The root uses only the first response for each shard. Without this rule, two responses for one shard can make a partial result look complete.",
     source: "gRPC documentation, Request Hedging",
     realWorld: "A gRPC client that hedges uses the first response and cancels the other requests.",
   },
 ];
-
-// What a learner may set. Every hedge delay is shorter than every deadline.
 
 const values = (...labels: readonly string[]) =>
   labels.map((label) => ({ value: label.replace(" ", ""), label }));
@@ -144,7 +138,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "servers",
     label: "Leaf servers",
-    help: "Each leaf has one shard, and a copy of the shard before it.",
+    help: "Each leaf stores its own shard and a copy of the previous one.",
     values: [...values("4"), { value: "100", label: "100", costly: true }],
     atStart: true,
     range: integerRange(2, 100),
@@ -159,14 +153,14 @@ export const parameters: readonly Parameter[] = [
   {
     id: "slow",
     label: "Slow responses",
-    help: "How many of a leaf’s answers take a second longer.",
+    help: "The percentage of a leaf’s responses that take an extra second.",
     values: values("1%", "0%", "10%"),
     range: { min: "0%", max: "100%" },
   },
   {
     id: "hedge-after",
     label: "Hedge delay",
-    help: "When the root asks the second replica. A normal answer takes 160 to 240 ms.",
+    help: "How long the root waits before it asks the second replica. A normal response takes 160 to 240 ms.",
     values: values("250 ms", "50 ms", "500 ms"),
     range: { min: "1ms", max: "3s" },
   },

@@ -1,4 +1,4 @@
-/** How the root, the leaves and their messages show. A hit has the colour of its shard. */
+/** Describes how the client, the root, the leaves, and their messages are drawn. Each shard has its own color. */
 import {
   clientRenderer,
   clientStyle,
@@ -9,18 +9,14 @@ import {
   type Cell,
   type ClientReply,
   type MessageStyles,
-  type Settings,
+  type NodeRenderer,
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { LEAF, type Leaf } from "./leaf.ts";
 import type { Coverage, SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
-import { tuning } from "./settings.ts";
-import type { Hit } from "./shards.ts";
-
-/** Among more than eight servers there is no room for single hits. */
-const showsDetails = (settings: Settings): boolean => tuning(settings).servers <= 8;
+import { bestScores, scoresOf, shardsUpTo, type Hit } from "./shards.ts";
 
 const hedge = { glyph: "star", tone: "leader", label: "hedge", legend: "hedged query" } as const;
 const messages: MessageStyles<SearchMessage> = {
@@ -29,66 +25,103 @@ const messages: MessageStyles<SearchMessage> = {
     tone: "leader",
     label: ({ hedged }) => (hedged ? hedge.label : "query"),
     legend: "query",
-    varies: ({ hedged }) => (hedged ? { glyph: hedge.glyph } : {}),
+    varies: ({ hedged, shard }) => ({
+      value: String(shard),
+      ...(hedged && { glyph: hedge.glyph }),
+    }),
   },
-  Answer: { glyph: "circle", tone: "follower", label: "hits", legend: "best hits of a shard" },
+  Answer: {
+    glyph: "circle",
+    tone: "follower",
+    label: ({ hits }) => scoresOf(hits),
+    legend: "a shard’s best hits",
+    varies: ({ shard }) => ({ value: String(shard) }),
+  },
 };
 
-function coverageOf({ about }: ClientReply): string {
-  const { searched, shards } = about as Coverage;
-  return `${searched} of ${shards} shards`;
-}
-const result = { glyph: "circle", tone: "client", label: coverageOf, legend: "result" } as const;
+const describeCoverage = ({ searched, shards }: Coverage) => `${searched} of ${shards} shards`;
+
+const result = {
+  glyph: "circle",
+  tone: "client",
+  label: ({ about }: ClientReply) => describeCoverage(about as Coverage),
+  legend: "result",
+} as const;
 const styles = { ...messages, ClientReply: result };
 const message = createMessageRenderer<SearchMessage>(styles);
 
 const rootStyle = { role: "idle", tone: "leader", shape: "hexagon", legend: "root" } as const;
-const rootStyles = { idle: rootStyle, gathering: { ...rootStyle, role: "waits" } };
+const rootStyles = { idle: rootStyle, gathering: { ...rootStyle, role: "waiting" } };
 const leafStyles = {
   ready: { role: "leaf", tone: "follower", shape: "circle", legend: "leaf" },
   slow: { role: "slow", tone: "candidate", shape: "dashed", ring: "stall", legend: "slow leaf" },
 } satisfies Record<string, StateStyle>;
 
-const cellsOf = (settings: Settings, hits: readonly Hit[] = []): Cell[] =>
-  (showsDetails(settings) ? hits : []).map(({ shard, page, score }) => ({
+const cellsOf = (hits: readonly Hit[] = []): Cell[] =>
+  hits.map(({ shard, page, score }) => ({
     text: String(score),
     epoch: shard,
     settled: true,
     title: `page ${page} of shard ${shard}, score ${score}`,
   }));
 
+/** Shows a partial result as degraded, and an empty one or one that falsely claims to be complete as failed. */
+const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value, data }) => {
+  if (outcome !== "ok") return {};
+  const coverage = data as Coverage;
+  const [text, note] = [String(value), describeCoverage(coverage)];
+  if (coverage.searched === 0) return { service: "failed", text: "No results", note };
+  if (coverage.searched < coverage.shards) return { service: "degraded", text, note };
+  return text === bestScores(shardsUpTo(coverage.shards), operation.key!)
+    ? { text, note }
+    : { service: "failed", text, note: "wrong results" };
+};
+
 export const renderers = {
-  client: clientRenderer(message),
+  client: { ...clientRenderer(message), answer },
   [ROOT]: createRenderer<Root>({
     body: "server",
+    room: { rows: 2, status: 0 },
     stateStyles: rootStyles,
     logEvents,
     help,
     message,
-    view: ({ settings, op, word, searched, shards, missing, hits }) =>
-      op === 0
-        ? {}
-        : {
-            caption: `${searched} of ${shards} shards`,
-            cells: cellsOf(settings, hits),
-            fields: inMemory({ word, missing: missing.join(", ") || "none" }),
-          },
+    view(root, stateName) {
+      const { op, word, searched, shards, missing, hits } = root;
+      if (op === 0) return {};
+      const caption = describeCoverage(root);
+      const conflict = searched + missing.length > shards;
+      const row = { value: "0", pending: stateName !== "idle", conflict };
+      return {
+        caption,
+        severity: conflict ? "bad" : "plain",
+        rows: [
+          { ...row, text: `${searched} of ${shards}`, title: `The root has counted ${caption}.` },
+          { ...row, text: scoresOf(hits) || "no hits", title: "The best scores so far." },
+        ],
+        cells: cellsOf(hits),
+        fields: inMemory({ word, missing: missing.join(", ") || "none" }),
+      };
+    },
   }),
   [LEAF]: createRenderer<Leaf>({
     body: "database",
+    room: { rows: 2 },
     stateStyles: leafStyles,
     logEvents,
     help,
     message,
-    view: ({ settings, last, stalls }) => ({
-      ...(last && showsDetails(settings) && { caption: `shard ${last.shard}` }),
-      cells: cellsOf(settings, last?.hits),
+    view: ({ shards, last, stalls }, stateName) => ({
+      rows: shards.map((shard) => ({ value: String(shard), text: `Shard ${shard}` })),
+      ...(last && { caption: `sent shard ${last.shard}` }),
+      ...(stateName === "slow" && { caption: "slow", severity: "warning" }),
+      cells: cellsOf(last?.hits),
       fields: inMemory({ stalls }),
     }),
   }),
 };
 
-export const legend = createLegend([{ clientLook: clientStyle }, rootStyles, leafStyles], {
+export const legend = createLegend([{ client: clientStyle }, rootStyles, leafStyles], {
   ...styles,
   hedge,
 });

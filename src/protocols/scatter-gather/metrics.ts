@@ -1,4 +1,4 @@
-/** How long searches take for the client, by their fan-out, beside what the formula says of a network without faults. */
+/** Measures the client's search latency at each fan-out, and compares it with the formula for a network without faults. */
 import {
   axis,
   defineChecks,
@@ -26,9 +26,9 @@ import { STALL } from "./leaf.ts";
 import { DEADLINE, HEDGE, timeTo, tuning } from "./settings.ts";
 import { shardsUpTo } from "./shards.ts";
 
-/** The shortest and the longest time of a message, in simulated ms. */
+/** The minimum and maximum message delay, in simulated ms. */
 export const HOP_MS = [80, 120] as const;
-/** So many of the last searches are kept. */
+/** The number of recent searches that the metric keeps. */
 const KEPT = 1_000;
 
 interface Search {
@@ -68,15 +68,15 @@ function under(settings: Settings, searches: Searches, fanOut = tuning(settings)
   return searches.filter((search) => search.fanOut === fanOut && search.conditions === conditions);
 }
 
-const percent = (share: number): number => Math.round(1_000 * share) / 10;
+const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
 const mean = (all: Searches, of: (search: Search) => number): number | null =>
   all.length === 0 ? null : percent(all.reduce((sum, search) => sum + of(search), 0) / all.length);
 const slow = (all: Searches) => mean(all, ({ time }) => Number(time > STALL));
 const extra = (all: Searches) => mean(all, ({ hedges, fanOut }) => hedges / fanOut);
-const timeAt = (all: Searches, share: number) =>
+const timeAt = (all: Searches, fraction: number) =>
   percentile(
     all.map(({ time }) => time).toSorted((a, b) => a - b),
-    share,
+    fraction,
   );
 
 const [FASTEST, SLOWEST] = [HOP_MS[0] * MILLISECOND, HOP_MS[1] * MILLISECOND];
@@ -101,7 +101,7 @@ const fits = (hops: number, time: Micros): boolean | null =>
 /** A percentage, or the assumption that fails, as a clause. */
 type Computed = number | string;
 
-/** 1 − (1 − p)ⁿ as a percentage. If a hedged query is answered in time, p² takes the place of p. */
+/** Returns 1 − (1 − p)ⁿ as a percentage. If a hedged query is answered in time, p² replaces p. */
 function computedSlow(settings: Settings, fanOut = tuning(settings).fanOut): Computed {
   const isCutShort = settings.rules[DEADLINE]
     ? fits(2, STALL - timeTo("deadline", settings))
@@ -168,9 +168,14 @@ function plotsOf(state: Latency, settings: Settings): Plot[] {
   ];
 }
 
-const row = (label: string, ...values: readonly (Computed | null)[]) => ({
+/** Builds a table row of percentages. If `badFrom` is given, a value of at least that much is red. */
+const row = (label: string, values: readonly (Computed | null)[], badFrom = Infinity) => ({
   label,
-  cells: values.map((value) => (typeof value === "number" ? { text: `${value} %` } : null)),
+  cells: values.map((value) =>
+    typeof value === "number"
+      ? { text: `${value}%`, ...(value >= badFrom && { tone: "traitor" as const }) }
+      : null,
+  ),
 });
 
 /** The percentage of complete results covers the searches that ended within this much time. */
@@ -230,7 +235,9 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
       title: `${plural(all.length, "{n} search", "{n} searches")}, fan-out ${tuning(settings).fanOut}`,
       columns: ["measured", "computed"],
       rows: computed.map((value, i) =>
-        i === 0 ? row("over 1 s", slow(all), value) : row("extra queries", extra(all), value),
+        i === 0
+          ? row("over 1 s", [slow(all), value], 50)
+          : row("extra queries", [extra(all), value]),
       ),
       ...(obstacle !== undefined && { note: formulaNote(obstacle) }),
     };

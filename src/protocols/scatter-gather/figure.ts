@@ -1,0 +1,130 @@
+/** Draws the latest search as a timeline that shows how long the root waited for each shard. */
+import {
+  defineChecks,
+  MILLISECOND,
+  nodeSelectors,
+  ruleOn,
+  SECOND,
+  valueColor,
+  type Micros,
+  type Timeline,
+  type World,
+} from "#sdk";
+import { STALL } from "./leaf.ts";
+import type { SearchMessage } from "./messages.ts";
+import { ROOT, USER, type Root } from "./root.ts";
+import { COUNT_ONCE, tuning } from "./settings.ts";
+import { scoresOf, shardsUpTo } from "./shards.ts";
+import type { logEvents } from "./text.ts";
+
+const roots = nodeSelectors<Root>(ROOT);
+
+/** A larger search shows only this many shards, picking the slowest. */
+const MAX_LINES = 4;
+/** The timeline covers at least this much time, so that fast and slow searches have the same scale. */
+const MIN_LENGTH = 1_500 * MILLISECOND;
+
+interface Search {
+  readonly op: number;
+  readonly shards: number;
+  /** When the root sent its queries, sent its hedges, and stopped waiting. Each is null until then. */
+  readonly began: Micros | null;
+  readonly hedged: Micros | null;
+  readonly ended: Micros | null;
+  /** The first response for each shard. */
+  readonly responses: Readonly<
+    Record<number, { readonly at: Micros; readonly scores: string; readonly countedTwice: boolean }>
+  >;
+  /** How long the client waited, once it has stopped waiting. */
+  readonly waited: Micros | null;
+}
+
+const emptySearch = ({ settings }: World): Search => ({
+  op: 0,
+  shards: tuning(settings).fanOut,
+  began: null,
+  hedged: null,
+  ended: null,
+  responses: {},
+  waited: null,
+});
+
+function spansOf(
+  { began, hedged, ended, responses }: Search,
+  shard: number,
+  now: Micros,
+): Timeline["spans"] {
+  if (began === null) return [];
+  const response = responses[shard];
+  const to = response?.at ?? ended;
+  const color = { epoch: valueColor(String(shard)) };
+  const isBad = (to ?? now) - began > STALL || (response ? response.countedTwice : ended !== null);
+  const style = isBad ? { tone: "traitor" as const } : color;
+  const text = response?.countedTwice ? "counted twice" : (response?.scores ?? "missing");
+  const last = to === null ? { to, ...style, state: "open" as const } : { to, ...style, text };
+  if (hedged === null || (response && response.at <= hedged)) return [{ from: began, ...last }];
+  return [
+    { from: began, to: hedged, ...color, state: "open" },
+    { from: hedged, ...last, text: response && !isBad ? `${text} (hedged)` : to ? text : "hedged" },
+  ];
+}
+
+function shownShards({ shards, responses }: Search): number[] {
+  const arrival = (shard: number): Micros => responses[shard]?.at ?? Number.MAX_SAFE_INTEGER;
+  return shardsUpTo(shards)
+    .toSorted((a, b) => arrival(b) - arrival(a))
+    .slice(0, MAX_LINES)
+    .toSorted((a, b) => a - b);
+}
+
+export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMetric<Search>({
+  id: "timeline",
+  current: true,
+  start: emptySearch,
+  on: {
+    log: {
+      scattered: (_, { shards }, { time }, world) => ({
+        ...emptySearch(world),
+        op: roots.getContext(world.node(ROOT))!.op,
+        shards,
+        began: time,
+      }),
+      hedged: (search, _, { time }) => ({ ...search, hedged: time }),
+      replied: (search, _, { time }) => ({ ...search, ended: time }),
+    },
+    deliver: {
+      Answer(search, { op, shard, hits }, { time }, { settings }) {
+        if (op !== search.op || search.ended !== null) return search;
+        const first = search.responses[shard];
+        if (first && ruleOn(settings, COUNT_ONCE)) return search;
+        const response = first
+          ? { ...first, countedTwice: true }
+          : { at: time, scores: scoresOf(hits), countedTwice: false };
+        return { ...search, responses: { ...search.responses, [shard]: response } };
+      },
+    },
+    crash: (search, { node, time }) =>
+      node === ROOT ? { ...search, ended: search.ended ?? time } : search,
+    return: (search, { time, data: { op, began } }) =>
+      op === search.op ? { ...search, waited: time - began } : search,
+  },
+  read: () => [],
+  figure(search, { time }) {
+    const { began, ended, waited, shards } = search;
+    const from = began ?? time;
+    const subject = shards > MAX_LINES ? "The slowest shards" : "The wait for each shard";
+    return {
+      type: "times",
+      title:
+        waited === null
+          ? subject
+          : `${USER} waited ${Number((waited / SECOND).toFixed(2))} seconds`,
+      from,
+      to: Math.max(from + MIN_LENGTH, ended ?? time),
+      lines: shownShards(search).map((shard) => ({
+        label: `Shard ${shard}`,
+        spans: spansOf(search, shard, time),
+      })),
+    };
+  },
+});
