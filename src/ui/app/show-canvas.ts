@@ -129,6 +129,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     overTcp: page.overTcp,
     speed: page.speed,
     playing: lab.playbackControls.playing,
+    lagging: lab.playbackControls.lagging,
     scrubbing: page.scrubbing,
     dark: page.dark,
     reducedMotion: page.reducedMotion,

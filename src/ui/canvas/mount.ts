@@ -21,6 +21,7 @@ import type { Zooming } from "./zooming.ts";
 
 /** The minimum interval between updates of the canvas's accessible buttons during playback, in wall-clock ms. */
 const HANDLE_INTERVAL = 130;
+const SLOW_HANDLE_INTERVAL = 500;
 /** How long a hint stays visible, in wall-clock ms. */
 const HINT_DURATION = 4_000;
 
@@ -163,7 +164,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     const before = this.scene;
     this.scene = scene;
     this.interactions.update(scene, before);
-    if (before?.time !== scene.time) this.explain(null);
+    if (before?.time !== scene.time && this.badgeTooltip.hasChildNodes()) this.explain(null);
     if (before?.tool !== scene.tool) {
       const drawsOnly = scene.tool === "cut" || scene.tool === "partition";
       this.root.classList.toggle(styles["drawing"] ?? "drawing", drawsOnly);
@@ -359,7 +360,8 @@ class MountedCanvas implements CanvasView, InteractionHost {
   private updateHandles(): void {
     const { scene } = this;
     if (!scene || !this.plan) return;
-    const wait = scene.playing ? this.handlesAt + HANDLE_INTERVAL - performance.now() : 0;
+    const interval = scene.lagging ? SLOW_HANDLE_INTERVAL : HANDLE_INTERVAL;
+    const wait = scene.playing ? this.handlesAt + interval - performance.now() : 0;
     if (wait > 0) {
       this.handlesDue ??= setTimeout(() => {
         this.handlesDue = undefined;

@@ -29,11 +29,14 @@ describe("a change to a node", () => {
     );
   });
 
-  it.each([{ playing: false }, { reducedMotion: true }])("is immediate with %o", (more) => {
-    const { layer, changed } = changeAt1s({ caption: "idle" }, { caption: "busy" }, more);
-    expect([...changed]).toEqual(["n1"]);
-    expect(layer.fades(1_000_000)).toEqual([]);
-  });
+  it.each([{ playing: false }, { reducedMotion: true }, { lagging: true }])(
+    "is immediate with %o",
+    (more) => {
+      const { layer, changed } = changeAt1s({ caption: "idle" }, { caption: "busy" }, more);
+      expect([...changed]).toEqual(["n1"]);
+      expect(layer.fades(1_000_000)).toEqual([]);
+    },
+  );
 
   it("isn't repainted if only the inspector's rows differ", () => {
     expect(changeAt1s({ fields: [1] }, { fields: [2] }).changed.size).toBe(0);

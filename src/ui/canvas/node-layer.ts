@@ -45,7 +45,7 @@ export class NodeLayer {
   ): { changed: Set<string>; fading: string[] } {
     const { dots } = plan.layout;
     const moving = scene.playing || scene.scrubbing === true;
-    const animated = moving && !scene.reducedMotion && !dots && !everything;
+    const animated = moving && !scene.reducedMotion && !scene.lagging && !dots && !everything;
     // A dragged playhead can jump. Counting from where it was makes a long jump land on the settled state.
     const began = scene.playing ? time : this.time;
     const duration = TRANSITION * scene.speed * (time < began ? -1 : 1);

@@ -13,7 +13,7 @@ import { Renderer, type RenderFrame, type Zoom } from "./renderer.ts";
 import type { Plan } from "./plan.ts";
 import { PULSE, shouldPulse, type Pulse } from "./rings.ts";
 import type { Scene } from "./scene.ts";
-import { PixelRatio } from "./pixel-ratio.ts";
+import { pixelRatio } from "./pixel-ratio.ts";
 
 /** How far the animation may run ahead of the last simulation update during playback, in wall-clock ms. */
 const MAX_EXTRAPOLATION = 60;
@@ -49,7 +49,8 @@ export class Painter {
   private marks: readonly Mark[] = [];
   private ghosts: Ghost[] = [];
   private pulses: Pulse[] = [];
-  private readonly pixelRatio = new PixelRatio();
+  /** Whether playback has ever lagged. This stays set, because a lower resolution may be what ended the lag. */
+  private slow = false;
   /** When the canvas last animated, in wall-clock ms. */
   private movedAt = -Infinity;
   private sharpenDue: ReturnType<typeof setTimeout> | undefined;
@@ -233,16 +234,13 @@ export class Painter {
     this.ticking = null;
   }
 
-  private scaleAt(now: number, { playing, reducedMotion }: Scene): number {
-    const { pixelRatio } = this;
+  private scaleAt(now: number, { playing, reducedMotion, lagging }: Scene): number {
     const screen = window.devicePixelRatio || 1;
-    if (playing && !reducedMotion) {
-      pixelRatio.count(now);
-      this.movedAt = now;
-    }
-    const scale = pixelRatio.scale(screen, now - this.movedAt < SHARPEN_DELAY);
+    if (lagging) this.slow = true;
+    if (playing && !reducedMotion) this.movedAt = now;
+    const scale = pixelRatio(screen, this.slow && now - this.movedAt < SHARPEN_DELAY);
     clearTimeout(this.sharpenDue);
-    if (!playing && scale < pixelRatio.scale(screen, false))
+    if (!playing && scale < pixelRatio(screen, false))
       this.sharpenDue = setTimeout(() => this.redraw(), SHARPEN_DELAY);
     return scale;
   }

@@ -66,6 +66,8 @@ export interface Scene {
    */
   readonly speed: number;
   readonly playing: boolean;
+  /** Whether playback is dropping frames, in which case the canvas skips optional work. */
+  readonly lagging?: boolean;
   /** Whether the user is dragging the playhead, which shows transitions as playback does. */
   readonly scrubbing?: boolean;
   readonly dark: boolean;

@@ -132,6 +132,7 @@ export function createLab(environment: Environment): Lab {
     reducedMotion: () => page.getState().reducedMotion,
     end: () => playbackControls.end,
     waits: () => taps.answering,
+    onFrame: (wall) => simulation.frameRate.count(wall),
     async advance(to) {
       await simulation.request({ type: "advance", to });
       playbackControls.arrive();

@@ -108,9 +108,9 @@ export function createPlaybackControls(
       return () => wasPlaying && play();
     },
 
-    /** Whether the device is too slow to show every frame. */
+    /** Whether the run is playing on a device that is too slow to show every frame. */
     get lagging(): boolean {
-      return simulation.frameRate.low;
+      return simulation.playing && simulation.frameRate.low;
     },
 
     toggle(): void {

@@ -17,6 +17,7 @@ function setUp(reducedMotion = false) {
     },
     end: () => null,
     waits: () => false,
+    onFrame: () => undefined,
     time: () => 0,
     speed: () => 2,
     reducedMotion: () => reducedMotion,

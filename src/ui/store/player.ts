@@ -15,6 +15,8 @@ export interface PlayerInput {
   reducedMotion(): boolean;
   /** Returns whether to skip this animation frame because other work has priority. */
   waits(): boolean;
+  /** Is called on every animation frame, with its time in wall ms. */
+  onFrame(wall: number): void;
   /** Asks the worker to advance to a time in simulated µs. Resolves when the resulting frame arrives. */
   advance(to: number): Promise<void>;
 }
@@ -40,6 +42,7 @@ export function createPlayer(input: PlayerInput): Player {
 
   const draw = (wall: number): void => {
     handle = input.display.request(draw);
+    input.onFrame(wall);
     before ??= wall;
     const step = input.reducedMotion() ? REDUCED_MOTION_STEP : MAX_STEP_DURATION;
     const passed = wall - before;

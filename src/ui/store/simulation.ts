@@ -142,7 +142,6 @@ export class Simulation {
       this.#checkBreakReason(reply.frame);
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
-      if (this.playing) this.frameRate.count(this.now());
       const interval = this.frameRate.low ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;
       if (!this.playing || this.now() - this.#shownAt >= interval)
         this.taps.after(this.#updatePanels);

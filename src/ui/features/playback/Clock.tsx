@@ -13,6 +13,8 @@ export function Clock({ decimals }: { readonly decimals: number }) {
   useEffect(() => {
     let written = 0;
     const follow = ({ time }: { readonly time: number }): void => {
+      // On a slow device, the clock changes along with the panels, so that they share one layout of the page.
+      if (lab.playbackControls.lagging) return;
       const now = performance.now();
       if (lab.playbackControls.playing && now - written < UPDATE_INTERVAL) return;
       written = now;
@@ -26,12 +28,16 @@ export function Clock({ decimals }: { readonly decimals: number }) {
     };
     write(lab.live.getState().time);
     const frames = lab.live.subscribe(follow);
+    const panels = lab.page.subscribe(({ shown }) => {
+      if (lab.playbackControls.lagging) write(shown.time);
+    });
     // When playback stops, show the exact time instead of the last throttled value.
     const stops = lab.playback.store.subscribe(() => {
       if (!lab.playbackControls.playing) write(lab.live.getState().time);
     });
     return () => {
       frames();
+      panels();
       stops();
     };
   }, [lab, decimals]);

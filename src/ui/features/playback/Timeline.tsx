@@ -54,9 +54,9 @@ export function Timeline({ detailed }: { readonly detailed: boolean }) {
       if (played.current) played.current.style.transform = `scaleX(${now})`;
     };
     moveHead(lab.live.getState());
-    // On a slow device, the playhead moves only when the panels update, which saves a quarter of each frame.
+    // On a slow device, the playhead moves only when the panels update.
     return lab.live.subscribe((run) => {
-      if (!lab.playbackControls.playing || !lab.playbackControls.lagging) moveHead(run);
+      if (!lab.playbackControls.lagging) moveHead(run);
     });
   }, [lab, span, time]);
 
