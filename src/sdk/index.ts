@@ -225,6 +225,7 @@ export {
   type MetricValue,
   type Monitor,
   type StepView,
+  type WrongAnswer,
 } from "../sim/monitor.ts";
 
 // Drawing and text

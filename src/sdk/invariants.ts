@@ -93,7 +93,7 @@ export function checkedUnless<M>(
 export type ViolationEvidence = Required<
   Pick<CheckResult, "eli5" | "expert" | "nodes" | "events">
 > &
-  Pick<CheckResult, "entries">;
+  Pick<CheckResult, "entries" | "wrongAnswers">;
 
 /** Creates a report of a violation. An invariant's handler returns this report in place of its next state. */
 export function violated(proof: ViolationEvidence): Violation {

@@ -8,7 +8,7 @@ import { MILLISECOND, type Micros } from "../sim/time.ts";
  * nodes that it describes.
  */
 interface MetricStyle extends Partial<
-  Pick<MetricValue, "unit" | "nodes" | "kind" | "measuredAt" | "note">
+  Pick<MetricValue, "unit" | "nodes" | "kind" | "measuredAt" | "note" | "wrongAnswers">
 > {
   readonly tone?: MetricValue["tone"] | ((value: number) => MetricValue["tone"]);
 }

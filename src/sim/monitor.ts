@@ -34,6 +34,20 @@ export interface CheckResult {
   readonly events?: readonly EventId[];
   /** The log entries that serve as evidence, each by the name of its log and its index. */
   readonly entries?: readonly { readonly log: string; readonly index: number }[];
+  /** The answers that the violation proves wrong. */
+  readonly wrongAnswers?: readonly WrongAnswer[];
+}
+
+/**
+ * A request that succeeded as far as its client knows, but whose answer was wrong or didn't last, such as an
+ * acknowledged write that was lost. The canvas draws it in red. Unlike an {@link Annotation}, it isn't a trace event.
+ */
+export interface WrongAnswer {
+  readonly client: NodeId;
+  /** The number of the client's request. */
+  readonly op: number;
+  /** A few words to show under the answer, such as `lost`. */
+  readonly note: string;
 }
 
 export const HOLDS: CheckResult = { verdict: "holds" };
@@ -55,6 +69,11 @@ export function notChecked(reason: string, seen?: string): CheckResult {
 /** Returns whether a monitor has found nothing wrong, either because the property holds or because it wasn't checked. */
 export function isUnviolated({ verdict }: CheckResult): boolean {
   return verdict === "holds" || verdict === "not-checked";
+}
+
+/** Returns whether a monitor has seen its property fail, even if the cause is a fault outside the protocol's model. */
+export function isFalse({ verdict, guaranteed }: CheckResult): boolean {
+  return verdict === "violated" || (verdict === "unknown" && guaranteed === false);
 }
 
 /**
@@ -164,4 +183,6 @@ export interface MetricValue {
   readonly stale?: boolean;
   /** The nodes that the value applies to, such as one side of a partition. Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
+  /** The latest wrong answers among those that the value counts. */
+  readonly wrongAnswers?: readonly WrongAnswer[];
 }

@@ -33,15 +33,20 @@ export class OutcomeTracker {
     }
     for (let id = Math.max(this.last, last - REACH) + 1; id <= last; id++) {
       const event = trace.get(id);
-      if (event?.type === "return") this.add(event.node!, this.answerOf(event.node!, event.data));
+      if (event?.type === "return")
+        this.add(event.node!, event.data.op, this.answerOf(event.node!, event.data));
       else if (event?.type === "remark") this.degrade(event.node!, event.data.word);
     }
     this.last = last;
   }
 
-  private add(node: NodeId, latest: Answer): void {
-    const before = this.byNode.get(node)?.recent ?? [];
-    this.byNode.set(node, { latest, recent: [...before.slice(1 - KEPT), latest.service] });
+  private add(node: NodeId, op: number, latest: Answer): void {
+    const { recent = [], ops = [] } = this.byNode.get(node) ?? {};
+    this.byNode.set(node, {
+      latest,
+      recent: [...recent.slice(1 - KEPT), latest.service],
+      ops: [...ops.slice(1 - KEPT), op],
+    });
   }
 
   /** Applies a metric's remark, such as `stale`, to the node's latest answer. */
@@ -50,6 +55,7 @@ export class OutcomeTracker {
     if (!known) return;
     const service = known.latest.service === "failed" ? "failed" : "degraded";
     this.byNode.set(node, {
+      ...known,
       latest: { ...known.latest, service, note },
       recent: known.recent.with(-1, service),
     });

@@ -19,6 +19,8 @@ export interface Call {
 
 /** A completed operation. */
 export interface Return extends Call {
+  /** The number of the client's request. */
+  readonly op: number;
   readonly event: EventId;
   readonly ended: Micros;
   readonly outcome: Outcome;
@@ -49,6 +51,7 @@ export function returnIn(event: TraceEvent): Return | null {
   const written = operation.value ?? null;
   return {
     id: call,
+    op: event.data.op,
     client: event.node,
     f: operation.f,
     key: operation.key ?? "",

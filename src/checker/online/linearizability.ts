@@ -270,6 +270,7 @@ function describeViolation(
     events: [
       ...new Set<EventId>([...evidence.flatMap((item) => [item.id, item.event]), op.id, op.event]),
     ].sort((a, b) => a - b),
+    wrongAnswers: [{ client: op.client, op: op.op, note: "wrong" }],
   };
 }
 

@@ -4,6 +4,7 @@ import {
   flaggedVerdicts,
   highlightedNodes,
 } from "../features/overlays/highlighted.ts";
+import { withWrongAnswers, wrongAnswersIn } from "../features/overlays/wrong-answers.ts";
 import { mountCanvas } from "../canvas/mount.ts";
 import type { Highlight } from "../canvas/highlight.ts";
 import type { Insets, Scene, CanvasView, CanvasHandlers } from "../canvas/scene.ts";
@@ -108,7 +109,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const scene: Scene = {
     ...visible,
     nodes: withFlaggedEntries(
-      visible.nodes,
+      withWrongAnswers(visible.nodes, wrongAnswersIn(run, staged ? (staged.flags ?? []) : null)),
       flaggedVerdicts(run, staged?.flags)[0]?.result.entries,
     ),
     highlight: toHighlight(staged?.light ?? null),

@@ -90,6 +90,8 @@ export interface Outcomes {
   readonly latest: Answer;
   /** The most recent outcomes, oldest first. */
   readonly recent: readonly Service[];
+  /** The number of the request behind each of the `recent` outcomes. */
+  readonly ops?: readonly number[];
 }
 
 export interface NodeFrame {

@@ -1,4 +1,5 @@
 import type { VerdictFrame } from "../../../worker/messages/frame.ts";
+import { isFalse } from "../../../worker/messages/verdicts.ts";
 import type { Run } from "../../store/run.ts";
 
 /** If an invariant violation stopped the run, returns that invariant's verdict. Otherwise, returns null. */
@@ -27,12 +28,7 @@ export function highlightedNodes(run: Run): readonly string[] {
  * the cause is a fault outside the protocol's model.
  */
 export function flaggedVerdicts(run: Run, flags: readonly string[] = []): readonly VerdictFrame[] {
-  return run.verdicts.filter(
-    ({ id, result }) =>
-      flags.includes(id) &&
-      (result.verdict === "violated" ||
-        (result.verdict === "unknown" && result.guaranteed === false)),
-  );
+  return run.verdicts.filter(({ id, result }) => flags.includes(id) && isFalse(result));
 }
 
 /** Returns the nodes involved in the first violation that a lesson flags. */

@@ -2,6 +2,7 @@ import { useStore } from "zustand";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import type { LessonPlayerState } from "../../store/lesson-player.ts";
 import { flaggedVerdicts } from "../overlays/highlighted.ts";
+import { withWrongAnswers, wrongAnswersIn } from "../overlays/wrong-answers.ts";
 import { measure } from "./results.ts";
 import styles from "./TwoRuns.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -24,11 +25,12 @@ export function RunTitle({ second, which }: RunTitleProps) {
   const run = which === "top" ? top : bottom;
   // A request can succeed while the system breaks a guarantee. Green would then contradict the red flag beside it.
   const flagged = flaggedVerdicts(run, flags).length > 0;
+  const nodes = withWrongAnswers(run.nodes, wrongAnswersIn(run, flags ?? []));
   return (
     <div className={styles.title} data-run={which}>
       <h2>{beside.titles[which === "top" ? 0 : 1]}</h2>
       {beside.results.map((source) => {
-        const result = measure(source, run, second.opens, track);
+        const result = measure(source, { ...run, nodes }, second.opens, track);
         return (
           result && (
             <span

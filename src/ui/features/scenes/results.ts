@@ -57,6 +57,8 @@ export function measure(
   // The chip agrees with the user's bubble, which shows a wrong answer as degraded or failed.
   const { service = "served", note } = node?.outcomes?.latest ?? {};
   if (service === "served") return { text: `${label}: ${value}`, tone: "good" };
+  // “Succeeded (lost)” would contradict itself.
+  if (note && value === words.ok) return { text: `${label}: ${note}`, tone: "bad" };
   return { text: `${label}: ${value}${note ? ` (${note})` : ""}`, tone: "bad" };
 }
 
