@@ -5,6 +5,7 @@ import {
   formatValue,
   violated,
   type EventId,
+  type NodeId,
   type ObservedEvent,
 } from "#sdk";
 import { hotShardRelieved } from "./hot-shard.ts";
@@ -36,8 +37,15 @@ const oneOwner = defineInvariant<null>({
   },
 });
 
+interface Write {
+  readonly value: unknown;
+  readonly event: EventId;
+  /** The request that was acknowledged. It's missing until the shard replies, later in the same step. */
+  readonly request?: { readonly client: NodeId; readonly op: number };
+}
+
 /** The last write that any shard has applied, by key. */
-type Writes = Readonly<Record<string, { readonly value: unknown; readonly event: EventId }>>;
+type Writes = Readonly<Record<string, Write>>;
 
 function lost(
   writes: Writes,
@@ -48,7 +56,8 @@ function lost(
   const last = writes[key];
   if (!last || last.value === found) return null;
   const text = results.lost(node, key, formatValue(last.value), formatValue(found));
-  return violated({ ...text, nodes: [node], events: [last.event, id] });
+  const wrongAnswers = last.request ? [{ ...last.request, note: "lost" }] : [];
+  return violated({ ...text, nodes: [node], events: [last.event, id], wrongAnswers });
 }
 
 /** Checked at each client's read, for a whole range when its old owner deletes it, and for all keys when a disk is wiped. */
@@ -74,8 +83,12 @@ const noWriteLost = defineInvariant<Writes>({
       return (gone === undefined ? null : lost(writes, gone, null, event)) ?? writes;
     },
     send: {
-      ClientReply: (writes, { reads, value }, event) =>
-        reads === undefined ? writes : (lost(writes, reads, value, event) ?? writes),
+      ClientReply(writes, { op, reads, value }, event) {
+        if (reads !== undefined) return lost(writes, reads, value, event) ?? writes;
+        const key = Object.keys(writes).find((written) => !writes[written]!.request);
+        if (key === undefined) return writes;
+        return { ...writes, [key]: { ...writes[key]!, request: { client: event.peer, op } } };
+      },
     },
     log: {
       stored: (writes, { key, value }, { id }) => ({ ...writes, [key!]: { value, event: id } }),
