@@ -6,9 +6,12 @@ import {
   metricValue,
   durationValue,
   valueColor,
+  type ClientReply,
   type LWWWrite,
   type Micros,
+  type NodeId,
   type World,
+  type WrongAnswer,
 } from "#sdk";
 import type { Update } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -22,7 +25,7 @@ import {
   valuesHeld,
 } from "./selectors.ts";
 
-const { defineMetric } = defineChecks<typeof logEvents>();
+const { defineMetric } = defineChecks<typeof logEvents, ClientReply>();
 
 // ── Agreement ─────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -98,6 +101,8 @@ export const agreement = defineMetric<Agreement>({
 interface Assigned {
   readonly update: Update;
   readonly lost: boolean;
+  /** The request that was acknowledged. It's missing until the replica replies, later in the same step. */
+  readonly request?: { readonly client: NodeId; readonly op: number };
 }
 
 function saw(later: Update, earlier: Update): boolean {
@@ -114,12 +119,33 @@ function loserOf(a: Update, b: Update): Update | null {
 interface Losses {
   readonly assigned: readonly Assigned[];
   readonly count: number;
+  /** The latest lost assignments that their own replicas have overwritten, and the reads that then missed them. */
+  readonly wrongAnswers: readonly WrongAnswer[];
+}
+
+const WRONG_ANSWERS_KEPT = 40;
+
+function withWrongAnswer(state: Losses, answer: WrongAnswer): Losses {
+  return { ...state, wrongAnswers: [...state.wrongAnswers, answer].slice(-WRONG_ANSWERS_KEPT) };
+}
+
+function isReported({ wrongAnswers }: Losses, { request }: Assigned): boolean {
+  return wrongAnswers.some(({ client, op }) => client === request?.client && op === request.op);
+}
+
+/** Returns whether the replica that accepted an assignment has applied a concurrent one that beats it. */
+function isOverwritten({ assigned }: Losses, { update }: Assigned, world: World): boolean {
+  const seen = contextOrDisk(world.node(update.origin)).seen ?? {};
+  return assigned.some(
+    ({ update: other }) =>
+      loserOf(update, other) === update && (seen[other.origin] ?? 0) >= other.number,
+  );
 }
 
 /** Counts and lists the acknowledged assignments that lost to a concurrent one. */
 export const lostWrites = defineMetric<Losses>({
   id: "lost-writes",
-  start: () => ({ assigned: [], count: 0 }),
+  start: () => ({ assigned: [], count: 0, wrongAnswers: [] }),
   on: {
     log: {
       updated(state, update, { node }, world) {
@@ -135,6 +161,7 @@ export const lostWrites = defineMetric<Losses>({
         const all = [...open, { update, lost: false }];
         const isLost = (assignment: Assigned) => !assignment.lost && losers.has(assignment.update);
         return {
+          ...state,
           assigned: all.map((assigned) =>
             isLost(assigned) ? { ...assigned, lost: true } : assigned,
           ),
@@ -142,9 +169,36 @@ export const lostWrites = defineMetric<Losses>({
         };
       },
     },
+    send: {
+      ClientReply(state, { op }, { peer }) {
+        const last = state.assigned.at(-1);
+        if (!last || last.request) return state;
+        const request = { client: peer, op };
+        return { ...state, assigned: state.assigned.with(-1, { ...last, request }) };
+      },
+    },
+    return(state, { node, data: { op, operation } }) {
+      const own = state.assigned.find(
+        ({ request }) => request?.client === node && request.op === op - 1,
+      );
+      if (operation.f !== "read" || !own || own.update.key !== operation.key) return state;
+      const note = `${(own.update.operation as LWWWrite).value} is lost`;
+      return isReported(state, own) ? withWrongAnswer(state, { client: node, op, note }) : state;
+    },
   },
-  read: ({ count }) => [
-    metricValue("lost-writes", "writes lost", count, { tone: count > 0 ? "bad" : "plain" }),
+  step: (state, _, world) =>
+    state.assigned.reduce(
+      (next, one) =>
+        one.lost && one.request && !isReported(next, one) && isOverwritten(next, one, world)
+          ? withWrongAnswer(next, { ...one.request, note: "lost" })
+          : next,
+      state,
+    ),
+  read: ({ count, wrongAnswers }) => [
+    metricValue("lost-writes", "writes lost", count, {
+      tone: count > 0 ? "bad" : "plain",
+      wrongAnswers,
+    }),
   ],
   figure: ({ assigned }) => ({
     type: "table",
