@@ -25,7 +25,11 @@ import {
   participantArc,
 } from "../../protocols/two-phase-commit/topology.ts";
 import { commitRenderers } from "../../protocols/two-phase-commit/view.ts";
-import { locks, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+import {
+  locks,
+  messagesPerCommit,
+  mixedOutcomes,
+} from "../../protocols/two-phase-commit/metrics.ts";
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -147,7 +151,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
-  metrics: [outcome, messagesPerCommit, cost, locks],
+  metrics: [outcome, messagesPerCommit, cost, locks, mixedOutcomes],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,

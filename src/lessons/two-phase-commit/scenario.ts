@@ -33,7 +33,12 @@ import {
   names,
   participantArc,
 } from "../../protocols/two-phase-commit/topology.ts";
-import { blocking, locks, messagesPerCommit } from "../../protocols/two-phase-commit/metrics.ts";
+import {
+  blocking,
+  locks,
+  messagesPerCommit,
+  mixedOutcomes,
+} from "../../protocols/two-phase-commit/metrics.ts";
 import type { ParticipantConfig } from "../../protocols/two-phase-commit/participant-state.ts";
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
@@ -108,7 +113,7 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
     ],
     layout,
     portrait: count === 3 ? PORTRAIT : layout,
-    metrics: [blocking, availability("client", layout), messagesPerCommit, locks],
+    metrics: [blocking, availability("client", layout), messagesPerCommit, locks, mixedOutcomes],
   } satisfies LessonVariant;
 }
 

@@ -1,5 +1,6 @@
 /** Measures how many locks are held, for how long, and how many messages a transaction takes. */
 import {
+  badAbove,
   defineChecks,
   metricValue,
   SECOND,
@@ -7,11 +8,19 @@ import {
   type Micros,
   type NodeId,
   type Timeline,
+  withBoundedEntry,
   type VisualMetric,
+  type WrongAnswer,
 } from "#sdk";
-import type { Tx } from "./messages.ts";
+import type { Decision, Tx } from "./messages.ts";
 import { isPrepared, type ParticipantConfig } from "./participant-state.ts";
-import { coordinatorIn, participantIn, participantsOf, preparedOf } from "./selectors.ts";
+import {
+  coordinatorIn,
+  participantIn,
+  participantsOf,
+  positionsOf,
+  preparedOf,
+} from "./selectors.ts";
 import { withDayNames } from "./text.ts";
 
 const { defineMetric } = defineChecks();
@@ -164,5 +173,52 @@ export const messagesPerCommit = defineMetric<Cost>({
   measuredAt: ({ last }) => last?.at ?? null,
   read: ({ last }) => [
     metricValue("messages-per-commit", "messages in last commit", last?.messages ?? null),
+  ],
+});
+
+// ── Mixed outcomes ────────────────────────────────────────────────────────────────────────────────────────────
+
+interface Outcome {
+  readonly client: NodeId;
+  readonly op: number;
+  /** The different decisions that processes have reached. */
+  readonly decisions: readonly Decision[];
+}
+
+interface Outcomes {
+  readonly byTx: ReadonlyMap<Tx, Outcome>;
+  readonly newest: Tx;
+  readonly count: number;
+  readonly wrongAnswers: readonly WrongAnswer[];
+}
+
+/** How many transactions and wrong answers `mixedOutcomes` remembers. */
+const REMEMBERED = 96;
+
+/** Counts the transactions that one process committed and another aborted, which makes a client's “Booked” wrong. */
+export const mixedOutcomes = defineMetric<Outcomes>({
+  id: "mixed-outcomes",
+  start: () => ({ byTx: new Map(), newest: 0, count: 0, wrongAnswers: [] }),
+  step(state, step) {
+    let next = state;
+    for (const { tx, client, op } of coordinatorIn(step.node)?.transactions ?? []) {
+      if (tx <= next.newest) continue;
+      const byTx = withBoundedEntry(next.byTx, tx, { client, op, decisions: [] }, REMEMBERED);
+      next = { ...next, byTx, newest: tx };
+    }
+    for (const { tx, decision } of positionsOf(step)) {
+      const known = next.byTx.get(tx);
+      if (!known || decision === null || known.decisions.includes(decision)) continue;
+      const decisions = [...known.decisions, decision];
+      next = { ...next, byTx: new Map(next.byTx).set(tx, { ...known, decisions }) };
+      if (decisions.length === 1) continue;
+      const wrong = { client: known.client, op: known.op, note: "only partly" };
+      const wrongAnswers = [...next.wrongAnswers, wrong].slice(-REMEMBERED);
+      next = { ...next, count: next.count + 1, wrongAnswers };
+    }
+    return next;
+  },
+  read: ({ count, wrongAnswers }) => [
+    metricValue("mixed-outcomes", "mixed outcomes", count, { ...badAbove(0), wrongAnswers }),
   ],
 });
