@@ -14,7 +14,10 @@ import {
   clientsServed,
   numberOf,
   quorumFault,
+  withBoundedEntry,
   type Micros,
+  type World,
+  type WrongAnswer,
 } from "#sdk";
 import { invariantInfo, lost, type logEvents } from "./text.ts";
 import { LEADER, rowsIn, type Leader, writeRateOf } from "./machine.ts";
@@ -26,23 +29,49 @@ export const leaders = nodeSelectors<Leader>(LEADER);
 const unseen = (all: Row, kept: Row) =>
   dropped(all, kept).find((write) => !kept.some(({ vector }) => hasSeen(vector, write)));
 
-const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
+/** The requests behind the clients' latest writes, by `idOf`, in the form in which a loss is reported. */
+type Requests = ReadonlyMap<string, readonly WrongAnswer[]>;
+
+const REMEMBERED = 64;
+
+const idOf = (key: string, { tag }: Row[number]) => `${key} ${tag.counter} ${tag.by}`;
+
+/** Returns the pending requests to write this value. A background write has none. */
+function requestsFor(key: string, { value }: Row[number], world: World): readonly WrongAnswer[] {
+  return world.nodes.flatMap(({ spec, calls }) =>
+    calls
+      .filter(({ operation }) => operation.key === key && operation.value === value)
+      .map(({ op }) => ({ client: spec.id, op, note: "lost" })),
+  );
+}
+
+const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<Requests>({
   ...invariantInfo,
   guaranteed: (settings) => !byTimestamp(settings),
   assumes: [disksSurvive],
-  start: () => null,
+  start: () => new Map(),
   on: {
     log: {
-      written: (_, { key, write, kept }, { id, node }) =>
-        write === kept
-          ? null
-          : violated({ ...lost(node, key, write, kept), nodes: [node], events: [id] }),
+      written(requests, { key, write, kept }, { id, node }, world) {
+        // Under any other rule, a write that one leader drops can survive at another.
+        const wrongAnswers = byTimestamp(world.settings) ? requestsFor(key, write, world) : [];
+        if (write !== kept)
+          return violated({
+            ...lost(node, key, write, kept),
+            nodes: [node],
+            events: [id],
+            wrongAnswers,
+          });
+        return wrongAnswers.length === 0
+          ? requests
+          : withBoundedEntry(requests, idOf(key, write), wrongAnswers, REMEMBERED);
+      },
     },
   },
-  step(_, step) {
+  step(requests, step) {
     const [before, after] = [leaders.contextBefore(step), leaders.getContext(step.node)];
     const delivery = step.events.find((event) => event.type === "deliver");
-    if (!before || !after || !delivery || before.received === after.received) return null;
+    if (!before || !after || !delivery || before.received === after.received) return requests;
     for (const [key, arriving] of Object.entries(rowsIn(delivery.data.message))) {
       const kept = rowAt(after.table, key);
       const gone = unseen([...rowAt(before.table, key), ...arriving], kept);
@@ -52,9 +81,10 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<null>({
         ...lost(after.id, key, gone, kept[0]!),
         nodes,
         events: [firstEventId(step)],
+        wrongAnswers: requests.get(idOf(key, gone)) ?? [],
       });
     }
-    return null;
+    return requests;
   },
 });
 
