@@ -1,6 +1,7 @@
 /**
  * The lesson's key figure: an order of all operations that explains every result, and whether it matches real time. If
- * there is no such order, it shows the operations that contradict each other.
+ * there is no such order, it shows the operations that contradict each other. A long run shows only the
+ * latest operations.
  */
 import {
   checkSequential,
@@ -23,19 +24,52 @@ const MAX_ROWS = 4;
 /** The search budget, which is ample for that many operations. */
 const BUDGET = { states: 20_000 };
 
-/** Collects the clients' calls and returns until there are too many to draw. */
-export const explainingOrder: VisualMetric<readonly TraceEvent[]> = {
+/** How many of each client's operations a long run shows. */
+const LATEST = 3;
+
+interface Seen {
+  /** The clients' calls and returns, until there are too many to order. */
+  readonly events: readonly TraceEvent[];
+  /** Each client's latest successful operations. */
+  readonly latest: Readonly<Record<string, readonly TableCell[]>>;
+  /** When an operation last succeeded, in simulated µs. */
+  readonly at: number | null;
+}
+
+function afterEvent(seen: Seen, event: TraceEvent): Seen {
+  const { node } = event;
+  if (event.type === "remark") {
+    const own = seen.latest[node!];
+    if (!own) return seen;
+    const stale = { text: own.at(-1)!.text, tone: "traitor" } as const;
+    return { ...seen, latest: { ...seen.latest, [node!]: own.with(-1, stale) } };
+  }
+  if (event.type !== "call" && event.type !== "return") return seen;
+  const events = seen.events.length > MAX_OPERATIONS ? seen.events : [...seen.events, event];
+  if (event.type === "call" || event.data.outcome !== "ok") return { ...seen, events };
+  const { operation, value } = event.data;
+  // Only a stale read gets a color here, so that it stands out.
+  const { text } = describe(
+    operation.f,
+    operation.key,
+    operation.f === "write" ? operation.value : value,
+  );
+  const own = [...(seen.latest[node!] ?? []), { text }].slice(-LATEST);
+  return { events, at: event.time, latest: { ...seen.latest, [node!]: own } };
+}
+
+export const explainingOrder: VisualMetric<Seen> = {
   id: "order",
-  start: () => [],
-  observe(state, { events }) {
-    if (state.length > MAX_OPERATIONS) return state;
-    const clientEvents = events.filter(({ type }) => type === "call" || type === "return");
-    return clientEvents.length === 0 ? state : [...state, ...clientEvents];
-  },
+  start: () => ({ events: [], latest: {}, at: null }),
+  measuredAt: ({ at }) => at,
+  observe: (seen, { events }) => events.reduce(afterEvent, seen),
   read: () => [],
-  figure(state) {
-    if (state.length === 0 || state.length > MAX_OPERATIONS) return null;
-    const history = historyOf(operationsIn(state));
+  figure({ events, latest }, { settings }) {
+    if (events.length === 0) return null;
+    // Background traffic would outgrow the order within seconds.
+    if (events.length > MAX_OPERATIONS || settings.parameters["workload"] !== "off")
+      return latestOperations(latest);
+    const history = historyOf(operationsIn(events));
     const { answer, witness, evidence } = checkSequential(history, register, BUDGET);
     const describeOperations = (ids: readonly number[] = []) =>
       ids.map((id) => history.operations[id]!);
@@ -82,11 +116,30 @@ function clientsOf(operations: readonly HistoryOperation[]): readonly string[] {
   return [...new Set(operations.map(({ process }) => process))].toSorted();
 }
 
-function cellOf({ f, key, input, output, returned }: HistoryOperation): TableCell {
-  const value = formatValue((f === "write" ? input : output) ?? null);
+function latestOperations(latest: Seen["latest"]): Table {
+  const clients = Object.keys(latest).toSorted();
   return {
-    text: f === "write" ? `write ${key} ${value}` : `read ${key} = ${value}`,
-    epoch: valueColor(value),
+    type: "table",
+    title: "Latest operations (stale reads in red)",
+    columns: clients,
+    rows: Array.from({ length: LATEST }, (_, i) => ({
+      label: "",
+      cells: clients.map((client) => latest[client]!.at(i - LATEST) ?? null),
+    })),
+  };
+}
+
+function cellOf({ f, key, input, output, returned }: HistoryOperation): TableCell {
+  return {
+    ...describe(f, key, f === "write" ? input : output),
     ...(returned === null ? { state: "open" } : {}),
+  };
+}
+
+function describe(f: string, key: unknown, value: unknown): TableCell {
+  const text = formatValue(value ?? null);
+  return {
+    text: f === "write" ? `write ${String(key)} ${text}` : `read ${String(key)} = ${text}`,
+    epoch: valueColor(text),
   };
 }

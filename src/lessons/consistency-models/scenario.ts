@@ -37,6 +37,7 @@ import { storeClient, type StoreClientConfig } from "../../protocols/consistency
 import { consistency } from "../../protocols/consistency-models/invariants.ts";
 import { rules, storeParameter } from "../../protocols/consistency-models/text.ts";
 import { stores } from "../../protocols/consistency-models/stores.ts";
+import { lostWrites } from "../../protocols/consistency-models/lost-writes.ts";
 import { costOf } from "../../protocols/consistency-models/metrics.ts";
 import type { ReplicaConfig, Store } from "../../protocols/consistency-models/state.ts";
 import {
@@ -203,7 +204,12 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
     layout: layoutOf(replicas),
     portrait: replicas.length === 3 ? PORTRAIT_OF_THREE : layoutOf(replicas),
     monitors: monitorsOf(store),
-    metrics: [costOf(store), staleReads, explainingOrder],
+    metrics: [
+      costOf(store),
+      staleReads,
+      explainingOrder,
+      ...(store === "eventual" ? [lostWrites] : []),
+    ],
     timers,
     renderers,
     legend,
@@ -259,5 +265,6 @@ export const scenario = lesson({
   pace: 0.35,
   recovery: 8 * SECOND,
   counterexamples,
+  board: { figure: "order", side: "below" },
   lab,
 });

@@ -6,9 +6,10 @@ import type { StoreContext, StoreDisk } from "./state.ts";
 /** The node kind of a replica. */
 export const REPLICA = "replica";
 
-const replicas = nodeSelectors<StoreContext>(REPLICA);
+export const replicas = nodeSelectors<StoreContext>(REPLICA);
 
-function copiesOf(node: NodeState): Copies {
+/** Returns the copies on a replica's disk. */
+export function copiesOf(node: NodeState): Copies {
   return (node.disk as Partial<StoreDisk>).copies ?? {};
 }
 
