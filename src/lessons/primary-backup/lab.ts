@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "One animal keeps the hockey score, and helpers copy it. If the scorekeeper falls asleep, the coach picks a helper to take over.",
     student:
       "The [primary](term:primary) handles writes and copies its log to the backups. If it stops responding, the operator can promote a backup in a [failover](term:failover).",
+    expert:
+      "Passive replication with an external failover controller. The operator assigns each [epoch](term:epoch), seals a quorum of servers against older ones, and promotes the most complete log.",
   },
   mainSetting: { parameter: "replication" },
   traffic: workloadTraffic,
@@ -22,6 +24,8 @@ export const lab: LabGuide = {
         five: "The coach is asleep. The scorekeeper doesn’t need the coach, but nobody can pick a new scorekeeper.",
         student:
           "The operator isn’t involved in reads or writes. While it’s down, though, nothing can replace a failed primary.",
+        expert:
+          "The operator is off the data path, but it’s the only source of epochs. That rules out two primaries in one epoch, and it makes failover depend on a single node.",
       },
     },
     {
@@ -31,6 +35,8 @@ export const lab: LabGuide = {
         five: "The coach won’t pick a new scorekeeper until someone asks. Right-click a kid to send that request.",
         student:
           "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client and send a failover request to promote a backup.",
+        expert:
+          "Detection is automatic, but promotion isn’t. That avoids needless failovers and adds a person’s response time to every outage.",
       },
     },
     {
@@ -39,6 +45,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper says “Got it!” before the helpers copy anything. If a helper takes over, the last goals can be missing.",
         student:
           "The primary acknowledges writes without waiting for a backup, whatever the replication mode. A failover loses any writes that it hasn’t shipped yet.",
+        expert:
+          "The acknowledgment no longer implies a second copy, so the failover quorum needn’t include a server that has the write. The RPO is the replication lag.",
       },
     },
     {
@@ -47,6 +55,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper says “Got it!” before the helpers copy anything. If a helper takes over, the last goals can be missing.",
         student:
           "With [asynchronous replication](term:asynchronous-replication), the primary doesn’t wait for backups. A failover needs a quorum of servers and loses any writes that weren’t shipped yet.",
+        expert:
+          "The RPO is the replication lag. Sealing the backups doesn’t stop an isolated primary from acknowledging writes, and those are truncated when it rejoins.",
       },
     },
     {
@@ -55,6 +65,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper waits for the helpers, but only for a little while. After that, goals go into just one notebook.",
         student:
           "The primary waits up to 2 seconds for the backups it needs, then acknowledges writes alone. A failover can lose those writes.",
+        expert:
+          "This is like MySQL’s semi-synchronous timeout. Durability silently drops to one copy at the moment when a failover is most likely.",
       },
     },
     {
@@ -63,6 +75,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper waits for all the helpers before saying “Got it!” If one is missing, every goal has to wait.",
         student:
           "With [synchronous replication](term:synchronous-replication), a write must reach every backup. One unreachable server blocks all writes, even after a failover.",
+        expert:
+          "Any surviving server has every acknowledged write, but write availability is the product of all the servers’, and the slowest backup sets the latency.",
       },
     },
     {
@@ -71,6 +85,8 @@ export const lab: LabGuide = {
         five: "The coach only picks a new scorekeeper when the old one stops answering. If the scorekeeper just can’t reach the helpers or you, you have to wait.",
         student:
           "The operator replaces a primary only when its own pings go unanswered. If the primary still answers them but can’t reach its backups or a client, those requests keep failing.",
+        expert:
+          "The failure detector tests only the path between the operator and the primary. A partial partition elsewhere is a gray failure: requests fail while the health check passes.",
       },
     },
     {
@@ -78,6 +94,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper waits for one helper before saying “Got it!” The coach needs most of the animals to pick a new scorekeeper.",
         student:
           "With [semi-synchronous replication](term:semi-synchronous-replication), a write needs the primary and, by default, one backup. A failover then needs all servers but one, so at least one of them has every acknowledged write.",
+        expert:
+          "The write quorum and the failover quorum intersect, so the most complete sealed log has every acknowledged write. Sealing also keeps the old primary from collecting another acknowledgment.",
       },
     },
   ],

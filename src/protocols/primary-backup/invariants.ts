@@ -127,11 +127,17 @@ const noAcknowledgedWriteLost: Monitor<Kept> = {
     const acknowledgements = afterStep(state.acknowledgements, step, world);
     const next =
       acknowledgements === state.acknowledgements ? state : { ...state, acknowledgements };
-    if (next.result.guaranteed === true) return next;
     const { lost, present } = acknowledgements;
     // The settings under which a write was acknowledged decide whether its loss counts against the protocol.
     const found = lost.find(({ kept }) => kept) ?? (next.result === HOLDS ? lost[0] : undefined);
-    if (!found || present === null) return next;
+    if (lost.length === 0 || present === null) return next;
+    const wrongAnswers = [
+      ...(next.result.wrongAnswers ?? []),
+      ...lost.map(({ client, op }) => ({ client, op, note: "lost" })),
+    ].slice(-REMEMBERED);
+    // Later losses are shown at their clients, but the verdict keeps describing the first one.
+    if (!found || next.result.guaranteed === true)
+      return { ...next, result: { ...next.result, wrongAnswers } };
     const { client, key, value, event, kept } = found;
     const result: CheckResult = {
       verdict: "violated",
@@ -139,6 +145,7 @@ const noAcknowledgedWriteLost: Monitor<Kept> = {
       ...verdicts.writeLost(client, key, value, present),
       nodes: [client, present.id],
       events: [event, step.events[0]?.id ?? event],
+      wrongAnswers,
     };
     return { ...next, result };
   },
