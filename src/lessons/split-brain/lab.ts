@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Several animals can keep score at a hockey game, but only one should do it at a time. That animal sends each score to Grandpa, who writes it down.",
     student:
       "The servers share a disk, and only the [primary](term:primary) should write to it. If a standby takes over while the old primary is still running, you have [split brain](term:split-brain).",
+    expert:
+      "Shared-disk failover. A majority vote gives each epoch at most one primary, and the disk rejects epochs below the highest that it has seen. Several servers can act as the primary, but only one is effective.",
   },
   mainSetting: { rule: "fencing" },
   traffic: workloadTraffic,
@@ -25,6 +27,8 @@ export const lab: LabGuide = {
         five: "Grandpa has the only scorebook. While he’s asleep, nobody can write down a score.",
         student:
           "All the data lives on the [shared disk](term:shared-disk), so no primary can serve requests without it. Failover doesn’t help, because every server uses the same disk.",
+        expert:
+          "The servers are redundant, but the storage isn’t. A candidate can still win a vote, but it can’t serve until the disk accepts its claim.",
       },
     },
     {
@@ -33,6 +37,8 @@ export const lab: LabGuide = {
         five: "Grandpa writes down whatever anyone sends him. If two animals both think they’re keeping score, they can write over each other.",
         student:
           "The disk accepts writes from any server. An old primary that doesn’t know it’s been replaced can overwrite data that the new primary has acknowledged.",
+        expert:
+          "The election alone doesn’t provide mutual exclusion at the disk. A deposed primary, or one of its delayed writes, can reuse a block that its successor has filled.",
       },
     },
     {
@@ -41,6 +47,8 @@ export const lab: LabGuide = {
         five: "Any animal who can’t hear the scorekeeper takes over without asking. Two animals can pick the same number, and then Grandpa can’t tell them apart.",
         student:
           "A standby that hears no heartbeat takes over without a vote. Two servers can pick the same [epoch](term:epoch), and then fencing can’t tell them apart.",
+        expert:
+          "Fencing assumes that epochs are unique. Without intersecting quorums, two servers can claim the same epoch, and the disk accepts both.",
       },
     },
     {
@@ -49,6 +57,8 @@ export const lab: LabGuide = {
         five: "It takes most of the animals to pick a new scorekeeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
         student:
           "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch. That’s called [fencing](term:fencing). Cutting only a client off from the primary causes no failover.",
+        expert:
+          "Safety doesn’t depend on the timeout. The claim is the point of takeover: the disk accepts the old epoch until then and rejects it afterward.",
       },
     },
     {
@@ -56,6 +66,8 @@ export const lab: LabGuide = {
         five: "The scorekeeper keeps calling, “I’m here!” If the calls stop, it takes most of the animals to pick a new one.",
         student:
           "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs a majority of the votes to take over, and requests wait until it has claimed the disk.",
+        expert:
+          "A server votes no while it still hears a primary, so one bad link can’t force a failover. An outage lasts for the timeout, a round of votes, and the claim.",
       },
     },
   ],

@@ -84,11 +84,12 @@ function lossAmong(writes: readonly Acknowledged[], cause: EventId, world: World
   const stored = new Set(blocksOf(world).map((entry) => entry && `${entry.client} ${entry.op}`));
   const lost = writes.find(({ client, op }) => !stored.has(`${client} ${op}`));
   if (!lost) return null;
-  const { client, key, value, event } = lost;
+  const { client, op, key, value, event } = lost;
   return violated({
     ...verdicts.overwritten(client, key, value),
     nodes: [client],
     events: [event, cause],
+    wrongAnswers: [{ client, op, note: "lost" }],
   });
 }
 
