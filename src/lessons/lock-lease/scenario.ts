@@ -120,6 +120,9 @@ export const scenario = lesson({
     lock: "Mom",
     storage: "Grandpa",
     count: "coins",
+    Lease: "Turn",
+    "Who thinks they hold the lock": "Who thinks it’s their turn",
+    "someone else has the lock": "it’s someone else’s turn",
     "lease expiry": "time limit",
     "lost the lock": "turn is over",
   },
@@ -127,6 +130,7 @@ export const scenario = lesson({
   presets,
   pace: 0.4,
   recovery: 14 * SECOND,
+  board: { figure: "turns", side: "below" },
   lab,
   counterexamples,
 });
