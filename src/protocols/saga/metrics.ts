@@ -60,6 +60,18 @@ function addsEmpty(rows: Rows, data: TripData, event: ObservedEvent<"log">, worl
   return adds("C", { state: "open" })(rows, data, event, world);
 }
 
+/** Ends a failed trip's row. A step that is still booked turns red. */
+function failedRow({ cells }: Row): Partial<Row> {
+  const isLeft = ({ text, tone }: TableCell) =>
+    tone === "follower" && !cells.some((other) => other.text === text.replace("T", "C"));
+  if (cells.some(isLeft))
+    return {
+      cells: cells.map((one) => (isLeft(one) ? { ...one, tone: "traitor" } : one)),
+      note: "still booked",
+    };
+  return { note: cells.some(({ tone }) => tone === "candidate") ? "all undone" : "failed" };
+}
+
 export const sequence = defineMetric<Rows>({
   id: "sequence",
   start: () => [],
@@ -71,7 +83,7 @@ export const sequence = defineMetric<Rows>({
       cancelled: adds("C", { tone: "candidate" }),
       "nothing-to-cancel": addsEmpty,
       completed: (rows, data) => amend(rows, data, () => ({ note: "completed" })),
-      failed: (rows, data) => amend(rows, data, () => ({ note: "failed" })),
+      failed: (rows, data) => amend(rows, data, failedRow),
     },
   },
   read: () => [],
