@@ -127,6 +127,9 @@ export const scenario = lesson({
     "hybrid clock": "count up from notes",
     "client timestamps": "kids pass on the time",
     partition: "wall",
+    "True time and timestamp of each write": "When each note was really written",
+    "true time": "real time",
+    timestamp: "note says",
   },
   ...variantOf({}),
   variant: variantOf,
@@ -169,5 +172,6 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 10 * SECOND,
   counterexamples,
+  board: { figure: "timestamps", side: "below" },
   lab,
 });
