@@ -65,6 +65,7 @@ export const scenario = lesson({
   variant: ({ members }) => variantFor(numberOf(members)),
   links: () => ({ latency: swimLatency }),
   parameters,
+  board: { figure: "opinions", side: "right" },
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],

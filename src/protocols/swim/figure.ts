@@ -80,8 +80,12 @@ export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>(
       : { about, truth, anyone, everyone };
   },
   read: () => [],
-  figure({ about, truth, anyone, everyone }, { time }) {
-    if (about === null) return null;
+  figure(state, { time, nodes }) {
+    // Until a member fails or misses a ping, the figure shows the first one, which everyone believes is alive.
+    const alive = continued([], "alive", 0);
+    const healthy = { truth: continued([], "running", 0), anyone: alive, everyone: alive };
+    const { truth, anyone, everyone } = state.about === null ? healthy : state;
+    const about = state.about ?? nodes[0]!.spec.id;
     const to = STEP * Math.max(1, Math.ceil(time / STEP));
     const from = Math.max(0, to - MAX_SHOWN);
     const visible = (spans: Spans): Spans => spans.filter((span) => (span.to ?? time) > from);
