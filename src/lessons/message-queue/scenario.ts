@@ -14,6 +14,7 @@ import {
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
+import { emails } from "../../protocols/message-queue/emails.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
   JOB,
@@ -115,7 +116,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
-  metrics: [queueTally, jobs],
+  metrics: [queueTally, jobs, emails],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],
