@@ -21,7 +21,7 @@ function treeOf(name: string): (seconds: number) => readonly string[] {
     const { blocks } = scenario.metrics[drawn]!.figure!(metrics[drawn], run.world) as Tree;
     const nameOf = (id: string | null): string => {
       const { height, mark = "", by } = blocks.find((block) => block.id === id)!;
-      return `${height}${mark} ${by}`.trim();
+      return [String(height), mark, by].filter(Boolean).join(" ");
     };
     return blocks.map(({ id, parent, state, followers }) =>
       [
@@ -41,15 +41,15 @@ test("a secret branch has no followers until it replaces the public one", () => 
   expect(at(6.15)).toEqual([
     "0",
     "1 m5 on 0",
-    `2¢ shop m4 on 1 m5 ${ALL}`,
-    "2¢ mallory mallory on 1 m5 open",
+    `2 pays shop m4 on 1 m5 ${ALL}`,
+    "2 pays self mallory on 1 m5 open",
   ]);
   expect(at(6.82)).toEqual([
     "0",
     "1 m5 on 0",
-    "2¢ shop m4 on 1 m5 gone",
-    "2¢ mallory mallory on 1 m5",
-    `3 mallory on 2¢ mallory mallory ${ALL}`,
+    "2 pays shop m4 on 1 m5 gone",
+    "2 pays self mallory on 1 m5",
+    `3 mallory on 2 pays self mallory ${ALL}`,
   ]);
 });
 
@@ -58,10 +58,10 @@ test("in a split network both branches have followers, and no attack is drawn wh
   expect(at(7.2)).toEqual([
     "0",
     "1 m4 on 0",
-    "2¢ shop m3 on 1 m4",
+    "2 pays shop m3 on 1 m4",
     "2 m1 on 1 m4",
     "3 m5 on 2 m1",
-    "3 m4 on 2¢ shop m3",
+    "3 m4 on 2 pays shop m3",
     "4 m1 on 3 m5",
     "5 m2 on 4 m1 ← m1 m2 m5",
     "4 m4 on 3 m4 ← m3 m4 shop mallory",

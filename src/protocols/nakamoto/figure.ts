@@ -98,7 +98,7 @@ export const blockTree = defineMetric<Found>({
             by: miner,
             followers: followers(id),
             epoch: valueColor(inkOf(miner)),
-            ...(payment && { mark: `¢ ${payment.to}` }),
+            ...(payment && { mark: `pays ${payment.to === miner ? "self" : payment.to}` }),
             ...(isReversed(block) && { conflict: true }),
             ...stateOf(block),
           };
