@@ -3,7 +3,7 @@
  * that doing nothing doesn't solve it, and that each hint's wrong attempts get that hint.
  */
 import { fileURLToPath } from "node:url";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
 import { readLessonFile } from "../../../tools/vite/lessons.ts";
 import { readMetricValues } from "../../sdk/view/read-metrics.ts";
@@ -14,6 +14,7 @@ import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { FIGURES, type SceneLesson, type SceneRun, type Task } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { unflaggedViolations } from "./flags.ts";
 import { scenarioNamedIn } from "./load-scenario.ts";
 
 /** The maximum number of characters in a caption. A longer caption doesn't fit on two lines under the canvas. */
@@ -83,12 +84,20 @@ export function testScenes(scenario: LessonScenario): void {
   describe.each(lesson.scenes.map((scene) => [scene.title, scene] as const))("%s", (_, scene) => {
     const { stage, rings, turn, figures, shows } = scene;
 
+    // The tests that only read a run share it.
+    const played = new Map<string, Promise<Run<LessonScenario>>>();
+    const playOnce = (script: string) => {
+      if (!played.has(script)) played.set(script, play(script));
+      return played.get(script)!;
+    };
+    afterAll(() => played.clear());
+
     const runs = splitIntoSegments(scene).map((stretch) => [stretch.first + 1, stretch] as const);
     test.each(runs)(
       "from part %i on, every beat ends, highlights only existing nodes, and has a caption",
       async (_first, stretch) => {
         const { script, opens, parts } = stretch;
-        const run = await play(script);
+        const run = await playOnce(script);
         const stops = findStopTimes(stretch, eventsOf(run)).flat();
         expect(stops).toEqual(stops.toSorted((a, b) => a - b));
         expect(stops.at(-1) ?? opens).toBeLessThanOrEqual(run.time);
@@ -122,10 +131,24 @@ export function testScenes(scenario: LessonScenario): void {
       },
     );
 
+    // Lessons in the older format, which have no opening card, don't use flags.
+    test.each(lesson.opening ? runs : [])(
+      "from part %i on, a run that ends with a violated invariant flags it",
+      async (_first, segment) => {
+        const both = await Promise.all(scriptsOf(segment).map(playOnce));
+        const stops = findStopTimes(segment, eventsOf(both[0]!));
+        const traces = both.map((run) => run.events(1, run.world.lastEvent));
+        expect(
+          unflaggedViolations(scene, segment, stops, traces),
+          "add `flag ID` to a beat, or `flag none` to the last beat if the violation is beside the point",
+        ).toEqual([]);
+      },
+    );
+
     test.each(runs.filter(([, { beside }]) => beside))(
       "from part %i on, both runs have something to report for every result",
       async (_first, segment) => {
-        for (const run of await Promise.all(scriptsOf(segment).map((script) => play(script)))) {
+        for (const run of await Promise.all(scriptsOf(segment).map(playOnce))) {
           const nodes = run.scenario.nodes.map(({ id }) => id);
           expect(nodes).toEqual(expect.arrayContaining((stage ?? []).map(({ id }) => id)));
           const returns = run
