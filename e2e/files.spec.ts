@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 
 const SCRIPT = "# a remark\nscenario raft-election\nseed 7\nat 2s crash n1\n";
-const RECORDING = "scenario raft-election\nversion 1\nseed 7\nat 2s crash n1\nuntil 4s\n";
+const RECORDING = "scenario raft-election\nversion 2\nseed 7\nat 2s crash n1\nuntil 4s\n";
 
 test("a dropped script opens, and the URL links to it @fast", async ({ page }) => {
   const lab = new Lab(page);
@@ -36,7 +36,7 @@ test("a saved run opens at its end time, with a warning if it replays differentl
   await expect(page.getByText(/differs from the recording/)).toHaveCount(0);
   await lab.drop("run.netsplit", `${RECORDING}hash v2-0123456789abcdef\n`);
   await expect(page.getByText(/differs from the recording/)).toBeVisible();
-  await lab.drop("run.netsplit", RECORDING.replace("version 1", "version 99"));
+  await lab.drop("run.netsplit", RECORDING.replace("version 2", "version 99"));
   await expect(page.getByText(/made with version 99 of the lesson/)).toBeVisible();
   expect((await lab.state()).time).toBe(4_000_000);
 });

@@ -259,7 +259,7 @@ test("a saved script reopens at its end with the same hash, and warns on a misma
   });
   const older = await host().answer({
     type: "open",
-    script: recording.text.replace("version 1", "version 99"),
+    script: recording.text.replace(/version \d+/, "version 99"),
   });
   expect(older).toMatchObject({
     type: "opened",

@@ -40,7 +40,7 @@ hash f5ce255ea1d39103
 };
 
 // A newer lesson version gets its own warning. These tests are about hashes, so they keep the version of the script.
-const scenarios = [{ ...quorum, version: 1 }, raftElection, twoPhaseCommit];
+const scenarios = [{ ...quorum, version: 1 }, { ...raftElection, version: 1 }, twoPhaseCommit];
 const library = {
   ids: scenarios.map(({ id }) => id),
   load: (id: string) => Promise.resolve(scenarios.find((scenario) => scenario.id === id) ?? null),

@@ -27,7 +27,7 @@ import {
   type Choices,
   type LessonVariant,
 } from "#sdk";
-import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import type { RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -36,6 +36,7 @@ import {
   raftChildNames,
   raftFaults,
   raftNames,
+  placeClient,
   raftRenderers,
   raftTimers,
   ringLayout,
@@ -72,7 +73,7 @@ const clientConfig: RaftClientConfig = {
 
 const nodesOf = (servers: number): NodeSpec[] => [
   ...nodeGroup(serverIds(servers), { kind: "server", behavior: raftServer, config: times }),
-  { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
+  { id: "c1", kind: "client", behavior: placeClient, config: clientConfig },
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -170,6 +171,7 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-election",
+  version: 2,
   nodes: nodesOf(5),
   variant,
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),

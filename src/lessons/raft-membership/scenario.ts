@@ -23,13 +23,14 @@ import {
   type Settings,
   type World,
 } from "#sdk";
-import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import type { RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
 import {
   membershipOperations,
   raftFaults,
+  placeClient,
   raftRenderers,
   raftTimers,
   faultsOfCluster,
@@ -94,8 +95,8 @@ function nodesOf(
       config: { ...config, voters: first },
       ...(disks[id] === undefined ? {} : { disk: disks[id] }),
     })),
-    { id: "c1", kind: "client", behavior: raftClient, config: clientConfig },
-    { id: "a1", kind: "client", behavior: raftClient, config: { ...adminConfig, voters: first } },
+    { id: "c1", kind: "client", behavior: placeClient, config: clientConfig },
+    { id: "a1", kind: "client", behavior: placeClient, config: { ...adminConfig, voters: first } },
   ];
 }
 
@@ -163,7 +164,7 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-membership",
-  version: 2,
+  version: 3,
   nodes: nodesOf(5, 3),
   validateSettings,
   variant,

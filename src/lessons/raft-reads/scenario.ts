@@ -26,11 +26,12 @@ import {
   type Choices,
   type LessonVariant,
 } from "#sdk";
-import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import type { RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import {
   faultsOfCluster,
+  placeClient,
   raftRenderers,
   raftTimers,
   ringLayout,
@@ -73,8 +74,8 @@ function clientConfig(reads: number): RaftClientConfig {
 
 const nodesOf = (servers: number): NodeSpec[] => [
   ...nodeGroup(serverIds(servers), { kind: "server", behavior: raftServer, config }),
-  { id: "c1", kind: "client", behavior: raftClient, config: clientConfig(0.9) },
-  { id: "c2", kind: "client", behavior: raftClient, config: clientConfig(0.5) },
+  { id: "c1", kind: "client", behavior: placeClient, config: clientConfig(0.9) },
+  { id: "c2", kind: "client", behavior: placeClient, config: clientConfig(0.5) },
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
@@ -113,6 +114,7 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-reads",
+  version: 2,
   ...cluster(3),
   variant: (choices: Choices) => cluster(numberOf(choices["servers"])),
   links: serviceLinks([30_000, 45_000], [20_000, 35_000]),

@@ -25,7 +25,7 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
-import { raftClient, type RaftClientConfig } from "../../protocols/raft/client.ts";
+import type { RaftClientConfig } from "../../protocols/raft/client.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
@@ -36,6 +36,7 @@ import {
   raftChildNames,
   raftFaults,
   raftNames,
+  placeClient,
   raftRenderers,
   raftTimers,
   serverIds,
@@ -69,7 +70,7 @@ const clientConfig: RaftClientConfig = {
 
 const clients: readonly NodeSpec[] = nodeGroup(["c1", "c2"], {
   kind: "client",
-  behavior: raftClient,
+  behavior: placeClient,
   config: clientConfig,
 });
 
@@ -153,6 +154,7 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-replication",
+  version: 2,
   nodes: nodesOf(5, {}),
   variant,
   links: serviceLinks([100_000, 160_000], [50_000, 80_000]),

@@ -1,17 +1,27 @@
-/** The renderers, names, timers, faults, and operations that the Raft lessons share. */
+/** The client, renderers, names, timers, faults, and operations that the Raft lessons share. */
 import {
   clientRenderer,
   clientTimers,
   DEFAULT_FAULTS,
   circleLayout,
+  defineClient,
   integerRange,
+  withPlace,
   type NodeRenderer,
   type OperationSpec,
   type NodeId,
   type Parameter,
   type Position,
 } from "#sdk";
+import { raftClientStrategy } from "./client.ts";
 import { serverRenderer, viewMessage } from "./view.ts";
+
+/** A Raft client whose automatic writes have places as their values, such as `Bern`. */
+export const placeClient = defineClient({
+  ...raftClientStrategy,
+  nextOperation: (client, random) =>
+    withPlace(raftClientStrategy.nextOperation(client, random), client.op + 1, client.id),
+} satisfies typeof raftClientStrategy);
 
 export const raftTimers: readonly string[] = [
   "electionTimeout",
