@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Three friends on a soccer team write down where the next game is. You and your aunt call to ask. Will you always hear the newest plan?",
+    five: "The animals on a soccer team write down where the next game is. Mia and Ben call to ask. Will they always hear the newest plan?",
     student:
-      "Three Raft servers store a value that two clients mostly read. A follower can lag behind and a leader can be replaced without knowing it, so a careless read can be [stale](term:stale-read).",
+      "Raft servers store a value that two clients mostly read. A follower can lag behind and a leader can be replaced without knowing it, so a careless read can be [stale](term:stale-read).",
   },
   mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
@@ -23,6 +23,18 @@ export const lab: LabGuide = {
         five: "Any friend answers right away from their own notebook. A friend who missed the captain’s call gives you the old plan.",
         student:
           "Any server answers reads from its own state, even if it’s cut off or behind. That’s fast, but the value can be [stale](term:stale-read). Writes still need a leader and a majority.",
+        expert:
+          "Each server returns a prefix of the committed log, so reads aren’t linearizable, and a client that switches servers can even lose monotonic reads.",
+      },
+    },
+    {
+      settings: { reads: "lease", "lease-bounds-drift": "off" },
+      text: {
+        five: "The captain’s egg timer is set as long as everyone else’s. If it runs slow, the captain might keep answering after being replaced.",
+        student:
+          "The [lease](term:lease) is as long as the followers’ promises, with no safety margin. If the leader’s clock is slower than theirs, it can still be answering reads after a new leader is elected.",
+        expert:
+          "The lease runs for E on the leader’s clock. It’s safe only if no follower’s clock runs faster than the leader’s.",
       },
     },
     {
@@ -31,14 +43,18 @@ export const lab: LabGuide = {
         five: "The friends promise not to pick a new captain until their egg timers ring. While that promise lasts, the captain answers you right away.",
         student:
           "The leader answers reads by itself while it holds a [lease](term:lease), which a majority renews with each heartbeat. Replacing a lost leader takes an election. Leases rely on bounded clock drift.",
+        expert:
+          "The lease runs for E / ε from the time that the last acknowledged round was sent. After that, reads fall back to ReadIndex. Safety requires the ratio of any two clock rates to stay within ε.",
       },
     },
     {
       settings: { reads: "log" },
       text: {
-        five: "The captain writes even your question in the notebook. You get an answer once two of the three friends have it.",
+        five: "The captain writes even your question in the notebook. You get an answer once more than half of the friends have it.",
         student:
-          "Each read goes into the log like a write, so it needs a leader and two of the three servers. Without them, the client gets no response.",
+          "Each read goes into the log like a write, so it needs a leader and a majority of the servers. Without them, the client gets no response.",
+        expert:
+          "A read takes effect at its index in the log. That’s linearizable without any assumption about clocks, but costs a disk write on every server.",
       },
     },
     {
@@ -47,6 +63,8 @@ export const lab: LabGuide = {
         five: "The captain answers without asking, “Am I still your captain?” A captain who’s been replaced can give you the old plan.",
         student:
           "The leader answers reads without checking that it’s still the leader. A [deposed leader](term:deposed-leader) that hasn’t heard about its successor returns stale data.",
+        expert:
+          "Without a quorum round, a deposed leader serves its old state until check quorum makes it step down. A new leader can also answer before it has applied earlier commits.",
       },
     },
     {
@@ -54,6 +72,8 @@ export const lab: LabGuide = {
         five: "Before answering, the captain asks, “Am I still your captain?” If no friend says yes, or if there’s no captain, you don’t get an answer.",
         student:
           "With [ReadIndex](term:readindex), the leader answers a read only after a majority confirms that it’s still the leader. Without a leader that can reach a majority, clients get no response.",
+        expert:
+          "The leader records commitIndex, waits for a quorum to acknowledge a later heartbeat round, and answers once lastApplied reaches that index. It must first commit an entry in its own term.",
       },
     },
   ],
@@ -61,22 +81,22 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around the captain and c1. Does c1 still get an answer?",
+        five: "Draw a line around the captain and Mia. Does Mia still get an answer?",
         student:
-          "Draw a line that separates the leader and c1 from the rest. Does c1 still get responses?",
+          "Draw a line that separates the leader and Alice from the rest. Does Alice still get responses?",
       },
     },
     {
       done: "set reads follower",
       text: {
-        five: "Pick “Any server” while the line is there. Does c1 hear the newest plan?",
+        five: "Pick “Anyone” while the line is there. Does Mia hear the newest plan?",
         student: "Switch to “Any server” during the partition, and watch the stale reads.",
       },
     },
     {
       done: "set reads lease",
       text: {
-        five: "Use “Heal all” and pick “Lease.” Does the captain still ask around before answering?",
+        five: "Use “Heal all” and pick “Egg timer.” Does the captain still ask around before answering?",
         student:
           "Use “Heal all” and switch to “Lease.” How does the latency compare with ReadIndex?",
       },

@@ -1,4 +1,4 @@
-/** What a lease stands on: promises that were given as such, and a clock that nobody sets. */
+/** Tests that a lease counts only acknowledgments sent in lease mode, and that it ignores the wall clock. */
 import { expect, test } from "vitest";
 import { MILLISECOND, formatDuration, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -14,7 +14,7 @@ function played(...lines: readonly string[]): Run {
   return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
-test("answers from before the setting was turned are no lease", () => {
+test("acknowledgments from before the switch to lease mode don't grant a lease", () => {
   const run = played("seed 1", "at 6s set reads lease");
   run.seek(6 * SECOND);
   const leader = () => raftOf(run.world.node(leaderOf(run.world)!))!;
@@ -23,7 +23,7 @@ test("answers from before the setting was turned are no lease", () => {
   expect(leaseHolds(leader(), 7 * SECOND)).toBe(true);
 });
 
-test("reads stay right when the setting is turned just as another server is elected", () => {
+test("reads stay linearizable if lease mode starts during an election", () => {
   for (let seed = 1; seed <= 10; seed++) {
     for (let ms = 0; ms < 4_000; ms += 200) {
       const changedAt = formatDuration(8 * SECOND + ms * MILLISECOND);

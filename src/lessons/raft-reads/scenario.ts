@@ -1,6 +1,6 @@
 /**
- * Reads of a Raft cluster: three servers, whose clocks may drift, and two clients that mostly read. How reads are served
- * is a knob.
+ * Reads in Raft, with three servers whose clocks can drift and two clients that mostly read. A parameter selects how reads
+ * are served.
  */
 import {
   afterMs,
@@ -32,6 +32,8 @@ import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import {
   faultsOfCluster,
   placeClient,
+  raftChildNames,
+  raftNames,
   raftRenderers,
   raftTimers,
   ringLayout,
@@ -40,14 +42,14 @@ import {
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { leases } from "../../protocols/raft/lease-figure.ts";
+import { confirmations, leases } from "../../protocols/raft/lease-figure.ts";
 import { raftLegend, storeRenderer } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { lab } from "./lab.ts";
 
-/** Clocks run up to so much fast or slow. */
+/** A clock can run fast or slow by up to this fraction. */
 const DRIFT = 0.3;
 
 const config: RaftConfig = {
@@ -58,7 +60,7 @@ const config: RaftConfig = {
   driftBound: (1 + DRIFT) / (1 - DRIFT),
 };
 
-const timeout = {
+const clientTiming = {
   servers: "server",
   thinkLow: 200 * MILLISECOND,
   thinkHigh: 500 * MILLISECOND,
@@ -67,9 +69,9 @@ const timeout = {
   retry: 100 * MILLISECOND,
 };
 
-/** c1 mostly looks, c2 also has things written down. */
+/** Returns the settings of a client. `reads` is the fraction of its requests that are reads. */
 function clientConfig(reads: number): RaftClientConfig {
-  return { ...timeout, workload: { type: "data", keys: ["x"], reads } };
+  return { ...clientTiming, workload: { type: "data", keys: ["x"], reads } };
 }
 
 const nodesOf = (servers: number): NodeSpec[] => [
@@ -79,11 +81,19 @@ const nodesOf = (servers: number): NodeSpec[] => [
 ];
 
 const layout: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.5, y: 0.18 },
-  n2: { x: 0.24, y: 0.54 },
-  n3: { x: 0.76, y: 0.54 },
-  c1: { x: 0.12, y: 0.84 },
-  c2: { x: 0.88, y: 0.84 },
+  c1: { x: 0.06, y: 0.5 },
+  n1: { x: 0.3, y: 0.5 },
+  n2: { x: 0.55, y: 0.15 },
+  n3: { x: 0.72, y: 0.8 },
+  c2: { x: 0.94, y: 0.4 },
+};
+
+const portrait: Readonly<Record<NodeId, Position>> = {
+  c1: { x: 0.1, y: 0.05 },
+  c2: { x: 0.65, y: 0.05 },
+  n1: { x: 0.14, y: 0.8 },
+  n2: { x: 0.5, y: 0.8 },
+  n3: { x: 0.86, y: 0.8 },
 };
 
 function cluster(servers: number) {
@@ -131,11 +141,27 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readWriteSeries), staleReads, leases],
+  metrics: [latencies("latency", readWriteSeries), staleReads, leases, confirmations],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
   renderers: { ...raftRenderers, server: storeRenderer },
+  names: raftNames,
+  childNames: {
+    ...raftChildNames,
+    "Lease and promises": "Egg timers",
+    lease: "can answer alone",
+    "no lease": "has to ask",
+    "won’t vote": "no new captain",
+    "clock at": "timer speed",
+    "Read mode": "Who answers",
+    ReadIndex: "Ask first",
+    Lease: "Egg timer",
+    "Via the log": "Write it down",
+    "Any server": "Anyone",
+  },
+  portrait,
+  board: { figure: "lease", side: "below" },
   legend: raftLegend,
   presets,
   lab,

@@ -1,4 +1,4 @@
-/** What a lease is worth when the leader’s clock runs slow and the followers’ fast. */
+/** Tests leases when the leader’s clock is slow and the followers’ clocks are fast. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { violatedInvariant } from "../../sim/testing/faulty-run.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { scenario } from "./scenario.ts";
 
-/** A slow leader and fast followers, as far as the lesson's fault model goes, and the leader cut off with a client. */
+/** Isolates the leader and a client under the maximum drift. Returns the ID of the violated invariant, or null. */
 function slowLeader(seed: number, rule: "on" | "off"): string | null {
   const text = `scenario ${scenario.id}
     seed ${seed}

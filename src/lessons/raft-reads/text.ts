@@ -2,80 +2,76 @@
 import { workloadParameter, type Parameter, type Rule } from "#sdk";
 import { serversParameter } from "../../protocols/raft/lesson.ts";
 
-// What each rule is for, and what history knows it by.
-
 export const rules: readonly Rule[] = [
   {
     id: "read-index",
     label: "read index",
-    eli5: "Before a captain answers, it asks around whether it is still captain. Without it a captain who was replaced, and does not know it, tells what is no longer true.",
+    eli5: "Before answering, the captain asks, “Am I still your captain?” Otherwise, a captain who’s been replaced could give out an old plan.",
     expert:
-      "A leader answers a read only after a majority has acknowledged a round of heartbeats that began after the read came. Off: a deposed leader serves stale reads.",
+      "A leader answers a read only after a majority acknowledges a round of heartbeats sent after the read arrived. Without this rule, a deposed leader serves stale reads.",
     source: "Ongaro 2014 §6.4",
     realWorld:
-      "etcd, April 2014: “consistent” reads were answered by leaders that had been deposed (etcd-io/etcd issue 741, found with Jepsen). Ongaro’s dissertation warns of it, citing etcd and Consul.",
+      "In April 2014, Jepsen found that deposed etcd leaders answered “consistent” reads (etcd-io/etcd issue 741). Ongaro’s dissertation warns about this bug, citing etcd and Consul.",
   },
   {
     id: "lease-bounds-drift",
-    label: "lease bounds drift",
-    eli5: "A captain trusts its own timer less than the others’, for timers may run fast or slow. Without it a slow timer lets it answer when there is a new captain already.",
+    label: "lease allows for drift",
+    eli5: "The captain sets a shorter egg timer than everyone else, in case it runs slow. Otherwise, it could still be ticking after the team picks a new captain.",
     expert:
-      "A lease lasts the least election timeout divided by the bound on how much faster one clock may run than another. Off: it lasts the whole timeout by the leader’s clock, and a slow leader outlives its followers’ promises.",
+      "A lease lasts for the minimum election timeout divided by the largest ratio between two clock rates. Without this rule, it lasts for the whole timeout, so a leader with a slow clock keeps it after its followers’ promises expire.",
     source: "Ongaro 2014 §6.4.1",
     realWorld:
-      "Gray and Cheriton named clock drift as what leases stand or fall with (1989). Berkeley DB wants the fastest and slowest clock stated before it grants master leases (rep_set_clockskew); etcd’s Raft library warns that lease reads are unsafe under unbounded drift.",
+      "Gray and Cheriton pointed out in 1989 that leases depend on bounded clock drift. Berkeley DB’s master leases ask for the fastest and slowest clock rates (rep_set_clockskew), and etcd’s Raft library warns that lease reads are unsafe if drift is unbounded.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 export const parameters: readonly Parameter[] = [
   {
     id: "reads",
     label: "Read mode",
-    help: "How a read is answered.",
+    help: "Which server answers a read, and what it checks first.",
     values: [
       {
         value: "read-index",
         label: "ReadIndex",
-        help: "The leader asks a majority whether it still leads, and answers from its state.",
+        help: "The leader answers after a majority confirms that it’s still the leader.",
       },
       {
         value: "lease",
         label: "Lease",
-        help: "A majority's last answers are a promise for a while: the leader answers at once.",
+        help: "The leader answers immediately if a majority has confirmed it recently.",
       },
       {
         value: "log",
         label: "Via the log",
-        help: "A read is an entry of the log like a write.",
+        help: "Each read is committed as a log entry, just like a write.",
       },
       {
         value: "follower",
         label: "Any server",
-        help: "The server that is asked answers from its own state, be it old or new.",
+        help: "Any server answers from its own state, which can be stale.",
       },
     ],
   },
   workloadParameter,
-  { ...serversParameter("How many servers the cluster has.", 3, 5), excludeFromSearch: true },
+  { ...serversParameter("The number of servers in the cluster.", 3, 5), excludeFromSearch: true },
 ];
 
-/** What the presets’ buttons say, by their ids. */
+/** The text of each preset’s button, by ID. */
 export const presetTexts = {
   "stale-leader": {
     label: "Isolate the leader",
     key: "S",
-    help: "The leader and client c1 are cut off from the others, which elect another leader and write on.",
+    help: "Cuts off the leader and c1. The other servers elect a new leader and keep accepting writes.",
   },
   "slow-clock": {
     label: "Slow clock on the leader",
     key: "K",
-    help: "The leader's clock runs slow and the others' fast, as far as was reckoned with; a second later the leader is cut off with c1.",
+    help: "Slows the leader’s clock and speeds up the others by 30%. A second later, the leader and c1 are cut off.",
   },
   "lagging-follower": {
     label: "Lagging follower",
     key: "Z",
-    help: "A follower no longer hears the leader for six seconds, but clients still reach it.",
+    help: "Drops the leader’s messages to one follower for six seconds. Clients can still reach that follower.",
   },
 };

@@ -1,56 +1,79 @@
-/** How long the leader may answer reads alone, beside how long the others have promised to elect nobody else: in true time. */
+/** Figures that show why a leader can answer a read: it holds a lease, or a majority has just confirmed it. */
 import {
+  figureMetric,
+  majority,
   readMonotonic,
   TRUE_RATE,
   type Clock,
   type Micros,
   type NodeState,
+  type Outline,
   type Timeline,
-  type VisualMetric,
-  type World,
 } from "#sdk";
 import { leaseEnd } from "./reads.ts";
-import { became, raftOf, serversOf } from "./selectors.ts";
+import { raftOf, serversOf } from "./selectors.ts";
 
-/** When each server was elected last. */
-type Elected = Readonly<Record<string, Micros>>;
+/** Draws each leader's lease and each follower's promise not to vote, in true time. */
+export const leases = figureMetric("lease", (world) => {
+  const servers = serversOf(world);
+  const timeout = Math.max(0, ...servers.map((node) => raftOf(node)?.config.electionLow ?? 0));
+  if (timeout === 0) return null;
+  const spans = servers.map((node) => spanOf(node, world.time));
+  const earliest = Math.min(world.time, ...spans.map((span) => span?.from ?? Infinity));
+  // The axis moves on once the present nears its end, so that an isolated server can't hold it in the past.
+  const from = Math.max(earliest, world.time - 1.4 * timeout);
+  const to = from + 1.5 * timeout;
+  const lines = servers.map((node, i): Timeline => {
+    const span = spans[i];
+    const label = node.spec.id;
+    if (span)
+      return { label, spans: span.to > from ? [{ ...span, from: Math.max(from, span.from) }] : [] };
+    if (!raftOf(node) || node.stateName !== "leader") return { label, spans: [] };
+    return {
+      label,
+      spans: [{ from: world.time, to, tone: "leader", text: "no lease", state: "open" }],
+    };
+  });
+  return { type: "times", title: "Lease and promises", from, to, lines };
+});
 
-export const leases: VisualMetric<Elected> = {
-  id: "lease",
-  start: () => ({}),
-  observe: (elected, step, { time }) =>
-    step.node && became(step, "leader") > 0 ? { ...elected, [step.node.spec.id]: time } : elected,
-  read: () => [],
-  figure(elected, world) {
-    const lines = serversOf(world).map((server) => lineOf(server, world, elected));
-    const from = Math.min(...lines.flatMap(({ spans }) => spans.map((span) => span.from)));
-    if (from === Infinity) return null;
-    const longest = Math.max(
-      ...serversOf(world).map((node) => raftOf(node)?.config.electionLow ?? 0),
-    );
-    return { type: "times", title: "Lease and promises", from, to: from + 1.5 * longest, lines };
-  },
-};
-
-function lineOf(node: NodeState, { time }: World, elected: Elected): Timeline {
-  const { id } = node.spec;
+/** Returns a leader's latest lease or a follower's latest promise, or null if there is none. */
+function spanOf(node: NodeState, now: Micros) {
   const raft = raftOf(node);
-  const at = (local: Micros) => trueTime(node.clock, local, time);
-  const line = (...spans: Timeline["spans"]): Timeline => ({ label: id, spans });
-  if (!raft) return line();
-  if (node.stateName !== "leader") {
-    const { lastHeard, config } = raft;
-    if (lastHeard === null) return line();
-    const to = at(lastHeard + config.electionLow);
-    return line({ from: at(lastHeard), to, tone: "follower", text: "elects nobody else" });
+  if (!raft) return null;
+  const at = (local: Micros) => trueTime(node.clock, local, now);
+  const percent = Math.round((100 * node.clock.rate) / TRUE_RATE);
+  const speed = percent === 100 ? "" : ` (clock at ${percent}%)`;
+  if (node.stateName === "leader") {
+    const end = leaseEnd(raft);
+    if (end === null) return null;
+    return {
+      from: at(raft.confirmed!),
+      to: at(end),
+      tone: "leader",
+      text: `lease${speed}`,
+    } as const;
   }
-  const end = leaseEnd(raft);
-  return end === null
-    ? line({ from: elected[id] ?? time, to: null, tone: "leader", text: "elected", state: "open" })
-    : line({ from: at(raft.confirmed!), to: at(end), tone: "leader", text: "answers alone" });
+  if (raft.lastHeard === null) return null;
+  const to = at(raft.lastHeard + raft.config.electionLow);
+  return { from: at(raft.lastHeard), to, tone: "follower", text: `won’t vote${speed}` } as const;
 }
 
-/** When the node's monotonic clock shows this, at the rate that it runs at now. */
+/** Returns the true time at which a monotonic clock shows `local`, assuming that its rate doesn't change. */
 function trueTime(clock: Clock, local: Micros, now: Micros): Micros {
   return now + ((local - readMonotonic(clock, now)) * TRUE_RATE) / clock.rate;
 }
+
+/** Outlines each leader that is serving a read, together with the followers that have confirmed it for that read. */
+export const confirmations = figureMetric("confirmations", (world) => ({
+  type: "outlines",
+  outlines: serversOf(world).flatMap((node): Outline[] => {
+    const raft = node.stateName === "leader" ? raftOf(node) : null;
+    if (!raft || raft.reads.length + raft.served.length === 0) return [];
+    const round = raft.reads[0]?.round ?? raft.round;
+    const { voters } = raft.members.configuration;
+    const nodes = voters.filter((id) => id === raft.id || (raft.answeredRound[id] ?? 0) >= round);
+    const label = `${nodes.length} of ${voters.length}`;
+    return [{ nodes, label, tone: "read", incomplete: nodes.length < majority(voters.length) }];
+  }),
+}));

@@ -263,7 +263,7 @@ export const logEvents = {
   "read-queued": (n, { client, index, round }: OfClient & At & { readonly round: number }) => ({
     label: "read queued",
     eli5: `${client} has a question. Before answering, ${n} asks the team, “Am I still captain?”`,
-    expert: `${n} notes commit index ${index} for ${client}'s read and begins heartbeat round ${round} to confirm that it still leads.`,
+    expert: `${n} recorded commit index ${index} for ${client}'s read and sent heartbeat round ${round} to confirm that it's still the leader.`,
     source: "Ongaro 2014 §6.4",
     weight: "detail",
   }),
@@ -282,7 +282,7 @@ export const logEvents = {
   "lease-read": (n, { client, left }: OfClient & { readonly left: Micros }) => ({
     label: "lease read",
     eli5: `More than half of the team just agreed to keep ${n} as captain for a while, so ${n} answers ${client} right away.`,
-    expert: `${n} answered ${client} from its state: by its own clock its lease lasts ${formatSeconds(left)} longer.`,
+    expert: `${n} answered ${client} from its own state, because its clock shows ${formatSeconds(left)} left on its lease.`,
     source: "Ongaro 2014 §6.4.1",
   }),
   "follower-read": (n, { client, index }: OfClient & At) => ({
@@ -491,7 +491,7 @@ export const help = {
   matchIndex: "The last index at which each follower's log is known to match.",
   "heard from": "Followers that answered since the last quorum check.",
   round: "The number of its latest round of heartbeats.",
-  "reads waiting": "Reads that wait for a majority to confirm that it still leads.",
+  "reads waiting": "Reads that are waiting for a majority to confirm that it's still the leader.",
   "lease until": "Until this time on its own clock, it answers reads immediately.",
 };
 

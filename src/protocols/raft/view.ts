@@ -166,14 +166,15 @@ export const logRenderer = createRenderer<RaftContext, RaftDisk>({
   }),
 });
 
-/** Adds the server's store to its status line, which shows what a local read would return. */
+/** Draws a server with the data that a local read would return, followed by the entries that it hasn't applied yet. */
 export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
-  view(server, stateName) {
-    const view = style.view(server, stateName);
-    const store = describeStore(server.machine.store);
-    return { ...view, caption: view.caption ? `${store} · ${view.caption}` : store };
-  },
+  room: { rows: 3 },
+  view: (server, stateName) => ({
+    ...style.view(server, stateName),
+    rows: [...appliedRows(server), ...unappliedRows(server)],
+  }),
+  down: (disk) => ({ ...style.down!(disk), rows: storedRows(disk) }),
 });
 
 /** Returns a server's status line, or null if there's nothing to report. */
@@ -198,7 +199,7 @@ function captionOf(server: RaftContext, stateName: string): string | null {
   if (isJoint(configuration)) return `${outgoing.join(" ")} → ${voters.join(" ")}`;
   if (index > server.commitIndex) return `members to be ${voters.join(" ")}`;
   return server.reads.length > 0
-    ? plural(server.reads.length, "{n} read waits", "{n} reads wait")
+    ? plural(server.reads.length, "{n} read waiting", "{n} reads waiting")
     : null;
 }
 
@@ -314,13 +315,41 @@ function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number)
           text: `vote: ${votedFor}`,
           title: `It voted for ${votedFor} in this term.`,
         };
+  return [vote, ...lastWriteRows(log, commitIndex)];
+}
+
+/** Returns a row for the last write in a log, or no rows if it has none. */
+function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow[] {
   const position = log.entries.findLastIndex(({ command }) => valueIn(command) !== null);
   const command = log.entries[position]?.command;
-  if (command?.is !== "operation") return [vote];
+  if (command?.is !== "operation") return [];
   const value = formatValue(command.operation.value);
   const pending = log.baseIndex + position + 1 > commitIndex;
   const title = `The last write in its log${pending ? ", not known to be committed" : ""}`;
-  return [vote, { value, text: `${command.operation.key} = ${value}`, pending, title }];
+  return [{ value, text: `${command.operation.key} = ${value}`, pending, title }];
+}
+
+/** Returns a row for the last write on a crashed server's disk. */
+function storedRows({ log = EMPTY_LOG, snapshot }: Partial<RaftDisk>): StoredRow[] {
+  return lastWriteRows(log, snapshot?.lastIncludedIndex ?? 0);
+}
+
+/** Returns a row for each key in a server's state machine. */
+function appliedRows({ machine }: RaftContext): StoredRow[] {
+  const title = "Applied to its state machine";
+  return Object.entries(machine.store).map(([key, value]) => ({
+    key,
+    value: formatValue(value),
+    title,
+  }));
+}
+
+/** Returns rows for the last write and for a final no-op, if the server doesn't know that they're committed. */
+function unappliedRows({ log, commitIndex }: RaftContext): StoredRow[] {
+  const writes = lastWriteRows(log, commitIndex).filter(({ pending }) => pending);
+  if (lastIndex(log) <= commitIndex || log.entries.at(-1)?.command.is !== "noop") return writes;
+  const title = "A new leader’s first entry, not known to be committed";
+  return [...writes, { value: "no-op", pending: true, title }];
 }
 
 /** Caches tapes by the cells that they're made from. */
