@@ -50,7 +50,7 @@ export const lab: LabGuide = {
     {
       settings: { reads: "log" },
       text: {
-        five: "The captain writes even your question in the notebook. You get an answer once more than half of the friends have it.",
+        five: "The captain writes even your question in the notebook. You get an answer when more than half of the friends have it.",
         student:
           "Each read goes into the log like a write, so it needs a leader and a majority of the servers. Without them, the client gets no response.",
         expert:

@@ -31,7 +31,7 @@ export const leases = figureMetric("lease", (world) => {
     if (!raftOf(node) || node.stateName !== "leader") return { label, spans: [] };
     return {
       label,
-      spans: [{ from: world.time, to, tone: "leader", text: "no lease", state: "open" }],
+      spans: [{ from: world.time, to, tone: "plain", text: "no lease", state: "open" }],
     };
   });
   return { type: "times", title: "Lease and promises", from, to, lines };
