@@ -1,4 +1,4 @@
-/** What an administrator is told of a change of members is true, and stays true. */
+/** Tests that the response to a membership change is accurate and final. */
 import { describe, expect, test } from "vitest";
 import { SECOND, type Micros, type Outcome } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -15,7 +15,7 @@ function played(until: Micros, ...lines: readonly string[]): Run {
   return run;
 }
 
-/** What the client was told of its requests, in order. */
+/** Returns the outcomes of a client's requests, in order. */
 function answers(run: Run, client: string): readonly Outcome[] {
   return run
     .events(1, run.trace.last)
@@ -24,7 +24,7 @@ function answers(run: Run, client: string): readonly Outcome[] {
     .map(({ data }) => data.outcome);
 }
 
-/** The members by which a server goes, and whether that is committed. */
+/** Returns a server's configuration and whether it's committed. */
 function membersOf(run: Run, server: string): string {
   const { members, commitIndex } = raftOf(run.world.node(server))!;
   const { voters, outgoing } = members.configuration;
@@ -32,14 +32,14 @@ function membersOf(run: Run, server: string): string {
   return [...outgoing, ...(outgoing.length > 0 ? ["→"] : []), ...voters, state].join(" ");
 }
 
-test("on a healthy network the lesson's first change is answered “done”, whichever server leads", () => {
+test("on a healthy network the lesson's first change succeeds under any leader", () => {
   for (let seed = 1; seed <= 40; seed++) {
     const run = played(9 * SECOND, `seed ${seed}`, "at 5s client a1 add n4");
     expect(answers(run, "a1"), `seed ${seed}`).toEqual(["ok"]);
   }
 });
 
-test("a change by joint consensus is “done” only when the new configuration is committed", () => {
+test("a joint consensus change succeeds only after the new configuration is committed", () => {
   const lines = [
     "seed 1",
     "set method joint",
@@ -57,8 +57,8 @@ test("a change by joint consensus is “done” only when the new configuration 
   expect(answers(healed, "a1")).toEqual(["ok", "ok"]);
 });
 
-describe("a request that is repeated while its change is under way", () => {
-  test("is not refused because of itself", () => {
+describe("a request that is retried while its change is in progress", () => {
+  test("isn't rejected as a concurrent change", () => {
     const run = played(
       9 * SECOND,
       "seed 1",

@@ -1,4 +1,4 @@
-/** The two bugs of single-server changes: each needs its coincidences, which a script brings about. */
+/** Reproduces the two bugs in single-server changes. Each needs precise timing, so a script sets it up. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -15,14 +15,14 @@ function played(lines: readonly string[]): string | null {
   );
 }
 
-test("the set-up of 2015 loses a committed change, and with the rule on it does not", () => {
+test("the 2015 preset loses a committed change only if the rule is off", () => {
   const preset = scenario.presets.find((entry) => entry.id === "bug-2015")!;
   const lines = "opens" in preset ? preset.opens : [];
   expect(played(lines)).toBe("leader-completeness");
   expect(played(lines.filter((line) => !line.startsWith("rule")))).toBe(null);
 });
 
-test("two changes at once make two clusters, and with the rule on they do not", () => {
+test("two concurrent changes split the cluster only if the rule is off", () => {
   const lines = [
     "set workload off",
     "at 300ms fire n1 electionTimeout",

@@ -1,18 +1,17 @@
 /**
- * Where the bug of 2015 begins (Ongaro, raft-dev, 10 July 2015), as servers' disks: n1 led term 1 with the votes of n2 to n4,
- * committed its opening entry with all of them, and took n5 into the cluster when that had caught up. The change came to n5
- * and to nobody else; then all power went out. No rule was broken on the way: either n1 or n5 is elected next and the change
- * goes on, or one of the others, of whom nobody has heard of it.
+ * The servers' disks at the start of the 2015 bug (Ongaro, raft-dev, July 10, 2015). n1 led term 1, committed its no-op on
+ * n1 to n4, and added n5. Only n5 received that change before every server crashed. No rule has been violated so far, and
+ * any of the five servers can be elected next.
  */
 import { createLog, votersOnly, type Disk } from "#sdk";
 import type { Entry } from "../../protocols/raft/messages.ts";
 
-/** Who votes before the change. */
+/** The number of voters before the change. */
 export const VOTERS_BEFORE = 4;
 
 const opening: Entry = { term: 1, command: { is: "noop" } };
 
-/** Nobody waits for an answer any more: the administrator who asked was cut off, too. */
+/** The entry has no request, because the administrator is no longer waiting for a response. */
 const addition: Entry = {
   term: 1,
   command: {
@@ -29,6 +28,6 @@ export const partlyReplicatedDisks: Readonly<Record<string, Disk>> = {
   n2: before,
   n3: before,
   n4: before,
-  // It had no vote yet.
+  // n5 wasn't a voter during the election.
   n5: { currentTerm: 1, votedFor: null, log: createLog([opening, addition]) },
 };

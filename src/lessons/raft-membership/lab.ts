@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, writeThenRead, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Friends join and leave a soccer team while it keeps playing. The coach, a1, asks for each change, and the captain writes the new names in the notebook.",
+    five: "Friends join and leave a soccer team while it keeps playing. Coach Ben asks for each change, and the captain writes the new names in the notebook.",
     student:
-      "An administrator, a1, adds and removes servers while c1 reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log.",
+      "Sam, the administrator, adds and removes servers while Alice reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log.",
   },
   mainSetting: { parameter: "method" },
   traffic: workloadTraffic,
@@ -23,6 +23,8 @@ export const lab: LabGuide = {
         five: "A plan needs more than half of the names on the team’s page. A sleeping friend still counts until the coach crosses out that name.",
         student:
           "Progress takes a [majority](term:majority) of the current voters, and a crashed voter counts until it’s removed. A server outside the configuration doesn’t count, but it has to catch up before it can join.",
+        expert:
+          "Quorums are computed from the latest configuration in each server’s log, whether or not its voters are up. Once a majority is lost, no leader can be elected to remove the failed voters.",
       },
     },
     {
@@ -31,6 +33,8 @@ export const lab: LabGuide = {
         five: "Only friends on the team’s page get a say. The captain has to reach more than half of them, even to change the page.",
         student:
           "The leader needs a [majority](term:majority) of the current voters to commit anything, including a new configuration. Reaching servers outside the configuration doesn’t help.",
+        expert:
+          "A configuration takes effect when it’s appended, so the two sides can be using different ones. The rules ensure that any two configurations that can still decide have intersecting quorums.",
       },
     },
     {
@@ -39,6 +43,8 @@ export const lab: LabGuide = {
         five: "The coach swaps lots of friends in one step. Some have the old page and some have the new one, so there could be two teams.",
         student:
           "Servers switch straight to the new configuration, each at a different time. The old and new voters can form [disjoint majorities](term:disjoint-majorities) and elect two leaders.",
+        expert:
+          "Quorums of C_old and C_new don’t have to intersect, so Election Safety and Leader Completeness can both be violated (Figure 10 of the paper).",
       },
     },
     {
@@ -47,6 +53,8 @@ export const lab: LabGuide = {
         five: "The coach can swap lots of friends in one step. During the swap, a plan needs more than half of the old team and more than half of the new team.",
         student:
           "With [joint consensus](term:joint-consensus), one change can replace several servers. During the change, every decision needs a majority of the old voters and a majority of the new ones.",
+        expert:
+          "The leader commits C_old,new with a quorum of each set, and then commits C_new. At no point can C_old and C_new both decide alone.",
       },
     },
     {
@@ -54,6 +62,8 @@ export const lab: LabGuide = {
         five: "The coach adds or crosses out one name at a time. That way, the old team and the new team are almost the same.",
         student:
           "A [single-server change](term:single-server-change) adds or removes one voter, so every majority of the old configuration overlaps every majority of the new one.",
+        expert:
+          "Majorities of n and n + 1 voters total n + 2, so they intersect. The leader must first commit the previous change and an entry in its own term.",
       },
     },
   ],
@@ -61,9 +71,9 @@ export const lab: LabGuide = {
     {
       done: "client a1",
       text: {
-        five: "Click the coach, a1, to invite a friend. What does a new friend do before getting a say?",
+        five: "Click Ben to invite a friend. What does a new friend do before getting a say?",
         student:
-          "Click a1 to request a membership change. What happens before a new server gets to vote?",
+          "Click Sam to request a membership change. What happens before a new server gets to vote?",
       },
     },
     {
@@ -76,7 +86,7 @@ export const lab: LabGuide = {
     {
       done: "set method joint",
       text: {
-        five: "Use “Heal all” and pick “Joint consensus.” How many names can change in one step now?",
+        five: "Use “Heal all” and pick “Both teams.” How many names can change in one step now?",
         student:
           "Use “Heal all” and switch to joint consensus. How many servers can one change replace now?",
       },

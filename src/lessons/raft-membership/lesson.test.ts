@@ -8,7 +8,7 @@ const SETTINGS = [{}, { method: "joint" }, { voters: "4" }, { start: "half-told"
 
 testLesson(scenario, {
   settings: (seed) => SETTINGS[seed % SETTINGS.length]!,
-  // A leader leads for good once nobody changes the members any more.
+  // Leadership is stable only after the administrator stops changing the membership.
   quietFrom: FAULT_DURATION + 5 * SECOND,
   recovered(run, seed) {
     const leaders = run.world.nodes.filter((node) => node.stateName === "leader");

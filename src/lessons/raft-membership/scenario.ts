@@ -1,6 +1,6 @@
 /**
- * Raft's members: three of five servers form the cluster, two are spare; a client reads and writes, an administrator adds
- * and removes servers meanwhile.
+ * Membership changes in Raft. Three of five servers start as voters, and two are spares. A client reads and writes while an
+ * administrator adds and removes servers.
  */
 import {
   afterMs,
@@ -12,6 +12,7 @@ import {
   definePresets,
   SECOND,
   serviceLinks,
+  staleReads,
   assuming,
   disksSurvive,
   numberOf,
@@ -31,6 +32,8 @@ import {
   membershipOperations,
   raftFaults,
   placeClient,
+  raftChildNames,
+  raftNames,
   raftRenderers,
   raftTimers,
   faultsOfCluster,
@@ -41,7 +44,7 @@ import { majorities, members } from "../../protocols/raft/members-figure.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { raftLegend } from "../../protocols/raft/view.ts";
+import { membersRenderer, raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, raftOf, serversOf, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { partlyReplicatedDisks, VOTERS_BEFORE } from "./initial-disks.ts";
@@ -55,7 +58,7 @@ const config: RaftConfig = {
   snapshotEvery: 40,
 };
 
-const timeout = {
+const clientTiming = {
   servers: "server",
   attempt: 700 * MILLISECOND,
   timeout: 1_500 * MILLISECOND,
@@ -63,16 +66,16 @@ const timeout = {
 };
 
 const clientConfig: RaftClientConfig = {
-  ...timeout,
+  ...clientTiming,
   keepsTarget: true,
   workload: { type: "data", keys: ["x"], reads: 0.4 },
   thinkLow: 600 * MILLISECOND,
   thinkHigh: 1400 * MILLISECOND,
 };
 
-/** Waits for a redirect, new servers that catch up, and two commits; and longer than a leader waits for new servers. */
+/** The administrator's timeouts cover a redirect, catching up, and two commits, and outlast the leader's wait for new servers. */
 const adminConfig: RaftClientConfig = {
-  ...timeout,
+  ...clientTiming,
   attempt: 1_500 * MILLISECOND,
   timeout: 6 * SECOND,
   workload: { type: "membership", least: 2 },
@@ -80,7 +83,7 @@ const adminConfig: RaftClientConfig = {
   thinkHigh: 3000 * MILLISECOND,
 };
 
-/** The first so many servers form the cluster. */
+/** Creates the nodes. The first `voters` servers form the cluster. */
 function nodesOf(
   servers: number,
   voters: number,
@@ -120,18 +123,28 @@ function validateSettings({ parameters }: Settings): string | null {
 }
 
 const layout: Readonly<Record<NodeId, Position>> = {
-  n1: { x: 0.3, y: 0.16 },
-  n2: { x: 0.66, y: 0.16 },
-  n3: { x: 0.14, y: 0.56 },
-  n4: { x: 0.82, y: 0.56 },
-  n5: { x: 0.48, y: 0.74 },
-  c1: { x: 0.1, y: 0.88 },
-  a1: { x: 0.9, y: 0.88 },
+  n1: { x: 0.88, y: 0.15 },
+  n2: { x: 0.88, y: 0.8 },
+  n3: { x: 0.5, y: 0.15 },
+  n4: { x: 0.58, y: 0.8 },
+  n5: { x: 0.32, y: 0.8 },
+  c1: { x: 0.07, y: 0.7 },
+  a1: { x: 0.12, y: 0.2 },
+};
+
+const portrait: Readonly<Record<NodeId, Position>> = {
+  a1: { x: 0.08, y: 0.04 },
+  c1: { x: 0.62, y: 0.04 },
+  n3: { x: 0.35, y: 0.45 },
+  n1: { x: 0.86, y: 0.45 },
+  n5: { x: 0.14, y: 0.92 },
+  n4: { x: 0.5, y: 0.92 },
+  n2: { x: 0.86, y: 0.92 },
 };
 
 /**
- * Ongaro's example (raft-dev, July 2015). n1 adds n5, and only it and n5 hear of that; n3 leads next and removes n1, which n2
- * hears of. Three of n1's five are then without any of n3's three. The times fit the seed.
+ * Ongaro's example (raft-dev, July 2015). n1 adds n5, but only n5 gets that entry. The next leader, n3, removes n1 and
+ * commits that with n2. The two configurations now have disjoint majorities. The times depend on the seed.
  */
 const BUG_2015 = [
   "seed 1",
@@ -162,6 +175,19 @@ const presets = definePresets(presetTexts, {
   "bug-2015": BUG_2015,
 });
 
+/** Replaces each list of the first five animals with its size, because their names don't fit in a row. */
+function teamSizes(): Record<string, string> {
+  const teams = serverIds(5).reduce<string[][]>(
+    (lists, id) => [...lists, ...lists.map((list) => [...list, raftChildNames[id]!])],
+    [[]],
+  );
+  return Object.fromEntries(
+    teams
+      .filter(({ length }) => length > 1)
+      .map((team) => [team.join(" "), `team: ${team.length}`]),
+  );
+}
+
 const own = lesson({
   id: "raft-membership",
   version: 3,
@@ -177,12 +203,25 @@ const own = lesson({
     logSafety.stateMachineSafety,
     assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
   ],
-  metrics: [members, majorities],
+  metrics: [members, majorities, staleReads],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],
   keys: ["x"],
   timers: raftTimers,
-  renderers: raftRenderers,
+  renderers: { ...raftRenderers, server: membersRenderer },
+  names: { ...raftNames, a1: "Sam" },
+  childNames: {
+    ...raftChildNames,
+    ...teamSizes(),
+    a1: "Ben",
+    "no vote": "visitor",
+    "empty log": "blank",
+    members: "team",
+    "Membership changes": "Team changes",
+    "Joint consensus": "Both teams",
+  },
+  board: { figure: "majorities", side: "below" },
+  portrait,
   layout,
   legend: raftLegend,
   presets,

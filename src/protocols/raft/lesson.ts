@@ -5,6 +5,7 @@ import {
   DEFAULT_FAULTS,
   circleLayout,
   defineClient,
+  describeOperation,
   integerRange,
   withPlace,
   type NodeRenderer,
@@ -95,9 +96,18 @@ export function ringLayout(
   };
 }
 
+const client: NodeRenderer = {
+  ...clientRenderer(viewMessage),
+  // The response to a membership change lists every voter, which doesn't fit in a speech bubble.
+  answer: ({ operation }) =>
+    operation.key === undefined
+      ? { note: operation.f === "members" ? "change members" : describeOperation(operation) }
+      : {},
+};
+
 export const raftRenderers: Readonly<Record<string, NodeRenderer>> = {
   server: serverRenderer,
-  client: clientRenderer(viewMessage),
+  client,
 };
 
 /** The operations that a user can send as the administrator. Several servers are written `n1+n4`. */

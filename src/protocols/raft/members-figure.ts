@@ -1,4 +1,4 @@
-/** By which list of members each server goes, and which majorities the leaders have by theirs. */
+/** Figures that show which configuration each server uses, and whether each leader has a majority of its own. */
 import {
   isVoter,
   lastIndex,
@@ -15,10 +15,10 @@ import {
 import type { RaftContext } from "./state.ts";
 import { logIn, raftOf, serversOf } from "./selectors.ts";
 
-/** A row of seats for each list of members that is in use: who votes by it, and who has stored it. */
+/** Draws a row for each configuration in use, with the servers that use it and the voters that have stored it. */
 export const members = figureMetric("members", (world) => ({
   type: "table",
-  title: "Who goes by which list of members",
+  title: "Configurations in use",
   rows: usersOf(world).flatMap((users) => {
     const { members: list, log } = users[0]!;
     const term = termAt(log, list.index);
@@ -37,10 +37,10 @@ export const members = figureMetric("members", (world) => ({
       ...(name && { note: name }),
     }));
   }),
-  below: "Filled: has stored this list.",
+  below: "A filled box has stored that configuration.",
 }));
 
-/** The servers that count votes by the same list, the oldest list first. */
+/** Groups the voters and leaders by the configuration that they use, oldest first. */
 function usersOf(world: World): readonly (readonly RaftContext[])[] {
   const groups = new Map<string, RaftContext[]>();
   for (const server of serversOf(world)) {
@@ -55,7 +55,7 @@ function usersOf(world: World): readonly (readonly RaftContext[])[] {
 }
 
 interface List {
-  /** Which one it is, where two count; else null. */
+  /** Either `old` or `new` in a joint configuration, and otherwise null. */
   readonly name: string | null;
   readonly voters: readonly string[];
 }
@@ -69,7 +69,7 @@ function listsIn({ voters, outgoing }: Configuration): readonly List[] {
       ];
 }
 
-/** Around each leader those who have elected it, or have stored all that it has; counted by its own list. */
+/** Outlines the voters that support each leader, counted against that leader’s own configuration. */
 export const majorities = figureMetric("majorities", (world) => ({
   type: "outlines",
   outlines: serversOf(world)
@@ -87,7 +87,7 @@ export const majorities = figureMetric("majorities", (world) => ({
     }),
 }));
 
-/** Its voters count until it has committed an entry of its own. */
+/** Returns whether a server has the leader’s whole log or, until the leader’s first commit, whether it voted for it. */
 function supports(peer: string, leader: RaftContext): boolean {
   const { id, log, commitIndex, currentTerm, granted, matchIndex } = leader;
   if (termAt(log, commitIndex) !== currentTerm) return granted.includes(peer);

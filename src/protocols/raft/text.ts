@@ -97,7 +97,7 @@ function describeRejection(node: NodeId, data: Refused, label: string, lead: str
   };
 }
 
-/** Why a leader does not change the members. */
+/** The reasons for rejecting a membership change. */
 const CHANGE_REJECTIONS: Readonly<Record<ChangeRejection, Reason>> = {
   "change-under-way": {
     eli5: "the last change isn't settled yet, and two changes together could split the team.",
@@ -295,56 +295,56 @@ export const logEvents = {
     label: "change requested",
     eli5:
       servers.length > 0
-        ? `${client} asks to change who belongs to the crew: ${what}. First ${list(servers)} must copy the notebook.`
-        : `${client} asks to change who belongs to the crew: ${what}.`,
+        ? `${client} asks to change the team: ${what}. First, ${list(servers)} must copy the notebook.`
+        : `${client} asks to change the team: ${what}.`,
     expert:
       servers.length > 0
-        ? `${client} asked ${n} for ${what}. Without a vote at first, to catch up: ${list(servers)}.`
-        : `${client} asked ${n} for ${what}.`,
+        ? `${client} sent ${n} the change ${what}. First, ${list(servers)} must catch up without voting.`
+        : `${client} sent ${n} the change ${what}.`,
     source: "Ongaro 2014 §4.2.1",
     weight: "turn",
   }),
   "change-appended": (n, { voters, old, joint }: Members) => ({
     label: "change appended",
     eli5: joint
-      ? `${n} writes both crews down, the old and the new. Until that is agreed, each of them must say yes by more than half.`
-      : `${n} writes the new crew down: ${list(voters)}. From now on it counts by that.`,
+      ? `${n} writes down both the old team and the new team. For now, more than half of each team has to say yes.`
+      : `${n} writes down the new team: ${list(voters)}.`,
     expert: joint
-      ? `${n} appended the joint configuration of ${list(old)} and ${list(voters)}: elections and commitment need a majority of each.`
-      : `${n} appended the configuration ${list(voters)}; a server uses the latest in its log, committed or not.`,
+      ? `${n} appended the joint configuration of ${list(old)} and ${list(voters)}. Elections and commits now need a majority of each.`
+      : `${n} appended the configuration ${list(voters)} and uses it immediately, before it commits.`,
     source: "Raft §6; Ongaro 2014 §4.1",
     weight: "turn",
   }),
   "joint-left": (n, { voters }: Pick<Members, "voters">) => ({
     label: "joint left",
-    eli5: `Both crews have agreed. ${n} writes down that only the new one counts: ${list(voters)}.`,
-    expert: `The joint configuration is committed; ${n} appended the new one alone, ${list(voters)}.`,
+    eli5: `Both teams said yes, so ${n} writes down just the new team: ${list(voters)}.`,
+    expert: `The joint configuration is committed, so ${n} appended the new configuration: ${list(voters)}.`,
     source: "Raft §6, Figure 11",
     weight: "turn",
   }),
   "change-committed": (n, { voters, old, joint }: Members) => ({
     label: "change committed",
     eli5: joint
-      ? "More than half of either crew have it in writing: the change has begun."
-      : `More than half of the new crew have it in writing: ${list(voters)} it is.`,
+      ? "More than half of each team has copied the page with both teams."
+      : `It's settled! The new team is ${list(voters)}.`,
     expert: joint
       ? `${n} committed the joint configuration of ${list(old)} and ${list(voters)}.`
-      : `${n} committed the configuration ${list(voters)}; the next change may begin.`,
+      : `${n} committed the configuration ${list(voters)}, so the next change can begin.`,
     source: "Raft §6; Ongaro 2014 §4.1",
   }),
   "change-refused": (n, { client, reason }: ChangeRefused) => {
     const why = CHANGE_REJECTIONS[reason];
     return {
       label: "change refused",
-      eli5: `${n} does not change the crew: ${why.eli5}`,
-      expert: `${n} refused ${client}'s change: ${why.expert}`,
+      eli5: `${n} can't change the team, because ${why.eli5}`,
+      expert: `${n} rejected ${client}'s change: ${why.expert}`,
       source: why.source,
     };
   },
   "removed-steps-down": (n, { voters, term }: InTerm & Pick<Members, "voters">) => ({
     label: "removed steps down",
-    eli5: `${n} is no longer one of the crew, so it is not captain either. ${list(voters)} choose another.`,
-    expert: `${n} is not in the committed configuration ${list(voters)} and gives up term ${term}.`,
+    eli5: `${n} has left the team, so ${list(voters)} will pick a new captain.`,
+    expert: `${n} isn't in the committed configuration (${list(voters)}), so it stepped down in term ${term}.`,
     source: "Raft §6; Ongaro 2014 §4.2.2",
     weight: "turn",
   }),

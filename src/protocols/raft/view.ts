@@ -177,10 +177,22 @@ export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   down: (disk) => ({ ...style.down!(disk), rows: storedRows(disk) }),
 });
 
+/** Draws a server with the voters in its latest configuration and the last write in its log. */
+export const membersRenderer = createRenderer<RaftContext, RaftDisk>({
+  ...style,
+  room: { role: true, rows: 2 },
+  view: (server, stateName) => ({
+    ...style.view(server, stateName),
+    // A joint configuration needs both rows.
+    rows: [...voterRows(server), ...lastWriteRows(server.log, server.commitIndex)].slice(0, 2),
+  }),
+  down: (disk) => ({ ...style.down!(disk), rows: storedRows(disk) }),
+});
+
 /** Returns a server's status line, or null if there's nothing to report. */
 function captionOf(server: RaftContext, stateName: string): string | null {
   const { configuration, index } = server.members;
-  const { voters, outgoing } = configuration;
+  const { voters } = configuration;
   if (stateName === "candidate" || stateName === "preCandidate") {
     const { length } = server.granted;
     const count =
@@ -196,8 +208,8 @@ function captionOf(server: RaftContext, stateName: string): string | null {
       : null;
   if (stateName !== "leader") return null;
   if (server.catchingUp) return `${server.catchingUp.servers.join(" ")} catching up`;
-  if (isJoint(configuration)) return `${outgoing.join(" ")} → ${voters.join(" ")}`;
-  if (index > server.commitIndex) return `members to be ${voters.join(" ")}`;
+  if (isJoint(configuration)) return "joint consensus";
+  if (index > server.commitIndex) return "change pending";
   return server.reads.length > 0
     ? plural(server.reads.length, "{n} read waiting", "{n} reads waiting")
     : null;
@@ -235,8 +247,8 @@ function volatileFields(server: RaftContext, stateName: string): Field[] {
       "members",
       describeMembers(members.configuration),
       members.index > commitIndex
-        ? `Entry ${members.index} of its log says so; it is not committed yet.`
-        : "Who votes, as its log says.",
+        ? `Entry ${members.index} of its log lists these voters, but isn’t known to be committed.`
+        : "The voters in its latest configuration.",
     ],
     { granted: /candidate/i.test(stateName) ? granted.join(" ") || "nobody" : null },
     stateName === "leader" ? leaderRows(server) : {},
@@ -334,12 +346,28 @@ function storedRows({ log = EMPTY_LOG, snapshot }: Partial<RaftDisk>): StoredRow
   return lastWriteRows(log, snapshot?.lastIncludedIndex ?? 0);
 }
 
+/** Returns a row for each set of voters in a server's configuration. The set determines the row's color. */
+function voterRows({ id, log, members, commitIndex }: RaftContext): StoredRow[] {
+  const { voters, outgoing } = members.configuration;
+  if (lastIndex(log) === 0 && !voters.includes(id))
+    return [{ value: "none", text: "empty log", pending: true }];
+  const pending = members.index > commitIndex;
+  const title = `The voters in its latest configuration${pending ? ", not known to be committed" : ""}`;
+  const row = (servers: readonly string[], prefix: string): StoredRow => ({
+    value: servers.toSorted().join("+"),
+    text: prefix + servers.toSorted().join(" "),
+    pending,
+    title,
+  });
+  return outgoing.length === 0 ? [row(voters, "")] : [row(outgoing, "old "), row(voters, "new ")];
+}
+
 /** Returns a row for each key in a server's state machine. */
 function appliedRows({ machine }: RaftContext): StoredRow[] {
   const title = "Applied to its state machine";
   return Object.entries(machine.store).map(([key, value]) => ({
-    key,
     value: formatValue(value),
+    text: `${key} = ${formatValue(value)}`,
     title,
   }));
 }
@@ -349,7 +377,7 @@ function unappliedRows({ log, commitIndex }: RaftContext): StoredRow[] {
   const writes = lastWriteRows(log, commitIndex).filter(({ pending }) => pending);
   if (lastIndex(log) <= commitIndex || log.entries.at(-1)?.command.is !== "noop") return writes;
   const title = "A new leader’s first entry, not known to be committed";
-  return [...writes, { value: "no-op", pending: true, title }];
+  return [...writes, { value: "no-op", text: "no-op", pending: true, title }];
 }
 
 /** Caches tapes by the cells that they're made from. */

@@ -1,4 +1,4 @@
-/** What the clients of a Raft cluster may think of asking beside data. */
+/** The membership changes that an administrator requests automatically. */
 import {
   drawAgain,
   happens,
@@ -9,18 +9,18 @@ import {
   type RandomValue,
 } from "#sdk";
 
-/** Changes of the cluster's members. */
+/** A random series of membership changes. */
 export interface MembershipWorkload {
   readonly type: "membership";
-  /** It leaves the cluster with no fewer voters than these. */
+  /** The minimum number of voters to leave in the cluster. */
   readonly least: number;
 }
 
 export type Workload = DataWorkload | MembershipWorkload;
 
 /**
- * The next change, given who is believed to vote: a server more or one less; by joint consensus (`jointly`) now and then
- * another set altogether.
+ * Returns a random change to `voters`, which usually adds or removes one server. With joint consensus (`jointly`), it can
+ * also replace the whole set.
  */
 export function nextChange(
   { least }: MembershipWorkload,
