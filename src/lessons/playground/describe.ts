@@ -13,8 +13,8 @@ import { timerName } from "../../sim/text/timer-name.ts";
 const MAX_VALUE_LENGTH = 24;
 
 /**
- * Returns one line of text per effect, such as `sends “RequestVote 1” to n2, n3`. Skips log events, which
- * `describeLogEvents` handles.
+ * Returns one line of text per effect, such as `sends “RequestVote 1” to n2, n3`. Consecutive sends share a line if
+ * their messages have the same label. Skips log events, which `describeLogEvents` handles.
  */
 export function describeEffects(
   effects: readonly Effect[],
@@ -26,10 +26,10 @@ export function describeEffects(
     `“${renderer?.message(message).label ?? message.type}”`;
   const sends = (message: Message, to: readonly NodeId[]): string[] =>
     to.length === 0 ? [] : [`sends ${nameOf(message)} to ${to.join(", ")}`];
-  return effects.flatMap(({ type, params }): readonly string[] => {
+  return effects.flatMap(({ type, params }, i): readonly string[] => {
     switch (type) {
       case "send":
-        return sends(params.message, [params.to]);
+        return effects[i - 1]?.type === "send" ? [] : describeEach(sendsFrom(effects, i), nameOf);
       case "broadcast":
         return sends(params.message, params.to);
       case "sendEach":
@@ -65,9 +65,19 @@ export function describeLogEvents(
   });
 }
 
-/** Describes a `sendEach` effect. Messages with the same label share one line, such as `sends “Ping” to n2, n3`. */
+/** Returns the consecutive `send` effects that begin at the index `start`. */
+function sendsFrom(effects: readonly Effect[], start: number): readonly EffectParams["send"][] {
+  const found: EffectParams["send"][] = [];
+  for (const effect of effects.slice(start)) {
+    if (effect.type !== "send") break;
+    found.push(effect.params);
+  }
+  return found;
+}
+
+/** Describes several sends. Messages with the same label share one line, such as `sends “Ping” to n2, n3`. */
 function describeEach(
-  all: EffectParams["sendEach"],
+  all: readonly EffectParams["send"][],
   nameOf: (message: Message) => string,
 ): readonly string[] {
   const receivers = new Map<string, NodeId[]>();
