@@ -35,11 +35,12 @@ const boot: Boot = {
 };
 
 /** Returns a node that runs `body` for every `Ping`, or once when it boots. */
-function nodeWith(body: Body, { writeUnchanged = false, atBoot = false } = {}) {
+function nodeWith(body: Body, { writeUnchanged = false, writeAs = {}, atBoot = false } = {}) {
   const { machine, action } = protocol<Ping | Vote, Logs, Context>()({
     initialContext: () => ({ term: 0, vote: null, count: 0 }),
     durable: ["term", "vote"],
     writeUnchanged,
+    writeAs,
     delays: { tick: ({ count }, random) => 100 * count + random },
   });
   const chart = atBoot ? { entry: action(body) } : { on: { Ping: { actions: action(body) } } };
@@ -47,7 +48,7 @@ function nodeWith(body: Body, { writeUnchanged = false, atBoot = false } = {}) {
   return checkedByXState(compile(xstate)!, xstate);
 }
 
-function handlePing(body: Body, options?: { writeUnchanged: boolean }) {
+function handlePing(body: Body, options?: Parameters<typeof nodeWith>[1]) {
   const node = nodeWith(body, options);
   return node.react(node.boot(boot).state, { type: "Ping", from: "n2", ...clocks });
 }
@@ -111,6 +112,17 @@ test("a change can opt out of persistence, but doesn't cancel the write of an ea
     node.assign({ term: 2, vote: "n2" }, { persist: false });
   });
   expect(effects).toEqual([written({ term: 2 })]);
+  expect(state.context).toMatchObject({ vote: "n2" });
+});
+
+test("writeAs changes what is written, but not the context", () => {
+  const body: Body = (node) => {
+    node.assign({ term: 1, vote: "n2" });
+    node.reply(PING);
+    node.persist("vote");
+  };
+  const { state, effects } = handlePing(body, { writeAs: { vote: () => null } });
+  expect(effects).toEqual([written({ term: 1, vote: null }), sent, written({ vote: null })]);
   expect(state.context).toMatchObject({ vote: "n2" });
 });
 

@@ -14,11 +14,15 @@ import type { ActionFrame } from "../../sim/statechart/stepper.ts";
 import type { ProtocolNode, TimerOptions } from "./node.ts";
 import { currentEvent, evaluateDelay, type Delays } from "./setup.ts";
 
+/** For some durable fields, a function that returns the value to write to disk instead of the one in memory. */
+export type WriteAs<C> = { readonly [K in keyof C]?: (context: C) => C[K] };
+
 /** The parts of a protocol's definition that its actions need. */
 export interface ActionConfig<C> {
   readonly durable: readonly (keyof C & string)[];
   /** Whether assigning to a durable field causes a disk write even if the value hasn't changed. */
   readonly writeUnchanged: boolean;
+  readonly writeAs: WriteAs<C>;
   readonly delays: Delays<C>;
 }
 
@@ -158,7 +162,7 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
     const writes = this.#writes;
     if (writes !== null)
       for (const { fields, values } of writes)
-        for (const field of fields) values[field] = context[field];
+        for (const field of fields) values[field] = this.#diskValue(field);
     if (context === clean) return;
 
     const assigned = this.#assigned;
@@ -166,9 +170,15 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
     for (const field of assigned ?? this.#config.durable) {
       if (assigned === null && context[field] === clean[field]) continue;
       if (writes?.some(({ fields, isAhead }) => isAhead && fields.includes(field))) continue;
-      (params ??= {})[field] = context[field];
+      (params ??= {})[field] = this.#diskValue(field);
     }
     if (params !== null) effects.splice(this.#firstEffect, 0, { type: "persist", params });
+  }
+
+  #diskValue(field: keyof C): unknown {
+    const { context } = this.#frame;
+    const convert = this.#config.writeAs[field];
+    return convert ? convert(context) : context[field];
   }
 
   #emitOutput(effect: Effect): void {

@@ -3,7 +3,7 @@ import type { Behavior, Boot, Message, NodeId } from "../../sim/behavior.ts";
 import type { Settings } from "../../sim/settings.ts";
 import type { Action, Chart } from "./chart.ts";
 import type { LogEvents } from "../logs.ts";
-import { createAction } from "./action.ts";
+import { createAction, type WriteAs } from "./action.ts";
 import type { ProtocolNode } from "./node.ts";
 import { setupMachine, type Delays, type Guards } from "./setup.ts";
 
@@ -34,6 +34,11 @@ interface CommonOptions<C, G, D> {
    * written in the order of assignment. By default, only changed fields are written, in the order of declaration.
    */
   readonly writeUnchanged?: boolean;
+  /**
+   * Overrides the value that is written to disk for a durable field, without changing the context. Use it for a rule
+   * that makes a node leave one field out of a record that it writes.
+   */
+  readonly writeAs?: WriteAs<C>;
 }
 
 /** Options that define a node's context by its initial values, from which TypeScript infers the context's type. */
@@ -169,7 +174,7 @@ function define(
   options: (DeclaredContext<AnyContext> | InferredContext<object, object>) &
     CommonOptions<AnyContext, None, None>,
 ): Protocol<Message, LogEvents, AnyContext, Guards<AnyContext>, Delays<AnyContext>, Message> {
-  const { guards = {}, delays = {}, writeUnchanged = false } = options;
+  const { guards = {}, delays = {}, writeUnchanged = false, writeAs = {} } = options;
   const { initialContext, durable = [] } =
     "initialContext" in options ? options : normalize(options);
   const { machine, restartTimer, applySettings } = setupMachine<
@@ -185,7 +190,7 @@ function define(
     return restored;
   }
 
-  const config = { durable, writeUnchanged, delays };
+  const config = { durable, writeUnchanged, writeAs, delays };
   return {
     machine: (chart) => machine({ ...chart, context }),
     action: (body) => createAction(config, body),
