@@ -23,7 +23,11 @@ import { raftServer } from "../../src/protocols/raft/machine.ts";
 import type { Command, Entry } from "../../src/protocols/raft/messages.ts";
 import { clientRenderer } from "../../src/sdk/clients/client-view.ts";
 import { committable } from "../../src/protocols/raft/replication.ts";
-import { startState, type RaftConfig, type RaftContext } from "../../src/protocols/raft/state.ts";
+import {
+  initialContext,
+  type RaftConfig,
+  type RaftContext,
+} from "../../src/protocols/raft/state.ts";
 import { serverRenderer, viewMessage } from "../../src/protocols/raft/view.ts";
 import { readCase } from "./cases.ts";
 
@@ -283,7 +287,7 @@ describe("etcd's tables for the Raft paper", () => {
     const { log, leaderTerm, cases } = tables.only_commit_current_term;
     for (const { ackIndex, commit } of cases) {
       const context: RaftContext = {
-        ...startState(makeBoot(2, {})),
+        ...initialContext(makeBoot(2, {})),
         currentTerm: leaderTerm,
         log: logOf([...log, leaderTerm]),
         matchIndex: { "2": ackIndex },

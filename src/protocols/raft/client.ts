@@ -1,7 +1,7 @@
 /**
- * A client of a Raft cluster (§8): asks the server that it believes to lead, and repeats a request under the same number, by
- * which the cluster knows what it has done already (Ongaro 2014, §6.3). A write whose answer never came may be in a log,
- * or a copy of its request on its way, and be committed later.
+ * A Raft client (§8). It sends each request to the server that it believes is the leader. Retries use the same sequence
+ * number, so the cluster can detect duplicates (Ongaro 2014, §6.3). A write that times out can still commit later,
+ * because it may be in a log or in flight.
  */
 import {
   defineClient,
@@ -16,7 +16,7 @@ import { nextChange, type Workload } from "./workload.ts";
 
 export interface RaftClientConfig extends ClientConfig {
   readonly workload: Workload;
-  /** The voters at first, for an administrator; by default all servers. */
+  /** The initial voters, which an administrator needs to know. Defaults to all servers. */
   readonly voters?: readonly NodeId[];
   /**
    * Whether the next operation starts at the server that a timed-out operation reached after several tries. A client whose
@@ -27,7 +27,7 @@ export interface RaftClientConfig extends ClientConfig {
 
 interface ClientState {
   readonly target?: NodeId;
-  /** Who votes, as an administrator was last told. */
+  /** The voters, according to the last response that the administrator received. */
   readonly voters: readonly NodeId[];
 }
 
@@ -37,7 +37,7 @@ export const raftClientStrategy: ClientStrategy<RaftClientConfig, ClientState> =
     workload.type === "data"
       ? nextDataOperation(workload, random, op + 1, id)
       : nextChange(workload, random, voters, servers, parameters["method"] === "joint"),
-  // Where reads are served by any server, each is asked of another.
+  // With follower reads, each read goes to a random server.
   firstTarget: ({ servers, target, parameters }, { f }, random) =>
     f === "read" && parameters["reads"] === "follower"
       ? pick(drawAgain(random, 7), servers)
@@ -50,5 +50,5 @@ export const raftClientStrategy: ClientStrategy<RaftClientConfig, ClientState> =
       : {},
 };
 
-/** A client of Raft servers. `config` of its node is {@link RaftClientConfig}. */
+/** A Raft client. Its node's `config` must be a {@link RaftClientConfig}. */
 export const raftClient = defineClient(raftClientStrategy);

@@ -1,15 +1,18 @@
-/** Which configuration a server uses: always the latest in its log, committed or not (§6). */
+/** Finds a server's configuration, which is always the latest one in its log, whether or not it's committed (§6). */
 import type { Configuration, Log } from "#sdk";
 import type { Command } from "./messages.ts";
 
-/** A configuration and the index of its entry; 0 for the one that the cluster began with. */
-export interface Located {
+/** A configuration and the index of its log entry. The cluster's initial configuration has index 0. */
+export interface IndexedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
 
-/** The latest configuration of a log; `base`, from the snapshot or the beginning, when it holds none. */
-export function configurationIn(log: Log<Command>, base: Located): Located {
+/** Returns the latest configuration in a log, or `base` if the log contains none. */
+export function configurationIn(
+  log: Log<Command>,
+  base: IndexedConfiguration,
+): IndexedConfiguration {
   for (let i = log.entries.length - 1; i >= 0; i--) {
     const { command } = log.entries[i]!;
     if (command.is === "configuration")
@@ -18,8 +21,12 @@ export function configurationIn(log: Log<Command>, base: Located): Located {
   return base;
 }
 
-/** The latest configuration at or before an index. The index must not lie inside the log's snapshot. */
-export function configurationAt(log: Log<Command>, index: number, base: Located): Located {
+/** Returns the latest configuration at or before `index`, which must not precede the log's snapshot. */
+export function configurationAt(
+  log: Log<Command>,
+  index: number,
+  base: IndexedConfiguration,
+): IndexedConfiguration {
   const upTo = Math.max(0, index - log.baseIndex);
   return configurationIn({ ...log, entries: log.entries.slice(0, upTo) }, base);
 }

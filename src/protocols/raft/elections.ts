@@ -1,4 +1,6 @@
-/** Who may be elected, and by whom (Ongaro & Ousterhout 2014, §5.2, §5.4.1; Ongaro 2014, §4.2, §9.6). */
+/**
+ * The rules for voting and for winning an election (Ongaro & Ousterhout 2014, §5.2, §5.4.1; Ongaro 2014, §4.2, §9.6).
+ */
 import {
   isUpToDate,
   isVoter,
@@ -11,12 +13,13 @@ import {
   type NodeId,
   type Received,
 } from "#sdk";
-import type { LogEnd, PreVote, PreVoteReply, RequestVote, RequestVoteReply } from "./messages.ts";
-import { adoptTerm, readsOf, type Patch, type RaftContext } from "./state.ts";
+import type { LogEnd, PreVote, RequestVote } from "./messages.ts";
+import { readsOf, type RaftContext } from "./state.ts";
 
-/** Why a vote is refused; null when it is granted (Figure 2, RequestVote RPC, receiver 1 and 2). */
+/** The reasons for refusing a vote (Figure 2, RequestVote RPC, receiver steps 1 and 2). */
 export type VoteRejection = "stale-term" | "already-voted" | "log-behind" | "leader-alive";
 
+/** Returns why this server refuses a vote, or null if it grants it. */
 export function voteRejection(
   context: RaftContext,
   request: Received<RequestVote>,
@@ -29,8 +32,9 @@ export function voteRejection(
 }
 
 /**
- * §9.6 of the dissertation: a pre-vote is granted by a node that would vote, and has not heard from a leader within the
- * least election timeout. A leader counts itself as heard.
+ * Returns why this server refuses a pre-vote, or null if it grants it (Ongaro 2014, §9.6). A server grants one if it
+ * would grant the real vote and hasn't heard from a leader within the minimum election timeout. A leader always
+ * refuses.
  */
 export function preVoteRejection(
   context: RaftContext,
@@ -60,18 +64,19 @@ function heardRecently(context: RaftContext, now: Micros): boolean {
 }
 
 /**
- * Ongaro 2014 §6.4.1 with §4.2.3: where a leader may read by its lease, nobody votes within the least election timeout
- * of having heard it, not even for itself.
+ * Returns whether the leader may still hold a lease that depends on this server. With lease reads, a server doesn't
+ * vote, even for itself, until the minimum election timeout has passed since it heard from the leader (Ongaro 2014,
+ * §4.2.3, §6.4.1).
  */
 export function boundByLease(context: RaftContext, now: Micros): boolean {
   return readsOf(context) === "lease" && heardRecently(context, now);
 }
 
 /**
- * Whether a server whose timer rings stands for election. A spare waits to be added. A server that is being removed may
- * still be needed until that is committed (Ongaro 2014, §4.2.2).
+ * Returns whether this server can start an election when its timer fires. A spare server can't until it's added. A
+ * server that is being removed can, because the cluster may need it until the removal commits (Ongaro 2014, §4.2.2).
  */
-export function mayStartElection(context: RaftContext, now: Micros): boolean {
+export function canStartElection(context: RaftContext, now: Micros): boolean {
   if (boundByLease(context, now)) return false;
   const { configuration, index } = context.members;
   return (
@@ -80,34 +85,32 @@ export function mayStartElection(context: RaftContext, now: Micros): boolean {
   );
 }
 
-/** What goes to disk of term and vote. With `durable-vote` off the vote is forgotten at a restart. */
-export function durableVote(context: RaftContext) {
-  return {
-    currentTerm: context.currentTerm,
-    votedFor: ruleOn(context, "durable-vote") ? context.votedFor : null,
-  };
-}
-
-/** A candidate knows the outcome: enough voters said yes, or too many said no (§5.2; in joint consensus in both configurations, §6). */
+/**
+ * Returns the result of the votes so far (§5.2). In joint consensus, a candidate needs a majority of both
+ * configurations (§6).
+ */
 export function electionResult(context: RaftContext): "won" | "lost" | "pending" {
   return jointVote(context.members.configuration, (server) =>
     context.granted.includes(server) ? true : context.refused.includes(server) ? false : null,
   );
 }
 
-/** Whom a candidate asks: every other voter. */
-export function electorate(context: RaftContext): NodeId[] {
+/** Returns the servers that a candidate asks for votes. */
+export function otherVoters(context: RaftContext): NodeId[] {
   return votersOf(context.members.configuration).filter((server) => server !== context.id);
 }
 
-/** Who has neither granted nor refused in the present election. */
-export function unanswered(context: RaftContext): NodeId[] {
-  return electorate(context).filter(
+/** Returns the voters that haven't replied in the current election. */
+export function silentVoters(context: RaftContext): NodeId[] {
+  return otherVoters(context).filter(
     (peer) => !context.granted.includes(peer) && !context.refused.includes(peer),
   );
 }
 
-/** Whether a majority, the leader included where it votes, has been heard since the last quorum check (Ongaro 2014, §6.2). */
+/**
+ * Returns whether the leader has heard from a majority since the last quorum check (Ongaro 2014, §6.2). The leader
+ * counts itself if it's a voter.
+ */
 export function hearsQuorum(context: RaftContext): boolean {
   return (
     jointVote(context.members.configuration, (server) =>
@@ -118,21 +121,4 @@ export function hearsQuorum(context: RaftContext): boolean {
 
 export function logEnd(context: RaftContext): LogEnd {
   return { lastLogIndex: lastIndex(context.log), lastLogTerm: lastTerm(context.log) };
-}
-
-/** A candidate, or who would be one, begins to count: its own vote first. */
-export function beginCount(context: RaftContext) {
-  return { granted: [context.id], refused: [], leader: null };
-}
-
-export function countVote(
-  { granted, refused }: RaftContext,
-  { from, voteGranted }: Received<RequestVoteReply | PreVoteReply>,
-): Patch {
-  if (voteGranted) return granted.includes(from) ? {} : { granted: [...granted, from] };
-  return refused.includes(from) ? {} : { refused: [...refused, from] };
-}
-
-export function castVote(context: RaftContext, { term, from }: Received<RequestVote>): Patch {
-  return { ...adoptTerm(context, term), votedFor: from };
 }

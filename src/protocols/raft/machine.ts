@@ -1,558 +1,225 @@
 /**
- * Raft (Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014; section numbers below are the
- * extended version's; "Ongaro 2014" is the dissertation).
+ * Raft (Ongaro & Ousterhout 2014, "In Search of an Understandable Consensus Algorithm"). Section numbers in this folder
+ * refer to the extended version of the paper, and "Ongaro 2014" is the dissertation.
  *
- * Servers agree on a log by first agreeing on a leader. Time is cut into terms; in each a server votes once, so that
- * no two candidates can both gather a majority. A leader keeps its term by heartbeats; a follower that hears none for
- * a randomised time stands for election in the next. What the leader appends it replicates, and what a majority holds is
- * committed, if it is of the leader's own term; committed entries are applied to a state machine and in time replaced by
- * a snapshot of it.
+ * Servers agree on a log by first electing a leader. Time is divided into terms, and each server votes once per term,
+ * so two candidates can't both win a majority. A leader sends heartbeats, and a follower that receives none for a
+ * randomized timeout starts an election in the next term. The leader replicates the entries that it appends. An entry
+ * from its own term is committed once a majority has stored it. Committed entries are applied to a state machine and
+ * eventually replaced by a snapshot.
  *
- * This variant adds PreVote (Ongaro 2014 §9.6: a server asks whether it would be elected before it disturbs anybody with a
- * new term), CheckQuorum (§6.2: a leader that hears no majority for an election timeout steps down), an empty entry at
- * the beginning of a term (§8), client sessions (§6.3), reads by ReadIndex and lease (§6.4), and changes of members one
- * server at a time or by joint consensus (§4), new servers catching up first. A snapshot travels in one piece. Sessions
- * never expire: the clients are known.
+ * This variant adds:
+ * - PreVote: a server asks whether it could win before it starts a new term (Ongaro 2014, §9.6).
+ * - CheckQuorum: a leader steps down if it doesn't hear from a majority for an election timeout (Ongaro 2014, §6.2).
+ * - A no-op entry at the start of each term (§8).
+ * - Client sessions (Ongaro 2014, §6.3). They never expire, because the set of clients is fixed.
+ * - ReadIndex and lease reads (Ongaro 2014, §6.4).
+ * - Membership changes, one server at a time or by joint consensus. New servers catch up first (Ongaro 2014, §4).
  *
- * What costs time is heartbeats: at the follower one internal transition that restarts the election timer without
- * re-entering the state, at the leader none at all when the answer says nothing new.
+ * A snapshot is sent as one message. Most messages are heartbeats, so they have a fast path: a follower only restarts
+ * its election timer and replies, and a leader takes no transition for a reply that contains nothing new.
  */
-import { describeOperation, isJoint, type Configuration, type Received } from "#sdk";
-import {
-  acknowledged,
-  advance,
-  answerAtOnce,
-  answerClients,
-  answerLocally,
-  answerReads,
-  ends,
-  enterTerm,
-  follow,
-  grantVote,
-  logGranted,
-  logLeader,
-  logReadConfirmed,
-  logSnapshotTaken,
-  logStepDown,
-  persistAll,
-  persistLog,
-  persistVote,
-  refuseEntries,
-  refuseSnapshot,
-  refuseVote,
-  replicate,
-  replyEntries,
-  replySnapshot,
-  sendToAll,
-  stepDown,
-  takeOverSnapshot,
-} from "./actions.ts";
-import * as elections from "./elections.ts";
-import * as membership from "./membership.ts";
-import type { AppendEntriesReply, ClientRequest, PreVote, RequestVote } from "./messages.ts";
-import { beginRound, leaseEnd, learnSettings, queueRead, receiveProgress } from "./reads.ts";
-import * as replication from "./replication.ts";
-import { builder } from "./setup.ts";
-import { decidedBefore } from "./state-machine.ts";
-import { numbersRounds, startState, type RaftContext } from "./state.ts";
+import type { Settings } from "#sdk";
+import * as elections from "./actions/elections.ts";
+import * as follower from "./actions/follower.ts";
+import * as leader from "./actions/leader.ts";
+import * as membership from "./actions/membership.ts";
+import * as requests from "./actions/requests.ts";
+import { updateSettings } from "./reads.ts";
+import { action, machine, restartTimer } from "./setup.ts";
 
-type Request = Received<ClientRequest>;
-type Reply = Received<AppendEntriesReply>;
+const { enterTerm, grantVote, logStepDown, refuseVote } = elections;
+const { followNewLeader, installSnapshot, logNewLeader, logNewSnapshot } = follower;
 
-const { broadcast, assign, log, reply, restart, sendEach } = builder;
+const restartElectionTimer = restartTimer("electionTimeout");
 
-const restartElectionTimer = restart("electionTimeout");
+const applySettings = action((node, { settings }: { readonly settings: Settings }) =>
+  node.assign(updateSettings(node.context, settings)),
+);
 
-const requestVote = (server: RaftContext): RequestVote => ({
-  type: "RequestVote",
-  term: server.currentTerm,
-  ...elections.logEnd(server),
-});
+/** A server that sees a newer term becomes a follower (§5.1). */
+const onNewerTerm = {
+  guard: "newer term",
+  target: "#raft.follower",
+  actions: [logStepDown, enterTerm],
+} as const;
 
-/** Says whether it would vote in the term that is asked about. A refusal tells its own term. */
-const answerPreVote = (voteGranted: boolean) =>
-  reply(({ currentTerm }, { term, poll }: PreVote) => ({
-    type: "PreVoteReply",
-    term: voteGranted ? term : currentTerm,
-    voteGranted,
-    poll,
-  }));
-
-const refusedByNewerTerm = {
+const onRefusedByNewerTerm = {
   guard: "refused by newer term",
   target: "#raft.follower",
   actions: enterTerm,
 } as const;
 
-/** How an election stands. */
-const countOf = ({ currentTerm: term, granted: votes, refused }: RaftContext) => ({
-  term,
-  votes,
-  refused,
-});
-const logSplit = log("split-vote", countOf);
+const onOlderTerm = { guard: "older term", actions: follower.rejectStaleLeader } as const;
 
-const forgetLeader = assign(() => ({ leader: null, lastHeard: null }));
+const onFollowerRead = { guard: "is a follower read", actions: requests.readAsFollower } as const;
 
-const configurationData = (configuration: Configuration) => ({
-  voters: configuration.voters,
-  old: configuration.outgoing,
-  joint: isJoint(configuration),
-});
-const logChangeCommitted = log("change-committed", ({ applied }) => {
-  const last = applied.findLast(({ command }) => command.is === "configuration")?.command;
-  return last?.is === "configuration" ? configurationData(last.configuration) : null;
-});
-
-/** A follower has more of the log than was known: more may be committed. */
-const progressed = {
-  guard: "further than known",
-  actions: [
-    ...advance,
-    log("duplicate-recognised", ({ applied }) => {
-      const again = applied.find(({ how }) => how === "duplicate")?.command;
-      return again?.is === "operation" ? { client: again.client, op: again.op } : null;
-    }),
-    logChangeCommitted,
-    logReadConfirmed,
-    logSnapshotTaken,
-  ],
+const onProgress = {
+  guard: "raises matchIndex",
+  actions: [leader.recordProgress, logNewSnapshot],
 } as const;
 
-/** A Raft server. `config` of its node is `RaftConfig`. */
-export const raftServer = builder.machine({
+/** Transitions for a reply that says nothing new about the follower's log. */
+const onAcknowledgment = [
+  { guard: "confirms a round", actions: leader.confirmRound },
+  { guard: "first reply since quorum check", actions: leader.recordReply },
+] as const;
+
+/** A Raft server. Its node's `config` must be a `RaftConfig`. */
+export const raftServer = machine({
   id: "raft",
-  context: ({ input }) => startState(input),
   initial: "follower",
   on: {
-    settings: { actions: assign(learnSettings) },
+    settings: { actions: applySettings },
     RequestVote: [
       { guard: "bound by a lease", actions: refuseVote },
-      {
-        guard: "grants vote in a newer term",
-        target: ".follower",
-        actions: [...grantVote, logGranted],
-      },
-      // Having voted for itself a candidate grants nobody else a vote of its own term, unless one vote is not the rule.
-      { guard: "grants vote", actions: [...grantVote, logGranted] },
-      {
-        guard: "newer term",
-        target: ".follower",
-        actions: [logStepDown, ...enterTerm, ...refuseVote],
-      },
+      { guard: "grants vote in a newer term", target: ".follower", actions: grantVote },
+      // A candidate or leader has voted for itself, so this happens only if the rule "one-vote-per-term" is off.
+      { guard: "grants vote", actions: grantVote },
+      { guard: "newer term", target: ".follower", actions: [logStepDown, enterTerm, refuseVote] },
       { actions: refuseVote },
     ],
     PreVote: [
-      {
-        guard: "grants pre-vote",
-        actions: [
-          answerPreVote(true),
-          log("pre-vote-granted", (_, { from: candidate, term }) => ({
-            candidate,
-            term,
-          })),
-        ],
-      },
-      {
-        actions: [
-          answerPreVote(false),
-          log("pre-vote-refused", (server, request) => ({
-            candidate: request.from,
-            term: request.term,
-            reason: elections.preVoteRejection(server, request)!,
-            leader: server.leader,
-            ownTerm: server.currentTerm,
-            votedFor: server.votedFor,
-            ...ends(server, request),
-          })),
-        ],
-      },
+      { guard: "grants pre-vote", actions: elections.grantPreVote },
+      { actions: elections.refusePreVote },
     ],
-    RequestVoteReply: stepDown,
-    PreVoteReply: refusedByNewerTerm,
-    AppendEntries: [
-      refuseEntries,
-      { target: ".follower", actions: [logLeader, follow, persistAll, replyEntries] },
-    ],
+    RequestVoteReply: onNewerTerm,
+    PreVoteReply: onRefusedByNewerTerm,
+    AppendEntries: [onOlderTerm, { target: ".follower", actions: [logNewLeader, followNewLeader] }],
     InstallSnapshot: [
-      refuseSnapshot,
-      { target: ".follower", actions: [logLeader, takeOverSnapshot, ...replySnapshot] },
+      onOlderTerm,
+      { target: ".follower", actions: [logNewLeader, installSnapshot] },
     ],
-    AppendEntriesReply: stepDown,
-    InstallSnapshotReply: stepDown,
-    ClientRequest: [
-      answerLocally,
-      {
-        actions: [
-          reply(({ leader }, { op }: ClientRequest) => ({
-            type: "ClientReply",
-            op,
-            ok: false,
-            value: null,
-            leader,
-          })),
-          log("redirected", ({ leader }, { from: client }: Request) => ({ client, leader })),
-        ],
-      },
-    ],
+    AppendEntriesReply: onNewerTerm,
+    InstallSnapshotReply: onNewerTerm,
+    ClientRequest: [onFollowerRead, { actions: requests.redirectToLeader }],
   },
   states: {
     follower: {
       after: {
         electionTimeout: [
           { guard: "bound by a lease", actions: restartElectionTimer },
-          // A server without a vote forgets a silent leader too, or it would redirect clients there forever.
-          {
-            guard: "may not stand",
-            actions: [assign(() => ({ leader: null })), restartElectionTimer],
-          },
+          // A non-voting server forgets a silent leader too, or it would redirect clients there forever.
+          { guard: "not eligible", actions: [elections.forgetLeader, restartElectionTimer] },
           { guard: "pre-vote", target: "preCandidate" },
           { target: "candidate" },
         ],
       },
       on: {
         RequestVote: [
-          { guard: "grants vote", actions: [...grantVote, restartElectionTimer, logGranted] },
+          { guard: "grants vote", actions: [grantVote, restartElectionTimer] },
           { guard: "bound by a lease", actions: refuseVote },
-          { guard: "newer term", actions: [...enterTerm, ...refuseVote] },
+          { guard: "newer term", actions: [enterTerm, refuseVote] },
           { actions: refuseVote },
         ],
         AppendEntries: [
-          {
-            guard: "mere heartbeat",
-            actions: [
-              assign((_, { monotonic: lastHeard }) => ({ lastHeard })),
-              restartElectionTimer,
-              replyEntries,
-            ],
-          },
-          refuseEntries,
+          { guard: "only a heartbeat", actions: follower.acknowledgeHeartbeat },
+          onOlderTerm,
           {
             guard: "known leader",
-            actions: [follow, restartElectionTimer, persistLog, replyEntries, logSnapshotTaken],
+            actions: [restartElectionTimer, follower.appendEntries, logNewSnapshot],
           },
-          {
-            actions: [
-              logLeader,
-              follow,
-              restartElectionTimer,
-              persistAll,
-              replyEntries,
-              logSnapshotTaken,
-            ],
-          },
+          { actions: [logNewLeader, restartElectionTimer, followNewLeader, logNewSnapshot] },
         ],
-        InstallSnapshot: [
-          refuseSnapshot,
-          { actions: [takeOverSnapshot, restartElectionTimer, ...replySnapshot] },
-        ],
+        InstallSnapshot: [onOlderTerm, { actions: [restartElectionTimer, installSnapshot] }],
       },
     },
     preCandidate: {
-      entry: [
-        assign((server) => ({ poll: server.poll + 1, ...elections.beginCount(server) })),
-        broadcast((server) => ({
-          to: elections.electorate(server),
-          message: {
-            type: "PreVote",
-            term: server.currentTerm + 1,
-            poll: server.poll,
-            ...elections.logEnd(server),
-          },
-        })),
-        log("pre-vote-started", ({ currentTerm }) => ({ term: currentTerm + 1 })),
-      ],
+      entry: elections.startPreVote,
       always: [
         { guard: "has majority", target: "candidate" },
         { guard: "majority refused", target: "follower" },
       ],
       after: {
         electionTimeout: [
-          { guard: "may not stand", target: "follower" },
+          { guard: "not eligible", target: "follower" },
           { guard: "pre-vote", target: "preCandidate", reenter: true },
           { target: "candidate" },
         ],
       },
       on: {
         RequestVote: [
-          { guard: "grants vote", target: "follower", actions: [...grantVote, logGranted] },
+          { guard: "grants vote", target: "follower", actions: grantVote },
           { guard: "bound by a lease", actions: refuseVote },
-          { guard: "newer term", target: "follower", actions: [...enterTerm, ...refuseVote] },
+          { guard: "newer term", target: "follower", actions: [enterTerm, refuseVote] },
           { actions: refuseVote },
         ],
         PreVoteReply: [
-          refusedByNewerTerm,
-          { guard: "answers this poll", actions: assign(elections.countVote) },
+          onRefusedByNewerTerm,
+          { guard: "current pre-vote", actions: elections.countVote },
         ],
       },
     },
     candidate: {
-      entry: [
-        assign((server) => ({
-          currentTerm: server.currentTerm + 1,
-          votedFor: server.id,
-          lastHeard: null,
-          ...elections.beginCount(server),
-        })),
-        persistVote,
-        broadcast((server) => ({ to: elections.electorate(server), message: requestVote(server) })),
-        log("election-started", ({ currentTerm: term }) => ({ term })),
-      ],
+      entry: elections.startElection,
       always: [
         { guard: "has majority", target: "leader" },
-        {
-          guard: "majority refused",
-          target: "follower",
-          actions: log("election-lost", countOf),
-        },
+        { guard: "majority refused", target: "follower", actions: elections.logElectionLost },
       ],
       after: {
-        // §5.5: who has not answered is asked again; the vote it may have given is the same.
-        retryInterval: {
-          actions: [
-            broadcast((server) => ({
-              to: elections.unanswered(server),
-              message: requestVote(server),
-            })),
-            restart("retryInterval"),
-          ],
-        },
+        retryInterval: { actions: elections.retryVoteRequests },
         electionTimeout: [
-          { guard: "may not stand", target: "follower" },
-          { guard: "pre-vote", target: "preCandidate", actions: logSplit },
-          { target: "candidate", reenter: true, actions: logSplit },
+          { guard: "not eligible", target: "follower" },
+          { guard: "pre-vote", target: "preCandidate", actions: elections.logSplitVote },
+          { target: "candidate", reenter: true, actions: elections.logSplitVote },
         ],
       },
       on: {
-        RequestVoteReply: [
-          stepDown,
-          { guard: "of this term", actions: assign(elections.countVote) },
-        ],
+        RequestVoteReply: [onNewerTerm, { guard: "current term", actions: elections.countVote }],
       },
     },
     leader: {
-      entry: [
-        log("election-won", ({ currentTerm: term, granted: votes, rules }) => ({
-          term,
-          votes,
-          ...(rules["empty-entry"] === false && { empty: false }),
-        })),
-        assign((server, heard) => {
-          const begun = { ...server, ...replication.startLeading(server) };
-          return numbersRounds(server) ? { ...begun, ...beginRound(begun, heard) } : begun;
-        }),
-        ...replicate,
-      ],
-      exit: assign(() => ({ catchingUp: null, reads: [], rounds: [], confirmed: null })),
+      entry: leader.startLeading,
+      exit: leader.stopLeading,
       always: [
-        {
-          guard: "caught up",
-          actions: [
-            assign(membership.appendChange),
-            ...replicate,
-            log("change-appended", ({ members }) => configurationData(members.configuration)),
-            answerClients,
-          ],
-        },
-        {
-          guard: "joint configuration committed",
-          actions: [
-            assign(membership.appendLeaveJoint),
-            ...replicate,
-            log("joint-left", ({ members }) => ({ voters: members.configuration.voters })),
-            answerClients,
-          ],
-        },
-        {
-          guard: "has left",
-          target: "follower",
-          actions: [
-            sendToAll,
-            log("removed-steps-down", ({ members, currentTerm: term }) => ({
-              voters: members.configuration.voters,
-              term,
-            })),
-            forgetLeader,
-          ],
-        },
+        { guard: "new servers caught up", actions: membership.appendConfiguration },
+        { guard: "joint configuration committed", actions: membership.leaveJointConsensus },
+        { guard: "was removed", target: "follower", actions: membership.stepDownAfterRemoval },
       ],
       after: {
         heartbeatInterval: [
-          {
-            guard: "numbers rounds",
-            actions: [assign(beginRound), sendToAll, restart("heartbeatInterval")],
-          },
-          { actions: [sendToAll, restart("heartbeatInterval")] },
+          { guard: "tracks rounds", actions: [leader.startHeartbeatRound, leader.sendHeartbeats] },
+          { actions: leader.sendHeartbeats },
         ],
         quorumCheck: [
-          {
-            guard: "lost quorum",
-            target: "follower",
-            actions: [
-              log("lost-quorum", ({ currentTerm: term, heard }) => ({ term, heard })),
-              forgetLeader,
-            ],
-          },
-          {
-            guard: "waited long enough",
-            actions: [
-              log("change-refused", ({ catchingUp }) => ({
-                client: catchingUp!.request.client,
-                reason: "catch-up-failed",
-                servers: catchingUp!.servers,
-              })),
-              assign(membership.giveUpChange),
-              ...replicate,
-              answerClients,
-              restart("quorumCheck"),
-            ],
-          },
-          {
-            actions: [
-              assign(({ catchingUp }) => ({
-                heard: [],
-                catchingUp: catchingUp && { ...catchingUp, checks: catchingUp.checks + 1 },
-              })),
-              restart("quorumCheck"),
-            ],
-          },
+          { guard: "lost quorum", target: "follower", actions: leader.stepDownWithoutQuorum },
+          { guard: "catch-up timed out", actions: membership.abortChange },
+          { actions: leader.startNextQuorumCheck },
         ],
       },
       on: {
+        // The empty transitions ignore another leader of the same term. There can be one only if a server voted twice,
+        // and the Election Safety invariant reports that.
         AppendEntries: [
-          {
-            guard: "newer term",
-            target: "follower",
-            actions: [logStepDown, follow, persistAll, replyEntries],
-          },
-          refuseEntries,
-          // Two leaders of one term: cannot be while a vote is cast once, and shows as a violation when it is.
+          { guard: "newer term", target: "follower", actions: [logStepDown, followNewLeader] },
+          onOlderTerm,
           {},
         ],
         InstallSnapshot: [
-          {
-            guard: "newer term",
-            target: "follower",
-            actions: [logStepDown, takeOverSnapshot, ...replySnapshot],
-          },
-          refuseSnapshot,
+          { guard: "newer term", target: "follower", actions: [logStepDown, installSnapshot] },
+          onOlderTerm,
           {},
         ],
         AppendEntriesReply: [
-          stepDown,
-          progressed,
-          {
-            guard: "log differs",
-            actions: [
-              assign((server, message: Reply) =>
-                receiveProgress(server, message, replication.stepBack(server, message)),
-              ),
-              reply(replication.messageAfterRejection),
-              answerReads,
-              log("log-repair", ({ nextIndex }, { from, index }: Reply) => ({
-                follower: from,
-                index,
-                next: nextIndex[from]!,
-              })),
-              log("snapshot-sent", ({ nextIndex, log, snapshot }, { from }: Reply) =>
-                snapshot && (nextIndex[from] ?? 1) <= log.baseIndex
-                  ? { follower: from, index: snapshot.lastIncludedIndex }
-                  : null,
-              ),
-              logReadConfirmed,
-            ],
-          },
-          ...acknowledged,
+          onNewerTerm,
+          onProgress,
+          { guard: "log mismatch", actions: leader.repairLog },
+          ...onAcknowledgment,
         ],
-        InstallSnapshotReply: [stepDown, progressed, ...acknowledged],
+        InstallSnapshotReply: [onNewerTerm, onProgress, ...onAcknowledgment],
         ClientRequest: [
-          answerLocally,
-          {
-            guard: "asks nobody",
-            actions: [
-              answerAtOnce,
-              log("read-unconfirmed", (_, { from: client }: Request) => ({ client })),
-            ],
-          },
-          {
-            guard: "holds a lease",
-            actions: [
-              answerAtOnce,
-              log("lease-read", (server, { from, monotonic }: Request) => ({
-                client: from,
-                left: leaseEnd(server)! - monotonic,
-              })),
-            ],
-          },
-          {
-            guard: "reads by index",
-            actions: [
-              assign(queueRead),
-              sendToAll,
-              answerReads,
-              log("read-queued", ({ commitIndex: index, round }, { from: client }: Request) => ({
-                client,
-                index,
-                round,
-              })),
-            ],
-          },
-          {
-            guard: "decided before",
-            actions: [
-              reply(({ id, machine }, { from, op }: Request) =>
-                replication.replyWith(id, op, decidedBefore(machine, from, op)!),
-              ),
-              log("duplicate-recognised", (_, { from: client, op }: Request) => ({ client, op })),
-            ],
-          },
-          // Nobody waits for it any more.
-          { guard: "given up by its client" },
-          // A copy of a request that is being decided waits for the same answer.
-          { guard: "under way already" },
-          {
-            guard: "changes nothing",
-            actions: [
-              log("change-refused", (server, { from, operation }: Request) => {
-                const plan = membership.plannedChange(server, operation);
-                return "answer" in plan && plan.answer.refusal !== undefined
-                  ? { client: from, reason: plan.answer.refusal }
-                  : null;
-              }),
-              assign(membership.appendAnswer),
-              ...replicate,
-              answerClients,
-              logSnapshotTaken,
-            ],
-          },
-          {
-            guard: "changes members",
-            actions: [
-              assign(membership.beginChange),
-              log("change-requested", ({ catchingUp }, { from, operation }: Request) => ({
-                client: from,
-                what: describeOperation(operation),
-                servers: catchingUp!.servers,
-              })),
-              // New servers begin to catch up.
-              sendEach((server) =>
-                server.catchingUp!.servers.map((to) => ({
-                  to,
-                  message: replication.messageFor(server, to),
-                })),
-              ),
-            ],
-          },
-          {
-            actions: [
-              assign((server, { from: client, op, operation }: Request) =>
-                replication.appendCommand(server, { is: "operation", operation, client, op }),
-              ),
-              ...replicate,
-              answerClients,
-              logSnapshotTaken,
-            ],
-          },
+          onFollowerRead,
+          { guard: "skips the leadership check", actions: requests.readUnconfirmed },
+          { guard: "holds a lease", actions: requests.readWithLease },
+          { guard: "uses ReadIndex", actions: requests.startReadIndex },
+          { guard: "already applied", actions: requests.repeatAnswer },
+          // The client has sent a newer request, so it's no longer waiting for this one.
+          { guard: "outdated request" },
+          // This is a duplicate, and the client gets its answer when the original commits.
+          { guard: "already in progress" },
+          { guard: "changes nothing", actions: [membership.answerWithoutChange, logNewSnapshot] },
+          { guard: "changes members", actions: membership.startChange },
+          { actions: [requests.appendOperation, logNewSnapshot] },
         ],
       },
     },

@@ -1,7 +1,8 @@
 /**
- * How the cluster's members change (Ongaro & Ousterhout 2014, §6; Ongaro 2014, §4): one server at a time, or any number
- * by joint consensus. A new server first catches up without a vote (§4.2.1 of the dissertation). A leader changes nothing
- * before it has committed an entry of its own term (Ongaro, raft-dev, July 2015) and the change before.
+ * The rules for membership changes (Ongaro & Ousterhout 2014, §6; Ongaro 2014, §4). The cluster changes one server at a
+ * time, or any number of servers by joint consensus. A new server first catches up as a non-voter (Ongaro 2014,
+ * §4.2.1). A leader starts a change only after it has committed the previous change and an entry from its own term
+ * (Ongaro, raft-dev, July 2015).
  */
 import {
   jointConfiguration,
@@ -10,28 +11,32 @@ import {
   isJoint,
   isVoter,
   lastIndex,
-  finalConfiguration,
   membersOf,
   ruleOn,
   votersOnly,
   type Configuration,
   type NodeId,
   type Operation,
-  type Received,
 } from "#sdk";
-import type { Answer, ChangeRejection, ClientRequest, Request } from "./messages.ts";
-import { appendCommand, ownTermCommitted } from "./replication.ts";
+import type { Answer, ChangeRejection, Request } from "./messages.ts";
+import { ownTermCommitted } from "./replication.ts";
 import type { CatchingUp, Patch, RaftContext } from "./state.ts";
 
-/** Waiting longer than so many quorum checks, a change is given up. */
-const TIMEOUT = 4;
+/** The number of quorum checks after which a leader stops waiting for new servers to catch up. */
+const MAX_CATCH_UP_CHECKS = 4;
 
 export function isChange(operation: Operation): boolean {
   return operation.f === "add" || operation.f === "remove" || operation.f === "members";
 }
 
-/** The voters that a change asks for: `add n4`, `remove n1`, `members n1+n4+n5`; null where it names nobody. */
-function wanted(voters: readonly NodeId[], operation: Operation): readonly NodeId[] | null {
+/**
+ * Returns the voters after a request such as `add n4`, `remove n1`, or `members n1+n4+n5`, or null if the request names
+ * no server.
+ */
+function requestedVoters(
+  voters: readonly NodeId[],
+  operation: Operation,
+): readonly NodeId[] | null {
   const named = formatValue(operation.value ?? "")
     .split("+")
     .filter((server) => server !== "");
@@ -46,19 +51,22 @@ function wanted(voters: readonly NodeId[], operation: Operation): readonly NodeI
   }
 }
 
-/** What a leader makes of a request for a change: the configuration to append, or an answer that changes nothing. */
-export function plannedChange(
+/**
+ * Decides how to handle a membership request. Returns either the next configuration or an answer that changes nothing.
+ */
+export function planChange(
   context: RaftContext,
   operation: Operation,
 ): { readonly next: Configuration } | { readonly answer: Answer } {
   const { configuration, index } = context.members;
-  const voters = wanted(configuration.voters, operation);
+  const voters = requestedVoters(configuration.voters, operation);
   const known = [context.id, ...context.peers];
   if (voters === null || voters.some((server) => !known.includes(server)))
     return refused("unknown-server");
-  const underWay = isJoint(configuration) || index > context.commitIndex;
+  const inProgress = isJoint(configuration) || index > context.commitIndex;
   if (context.catchingUp !== null) return refused("change-under-way");
-  if (underWay && ruleOn(context, "commit-before-next-change")) return refused("change-under-way");
+  if (inProgress && ruleOn(context, "commit-before-next-change"))
+    return refused("change-under-way");
   if (!ownTermCommitted(context) && ruleOn(context, "noop-before-change"))
     return refused("no-own-commit");
   if (voters.length === 0) return refused("nobody-left");
@@ -66,7 +74,7 @@ export function plannedChange(
   const removed = configuration.voters.filter((server) => !voters.includes(server));
   if (added.length + removed.length === 0) return { answer: { value: voters.join(" ") } };
   if (context.parameters["method"] === "joint") {
-    // Two joint phases at once have no meaning, whatever the rules.
+    // Joint configurations can't be nested, no matter which rules are off.
     if (isJoint(configuration)) return refused("change-under-way");
     return {
       next: ruleOn(context, "joint-consensus")
@@ -84,14 +92,14 @@ function refused(rejection: ChangeRejection): { readonly answer: Answer } {
 }
 
 /**
- * Whether the leader is at work on this very request: its new servers catch up, or it stands in the log undecided. A copy
- * of it waits for the same answer.
+ * Returns whether the leader is already handling this membership request, either because its new servers are catching
+ * up or because it's in the log and hasn't been answered yet.
  */
-export function isUnderWay(context: RaftContext, { client, op }: Request): boolean {
+export function isInProgress(context: RaftContext, { client, op }: Request): boolean {
   const same = (request: Request | null) => request?.client === client && request.op === op;
   if (context.catchingUp && same(context.catchingUp.request)) return true;
   const { log, commitIndex, members } = context;
-  // A joint configuration has decided nothing yet, also when it is committed.
+  // A joint configuration doesn't complete its request, even after it commits.
   const decided = isJoint(members.configuration)
     ? Math.min(commitIndex, members.index - 1)
     : commitIndex;
@@ -100,56 +108,24 @@ export function isUnderWay(context: RaftContext, { client, op }: Request): boole
   );
 }
 
-/**
- * Answers a request without changing the members. That goes through the log like a change, so that a late copy of the request
- * gets the same answer: who has been refused will not see the change made after all.
- */
-export function appendAnswer(
-  context: RaftContext,
-  { from: client, op, operation }: Received<ClientRequest>,
-): Patch {
-  const plan = plannedChange(context, operation);
-  return "answer" in plan
-    ? appendCommand(context, { is: "answer", client, op, ...plan.answer })
-    : {};
-}
-
-/** Gives up a change whose new servers have not caught up in time. */
-export function giveUpChange(context: RaftContext): Patch {
-  const { request } = context.catchingUp!;
-  const given = { ...context, catchingUp: null };
-  const { answer } = refused("catch-up-failed");
-  return {
-    catchingUp: null,
-    heard: [],
-    ...appendCommand(given, { is: "answer", ...request, ...answer }),
-  };
-}
-
-/** A change begins: new servers are to catch up first. */
-export function beginChange(
-  context: RaftContext,
-  { from: client, op, operation }: Received<ClientRequest>,
-): Patch {
-  const plan = plannedChange(context, operation);
-  if (!("next" in plan)) return {};
-  const { next } = plan;
+/** Starts a change to the configuration `next`. Its new servers have to catch up before it's appended. */
+export function beginCatchUp(context: RaftContext, next: Configuration, request: Request): Patch {
   const members = membersOf(context.members.configuration);
-  // A leader on its way out that is called back holds the log already.
+  // A leader that is added back during its own removal already has the log.
   const servers = membersOf(next).filter(
     (server) => !members.includes(server) && server !== context.id,
   );
   const goal = lastIndex(context.log);
-  const catchingUp: CatchingUp = { servers, goal, next, request: { client, op }, checks: 0 };
+  const catchingUp: CatchingUp = { servers, goal, next, request, checks: 0 };
   return {
     catchingUp,
-    // They may have been members before; what they hold is not known.
+    // A new server may have been a member before, so forget any progress from that time.
     nextIndex: { ...context.nextIndex, ...Object.fromEntries(servers.map((s) => [s, goal + 1])) },
     matchIndex: { ...context.matchIndex, ...Object.fromEntries(servers.map((s) => [s, 0])) },
   };
 }
 
-/** Whether the servers of the change under way hold enough of the log to become members. */
+/** Returns whether the new servers of the pending change have enough of the log to become members. */
 export function caughtUp({ catchingUp, matchIndex }: RaftContext): boolean {
   return (
     catchingUp !== null &&
@@ -157,37 +133,19 @@ export function caughtUp({ catchingUp, matchIndex }: RaftContext): boolean {
   );
 }
 
-/** Whether a change has waited for its new servers long enough, with this quorum check. */
-export function waitedEnough({ catchingUp }: RaftContext): boolean {
-  return catchingUp !== null && catchingUp.checks + 1 >= TIMEOUT;
+/** Returns whether the current quorum check is the last one that the pending change can wait for. */
+export function catchUpTimedOut({ catchingUp }: RaftContext): boolean {
+  return catchingUp !== null && catchingUp.checks + 1 >= MAX_CATCH_UP_CHECKS;
 }
 
-/** The new configuration enters the log, and counts from now on. */
-export function appendChange(context: RaftContext): Patch {
-  const { next: configuration, request } = context.catchingUp!;
-  const begun = { ...context, catchingUp: null };
-  return {
-    catchingUp: null,
-    ...appendCommand(begun, { is: "configuration", configuration, request }),
-  };
-}
-
-/** §6: the joint configuration is committed, so that the new one may follow. */
-export function jointCommitted(context: RaftContext): boolean {
+/** Returns whether a joint configuration is committed, which lets the leader append the new one (§6). */
+export function isJointCommitted(context: RaftContext): boolean {
   const { configuration, index } = context.members;
   return isJoint(configuration) && index <= context.commitIndex;
 }
 
-/** The joint phase ends: the new configuration alone enters the log. Who asked for the change is answered once it is committed. */
-export function appendLeaveJoint(context: RaftContext): Patch {
-  const joint = context.log.entries[context.members.index - context.log.baseIndex - 1]?.command;
-  const request = joint?.is === "configuration" ? joint.request : null;
-  const configuration = finalConfiguration(context.members.configuration);
-  return appendCommand(context, { is: "configuration", configuration, request });
-}
-
-/** §6: a leader that is not in the committed configuration steps down. */
-export function hasLeft(context: RaftContext): boolean {
+/** Returns whether a configuration without this leader is committed, which means that it must step down (§6). */
+export function wasRemoved(context: RaftContext): boolean {
   const { configuration, index } = context.members;
   return (
     index <= context.commitIndex && !isJoint(configuration) && !isVoter(configuration, context.id)

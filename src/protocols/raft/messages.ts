@@ -1,29 +1,31 @@
 /**
- * Raft's messages by the names of the paper (Ongaro & Ousterhout 2014, Figures 2 and 13; PreVote: Ongaro 2014, §9.6),
- * and what its log replicates.
+ * Raft's messages and log entries, named as in the paper (Ongaro & Ousterhout 2014, Figures 2 and 13). PreVote is from
+ * Ongaro 2014, §9.6.
  */
 import type { ClientReply, ClientRequest, Configuration, LogEntry, NodeId, Operation } from "#sdk";
 
-/** Who asked for an entry, to be answered once it is committed. `op` numbers the client's requests (§8). */
+/** Identifies the request to answer when an entry commits. `op` is the client's sequence number (§8). */
 export interface Request {
   readonly client: NodeId;
   readonly op: number;
 }
 
-/** What the log replicates: an operation, the members of the cluster, or the empty entry that opens a leader's term (§8). */
+/**
+ * The contents of a log entry: a client's operation, a configuration, or the no-op that starts a leader's term (§8).
+ */
 export type Command =
   | { readonly is: "noop" }
   | ({ readonly is: "operation"; readonly operation: Operation } & Request)
   | {
       readonly is: "configuration";
       readonly configuration: Configuration;
-      /** Null when no client waits for it. */
+      /** The request that asked for this configuration, or null if no client is waiting for it. */
       readonly request: Request | null;
     }
-  /** The answer to a request that changes no members: they are so already, or the change is refused. */
+  /** The answer to a membership request that was rejected or wouldn't change anything. */
   | ({ readonly is: "answer" } & Request & Answer);
 
-/** Why a leader refuses a change of members. */
+/** The reasons for rejecting a membership change. */
 export type ChangeRejection =
   | "change-under-way"
   | "no-own-commit"
@@ -32,16 +34,16 @@ export type ChangeRejection =
   | "nobody-left"
   | "catch-up-failed";
 
-/** What a client is told once it is committed. */
+/** The result that a client receives once its request commits. */
 export interface Answer {
   readonly value: unknown;
-  /** Why the request is refused for good. */
+  /** Why the request was rejected. The client doesn't retry it. */
   readonly refusal?: ChangeRejection;
 }
 
 export type Entry = LogEntry<Command>;
 
-/** The end of a log, as candidates tell it. */
+/** The index and term of the last entry in a candidate's log. */
 export interface LogEnd {
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
@@ -58,11 +60,11 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** "Would you vote for me?" Carries the term that its sender would stand in, which it has not begun. */
+/** Asks whether the receiver would vote for the sender in `term`, which the sender hasn't started yet. */
 export interface PreVote extends LogEnd {
   readonly type: "PreVote";
   readonly term: number;
-  /** Tells apart the sender's polls, so that a late answer to an old one is not counted. */
+  /** Numbers the sender's pre-votes, so that a delayed reply to an earlier one isn't counted. */
   readonly poll: number;
 }
 
@@ -81,9 +83,12 @@ export interface AppendEntries {
   /** Empty for a heartbeat. */
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
-  /** The follower has refused what it had acknowledged: late news, or a lost log. Its answer names what it answers. */
+  /**
+   * Set if the follower rejected entries that it had acknowledged, which means that either its rejection was delayed or
+   * it lost its log. If it rejects this message too, its reply includes `refused`.
+   */
   readonly verify?: true;
-  /** The leader's round of heartbeats, where reads depend on its being confirmed (Ongaro 2014, §6.4). */
+  /** The number of the leader's heartbeat round, if reads use ReadIndex or a lease (Ongaro 2014, §6.4). */
   readonly round?: number;
 }
 
@@ -91,30 +96,33 @@ export interface AppendEntriesReply {
   readonly type: "AppendEntriesReply";
   readonly term: number;
   readonly success: boolean;
-  /** Success: the last index known to agree. Refusal: where to look next (`conflictTerm` is its term). */
+  /**
+   * On success, the last index that matches the leader's log. On failure, the index to try next, whose term is
+   * `conflictTerm`.
+   */
   readonly index: number;
   readonly conflictTerm: number;
-  /** Refusal of a `verify`: the `prevLogIndex` that was refused. */
+  /** The `prevLogIndex` of the `verify` message that this reply rejects. */
   readonly refused?: number;
   readonly round?: number;
 }
 
-/** The state machine as it stands after an entry, in place of the entries up to it (§7). Sent in one piece. */
+/** The state machine after an entry, which replaces the log up to that entry (§7). It's sent as one message. */
 export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** The members as of that entry. */
+  /** The configuration as of the last included entry. */
   readonly configuration: Configuration;
   readonly machine: StateMachine;
 }
 
-/** What the committed entries amount to: a key-value store, and each client's last request with its answer (§8). */
+/** The result of applying the committed entries: a key-value store and a session for each client (§8). */
 export interface StateMachine {
   readonly store: Readonly<Record<string, unknown>>;
   readonly sessions: Readonly<Record<NodeId, Session>>;
 }
 
-/** A client's last request that was decided, and what it was answered. */
+/** A client's latest applied request and its answer. */
 export interface Session extends Answer {
   readonly op: number;
 }
@@ -129,17 +137,17 @@ export interface InstallSnapshot {
 export interface InstallSnapshotReply {
   readonly type: "InstallSnapshotReply";
   readonly term: number;
-  /** The follower holds everything up to here. */
+  /** The follower has every entry up to this index. */
   readonly index: number;
   readonly round?: number;
 }
 
 export type { ClientReply, ClientRequest };
 
-/** How a leader brings a follower up to date. */
+/** The messages that a leader sends to bring a follower up to date. */
 export type Replication = AppendEntries | InstallSnapshot;
 
-/** What a follower tells its leader of how far its log has come. */
+/** The replies that tell a leader how much of the log a follower has. */
 export type ProgressReply = AppendEntriesReply | InstallSnapshotReply;
 
 type ElectionMessage = RequestVote | RequestVoteReply | PreVote | PreVoteReply;

@@ -1,18 +1,11 @@
 /**
- * Reads that do not go through the log (Ongaro 2014, §6.4). ReadIndex: the leader remembers its commit index, asks a
- * majority whether it still leads, and answers from its state. Lease: it has been told so lately that nobody else can have
- * been elected meanwhile, if clocks are as good as promised. A follower that answers by itself may be behind.
+ * Reads that bypass the log (Ongaro 2014, §6.4). With ReadIndex, the leader records its commit index, confirms with a
+ * majority that it's still the leader, and then answers from its state machine. With a lease, it skips that round trip
+ * if a majority replied so recently that no other leader can have been elected, assuming bounded clock drift. A
+ * follower that answers reads itself can return stale data.
  */
-import {
-  jointCommitted,
-  ruleOn,
-  type Micros,
-  type NodeId,
-  type Received,
-  type Settings,
-  type StepInput,
-} from "#sdk";
-import type { ClientReply, ClientRequest, ProgressReply } from "./messages.ts";
+import { jointCommitted, ruleOn, type Micros, type Received, type Settings } from "#sdk";
+import type { ClientRequest, ProgressReply } from "./messages.ts";
 import { ownTermCommitted } from "./replication.ts";
 import {
   numbersRounds,
@@ -23,38 +16,38 @@ import {
   type ServedRead,
 } from "./state.ts";
 
-/** More rounds than these are not remembered; who has no majority for so long has no lease. */
-const ROUNDS = 32;
+/** The number of unconfirmed heartbeat rounds that a leader remembers. Any older round is too old to grant a lease. */
+const MAX_ROUNDS = 32;
 
 /**
- * New settings count from now on. What followers answered before reads were served by lease was no promise, so a lease
- * begins with the next round.
+ * Applies new settings. Changing the read mode discards the heartbeat rounds so far, because followers that replied in
+ * another mode didn't agree to a lease.
  */
-export function learnSettings(
-  context: RaftContext,
-  { settings: { parameters, rules } }: { readonly settings: Settings },
-): Patch {
-  const asBefore = readsOf({ parameters }) === readsOf(context);
-  return asBefore ? { parameters, rules } : { parameters, rules, rounds: [], confirmed: null };
+export function updateSettings(context: RaftContext, { parameters, rules }: Settings): Patch {
+  const sameMode = readsOf({ parameters }) === readsOf(context);
+  return sameMode ? { parameters, rules } : { parameters, rules, rounds: [], confirmed: null };
 }
 
-/** A new round of heartbeats begins. */
-export function beginRound(context: RaftContext, { monotonic: began }: StepInput) {
+/** Starts a round of heartbeats. `began` is the leader's monotonic time, in simulated µs. */
+export function beginRound(context: RaftContext, began: Micros) {
   const round = context.round + 1;
-  return { round, rounds: [...context.rounds, { round, began }].slice(-ROUNDS) };
+  return { round, rounds: [...context.rounds, { round, began }].slice(-MAX_ROUNDS) };
 }
 
-/** A read waits for a round that begins now. */
+/** Queues a read and starts the round of heartbeats that will confirm it. */
 export function queueRead(context: RaftContext, request: Received<ClientRequest>): Patch {
   const { from: client, op, operation } = request;
-  const began = beginRound(context, request);
+  const began = beginRound(context, request.monotonic);
   const readIndex = ownTermCommitted(context) ? context.commitIndex : null;
   const read = { client, op, key: operation.key ?? "", readIndex, round: began.round };
   const next = { ...context, ...began, reads: [...context.reads, read] };
   return { ...began, ...confirmRounds(next) };
 }
 
-/** A leader takes note of an answer of its own term: that it came, how far the follower is, what is confirmed by it. */
+/**
+ * Records a reply from the leader's current term. It marks the follower as heard, applies the `progress` patch, and
+ * confirms any rounds and reads that the reply completes.
+ */
 export function receiveProgress(
   context: RaftContext,
   reply: Received<ProgressReply>,
@@ -66,7 +59,7 @@ export function receiveProgress(
   return { heard, ...progress, ...confirmRound({ ...context, ...progress }, reply) };
 }
 
-/** A follower has answered a round of heartbeats; what a majority has answered is confirmed. */
+/** Records the round that a follower replied to, and confirms the rounds that a majority has replied to. */
 function confirmRound(context: RaftContext, { from, round }: Received<ProgressReply>): Patch {
   if (round === undefined || round <= (context.answeredRound[from] ?? 0))
     return context.reads.length === 0 ? NOTHING_SERVED : confirmRounds(context);
@@ -76,7 +69,7 @@ function confirmRound(context: RaftContext, { from, round }: Received<ProgressRe
 
 const NOTHING_SERVED: Patch = { served: [] };
 
-/** Sets free the reads whose round has been answered by a majority, once the leader knows what is committed. */
+/** Releases the reads whose round a majority has replied to, once the leader's commit index is up to date. */
 function confirmRounds(context: RaftContext): Patch {
   const round = jointCommitted(context.members.configuration, (server) =>
     server === context.id ? context.round : (context.answeredRound[server] ?? 0),
@@ -89,50 +82,36 @@ function confirmRounds(context: RaftContext): Patch {
   const reads: PendingRead[] = [];
   for (const read of context.reads) {
     const readIndex = read.readIndex ?? (known ? context.commitIndex : null);
-    const free = readIndex !== null && read.round <= round && context.lastApplied >= readIndex;
+    const ready = readIndex !== null && read.round <= round && context.lastApplied >= readIndex;
     const { client, op, key } = read;
-    if (free) served.push({ client, op, value: context.machine.store[key] ?? null, readIndex });
+    if (ready) served.push({ client, op, value: context.machine.store[key] ?? null, readIndex });
     else reads.push(readIndex === read.readIndex ? read : { ...read, readIndex });
   }
   return { rounds, confirmed, reads, served };
 }
 
-/** How long a lease lasts, in the leader's local µs (§6.4.1). With `lease-bounds-drift` off clocks are taken to be true. */
+/**
+ * Returns the length of a lease, in µs on the leader's clock (Ongaro 2014, §6.4.1). If the rule `lease-bounds-drift` is
+ * off, it leaves no margin for clock drift.
+ */
 export function leaseLength(context: RaftContext): Micros {
   const { electionLow, driftBound = 1 } = context.config;
   return ruleOn(context, "lease-bounds-drift") ? Math.floor(electionLow / driftBound) : electionLow;
 }
 
-/** When the leader's lease ends, by its own clock; null when it has none. */
+/** Returns when the lease ends on the leader's monotonic clock, or null if it has no lease. */
 export function leaseEnd(context: RaftContext): Micros | null {
   if (readsOf(context) !== "lease" || context.confirmed === null) return null;
   return context.confirmed + leaseLength(context);
 }
 
-/** Whether the leader may answer a read at once. */
+/** Returns whether the leader's lease lets it answer a read immediately. */
 export function leaseHolds(context: RaftContext, now: Micros): boolean {
   const end = leaseEnd(context);
   return end !== null && now < end && ownTermCommitted(context);
 }
 
-/** With `read-index` off a leader asks nobody, as if it could not have been deposed unawares. */
-export function trustsItself(context: RaftContext): boolean {
+/** If the rule `read-index` is off, a leader answers reads without checking whether it has been deposed. */
+export function skipsLeadershipCheck(context: RaftContext): boolean {
   return numbersRounds(context) && !ruleOn(context, "read-index");
-}
-
-/** A read answered from this server's own state, whatever that is worth. */
-export function localAnswer(
-  { machine, leader }: RaftContext,
-  { op, operation }: ClientRequest,
-): ClientReply {
-  const value = machine.store[operation.key ?? ""] ?? null;
-  return { type: "ClientReply", op, ok: true, value, leader };
-}
-
-/** Answers to the reads that the last change has set free. */
-export function repliesForReads(after: RaftContext): { to: NodeId; message: ClientReply }[] {
-  return after.served.map(({ client, op, value }) => ({
-    to: client,
-    message: { type: "ClientReply", op, ok: true, value, leader: after.id },
-  }));
 }

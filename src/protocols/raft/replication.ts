@@ -1,4 +1,4 @@
-/** How the log is replicated, repaired and committed (Ongaro & Ousterhout 2014, §5.3, §5.4.2). */
+/** Pure functions for replicating, repairing, and committing the log (Ongaro & Ousterhout 2014, §5.3, §5.4.2). */
 import { jointCommitted, membersOf, replicatedLog, ruleOn, type NodeId, type Received } from "#sdk";
 import { configurationIn } from "./configurations.ts";
 import type {
@@ -11,8 +11,8 @@ import type {
   ProgressReply,
   Replication,
 } from "./messages.ts";
-import { isDue, takeSnapshot } from "./snapshots.ts";
-import { applyCommand, requestOf, type Applied } from "./state-machine.ts";
+import { isSnapshotDue, takeSnapshot } from "./snapshots.ts";
+import { applyCommand, type Applied } from "./state-machine.ts";
 import {
   adoptTerm,
   baseConfiguration,
@@ -21,17 +21,20 @@ import {
   type RaftContext,
 } from "./state.ts";
 
-/** At most so many entries travel in one message, unless the scenario says otherwise. */
-const BATCH = 16;
+/** The maximum number of entries in one message, unless the scenario overrides it. */
+const DEFAULT_BATCH_SIZE = 16;
 
-function batchOf(context: RaftContext): number {
+function batchSize(context: RaftContext): number {
   const parameter = context.parameters["batch"];
-  return parameter === undefined ? (context.config.batch ?? BATCH) : Number(parameter);
+  return parameter === undefined ? (context.config.batch ?? DEFAULT_BATCH_SIZE) : Number(parameter);
 }
 
 // ── What a leader sends ───────────────────────────────────────────────────────────────────────────────────────
 
-/** Whom a leader keeps up to date: the members of its latest configuration, and servers about to become some. */
+/**
+ * Returns the servers that a leader replicates to: the members of its latest configuration, and any that are catching
+ * up.
+ */
 export function followersOf(context: RaftContext): NodeId[] {
   const servers = membersOf(context.members.configuration);
   const joining = context.catchingUp?.servers ?? [];
@@ -40,12 +43,12 @@ export function followersOf(context: RaftContext): NodeId[] {
 }
 
 /**
- * What a leader sends a follower now: the entries behind what it is believed to hold (§5.3), or the snapshot, when the log
- * no longer reaches back so far (§7).
+ * Returns a follower's next message: the entries from its `nextIndex` on (§5.3), or the snapshot if those entries have
+ * been compacted (§7).
  */
 export function messageFor(context: RaftContext, follower: NodeId): Replication {
   const { log, currentTerm, snapshot } = context;
-  const previous = latestPrevious(context, follower);
+  const previous = prevLogIndexFor(context, follower);
   const round = numbersRounds(context) ? { round: context.round } : {};
   if (previous < log.baseIndex && snapshot !== null)
     return { type: "InstallSnapshot", term: currentTerm, snapshot, ...round };
@@ -56,7 +59,7 @@ export function messageFor(context: RaftContext, follower: NodeId): Replication 
     prevLogTerm: replicatedLog.termAt(log, previous) ?? 0,
     entries:
       previous < replicatedLog.lastIndex(log)
-        ? replicatedLog.entriesAfter(log, previous, batchOf(context))
+        ? replicatedLog.entriesAfter(log, previous, batchSize(context))
         : NO_ENTRIES,
     leaderCommit: context.commitIndex,
     ...round,
@@ -65,27 +68,17 @@ export function messageFor(context: RaftContext, follower: NodeId): Replication 
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-export function messagesForAll(context: RaftContext) {
-  return followersOf(context).map((to) => ({ to, message: messageFor(context, to) }));
-}
+// ── Follower ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** What a follower that has just answered needs next; null when it has everything. */
-export function nextFor(context: RaftContext, follower: NodeId) {
-  const behind = (context.nextIndex[follower] ?? 1) <= replicatedLog.lastIndex(context.log);
-  return behind ? { to: follower, message: messageFor(context, follower) } : null;
-}
-
-// ── A follower ────────────────────────────────────────────────────────────────────────────────────────────────
-
-/** Whether a follower's log agrees with what an AppendEntries builds on. */
-export function agrees(context: RaftContext, message: AppendEntries): boolean {
+/** The consistency check: returns whether the follower's log has the entry that precedes the message's entries. */
+export function logMatches(context: RaftContext, message: AppendEntries): boolean {
   return (
     !ruleOn(context, "log-matching-check") ||
     replicatedLog.matches(context.log, message.prevLogIndex, message.prevLogTerm)
   );
 }
 
-/** A follower takes the entries and learns what is committed (Figure 2, AppendEntries RPC, receiver 3 to 5). */
+/** Appends the entries and advances the commit index (Figure 2, AppendEntries RPC, receiver steps 3 to 5). */
 function acceptEntries(context: RaftContext, message: AppendEntries): Patch {
   const log = replicatedLog.appendAfter(context.log, message.prevLogIndex, message.entries);
   const known = message.prevLogIndex + message.entries.length;
@@ -98,14 +91,14 @@ function acceptEntries(context: RaftContext, message: AppendEntries): Patch {
   return { log, members, ...commitTo({ ...context, log, members }, commitIndex) };
 }
 
-/** A server follows who leads this term or a newer one, and takes its entries where the logs agree. */
+/** Recognizes the sender as the leader, adopts its term, and accepts its entries if the consistency check passes. */
 export function followLeader(context: RaftContext, message: Received<AppendEntries>): Patch {
-  const accepted = agrees(context, message) ? acceptEntries(context, message) : NOTHING_APPLIED;
+  const accepted = logMatches(context, message) ? acceptEntries(context, message) : NOTHING_APPLIED;
   const { term, from: leader, monotonic: lastHeard } = message;
   return Object.assign(adoptTerm(context, term), accepted, { leader, lastHeard });
 }
 
-/** The answer to an AppendEntries of the present term. */
+/** Returns the reply to an AppendEntries from the current term. */
 export function appendEntriesReply(
   context: RaftContext,
   message: AppendEntries,
@@ -113,7 +106,7 @@ export function appendEntriesReply(
   const type = "AppendEntriesReply";
   const term = context.currentTerm;
   const round = message.round === undefined ? {} : { round: message.round };
-  if (agrees(context, message)) {
+  if (logMatches(context, message)) {
     const index = message.prevLogIndex + message.entries.length;
     return { type, term, success: true, index, conflictTerm: 0, ...round };
   }
@@ -129,12 +122,12 @@ export function appendEntriesReply(
   };
 }
 
-// ── A leader ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Leader ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** A leader begins (§5.3, Figure 2 "volatile state on leaders") with an empty entry of its own term (§8). */
-export function startLeading(context: RaftContext): Patch {
+/** Returns the fields that a new leader resets (§5.3; Figure 2, "volatile state on leaders"). */
+export function initialLeaderState(context: RaftContext): Patch {
   const next = replicatedLog.lastIndex(context.log) + 1;
-  const begun: Patch = {
+  return {
     leader: context.id,
     nextIndex: Object.fromEntries(context.peers.map((peer) => [peer, next])),
     matchIndex: Object.fromEntries(context.peers.map((peer) => [peer, 0])),
@@ -146,11 +139,9 @@ export function startLeading(context: RaftContext): Patch {
     reads: [],
     served: [],
   };
-  if (!ruleOn(context, "empty-entry")) return begun;
-  return { ...begun, ...appendCommand({ ...context, ...begun }, { is: "noop" }) };
 }
 
-/** A leader takes a command into its log, and uses a configuration from that moment on (§6). */
+/** Appends a command to the leader's log. A new configuration takes effect immediately, before it commits (§6). */
 export function appendCommand(context: RaftContext, command: Command): Patch {
   const log = replicatedLog.append(context.log, { term: context.currentTerm, command });
   const members =
@@ -161,25 +152,28 @@ export function appendCommand(context: RaftContext, command: Command): Patch {
   return { log, members, ...commitTo(next, committable(next)) };
 }
 
-/** A leader learns how far a follower has come, and with it what is committed (§5.3, §5.4.2). */
+/** Records how much of the log a follower has, and commits any entries that a majority now has (§5.3, §5.4.2). */
 export function recordProgress(context: RaftContext, reply: Received<ProgressReply>): Patch {
-  const matchIndex = raised(context.matchIndex, reply.from, reply.index);
-  const nextIndex = raised(context.nextIndex, reply.from, reply.index + 1);
+  const matchIndex = raiseIndex(context.matchIndex, reply.from, reply.index);
+  const nextIndex = raiseIndex(context.nextIndex, reply.from, reply.index + 1);
   const next = matchIndex === context.matchIndex ? context : { ...context, matchIndex };
   return Object.assign({ matchIndex, nextIndex }, commitTo(next, committable(next)));
 }
 
-/** Indices in which a follower's is at least `index`. Most replies answer a heartbeat and raise nothing: then they are the very same. */
-function raised(indices: RaftContext["matchIndex"], follower: NodeId, index: number) {
+/**
+ * Raises a follower's index to at least `index`. Returns the same object if it's already that high, as it is after most
+ * heartbeats.
+ */
+function raiseIndex(indices: RaftContext["matchIndex"], follower: NodeId, index: number) {
   return (indices[follower] ?? -1) >= index ? indices : { ...indices, [follower]: index };
 }
 
-/** The `prevLogIndex` of what a follower was last sent. */
-function latestPrevious({ nextIndex, log }: RaftContext, follower: NodeId): number {
+/** Returns the `prevLogIndex` of the latest message to a follower. */
+function prevLogIndexFor({ nextIndex, log }: RaftContext, follower: NodeId): number {
   return (nextIndex[follower] ?? replicatedLog.lastIndex(log) + 1) - 1;
 }
 
-/** Whether a follower denies what it has acknowledged. */
+/** Returns whether a follower's rejection says that it lacks entries that it acknowledged earlier. */
 function contradictsMatchIndex(
   { matchIndex }: RaftContext,
   { from, index }: Received<AppendEntriesReply>,
@@ -187,22 +181,25 @@ function contradictsMatchIndex(
   return index < (matchIndex[from] ?? 0);
 }
 
-/** Whether a refusal asks for another message. A late or doubled one of a `verify` does not: the next has been sent. */
+/**
+ * Returns whether the leader should retry after a rejection. It ignores a delayed or duplicate rejection of a `verify`
+ * message, because it has already sent the next message.
+ */
 export function needsRetry(
   context: RaftContext,
   { from, refused }: Received<AppendEntriesReply>,
 ): boolean {
-  return refused === undefined || refused === latestPrevious(context, from);
+  return refused === undefined || refused === prevLogIndexFor(context, from);
 }
 
 /**
- * A follower's log differs: the leader looks further back, no further than what is known to agree. A follower that refuses
- * even that, when asked to verify it, has lost its log: nothing is known of it any more. To forget what it held is safe, for
- * it only delays commits.
+ * Lowers a follower's `nextIndex` after a rejection, but not below what the follower has acknowledged. If the follower
+ * also rejects a `verify` message for that position, it has lost its log, so the leader resets its `matchIndex`. That's
+ * safe, because a lower `matchIndex` can only delay commits.
  */
-export function stepBack(context: RaftContext, reply: Received<AppendEntriesReply>): Patch {
+export function backtrack(context: RaftContext, reply: Received<AppendEntriesReply>): Patch {
   const { from, index, conflictTerm: term, refused } = reply;
-  const latest = latestPrevious(context, from);
+  const latest = prevLogIndexFor(context, from);
   const known = context.matchIndex[from] ?? 0;
   const isLost = refused !== undefined && refused <= known;
   const probe = replicatedLog.probeAfterHint(context.log, { index, term }, latest);
@@ -213,7 +210,10 @@ export function stepBack(context: RaftContext, reply: Received<AppendEntriesRepl
   };
 }
 
-/** What a follower gets that has refused the last message. */
+/**
+ * Returns the message to send after a rejection. It sets `verify` if the rejection contradicts the follower's
+ * `matchIndex`.
+ */
 export function messageAfterRejection(
   context: RaftContext,
   reply: Received<AppendEntriesReply>,
@@ -225,8 +225,8 @@ export function messageAfterRejection(
 }
 
 /**
- * The highest index stored by a majority (in joint consensus by both majorities, §6), if its entry is of this term
- * (§5.4.2); else the present commit index.
+ * Returns the highest index that a majority has stored, if that entry is from the leader's own term (§5.4.2).
+ * Otherwise, returns the current commit index. Joint consensus needs a majority of both configurations (§6).
  */
 export function committable(context: RaftContext): number {
   const index = jointCommitted(context.members.configuration, (server) =>
@@ -239,7 +239,10 @@ export function committable(context: RaftContext): number {
   return own || !ruleOn(context, "commit-own-term-only") ? index : context.commitIndex;
 }
 
-/** Whether the leader has committed an entry of its own term, and so knows all that is committed (§8). */
+/**
+ * Returns whether the leader has committed an entry from its own term, which means that its commit index is up to date
+ * (§8).
+ */
 export function ownTermCommitted(context: RaftContext): boolean {
   return replicatedLog.termAt(context.log, context.commitIndex) === context.currentTerm;
 }
@@ -248,7 +251,7 @@ export function ownTermCommitted(context: RaftContext): boolean {
 
 const NOTHING_APPLIED: Patch = { applied: [], snapshotMoved: false };
 
-/** Commits up to an index, applies in order, and takes a snapshot when it is time (§7). */
+/** Commits and applies the entries up to `commitIndex`, and takes a snapshot if one is due (§7). */
 function commitTo(context: RaftContext, commitIndex: number): Patch {
   if (commitIndex === context.commitIndex) return NOTHING_APPLIED;
   const sessions = ruleOn(context, "client-sessions");
@@ -256,11 +259,11 @@ function commitTo(context: RaftContext, commitIndex: number): Patch {
   const applied: Applied[] = [];
   for (let index = context.lastApplied + 1; index <= commitIndex; index++) {
     const entry = replicatedLog.entryAt(context.log, index);
-    // Only where a rule is off can a committed entry have gone.
+    // A committed entry can be missing only if a rule is off.
     if (entry === undefined) continue;
-    const one = applyCommand(machine, index, entry.term, entry.command, sessions);
-    machine = one.machine;
-    applied.push(one.applied);
+    const result = applyCommand(machine, index, entry.term, entry.command, sessions);
+    machine = result.machine;
+    applied.push(result.applied);
   }
   const committed = {
     commitIndex,
@@ -270,22 +273,11 @@ function commitTo(context: RaftContext, commitIndex: number): Patch {
     snapshotMoved: false,
   };
   const next = { ...context, ...committed };
-  return isDue(next) ? { ...committed, ...takeSnapshot(next) } : committed;
+  return isSnapshotDue(next) ? { ...committed, ...takeSnapshot(next) } : committed;
 }
 
-/** Answers for the requests of this leader's own term that the last change has applied. */
-export function repliesForApplied(after: RaftContext): { to: NodeId; message: ClientReply }[] {
-  const replies: { to: NodeId; message: ClientReply }[] = [];
-  for (const applied of after.applied) {
-    const request = requestOf(applied.command);
-    if (request === null || applied.term !== after.currentTerm || applied.how === "late") continue;
-    replies.push({ to: request.client, message: replyWith(after.id, request.op, applied) });
-  }
-  return replies;
-}
-
-/** A committed answer as its client gets it. */
-export function replyWith(leader: NodeId, op: number, { value, refusal }: Answer): ClientReply {
+/** Returns the reply that gives a client the result of its committed request. */
+export function clientReply(leader: NodeId, op: number, { value, refusal }: Answer): ClientReply {
   return refusal === undefined
     ? { type: "ClientReply", op, ok: true, value, leader }
     : { type: "ClientReply", op, ok: false, value, leader, reason: refusal };

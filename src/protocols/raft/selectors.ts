@@ -1,4 +1,4 @@
-/** Raft servers as an onlooker sees them: for what is checked of them, and for set-ups that begin at a present state. */
+/** Reads the state of Raft servers from the world, for invariants, metrics, and presets. */
 import {
   EMPTY_LOG,
   nodeSelectors,
@@ -16,23 +16,26 @@ export const SERVER = "server";
 
 const servers = nodeSelectors<RaftContext>(SERVER);
 
-/** What a server has in memory; null of clients, and while it is down. Of a step: what it had before. */
+/**
+ * `raftOf` returns a server's context, or null for a client or a crashed server. `raftBefore` returns its context
+ * before a step.
+ */
 export const { getContext: raftOf, contextBefore: raftBefore, all: serversOf } = servers;
 
-/** A server's log: in memory while it runs, on disk while it is down. */
+/** Returns a server's log, from memory while it's running and from disk while it's down. */
 export function logIn(node: NodeState): Log<Command> {
   return raftOf(node)?.log ?? (node.disk["log"] as Log<Command> | undefined) ?? EMPTY_LOG;
 }
 
 const NOTHING: RaftContext["applied"] = [];
 
-/** What a server has applied to its state machine in a step. */
+/** Returns the entries that a server applied to its state machine in this step. */
 export function appliedIn(step: StepView): RaftContext["applied"] {
   const applied = raftOf(step.node)?.applied ?? NOTHING;
   return raftBefore(step)?.applied === applied ? NOTHING : applied;
 }
 
-/** The trace event of this step by which the node's mode became `mode`; 0 when it did not. */
+/** Returns the ID of the event in which the step's node entered this state, or 0 if it didn't. */
 export function became(step: StepView, stateName: string): EventId {
   for (const event of step.events) {
     if (
@@ -45,12 +48,12 @@ export function became(step: StepView, stateName: string): EventId {
   return 0;
 }
 
-/** The servers that run. */
+/** Returns the IDs of the running servers. */
 export function serversUp(world: World): NodeId[] {
   return serversOf(world).flatMap(({ spec, status }) => (status === "up" ? [spec.id] : []));
 }
 
-/** The leader of the latest term among the servers that run; null when there is none. */
+/** Returns the running leader with the highest term, or null if there is none. */
 export function leaderOf(world: World): NodeId | null {
   let found: RaftContext | null = null;
   for (const node of world.nodes) {
@@ -61,8 +64,8 @@ export function leaderOf(world: World): NodeId | null {
 }
 
 /**
- * Every value of each key that is anywhere in the cluster, in a state machine or in a log; null among them, since a server
- * that has nothing yet may answer, too.
+ * Returns every value of each key that is in any server's state machine or log. Each list includes null, because a
+ * server that hasn't applied a write yet can answer a read too.
  */
 export function valuesPresent(world: World): ReadonlyMap<string, readonly unknown[]> {
   const found = new Map<string, Set<unknown>>();

@@ -1,5 +1,5 @@
-/** What Raft's chart speaks of: by name, what is asked of a server, and how long it waits. */
-import { between, listProtocol, ruleOn, type Received, type StepInput } from "#sdk";
+/** Defines a Raft server's durable fields, guards, and timers, which the chart and its actions share. */
+import { between, protocol, ruleOn, type ProtocolNode, type Received, type StepInput } from "#sdk";
 import * as elections from "./elections.ts";
 import * as membership from "./membership.ts";
 import type {
@@ -14,29 +14,40 @@ import type {
   RaftMessage,
 } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { leaseHolds, trustsItself } from "./reads.ts";
-import { agrees, needsRetry } from "./replication.ts";
-import { decidedBefore } from "./state-machine.ts";
-import { numbersRounds, readsOf, type RaftContext } from "./state.ts";
+import { leaseHolds, skipsLeadershipCheck } from "./reads.ts";
+import { logMatches, needsRetry } from "./replication.ts";
+import { previousResult } from "./state-machine.ts";
+import { initialContext, numbersRounds, readsOf, type RaftContext } from "./state.ts";
 
-interface InTerm {
+/** The node that a Raft action receives. */
+export type RaftNode = ProtocolNode<RaftMessage, typeof logEvents, RaftContext>;
+
+interface WithTerm {
   readonly term: number;
 }
 
 const isRead = ({ operation }: ClientRequest) => operation.f === "read";
 
-/** What became of an earlier copy of this request, as far as this server has applied the log. */
-const earlier = (server: RaftContext, { from, op }: Received<ClientRequest>) =>
-  ruleOn(server, "client-sessions") ? decidedBefore(server.machine, from, op)?.how : undefined;
+/** Returns `duplicate` or `late` if this server's session table shows that the request isn't new. */
+const previousOutcome = (server: RaftContext, { from, op }: Received<ClientRequest>) =>
+  ruleOn(server, "client-sessions") ? previousResult(server.machine, from, op)?.how : undefined;
 
-export const builder = listProtocol<RaftContext, typeof logEvents, RaftMessage>()({
+export const { machine, action, restartTimer } = protocol<
+  RaftMessage,
+  typeof logEvents,
+  RaftContext
+>()({
+  initialContext,
+  durable: ["currentTerm", "votedFor", "log", "snapshot"],
+  // Without this rule, the vote is kept only in memory, so a restart forgets it.
+  writeAs: { votedFor: (server) => (ruleOn(server, "durable-vote") ? server.votedFor : null) },
   guards: {
-    "newer term": (server, { term }: InTerm) => term > server.currentTerm,
-    "older term": (server, { term }: InTerm) => term < server.currentTerm,
+    "newer term": (server, { term }: WithTerm) => term > server.currentTerm,
+    "older term": (server, { term }: WithTerm) => term < server.currentTerm,
     "bound by a lease": (server, { monotonic }: StepInput) =>
       elections.boundByLease(server, monotonic),
-    "may not stand": (server, { monotonic }: StepInput) =>
-      !elections.mayStartElection(server, monotonic),
+    "not eligible": (server, { monotonic }: StepInput) =>
+      !elections.canStartElection(server, monotonic),
     "grants vote": (server, vote: Received<RequestVote>) =>
       elections.voteRejection(server, vote) === null,
     "grants vote in a newer term": (server, vote: Received<RequestVote>) =>
@@ -45,50 +56,51 @@ export const builder = listProtocol<RaftContext, typeof logEvents, RaftMessage>(
       elections.preVoteRejection(server, vote) === null,
     "refused by newer term": (server, { term, voteGranted }: PreVoteReply) =>
       !voteGranted && term > server.currentTerm,
-    "answers this poll": (server, { poll }: PreVoteReply) => poll === server.poll,
-    "of this term": (server, { term }: RequestVoteReply) => term === server.currentTerm,
-    "mere heartbeat": (server, message: Received<AppendEntries>) =>
+    "current pre-vote": (server, { poll }: PreVoteReply) => poll === server.poll,
+    "current term": (server, { term }: RequestVoteReply) => term === server.currentTerm,
+    "only a heartbeat": (server, message: Received<AppendEntries>) =>
       message.entries.length === 0 &&
       message.term === server.currentTerm &&
       message.from === server.leader &&
       message.leaderCommit <= server.commitIndex &&
-      agrees(server, message),
+      logMatches(server, message),
     "known leader": (server, { term, from }: Received<AppendEntries>) =>
       term === server.currentTerm && from === server.leader,
     "has majority": (server) => elections.electionResult(server) === "won",
     "majority refused": (server) => elections.electionResult(server) === "lost",
     "pre-vote": (server) => ruleOn(server, "pre-vote"),
     "lost quorum": (server) => ruleOn(server, "check-quorum") && !elections.hearsQuorum(server),
-    "log differs": (server, reply: Received<AppendEntriesReply>) =>
+    "log mismatch": (server, reply: Received<AppendEntriesReply>) =>
       reply.term === server.currentTerm && !reply.success && needsRetry(server, reply),
-    "further than known": (server, reply: Received<ProgressReply>) =>
+    "raises matchIndex": (server, reply: Received<ProgressReply>) =>
       reply.term === server.currentTerm &&
       (reply.type === "InstallSnapshotReply" || reply.success) &&
       reply.index > (server.matchIndex[reply.from] ?? 0),
     "confirms a round": (server, { term, round = 0, from }: Received<ProgressReply>) =>
       term === server.currentTerm && round > (server.answeredRound[from] ?? 0),
-    "first since check": (server, { term, from }: Received<ProgressReply>) =>
+    "first reply since quorum check": (server, { term, from }: Received<ProgressReply>) =>
       term === server.currentTerm && !server.heard.includes(from),
-    "numbers rounds": numbersRounds,
-    "any server answers": (server, request: ClientRequest) =>
+    "tracks rounds": numbersRounds,
+    "is a follower read": (server, request: ClientRequest) =>
       isRead(request) && readsOf(server) === "follower",
-    "asks nobody": (server, request: ClientRequest) => isRead(request) && trustsItself(server),
+    "skips the leadership check": (server, request: ClientRequest) =>
+      isRead(request) && skipsLeadershipCheck(server),
     "holds a lease": (server, request: Received<ClientRequest>) =>
       isRead(request) && leaseHolds(server, request.monotonic),
-    "reads by index": (server, request: ClientRequest) => isRead(request) && numbersRounds(server),
-    "decided before": (server, request: Received<ClientRequest>) =>
-      earlier(server, request) === "duplicate",
-    "given up by its client": (server, request: Received<ClientRequest>) =>
-      earlier(server, request) === "late",
-    "under way already": (server, { from, op }: Received<ClientRequest>) =>
-      membership.isUnderWay(server, { client: from, op }),
+    "uses ReadIndex": (server, request: ClientRequest) => isRead(request) && numbersRounds(server),
+    "already applied": (server, request: Received<ClientRequest>) =>
+      previousOutcome(server, request) === "duplicate",
+    "outdated request": (server, request: Received<ClientRequest>) =>
+      previousOutcome(server, request) === "late",
+    "already in progress": (server, { from, op }: Received<ClientRequest>) =>
+      membership.isInProgress(server, { client: from, op }),
     "changes nothing": (server, { operation }: ClientRequest) =>
-      membership.isChange(operation) && "answer" in membership.plannedChange(server, operation),
+      membership.isChange(operation) && "answer" in membership.planChange(server, operation),
     "changes members": (_, { operation }: ClientRequest) => membership.isChange(operation),
-    "caught up": membership.caughtUp,
-    "joint configuration committed": membership.jointCommitted,
-    "has left": membership.hasLeft,
-    "waited long enough": membership.waitedEnough,
+    "new servers caught up": membership.caughtUp,
+    "joint configuration committed": membership.isJointCommitted,
+    "was removed": membership.wasRemoved,
+    "catch-up timed out": membership.catchUpTimedOut,
   },
   delays: {
     electionTimeout: ({ config, parameters }, random) =>

@@ -4,23 +4,23 @@ import { configurationAt, configurationIn } from "./configurations.ts";
 import type { InstallSnapshotReply, InstallSnapshot } from "./messages.ts";
 import { adoptTerm, baseConfiguration, type Patch, type RaftContext } from "./state.ts";
 
-/** After how many applied entries a server takes a snapshot; 0: never. */
+/** Returns the number of applied entries between snapshots, or 0 if snapshots are off. */
 function snapshotEvery(context: RaftContext): number {
   const parameter = context.parameters["snapshots"];
   if (parameter === undefined) return context.config.snapshotEvery ?? 0;
   return parameter === "off" ? 0 : Number(parameter);
 }
 
-/** Whether so much has been applied since the last snapshot that the next is due. */
-export function isDue(context: RaftContext): boolean {
+/** Returns whether enough entries have been applied since the last snapshot to take another. */
+export function isSnapshotDue(context: RaftContext): boolean {
   const every = snapshotEvery(context);
   const last = context.snapshot?.lastIncludedIndex ?? 0;
   return every > 0 && context.lastApplied - last >= every;
 }
 
 /**
- * Takes a snapshot of what has been applied. Half as many entries as it comes after stay in the log, so that a follower
- * that is only a little behind does not need the snapshot.
+ * Takes a snapshot of the state machine. The log keeps half of a snapshot interval of applied entries, so that a
+ * follower that is only slightly behind doesn't need the snapshot.
  */
 export function takeSnapshot(context: RaftContext): Patch {
   const { log, lastApplied } = context;
@@ -35,19 +35,22 @@ export function takeSnapshot(context: RaftContext): Patch {
   return { snapshot, log: compactTo(log, lastApplied - keep), snapshotMoved: true };
 }
 
-/** A server follows who leads this term or a newer one, and takes over its snapshot. */
+/** Recognizes the sender as the leader, adopts its term, and installs its snapshot. */
 export function followSnapshot(context: RaftContext, message: Received<InstallSnapshot>): Patch {
   const adopted = { ...context, ...adoptTerm(context, message.term) };
   const installed = installSnapshot(adopted, message);
   return { ...adopted, ...installed, leader: message.from, lastHeard: message.monotonic };
 }
 
-/** Figure 13, receiver 5 to 8. A snapshot of what is known already changes nothing. */
+/**
+ * Installs a snapshot, unless it covers only entries that are already committed here (Figure 13, receiver steps 5 to
+ * 8).
+ */
 function installSnapshot(context: RaftContext, { snapshot }: InstallSnapshot): Patch {
   const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot;
   if (index <= context.commitIndex) return { applied: [], snapshotMoved: false };
-  const agrees = termAt(context.log, index) === term;
-  const log = agrees ? compactTo(context.log, index) : createLog<never>([], index, term);
+  const matches = termAt(context.log, index) === term;
+  const log = matches ? compactTo(context.log, index) : createLog<never>([], index, term);
   const members = configurationIn(log, { index, configuration: snapshot.configuration });
   return {
     snapshot,

@@ -1,23 +1,26 @@
-/** What a Raft log is replicated for: a deterministic state machine, here a key-value store with client sessions (§8). */
+/** The deterministic state machine that the log drives: a key-value store with client sessions (§8). */
 import { isJoint, type NodeId } from "#sdk";
 import type { Answer, Command, Request, StateMachine } from "./messages.ts";
 
 export const EMPTY_MACHINE: StateMachine = { store: {}, sessions: {} };
 
-/** What applying one entry came to, with the answer to the client that asked. */
+/** The result of applying one entry, including the answer for its client. */
 export interface Applied extends Answer {
   readonly index: number;
   readonly term: number;
   readonly command: Command;
   /**
-   * `done`: it had its effect. `duplicate`: it had been done before, and the answer is the old one. `late`: its client
-   * has gone on since, so that nobody waits for it.
+   * `done` means that the entry took effect. `duplicate` means that the request was applied before, so the answer is
+   * the saved one. `late` means that the client has sent a newer request and is no longer waiting for this one.
    */
   readonly how: "done" | "duplicate" | "late";
 }
 
-/** A request that was decided before, with its answer; `late` when its client has gone on; null when it is new. */
-export function decidedBefore(
+/**
+ * Looks up a request in its client's session. Returns `duplicate` with the saved answer if it's the client's latest
+ * applied request, `late` if it's an older one, and null if it's new.
+ */
+export function previousResult(
   machine: StateMachine,
   client: NodeId,
   op: number,
@@ -30,8 +33,8 @@ export function decidedBefore(
 }
 
 /**
- * The request that an entry decides; null when there is none. A change of members by joint consensus is decided by the
- * second of its two entries, when the new configuration alone is committed.
+ * Returns the request that an entry completes, if any. A change by joint consensus has two entries, and only the second
+ * one completes the request.
  */
 export function requestOf(command: Command): Request | null {
   switch (command.is) {
@@ -45,8 +48,8 @@ export function requestOf(command: Command): Request | null {
 }
 
 /**
- * The state machine after one entry more, and what that came to. A request that was done before is not done again
- * (§8; Ongaro 2014 §6.3), unless `sessions` are off.
+ * Applies one entry, and returns the new state machine and the result. If `sessions` is true, a request that was
+ * already applied has no effect (§8; Ongaro 2014, §6.3).
  */
 export function applyCommand(
   machine: StateMachine,
@@ -59,7 +62,7 @@ export function applyCommand(
   const request = requestOf(command);
   if (request === null) return { machine, applied: done({ value: null }) };
   const { client, op } = request;
-  const before = sessions ? decidedBefore(machine, client, op) : null;
+  const before = sessions ? previousResult(machine, client, op) : null;
   if (before) return { machine, applied: { index, term, command, ...before } };
   const answer = answerTo(machine, command);
   return {

@@ -1,4 +1,4 @@
-/** A Raft server's state (Figures 2 and 13) and how it starts. What moves it is in the files beside this one, by topic. */
+/** A Raft server's state (Figures 2 and 13) and its initial values. */
 import {
   EMPTY_LOG,
   votersOnly,
@@ -9,60 +9,63 @@ import {
   type NodeId,
   type Settings,
 } from "#sdk";
-import { configurationIn, type Located } from "./configurations.ts";
+import { configurationIn, type IndexedConfiguration } from "./configurations.ts";
 import type { Command, Request, Snapshot, StateMachine } from "./messages.ts";
 import { EMPTY_MACHINE, type Applied } from "./state-machine.ts";
 
-/** A server's parameters. Times are local µs. */
+/** A server's configuration. Times are simulated µs on the server's own clock. */
 export interface RaftConfig {
-  /** An election timeout is drawn evenly from here (§5.2). */
+  /** Each election timeout is drawn uniformly between `electionLow` and `electionHigh` (§5.2). */
   readonly electionLow: Micros;
   readonly electionHigh: Micros;
   readonly heartbeat: Micros;
-  /** The servers that form the cluster at first; by default all of this kind. The others are spares. */
+  /** The cluster's initial voters. Defaults to all servers. Any others are spares. */
   readonly voters?: readonly NodeId[];
-  /** At most so many entries travel in one message; the knob `batch` goes before. 16 by default. */
+  /** The maximum number of entries in one message. Defaults to 16, and the `batch` parameter overrides it. */
   readonly batch?: number;
-  /** A snapshot is taken after so many entries; the knob `snapshots` goes before. Never by default. */
+  /** The number of entries between snapshots. Defaults to no snapshots, and the `snapshots` parameter overrides it. */
   readonly snapshotEvery?: number;
   /**
-   * How many times faster than another server's a clock may run (Ongaro 2014, §6.4.1): a lease lasts the least election
-   * timeout divided by this. 1 by default, for true clocks.
+   * The maximum ratio between the rates of two servers' clocks (Ongaro 2014, §6.4.1). A lease lasts for the minimum
+   * election timeout divided by this ratio. Defaults to 1, which means no drift.
    */
   readonly driftBound?: number;
 }
 
-/** How reads are served: through the log (§8), by ReadIndex or by lease (Ongaro 2014, §6.4), or by any server as it is. */
+/**
+ * How reads are served: through the log (§8), with ReadIndex or a lease (Ongaro 2014, §6.4), or by any server from its
+ * own state.
+ */
 export type Reads = "log" | "read-index" | "lease" | "follower";
 
-/** A read that its leader has not yet been confirmed for (Ongaro 2014, §6.4). */
+/** A read that is waiting for a majority to confirm that this server is still the leader (Ongaro 2014, §6.4). */
 export interface PendingRead extends Request {
   readonly key: string;
-  /** The commit index when it came; null until the leader has committed an entry of its own term. */
+  /** The commit index when the read arrived. It's null until the leader has committed an entry from its own term. */
   readonly readIndex: number | null;
-  /** The round of heartbeats that confirms it, once a majority has answered. */
+  /** The heartbeat round that a majority must reply to before the read is answered. */
   readonly round: number;
 }
 
-/** A read that may be answered now. */
+/** A read that is confirmed and ready to be answered. */
 export interface ServedRead extends Request {
   readonly value: unknown;
   readonly readIndex: number;
 }
 
-/** A change of members that waits for the new servers to catch up (Ongaro 2014, §4.2.1). */
+/** A membership change that is waiting for its new servers to catch up (Ongaro 2014, §4.2.1). */
 export interface CatchingUp {
   readonly servers: readonly NodeId[];
-  /** They have caught up when they hold the log up to here. */
+  /** The log index that the new servers must reach. */
   readonly goal: number;
-  /** The configuration that is appended then. */
+  /** The configuration to append once they have caught up. */
   readonly next: Configuration;
   readonly request: Request;
-  /** How many quorum checks it has waited. */
+  /** The number of quorum checks since the change started. */
   readonly checks: number;
 }
 
-/** What survives a crash (Figure 2, "persistent state"; §7). */
+/** The fields that survive a crash (Figure 2, "persistent state"; §7). */
 export interface RaftDisk {
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
@@ -78,49 +81,51 @@ export interface RaftContext extends RaftDisk, Settings {
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly machine: StateMachine;
-  /** The latest configuration in the log, committed or not, and where it stands (§6). */
-  readonly members: Located;
-  /** The configuration that the cluster began with. */
-  readonly first: Located;
+  /** The latest configuration in the log, whether or not it's committed (§6). */
+  readonly members: IndexedConfiguration;
+  /** The cluster's initial configuration. */
+  readonly first: IndexedConfiguration;
   readonly leader: NodeId | null;
-  /** When this term's leader was last heard, by the monotonic clock; null when it was not. */
+  /** The monotonic time of the last message from the leader, or null if there hasn't been one. */
   readonly lastHeard: Micros | null;
-  /** Who said yes and no in the present poll or election. */
+  /** The servers that granted or refused their vote in the current pre-vote or election. */
   readonly granted: readonly NodeId[];
   readonly refused: readonly NodeId[];
-  /** Numbers this server's pre-vote polls. It begins with the time of the start, so that none has a number of before a crash. */
+  /**
+   * The number of this server's latest pre-vote. It starts at the boot time, so that a restart doesn't reuse a number.
+   */
   readonly poll: number;
-  /** What the last change applied; a leader answers its clients from it. */
+  /** The entries that the latest log update applied. A leader answers its clients from this list. */
   readonly applied: readonly Applied[];
-  /** The last change took a snapshot, or installed one. */
+  /** Whether the latest log update took or installed a snapshot. */
   readonly snapshotMoved: boolean;
 
-  // As leader.
+  // Only a leader uses the remaining fields.
   readonly nextIndex: Readonly<Record<NodeId, number>>;
   readonly matchIndex: Readonly<Record<NodeId, number>>;
-  /** Followers heard from since the last quorum check. */
+  /** The followers that have replied since the last quorum check. */
   readonly heard: readonly NodeId[];
   readonly catchingUp: CatchingUp | null;
-  /** Counts rounds of heartbeats, and which of them each follower has answered. */
+  /** The number of the latest heartbeat round. `answeredRound` has the latest round that each follower replied to. */
   readonly round: number;
   readonly answeredRound: Readonly<Record<NodeId, number>>;
-  /** When the rounds began that no majority has answered yet, by the monotonic clock. */
+  /** The rounds that a majority hasn't replied to yet, with their monotonic start times. */
   readonly rounds: readonly { readonly round: number; readonly began: Micros }[];
-  /** When the last round began that a majority has answered; null before the first. */
+  /** The start time of the latest round that a majority replied to, or null if there is none. */
   readonly confirmed: Micros | null;
   readonly reads: readonly PendingRead[];
-  /** The reads that the last change set free. */
+  /** The reads that the latest request or reply confirmed. */
   readonly served: readonly ServedRead[];
 }
 
-/** What a step changes of it. */
+/** An update to some of a server's fields, for `node.assign`. */
 export type Patch = Partial<RaftContext>;
 
-/** The configuration of what lies before a server's log: its snapshot's, or the first. */
+/** Returns the configuration in effect before the log's first entry, which is the snapshot's or the initial one. */
 export function baseConfiguration({
   snapshot,
   first,
-}: Pick<RaftContext, "snapshot" | "first">): Located {
+}: Pick<RaftContext, "snapshot" | "first">): IndexedConfiguration {
   return snapshot
     ? { index: snapshot.lastIncludedIndex, configuration: snapshot.configuration }
     : first;
@@ -130,20 +135,20 @@ export function readsOf(context: Pick<RaftContext, "parameters">): Reads {
   return (context.parameters["reads"] as Reads | undefined) ?? "log";
 }
 
-/** Whether leaders number their rounds of heartbeats, because reads depend on a majority's answers. */
+/** Returns whether leaders number their heartbeat rounds, which ReadIndex and lease reads depend on. */
 export function numbersRounds(context: Pick<RaftContext, "parameters">): boolean {
   const reads = readsOf(context);
   return reads === "read-index" || reads === "lease";
 }
 
-/** A server as it starts: what its disk holds, and nothing else. */
-export function startState(boot: Boot): RaftContext {
+/** Returns a server's state at boot, which it rebuilds from its disk. */
+export function initialContext(boot: Boot): RaftContext {
   const disk = boot.disk as Partial<RaftDisk>;
   const config = boot.config as RaftConfig;
   const all = boot.members["server"] ?? [boot.id, ...boot.peers];
   const log = disk.log ?? EMPTY_LOG;
   const snapshot = disk.snapshot ?? null;
-  const first: Located = { index: 0, configuration: votersOnly(config.voters ?? all) };
+  const first: IndexedConfiguration = { index: 0, configuration: votersOnly(config.voters ?? all) };
   const restarted = Object.keys(boot.disk).length > 0;
   const { parameters, rules } = boot.settings;
   return {
@@ -162,7 +167,7 @@ export function startState(boot: Boot): RaftContext {
     members: configurationIn(log, baseConfiguration({ first, snapshot })),
     first,
     leader: null,
-    // What it may have promised a leader's lease before it went down still holds.
+    // The leader may still hold a lease that this server agreed to before it crashed.
     lastHeard: restarted && readsOf({ parameters }) === "lease" ? boot.monotonic : null,
     granted: [],
     refused: [],
@@ -183,8 +188,8 @@ export function startState(boot: Boot): RaftContext {
 }
 
 /**
- * Takes over a newer term: no vote in it yet, no leader known. When the old leader was last heard still counts where it may
- * hold a lease.
+ * Adopts `term` if it's newer, which clears the vote and the leader. With lease reads, the server keeps `lastHeard`,
+ * because the old leader may still hold its lease.
  */
 export function adoptTerm(context: RaftContext, term: number): Patch {
   if (term <= context.currentTerm) return {};

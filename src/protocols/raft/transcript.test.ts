@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: what a Raft cluster says and does in a few set pieces, as text that is reviewed like code. A change of
- * behaviour shows as a diff of these files; `npx vitest run -u` writes them anew.
+ * Golden transcripts of a Raft cluster in a few scripted situations. A change in behavior shows up as a diff in
+ * `golden/`, which you should review like code. `npx vitest run -u` regenerates the files.
  */
 import { expect, test } from "vitest";
 import { dataOperations, SECOND, type LessonScenario } from "#sdk";
@@ -17,7 +17,7 @@ const times: RaftConfig = {
   heartbeat: 0.4 * SECOND,
 };
 
-/** A client that asks only by hand. */
+/** A client that sends only the requests in the script. */
 const silent: RaftClientConfig = {
   servers: "server",
   workload: { type: "data", keys: ["x"], reads: 0 },
@@ -28,7 +28,7 @@ const silent: RaftClientConfig = {
   retry: 0.05 * SECOND,
 };
 
-/** Servers n1 to n3 form the cluster; a client c1 asks by hand. */
+/** Returns a scenario in which n1 to n3 are the voters, and the client c1 sends the script's requests. */
 function clusterOf(servers: readonly string[], config: Partial<RaftConfig>): LessonScenario {
   return bareLesson({
     id: "cluster",
@@ -85,7 +85,11 @@ test.each<[string, readonly string[], number]>([
     ],
     3,
   ],
-  ["a deaf leader steps down", ["at 1s fire n1", "at 1.1s cut n2>n1", "at 1.1s cut n3>n1"], 4],
+  [
+    "a leader that receives nothing steps down",
+    ["at 1s fire n1", "at 1.1s cut n2>n1", "at 1.1s cut n3>n1"],
+    4,
+  ],
   [
     "a vote survives a crash",
     [
@@ -99,7 +103,7 @@ test.each<[string, readonly string[], number]>([
     1.05,
   ],
   [
-    "a vote that does not survive a crash",
+    "a volatile vote is lost in a crash",
     [
       "rule pre-vote off",
       "rule durable-vote off",
@@ -122,7 +126,7 @@ const WITH_SPARES = [...THREE, "n4"];
 
 test.each<[string, readonly string[], Partial<RaftConfig>, readonly string[], number]>([
   [
-    "a log that parted is repaired",
+    "a divergent log is repaired",
     THREE,
     {},
     [
@@ -136,7 +140,7 @@ test.each<[string, readonly string[], Partial<RaftConfig>, readonly string[], nu
     3.6,
   ],
   [
-    "a follower that slept needs a snapshot",
+    "a paused follower needs a snapshot",
     THREE,
     { snapshotEvery: 4 },
     [
@@ -148,7 +152,7 @@ test.each<[string, readonly string[], Partial<RaftConfig>, readonly string[], nu
     2.3,
   ],
   [
-    "a repeated request is done once",
+    "a retried request is applied once",
     THREE,
     {},
     ["at 0.5s fire n1", "at 0.6s cut n1>c1", "at 0.7s client c1 write x 1", "at 1s heal"],
@@ -167,7 +171,7 @@ test.each<[string, readonly string[], Partial<RaftConfig>, readonly string[], nu
   );
 });
 
-test("joint consensus exchanges two servers at once", async () => {
+test("joint consensus replaces two servers in one change", async () => {
   const scenario = clusterOf(["n1", "n2", "n3", "n4", "n5"], {});
   const joint = {
     ...scenario,
@@ -188,7 +192,7 @@ test("joint consensus exchanges two servers at once", async () => {
 
 test.each([
   ["a read waits for a majority's answer", "read-index"],
-  ["a read by lease is answered at once", "lease"],
+  ["a lease read is answered immediately", "lease"],
 ])("%s", async (name, reads) => {
   const scenario = {
     ...clusterOf(THREE, {}),

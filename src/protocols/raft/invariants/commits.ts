@@ -1,9 +1,12 @@
-/** What the empty entry at the beginning of a term is for (Ongaro & Ousterhout 2014, §5.4.2, §8). */
+/** The guarantee that the no-op entry at the start of a term provides (Ongaro & Ousterhout 2014, §5.4.2, §8). */
 import { firstEventId, defineChecks, jointCommitted, lastIndex, lastTerm, violated } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import { raftOf } from "../selectors.ts";
 
-/** A leader that knows its whole log to be on a majority has committed all of it: no entry waits for a client to come. */
+/**
+ * Once a leader knows that a majority has its whole log, all of it is committed. No entry has to wait for another
+ * client request.
+ */
 export const storedIsCommitted = defineChecks().defineInvariant<null>({
   ...invariantInfo.storedIsCommitted,
   start: () => null,

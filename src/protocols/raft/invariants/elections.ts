@@ -1,4 +1,4 @@
-/** What must hold of Raft's elections, each folded incrementally over the run. */
+/** The invariants of Raft's elections. */
 import {
   firstEventId,
   defineChecks,
@@ -28,10 +28,10 @@ const { defineInvariant } = defineChecks();
 
 // ── Election Safety ───────────────────────────────────────────────────────────────────────────────────────────
 
-/** Who was elected first in each term. */
+/** The first leader that was elected in each term. */
 type Leaders = ReadonlyMap<number, { readonly node: NodeId; readonly event: EventId }>;
 
-/** Figure 3, Election Safety: at most one leader can be elected in a given term. Over the whole run, not only at once. */
+/** Election Safety (Figure 3): at most one leader is elected in a term, even at different times. */
 export const electionSafety = defineInvariant<Leaders>({
   ...invariantInfo.electionSafety,
   assumes: [disksSurvive],
@@ -52,24 +52,33 @@ export const electionSafety = defineInvariant<Leaders>({
   },
 });
 
-// ── A leader leads a majority ─────────────────────────────────────────────────────────────────────────────────
+// ── A leader has a quorum ─────────────────────────────────────────────────────────────────────────────────────
 
-/** By these a follower answers its leader. */
-const PROGRESS: ReadonlySet<string> = new Set(["AppendEntriesReply", "InstallSnapshotReply"]);
+/** The messages with which a follower replies to its leader. */
+const FOLLOWER_REPLIES: ReadonlySet<string> = new Set([
+  "AppendEntriesReply",
+  "InstallSnapshotReply",
+]);
 
-/** A leader whose timers have been released steps down within this time, if it must. */
-const CATCHES_UP = 10 * SECOND;
-
-/** By a leader's place among the nodes: since when it has been watched, and when each of its peers answered last (simulated µs). */
-type Leading = readonly ({ readonly since: Micros; readonly heard: readonly Micros[] } | null)[];
+/** How long a leader gets to step down after the user stops holding its timers. */
+const SETTLE_TIME = 10 * SECOND;
 
 /**
- * What CheckQuorum is for: a leader that has heard no majority for two quorum checks of its own clock does not stay.
- * Measured when the leader acts, so that a paused process is not blamed for what it slept through.
+ * For each leader, by node index: when the invariant started watching it, and when each peer last replied, in simulated
+ * µs.
  */
-const quorumIsHeard = defineInvariant<Leading>({
+type WatchedLeaders = readonly ({
+  readonly since: Micros;
+  readonly heard: readonly Micros[];
+} | null)[];
+
+/**
+ * CheckQuorum's guarantee: a leader steps down if it hasn't heard from a majority for two quorum checks on its own
+ * clock. This is checked only when the leader takes a step, so time that it spends paused doesn't count against it.
+ */
+const quorumIsHeard = defineInvariant<WatchedLeaders>({
   ...invariantInfo.leaderHasQuorum,
-  assumes: [timersFire(CATCHES_UP)],
+  assumes: [timersFire(SETTLE_TIME)],
   start: ({ nodes }) => nodes.map(() => null),
   on: {
     intervention: (leaders, { data: { what }, time }) =>
@@ -84,21 +93,21 @@ const quorumIsHeard = defineInvariant<Leading>({
     const raft = node.stateName === "leader" ? raftOf(node) : null;
     const watched = leaders[node.index];
     if (!raft) return watched ? leaders.with(node.index, null) : leaders;
-    // Asleep it cannot step down, though a turned knob reaches it.
+    // A paused leader can't step down, although a settings change still makes it take a step.
     if (node.status !== "up") return leaders;
-    // The quorum check of a slow leader waits for its turn.
+    // A slow leader's quorum check may be queued behind other events.
     const slow = node.slow > 0 || node.busyUntil > world.time;
     if (!watched || slow || became(step, "leader") !== 0)
       return leaders.with(node.index, { since: world.time, heard: raft.peers.map(() => -1) });
     const answer = step.events.find(
-      ({ type, data }) => type === "deliver" && PROGRESS.has(data.message.type),
+      ({ type, data }) => type === "deliver" && FOLLOWER_REPLIES.has(data.message.type),
     );
     if (answer) {
       const heard = watched.heard.with(raft.peers.indexOf(answer.peer!), world.time);
       return leaders.with(node.index, { since: watched.since, heard });
     }
     const quorum = majority(raft.peers.length + 1) - 1;
-    // Two checks and a heartbeat of slack, by the leader's own clock.
+    // Allow two quorum checks plus one heartbeat interval, on the leader's own clock.
     const timeout = 2 * raft.config.electionLow + raft.config.heartbeat;
     let recent = 0;
     for (const time of watched.heard)
@@ -129,52 +138,55 @@ export const leaderHasQuorum: Monitor = {
   },
 };
 
-/** How much the node's clock has moved between two simulated times, at its present rate. */
+/** Returns how far the node's clock advances between two simulated times, at its current rate. */
 function localSpan({ clock }: NodeState, from: Micros, to: Micros): Micros {
   return readClock(clock, to) - readClock(clock, from);
 }
 
 // ── A healthy leader is not deposed ───────────────────────────────────────────────────────────────────────────
 
-interface Touch {
+interface Contact {
   readonly leader: NodeId;
   readonly term: number;
-  /** Simulated time from which on it has heard that leader without a gap. */
+  /** The simulated time since which the server has heard from this leader without a gap. */
   readonly since: Micros;
 }
 
-type Touches = ReadonlyMap<NodeId, Touch>;
+type Contacts = ReadonlyMap<NodeId, Contact>;
 
 /**
- * What PreVote is for: a server that was cut off, or woke up late, does not depose a leader that a majority has heard
- * without a gap. Whenever a server enters a new term as candidate: is there a leader with a majority, itself
- * included and the candidate not, that has been in touch for as long as a poll can take?
+ * PreVote's guarantee: a server that was partitioned or paused doesn't depose a healthy leader. It's checked whenever a
+ * candidate enters a new term. A leader is healthy if a majority, counting the leader but not the candidate, has been
+ * in contact with it for as long as a pre-vote can take.
  */
-export const healthyLeaderStays = defineInvariant<Touches>({
+export const healthyLeaderStays = defineInvariant<Contacts>({
   ...invariantInfo.healthyLeaderStays,
   start: () => new Map(),
-  step(touches, step, world) {
+  step(contacts, step, world) {
     const { node } = step;
-    if (node?.spec.kind !== SERVER) return touches;
+    if (node?.spec.kind !== SERVER) return contacts;
     const { id } = node.spec;
     const [before, raft] = [raftBefore(step), raftOf(node)];
-    // After a split vote a candidate enters the next term without becoming one.
+    // After a split vote, a candidate enters the next term without a state change, so compare the terms.
     if (raft && raft.currentTerm > (before?.currentTerm ?? 0) && node.stateName === "candidate")
-      return checkCandidate(withoutEntry(touches, id), step, world, raft);
-    const old = touches.get(id);
-    const touch = touchOf(old, before, raft, world.time);
-    if (touch === old) return touches;
-    return touch ? new Map(touches).set(id, touch) : withoutEntry(touches, id);
+      return checkCandidate(withoutEntry(contacts, id), step, world, raft);
+    const old = contacts.get(id);
+    const contact = updateContact(old, before, raft, world.time);
+    if (contact === old) return contacts;
+    return contact ? new Map(contacts).set(id, contact) : withoutEntry(contacts, id);
   },
 });
 
-/** Goes on while the follower hears the same leader again before the least election timeout is over. */
-function touchOf(
-  old: Touch | undefined,
+/**
+ * Returns a server's contact with its leader. The contact continues as long as every gap between messages is shorter
+ * than the minimum election timeout.
+ */
+function updateContact(
+  old: Contact | undefined,
   before: RaftContext | null,
   raft: RaftContext | null,
   now: Micros,
-): Touch | undefined {
+): Contact | undefined {
   if (!raft || raft.leader === null) return undefined;
   const same = old !== undefined && old.leader === raft.leader && old.term === raft.currentTerm;
   if (raft.leader === raft.id)
@@ -189,35 +201,35 @@ function touchOf(
 }
 
 function checkCandidate(
-  touches: Touches,
+  contacts: Contacts,
   step: StepView,
   world: World,
   raft: RaftContext,
-): Touches | Violation {
+): Contacts | Violation {
   const { id } = raft;
   for (const leader of world.nodes) {
     const leading = leader.stateName === "leader" && leader.status === "up" ? raftOf(leader) : null;
     if (!leading || leading.id === id || leading.currentTerm >= raft.currentTerm) continue;
-    // A poll lasts at most one election timeout of a clock that may run slow.
+    // A pre-vote lasts for at most one election timeout, on a clock that may run slow.
     const window = 2 * raft.config.electionHigh;
-    const inTouch = world.nodes.filter((node) => {
-      const touch = touches.get(node.spec.id);
+    const inContact = world.nodes.filter((node) => {
+      const contact = contacts.get(node.spec.id);
       const server = raftOf(node);
       if (!server || node.status !== "up") return false;
-      if (touch?.leader !== leading.id || touch.term !== leading.currentTerm) return false;
+      if (contact?.leader !== leading.id || contact.term !== leading.currentTerm) return false;
       const fresh =
         server.leader === server.id ||
         (server.lastHeard !== null &&
           readMonotonic(node.clock, world.time) - server.lastHeard < server.config.electionLow);
-      return fresh && world.time - touch.since >= window;
+      return fresh && world.time - contact.since >= window;
     });
-    if (inTouch.length < majority(raft.peers.length + 1)) continue;
-    const names = inTouch.map((node) => node.spec.id);
+    if (inContact.length < majority(raft.peers.length + 1)) continue;
+    const names = inContact.map((node) => node.spec.id);
     return violated({
       ...verdicts.leaderDeposed(id, raft.currentTerm, names.join(", "), leading),
       nodes: [id, leading.id],
       events: [became(step, "candidate") || firstEventId(step)],
     });
   }
-  return touches;
+  return contacts;
 }

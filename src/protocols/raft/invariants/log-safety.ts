@@ -1,4 +1,4 @@
-/** What must hold of Raft's logs (Ongaro & Ousterhout 2014, Figure 3), each folded incrementally over the run. */
+/** The invariants of Raft's logs (Ongaro & Ousterhout 2014, Figure 3). */
 import {
   firstEventId,
   defineChecks,
@@ -20,12 +20,18 @@ import { appliedIn, became, logIn, raftBefore, raftOf, SERVER, serversOf } from 
 
 const { defineInvariant } = defineChecks();
 
-/** Whether two servers mean the same command. Entries travel by reference, so that this is nearly always the first question. */
-function same(a: Command, b: Command): boolean {
+/**
+ * Returns whether two commands are equal. Messages carry entries by reference, so the identity check almost always
+ * decides.
+ */
+function sameCommand(a: Command, b: Command): boolean {
   return a === b || textOf(a) === textOf(b);
 }
 
-/** Logs that a run starts with have equal entries of their own, which are compared at every step. */
+/**
+ * Caches each command's JSON. Preloaded logs contain separate copies of equal entries, which are compared at every
+ * step.
+ */
 const texts = new WeakMap<Command, string>();
 
 function textOf(command: Command): string {
@@ -35,22 +41,22 @@ function textOf(command: Command): string {
 }
 
 /**
- * A list that only grows, shared between the memories of one run: each sees its own length of it. A memory that appends to a
- * list that has grown meanwhile (in another future) takes a copy.
+ * An append-only list whose array is shared by all of an invariant's states in one run. Each state has its own length.
+ * If another branch has already appended to the array, `put` copies it first.
  */
-interface Growing<T> {
+interface AppendOnlyList<T> {
   readonly items: (T | undefined)[];
   readonly length: number;
 }
 
-function put<T>({ items, length }: Growing<T>, at: number, item: T): Growing<T> {
+function put<T>({ items, length }: AppendOnlyList<T>, at: number, item: T): AppendOnlyList<T> {
   const own = items.length === length ? items : items.slice(0, length);
   while (own.length < at) own.push(undefined);
   own.push(item);
   return { items: own, length: own.length };
 }
 
-function at<T>({ items, length }: Growing<T>, index: number): T | undefined {
+function at<T>({ items, length }: AppendOnlyList<T>, index: number): T | undefined {
   return index < length ? items[index] : undefined;
 }
 
@@ -63,8 +69,8 @@ interface AppliedEntry {
   readonly event: EventId;
 }
 
-/** Figure 3, State Machine Safety: no two servers apply different entries at the same index. Over the whole run. */
-export const stateMachineSafety = defineInvariant<Growing<AppliedEntry>>({
+/** State Machine Safety (Figure 3): no two servers ever apply different entries at the same index. */
+export const stateMachineSafety = defineInvariant<AppendOnlyList<AppliedEntry>>({
   ...invariantInfo.stateMachineSafety,
   assumes: [disksSurvive],
   start: () => ({ items: [undefined], length: 1 }),
@@ -76,7 +82,7 @@ export const stateMachineSafety = defineInvariant<Growing<AppliedEntry>>({
       const first = at(entries, index);
       if (first === undefined) {
         if (index >= entries.length) entries = put(entries, index, { term, command, node, event });
-      } else if (first.term !== term || !same(first.command, command))
+      } else if (first.term !== term || !sameCommand(first.command, command))
         return violated({
           ...verdicts.appliedDifferently(node, index, first, term),
           nodes: [first.node, node],
@@ -91,14 +97,16 @@ export const stateMachineSafety = defineInvariant<Growing<AppliedEntry>>({
 
 interface CommittedEntry {
   readonly term: number;
-  /** The leader that committed it, and the term in which it did. */
+  /** `by` is the leader that committed the entry, and `in` is that leader's term. */
   readonly by: NodeId;
   readonly in: number;
   readonly event: EventId;
 }
 
-/** Figure 3, Leader Completeness: an entry that was committed in a term is in the logs of all leaders of later terms. */
-export const leaderCompleteness = defineInvariant<Growing<CommittedEntry>>({
+/**
+ * Leader Completeness (Figure 3): an entry that is committed in one term is in the log of every leader of a later term.
+ */
+export const leaderCompleteness = defineInvariant<AppendOnlyList<CommittedEntry>>({
   ...invariantInfo.leaderCompleteness,
   assumes: [disksSurvive],
   start: () => ({ items: [undefined], length: 1 }),
@@ -106,8 +114,8 @@ export const leaderCompleteness = defineInvariant<Growing<CommittedEntry>>({
     const raft = step.node?.stateName === "leader" ? raftOf(step.node) : null;
     if (!raft) return before;
     const elected = became(step, "leader");
-    const lacks = elected === 0 ? null : incomplete(before, raft, elected);
-    if (lacks) return lacks;
+    const violation = elected === 0 ? null : findMissingEntry(before, raft, elected);
+    if (violation) return violation;
     let entries = before;
     const by = { by: raft.id, in: raft.currentTerm, event: firstEventId(step) };
     for (const { index, term } of appliedIn(step))
@@ -116,9 +124,9 @@ export const leaderCompleteness = defineInvariant<Growing<CommittedEntry>>({
   },
 });
 
-/** What a new leader lacks of what was committed before; null when nothing. */
-function incomplete(
-  entries: Growing<CommittedEntry>,
+/** Returns a violation if a new leader lacks an entry that was committed in an earlier term, or null otherwise. */
+function findMissingEntry(
+  entries: AppendOnlyList<CommittedEntry>,
   { id, currentTerm: leading, log }: RaftContext,
   elected: EventId,
 ): Violation | null {
@@ -138,7 +146,9 @@ function incomplete(
 
 // ── Log Matching ──────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Figure 3, Log Matching: logs that hold an entry of the same index and term are the same up to it. */
+/**
+ * Log Matching (Figure 3): if two logs have an entry with the same index and term, they're identical up to that entry.
+ */
 export const logMatching = defineInvariant<null>({
   ...invariantInfo.logMatching,
   assumes: [disksSurvive],
@@ -149,9 +159,9 @@ export const logMatching = defineInvariant<null>({
     const log = logIn(node);
     const before = raftBefore(step)?.log;
     if (before === log || (before === undefined && log === node.disk["log"])) return null;
-    const apart = firstMismatch(world, node.spec.id, log);
-    if (!apart) return null;
-    const { other, index, agreed, term } = apart;
+    const mismatch = firstMismatch(world, node.spec.id, log);
+    if (!mismatch) return null;
+    const { other, index, agreed, term } = mismatch;
     return violated({
       ...verdicts.logsDiffer(node.spec.id, other, agreed, index, term),
       nodes: [node.spec.id, other],
@@ -169,9 +179,9 @@ function firstMismatch(world: World, id: NodeId, log: Log<Command>) {
     for (let i = Math.min(lastIndex(log), lastIndex(theirs)); i > bottom; i--) {
       const mine = entryAt(log, i)!;
       const other = entryAt(theirs, i)!;
-      const alike =
-        mine === other || (mine.term === other.term && same(mine.command, other.command));
-      if (alike) agreed ||= i;
+      const equal =
+        mine === other || (mine.term === other.term && sameCommand(mine.command, other.command));
+      if (equal) agreed ||= i;
       else if (agreed > 0 || mine.term === other.term)
         return {
           other: node.spec.id,
@@ -186,7 +196,7 @@ function firstMismatch(world: World, id: NodeId, log: Log<Command>) {
 
 // ── Leader Append-Only ────────────────────────────────────────────────────────────────────────────────────────
 
-/** Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends. */
+/** Leader Append-Only (Figure 3): a leader never overwrites or deletes entries in its log. */
 export const leaderAppendOnly = defineInvariant<null>({
   ...invariantInfo.leaderAppendOnly,
   start: () => null,

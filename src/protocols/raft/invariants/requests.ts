@@ -1,4 +1,4 @@
-/** What client sessions are for (Ongaro & Ousterhout 2014, §8; Ongaro 2014, §6.3), folded incrementally over the run. */
+/** The guarantee that client sessions provide (Ongaro & Ousterhout 2014, §8; Ongaro 2014, §6.3). */
 import { firstEventId, defineChecks, disksSurvive, violated, type NodeId } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import { appliedIn } from "../selectors.ts";
@@ -8,12 +8,12 @@ interface Effect {
   readonly index: number;
 }
 
-/** A client's requests of longer ago are not repeated any more. */
-const REMEMBERED = 32;
+/** The number of writes to remember for each client. Older ones are no longer retried. */
+const MAX_REMEMBERED = 32;
 
 /**
- * A request that its client repeats takes effect once: in every state machine by one and the same entry. It remembers each client's latest
- * requests that took effect.
+ * A retried write takes effect only once, at the same log index on every server. The state lists each client's latest
+ * applied writes.
  */
 export const effectOnce = defineChecks().defineInvariant<ReadonlyMap<NodeId, readonly Effect[]>>({
   ...invariantInfo.effectOnce,
@@ -27,7 +27,7 @@ export const effectOnce = defineChecks().defineInvariant<ReadonlyMap<NodeId, rea
       const effects = clients.get(client) ?? [];
       const first = effects.find((effect) => effect.op === op);
       if (!first)
-        clients = new Map(clients).set(client, [...effects, { op, index }].slice(-REMEMBERED));
+        clients = new Map(clients).set(client, [...effects, { op, index }].slice(-MAX_REMEMBERED));
       else if (first.index !== index)
         return violated({
           ...verdicts.doneTwice(client, operation, op, first.index, index),
