@@ -1,4 +1,4 @@
-/** Elections go by monotonic time: what the wall clocks show makes no difference. */
+/** Tests that elections use monotonic time, so wall clocks don't affect them. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -13,7 +13,7 @@ function played(...lines: readonly string[]): Run {
   return new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
 }
 
-test("three followers' clocks are set back by a minute, and a crashed leader is replaced as ever", () => {
+test("a crashed leader is still replaced after three followers' clocks are set back by a minute", () => {
   const set = ["n1", "n2", "n4"].map((id) => `at 5s clock ${id} -60s`);
   const [right, wrong] = [played("at 5s crash n3"), played(...set, "at 5s crash n3")];
   for (const run of [right, wrong]) expect(violatedInvariant(run, 12 * SECOND)).toBe(null);
@@ -21,7 +21,7 @@ test("three followers' clocks are set back by a minute, and a crashed leader is 
   expect(leaderOf(wrong.world)).toBe(leaderOf(right.world));
 });
 
-test("a follower whose clock is set forward still refuses to depose a leader that it hears", () => {
+test("a follower whose clock is set forward still refuses to depose a live leader", () => {
   const run = played(
     "at 5s clock n1 60s",
     "at 5.3s clock n2 60s",

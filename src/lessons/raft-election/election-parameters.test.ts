@@ -6,12 +6,12 @@ import { scenario } from "./scenario.ts";
 
 const terms = (script: string) => raftOf(play(scenario, script, 60).world.node("n1"))!.currentTerm;
 
-test("timeouts below the interval of heartbeats depose one leader after another", () => {
+test("timeouts shorter than the heartbeat interval depose one leader after another", () => {
   expect(terms("rule pre-vote off; set election-timeout 1.2s")).toBeLessThan(4);
   expect(terms("rule pre-vote off; set election-timeout 300ms")).toBeGreaterThan(30);
 });
 
-test("no choice of timeouts breaks a promise", () => {
+test("no choice of timeouts violates an invariant", () => {
   const timeouts = scenario.parameters.find(({ id }) => id === "election-timeout")!.values;
   for (const [i, { value }] of timeouts.entries())
     for (const [k, random] of ["on", "off"].entries()) {

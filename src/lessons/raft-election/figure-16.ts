@@ -1,7 +1,8 @@
 /**
- * The experiment of the Raft paper's Figure 16 (§9.3), repeated with this lesson's servers: five of them, a broadcast time of about
- * 15 ms, and a leader that crashes at a random moment between two heartbeats, which come every half timeout. Unlike the paper's, all
- * logs are equally long. The paper's text gives three numbers of its upper graph, and only those stand beside the curves.
+ * Repeats the experiment in Figure 16 of the Raft paper (§9.3) with this lesson's servers. There are five servers, the
+ * broadcast time is about 15 ms, and heartbeats are half an election timeout apart. The leader crashes at a random time
+ * between two heartbeats. Unlike in the paper, all logs have the same length. The paper's text quotes three numbers
+ * from its upper graph, so only those are shown next to the measured curves.
  */
 import {
   axis,
@@ -23,16 +24,16 @@ import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { leaderOf, SERVER } from "../../protocols/raft/selectors.ts";
 
 const TRIALS = 100;
-/** The shortest timeout, and how long a trial is watched, in ms. */
+/** The minimum election timeout and the length of a trial, in ms. */
 const LOW = 150;
 const WATCHED = 1_500;
 const HEARTBEAT = (LOW / 2) * MILLISECOND;
-/** The paper's Raft has neither. */
+/** The paper's version of Raft has neither PreVote nor CheckQuorum. */
 const rules = { "pre-vote": false, "check-quorum": false };
 
 /**
- * How long the cluster is without a leader in each trial, in ms and sorted; infinite where it has none when the watch ends.
- * `high` is the longest timeout, in ms. By default a message takes half of the paper's broadcast time.
+ * Returns each trial's time without a leader, in ms and in ascending order. It's `Infinity` if the trial ends without
+ * one. `high` is the maximum election timeout, in ms. The default latency is half of the paper's broadcast time.
  */
 export function downtimes(high: number, latency = uniformMs(7, 8)): readonly number[] {
   const config: RaftConfig = {

@@ -1,4 +1,4 @@
-/** What the lesson's promises are worth when a hand takes away what they stand on, and what they notice. */
+/** Tests what the lesson's invariants detect, and what they report when the user breaks one of their assumptions. */
 import { expect, test } from "vitest";
 import { SECOND, type CheckResult, type Micros } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -14,7 +14,7 @@ function resultAt(until: Micros, invariant: string, ...lines: readonly string[])
   return run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
 }
 
-test("a leader whose timers are held by hand is not blamed for staying", () => {
+test("a leader whose timers are on hold isn't blamed for not stepping down", () => {
   const { verdict, expert } = resultAt(
     9 * SECOND,
     "leader-has-quorum",
@@ -26,7 +26,7 @@ test("a leader whose timers are held by hand is not blamed for staying", () => {
   expect(expert).toContain("timers were put on hold at 5.00 s");
 });
 
-test("a leader that sleeps is not blamed for what it cannot know, even when a knob is turned meanwhile", () => {
+test("a paused leader isn't blamed for not stepping down, even if a setting changes during the pause", () => {
   const text = `scenario ${scenario.id}
     at 500ms fire n5 electionTimeout
     at 3s pause n5
@@ -38,7 +38,7 @@ test("a leader that sleeps is not blamed for what it cannot know, even when a kn
   expect(violatedInvariant(run, 12 * SECOND)).toBe(null);
 });
 
-test("a slow leader is not blamed for what has not had its turn", () => {
+test("a slow leader isn't blamed for a quorum check that is still queued", () => {
   for (const by of ["1s", "3s"])
     expect(
       resultAt(40 * SECOND, "leader-has-quorum", "seed 1", `at 5s slow n3 ${by}`).verdict,
@@ -46,7 +46,7 @@ test("a slow leader is not blamed for what has not had its turn", () => {
     ).toBe("holds");
 });
 
-/** n4 votes for one candidate, crashes, and is asked by another one of the same term. */
+/** n4 votes for one candidate, crashes, and then gets a request from another candidate in the same term. */
 const voteTwice = (restart: string) => [
   "at 5s rule pre-vote off",
   "at 5s cut n1-n2",
@@ -58,7 +58,7 @@ const voteTwice = (restart: string) => [
   `at 5.21s ${restart}`,
 ];
 
-test("two leaders of one term after a disk was wiped: nothing was guaranteed", () => {
+test("two leaders in one term after a disk wipe are outside the fault model", () => {
   const { verdict, expert } = resultAt(
     8 * SECOND,
     "election-safety",
@@ -73,7 +73,7 @@ test("two leaders of one term after a disk was wiped: nothing was guaranteed", (
   ).toBe("violated");
 });
 
-test("a leader is deposed by a server that stood for election early and stands again and again", () => {
+test("a partitioned server that keeps starting elections deposes the leader when it rejoins", () => {
   const back = [
     "seed 628",
     "rule pre-vote off",

@@ -1,6 +1,7 @@
 /**
- * Raft does not guarantee liveness in the face of network faults (Howard & Abraham 2020), measured over ten simulated
- * minutes of each seed: which rules it takes in which network. Nothing here is about safety, which must hold throughout.
+ * Tests which rules Raft needs to make progress in two partially connected networks (Howard & Abraham 2020, "Raft does
+ * not guarantee liveness in the face of network faults"). Each seed runs for ten simulated minutes, and Election Safety
+ * must hold throughout.
  */
 import { describe, expect, test } from "vitest";
 import { MINUTE, SECOND, type FaultPreset, type Micros } from "#sdk";
@@ -15,34 +16,34 @@ import { partialPartition, strandedLeader } from "./partial-partitions.ts";
 import { scenario } from "./scenario.ts";
 
 const SEEDS = testSize(1, 20);
-/** Ten minutes in all, of which the first may be turmoil. */
+/** Each run is observed for ten minutes, and the cluster gets the first minute to settle. */
 const WATCHED = 10 * MINUTE;
 const SETTLED = 1 * MINUTE;
-/** What must go on must have gone on within any so long a time. */
+/** A value that should keep growing must grow in every window of this length. */
 const WINDOW = 30 * SECOND;
-/** Messages that were under way at the beginning have arrived. */
+/** By this time, the messages that were in flight at the start have arrived. */
 const CALM = 5 * SECOND;
 
 const schema = scriptSchemaOf(scenario);
 
-/** The cluster at one moment after the network became what it is. */
+/** The cluster's state at one time after the faults were injected. */
 interface Sample {
   readonly time: Micros;
-  /** The highest term anywhere. */
+  /** The highest term on any server. */
   readonly term: number;
-  /** Who leads, in which term: `n3 in term 7`. */
+  /** The leader and its term, such as `n3 in term 7`. */
   readonly leader: string | null;
-  /** The highest index that any server has known to be committed. */
+  /** The highest commit index that any server has reached so far. */
   readonly committed: number;
 }
 
 interface Watched {
   readonly seed: number;
-  /** Who led when it began. */
+  /** The leader when the preset was applied. */
   readonly first: string;
-  /** One each second. */
+  /** One sample per second. */
   readonly samples: readonly Sample[];
-  /** The longest that anybody stayed leader without a break, in simulated µs. */
+  /** The longest time that one server stayed the leader, in simulated µs. */
   readonly longestReign: Micros;
 }
 
@@ -50,7 +51,10 @@ function act(run: Run, lines: readonly string[]): void {
   for (const action of parseActions(lines.join("\n"), schema, run.time)) run.intervene(action);
 }
 
-/** Ten minutes under a preset that was opened while somebody led; `rules` are turned `after` a while of it. */
+/**
+ * Applies a preset once there's a leader, applies `rules` after another `after` µs, and then observes the run for ten
+ * minutes.
+ */
 function watch(
   preset: FaultPreset["script"],
   seed: number,
@@ -90,7 +94,11 @@ function takeSample(run: Run, time: Micros, committed: number): Sample {
   };
 }
 
-/** @param leading who led when it began. @param event the last trace event before. */
+/**
+ * Returns the longest time that one server stayed the leader, in simulated µs.
+ * @param leading - The leaders at the time `began`.
+ * @param event - The last trace event before that time.
+ */
 function longestReign(run: Run, leading: readonly string[], began: Micros, event: number): Micros {
   const since = new Map(leading.map((id) => [id, began]));
   let longest = 0;
@@ -107,7 +115,7 @@ function longestReign(run: Run, leading: readonly string[], began: Micros, event
   return longest;
 }
 
-/** The windows of a run, as pairs of their first and last moments. */
+/** Splits a run into windows, and returns the first and last sample of each. */
 function windows(samples: readonly Sample[], from: Micros): [Sample, Sample][] {
   const length = WINDOW / SECOND;
   const found: [Sample, Sample][] = [];
@@ -122,7 +130,7 @@ function expectProgress({ samples, seed }: Watched): void {
     expect(last.committed, `seed ${seed} at ${first.time}`).toBeGreaterThan(first.committed);
 }
 
-/** One leader, of one term, from `from` to the end. Answers whom. */
+/** Expects the same leader and term from the time `from` to the end, and returns that leader. */
 function expectOneLeader({ samples, seed }: Watched, from: Micros): string {
   const leaders = new Set(
     samples.filter(({ time }) => time >= from).map(({ leader, term }) => `${leader}, ${term}`),
@@ -135,7 +143,7 @@ function expectOneLeader({ samples, seed }: Watched, from: Micros): string {
 
 const seeds = Array.from({ length: SEEDS }, (_, i) => i + 1);
 
-describe("links 1-2, 1-3, 2-3, 4-2 and 5-3, server 3 leads", () => {
+describe("only the links 1-2, 1-3, 2-3, 4-2, and 5-3 work, and server 3 leads", () => {
   test("plain Raft never settles: terms climb, and no leader lasts", () => {
     const reigns: Micros[] = [];
     for (const seed of seeds) {
@@ -144,11 +152,11 @@ describe("links 1-2, 1-3, 2-3, 4-2 and 5-3, server 3 leads", () => {
         expect(last.term, `seed ${seed} at ${first.time}`).toBeGreaterThan(first.term + 3);
       reigns.push(watched.longestReign);
     }
-    // An outsider stands at the latest 2.4 s after it last heard anybody; some more until its term has come round.
+    // A server that can't hear the leader times out within 2.4 s, and its new term needs some more time to spread.
     expect(Math.max(...reigns)).toBeLessThan(10 * SECOND);
   });
 
-  test("with pre-vote the leader that was there stays, in its term, and gets things done", () => {
+  test("with PreVote, the leader keeps its term and commits entries", () => {
     for (const seed of seeds) {
       const watched = watch(partialPartition, seed, { rules: ["rule pre-vote on"] });
       expect(expectOneLeader(watched, 0)).toBe(watched.first);
@@ -157,7 +165,7 @@ describe("links 1-2, 1-3, 2-3, 4-2 and 5-3, server 3 leads", () => {
     }
   });
 
-  test("pre-vote that comes after a minute of turmoil ends it, with check-quorum or without", () => {
+  test("turning on PreVote after a minute stabilizes the cluster, with or without CheckQuorum", () => {
     for (const seed of seeds) {
       const rules = ["rule pre-vote on", ...(seed % 2 === 0 ? ["rule check-quorum on"] : [])];
       const watched = watch(partialPartition, seed, { rules, after: MINUTE });
@@ -167,8 +175,8 @@ describe("links 1-2, 1-3, 2-3, 4-2 and 5-3, server 3 leads", () => {
   });
 });
 
-describe("server 5 is down, links 1-2, 1-3, 2-3 and 4-2, server 4 leads", () => {
-  test("pre-vote alone stays stuck: the same leader for ever, and nothing is committed", () => {
+describe("server 5 is down, only the links 1-2, 1-3, 2-3, and 4-2 work, and server 4 leads", () => {
+  test("with only PreVote, the leader is never replaced and nothing is committed", () => {
     for (const seed of seeds) {
       const watched = watch(strandedLeader, seed);
       expect(expectOneLeader(watched, 0)).toBe(watched.first);
@@ -177,7 +185,7 @@ describe("server 5 is down, links 1-2, 1-3, 2-3 and 4-2, server 4 leads", () => 
     }
   });
 
-  test("check-quorum recovers, at once or after a minute: another leader, and work gets done", () => {
+  test("turning on CheckQuorum, immediately or after a minute, elects a leader that commits entries", () => {
     for (const seed of seeds) {
       const after = seed % 2 === 0 ? MINUTE : 0;
       const watched = watch(strandedLeader, seed, { rules: ["rule check-quorum on"], after });
@@ -186,7 +194,7 @@ describe("server 5 is down, links 1-2, 1-3, 2-3 and 4-2, server 4 leads", () => 
     }
   });
 
-  test("plain Raft gets out of it by itself: it is pre-vote that needs check-quorum", () => {
+  test("plain Raft recovers on its own, so CheckQuorum is needed only with PreVote", () => {
     for (const seed of seeds) {
       const watched = watch(strandedLeader, seed, { rules: ["rule pre-vote off"] });
       expect(expectOneLeader(watched, SETTLED)).not.toBe(watched.first);
@@ -195,7 +203,7 @@ describe("server 5 is down, links 1-2, 1-3, 2-3 and 4-2, server 4 leads", () => 
   });
 });
 
-test("the presets find their network whatever the present one, and who has crashed", () => {
+test("the presets build their networks regardless of existing cuts and crashes", () => {
   for (const [preset, before] of [
     [partialPartition, ["crash n2", "cut n1-n3", "partition n1 n4 | n3 n5"]],
     [strandedLeader, ["crash n2", "pause n4", "cut n3>n5"]],
@@ -219,7 +227,7 @@ test("the presets find their network whatever the present one, and who has crash
       const up = nodes.filter(({ spec, status }) => spec.kind === SERVER && status === "up");
       const open = (a: number, b: number) => network.link(a, b)?.cut === false;
       const degree = (a: number) => up.filter(({ index }) => index !== a && open(a, index)).length;
-      // 5-3-1-2-4 with 2-3, and 4-2 with the triangle 1-2-3: by how many links each has, the leader's first.
+      // Compare the number of links per server with the article's networks, and then check the leader's number.
       const degrees = up.map(({ index }) => degree(index)).toSorted((a, b) => a - b);
       expect(degrees).toEqual(preset === strandedLeader ? [1, 2, 2, 3] : [1, 1, 2, 3, 3]);
       expect(degree(nodes.find(({ spec }) => spec.id === leader)!.index)).toBe(

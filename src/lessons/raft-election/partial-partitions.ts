@@ -1,7 +1,7 @@
 /**
- * Two networks in which some majority is fully connected and yet nothing gets done, unless Raft has the two rules that its
- * paper lacks (Howard & Abraham, "Raft does not guarantee liveness in the face of network faults", 2020). Their server
- * numbers are roles here: the present leader takes the part that it has in the article.
+ * Two networks in which a majority is fully connected, but Raft can't keep a working leader without PreVote and
+ * CheckQuorum (Howard & Abraham 2020, "Raft does not guarantee liveness in the face of network faults"). The server
+ * numbers are the article's, and the current leader takes the place of the article's leader.
  */
 import type { NodeId, World } from "#sdk";
 import { leaderOf, SERVER } from "../../protocols/raft/selectors.ts";
@@ -12,10 +12,13 @@ function serversOf(world: World): NodeId[] {
   return world.nodes.filter(({ spec }) => spec.kind === SERVER).map(({ spec }) => spec.id);
 }
 
-/** Everybody but `dead` runs, and of the links among the servers that run only these are whole. Clients reach them all. */
+/**
+ * Returns the script lines that leave every node but `dead` running and cut all links between servers except `links`.
+ * Clients can still reach every server.
+ */
 function onlyLinks(world: World, links: readonly Pair[], dead: NodeId | null): string[] {
   const servers = serversOf(world).filter((id) => id !== dead);
-  const whole = (a: NodeId, b: NodeId): boolean =>
+  const isConnected = (a: NodeId, b: NodeId): boolean =>
     links.some(([one, other]) => (one === a && other === b) || (one === b && other === a));
   return [
     "heal",
@@ -24,12 +27,12 @@ function onlyLinks(world: World, links: readonly Pair[], dead: NodeId | null): s
       return status === "crashed" ? [`restart ${id}`] : status === "paused" ? [`resume ${id}`] : [];
     }),
     ...servers.flatMap((a, i) =>
-      servers.slice(i + 1).flatMap((b) => (whole(a, b) ? [] : [`cut ${a}-${b}`])),
+      servers.slice(i + 1).flatMap((b) => (isConnected(a, b) ? [] : [`cut ${a}-${b}`])),
     ),
   ];
 }
 
-/** Links 1-2, 1-3, 2-3, 4-2 and 5-3 are left, and server 3 leads. */
+/** Only the links 1-2, 1-3, 2-3, 4-2, and 5-3 work, and server 3 is the leader. */
 export function partialPartition(world: World): readonly string[] {
   const leader = leaderOf(world);
   const others = serversOf(world).filter((id) => id !== leader);
@@ -52,7 +55,7 @@ export function partialPartition(world: World): readonly string[] {
   ];
 }
 
-/** Server 5 is down, links 1-2, 1-3, 2-3 and 4-2 are left, and server 4 leads. */
+/** Server 5 is down, only the links 1-2, 1-3, 2-3, and 4-2 work, and server 4 is the leader. */
 export function strandedLeader(world: World): readonly string[] {
   const leader = leaderOf(world);
   const others = serversOf(world).filter((id) => id !== leader);

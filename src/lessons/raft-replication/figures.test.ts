@@ -1,4 +1,4 @@
-/** The paper’s Figures 7 and 8, as the lesson’s set-ups play them. */
+/** Tests the presets that play Figures 7 and 8 of the Raft paper. */
 import { expect, test } from "vitest";
 import { lastIndex, SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -8,7 +8,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { logIn } from "../../protocols/raft/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-/** A set-up of the lesson, with some of its lines left out. */
+/** Returns a run of one of the lesson's presets, without the given script lines. */
 function opened(id: string, without: string | null = null): Run {
   const preset = scenario.presets.find((entry) => entry.id === id);
   if (!preset || !("opens" in preset)) throw new Error(`no set-up is called ${id}`);
@@ -19,20 +19,20 @@ function opened(id: string, without: string | null = null): Run {
   );
 }
 
-test("the set-up of Figure 8 loses a committed entry, and with the rule on it does not", () => {
+test("the Figure 8 preset loses a committed entry, but only if the commit rule is off", () => {
   expect(violatedInvariant(opened("figure-8"), 10 * SECOND)).toBe("leader-completeness");
   const safe = opened("figure-8", "rule commit-own-term-only off");
   expect(violatedInvariant(safe, 30 * SECOND)).toBe(null);
 });
 
-test("the set-up of Figure 7: the leader's log becomes that of all six followers", () => {
+test("in the Figure 7 preset, all six followers end up with the leader's log", () => {
   const run = opened("figure-7");
   expect(run.world.nodes.filter((node) => node.spec.kind === "server")).toHaveLength(7);
   expect(violatedInvariant(run, 30 * SECOND)).toBe(null);
   const logs = run.world.nodes
     .filter((node) => node.spec.kind === "server")
     .map((node) => logIn(node));
-  // The ten entries of the figure, the leader's empty one of term 8, and the client's.
+  // The log has the figure's ten entries, the leader's no-op from term 8, and the client's write.
   expect(lastIndex(logs[0]!)).toBe(12);
   for (const log of logs) expect(log).toEqual(logs[0]);
   expect(logs[0]!.entries.map(({ term }) => term)).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8, 8]);

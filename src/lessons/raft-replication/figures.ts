@@ -18,14 +18,14 @@ function entry(term: number, index: number): Entry {
   };
 }
 
-/** A server's disk with a log of these terms. */
+/** Returns a server's disk, whose log has one entry for each of these terms. */
 function disk(currentTerm: number, votedFor: string | null, terms: readonly number[]): Disk {
   return { currentTerm, votedFor, log: createLog(terms.map((term, i) => entry(term, i + 1))) };
 }
 
 /**
- * Figure 7: the log of the leader that is about to be elected in term 8, and (a) to (f). The leader of term 7, here (d), has
- * the votes of a majority, so no other server can win that term.
+ * Figure 7: the logs of the server that is about to win term 8 and of its followers (a) to (f). Server (d) won a
+ * majority in term 7, so no other server can win that term.
  */
 export const figure7: Readonly<Record<string, Disk>> = {
   n1: disk(7, "n5", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]),
@@ -38,8 +38,8 @@ export const figure7: Readonly<Record<string, Disk>> = {
 };
 
 /**
- * Figure 8, between (b) and (c): n1 had led term 2 and brought its entry 2 to n2; n5 led term 3 with the votes of n3 and n4
- * and has an entry 2 of its own.
+ * Figure 8, between (b) and (c). n1 led term 2 and replicated its entry 2 to n2. Then n5 won term 3 with the votes of
+ * n3 and n4, and appended a different entry 2.
  */
 export const figure8: Readonly<Record<string, Disk>> = {
   n1: disk(3, null, [1, 2]),

@@ -4,7 +4,7 @@ import { logIn } from "../../protocols/raft/selectors.ts";
 import { testLesson } from "../testing/lesson.ts";
 import { scenario } from "./scenario.ts";
 
-/** By turns as the lesson opens, with long messages, without snapshots, and with three servers. */
+/** The seeds rotate through the default settings, large batches, no snapshots, and three servers. */
 const SETTINGS = [{}, { batch: "16" }, { snapshots: "off" }, { servers: "3" }] as const;
 
 testLesson(scenario, {

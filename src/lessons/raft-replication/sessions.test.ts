@@ -1,4 +1,4 @@
-/** Client sessions know a repeated request by its number, and a new one too. */
+/** Tests that client sessions use sequence numbers to tell retries from new requests. */
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
@@ -7,7 +7,7 @@ import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { leaderOf, raftOf } from "../../protocols/raft/selectors.ts";
 import { scenario } from "./scenario.ts";
 
-test("a client that has lost its disk is not taken for the one that it was", () => {
+test("a client's new requests aren't treated as duplicates after its disk is wiped", () => {
   const text = `scenario ${scenario.id}
     seed 1
     at 10s set workload off
