@@ -50,6 +50,8 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
    * any changes made with `persist: false`.
    */
   #clean: C;
+  /** Whether the action has assigned a durable field. Most don't, which lets `commit` skip comparing them. */
+  #isDirty = false;
   #hasSent = false;
   #writes: Write<C>[] | null = null;
   /**
@@ -90,9 +92,13 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
       for (const field in changes)
         if (before[field] === this.#clean[field])
           this.#clean = { ...this.#clean, [field]: changes[field] };
-    } else if (this.#config.writeUnchanged) {
-      for (const field in changes)
-        if (this.#config.durable.includes(field)) (this.#assigned ??= new Set()).add(field);
+      return;
+    }
+    const { durable, writeUnchanged } = this.#config;
+    for (const field in changes) {
+      if (!durable.includes(field)) continue;
+      this.#isDirty = true;
+      if (writeUnchanged) (this.#assigned ??= new Set()).add(field);
     }
   }
 
@@ -163,7 +169,7 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
     if (writes !== null)
       for (const { fields, values } of writes)
         for (const field of fields) values[field] = this.#diskValue(field);
-    if (context === clean) return;
+    if (!this.#isDirty) return;
 
     const assigned = this.#assigned;
     let params: Record<string, unknown> | null = null;
