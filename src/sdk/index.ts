@@ -15,14 +15,10 @@ export {
 } from "./logs.ts";
 export type { Action } from "./protocol/chart.ts";
 export {
-  listProtocol,
-  type ManualRequest,
-  type TypedEffectParams,
-  type BootEvent,
-} from "./protocol/list-protocol.ts";
-export {
   contextOf,
+  type BootEvent,
   type CommonEvent,
+  type ManualRequest,
   type Received,
   type StepInput,
   type TimerEvent,

@@ -4,13 +4,12 @@ import { emptyScript } from "../sim/intervention.ts";
 import { Run } from "../sim/run.ts";
 import { nodeGroup, circleLayout, lesson, uniformMs, DEFAULT_FAULTS } from "./lesson.ts";
 import { afterMs, ifFound, isolate, definePresets } from "./presets.ts";
-import { listProtocol } from "./protocol/list-protocol.ts";
+import { protocol } from "./protocol/protocol.ts";
 
 function nodesWith(timer: string) {
-  const { machine } = listProtocol()({ guards: {}, delays: { [timer]: () => 1_000 } });
+  const { machine } = protocol()({ delays: { [timer]: () => 1_000 } });
   const behavior = machine({
     id: "node",
-    context: {},
     initial: "waiting",
     states: { waiting: { after: { [timer]: "done" } }, done: {} },
   });

@@ -12,7 +12,7 @@ import type { ProtocolNode } from "./protocol/node.ts";
 import { protocol } from "./protocol/protocol.ts";
 import type { Received } from "./protocol/machine.ts";
 import type { LogEvent } from "./logs.ts";
-import type { BootEvent } from "./protocol/list-protocol.ts";
+import type { BootEvent } from "./protocol/machine.ts";
 
 export interface Request {
   readonly type: "Request";

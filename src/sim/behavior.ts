@@ -83,8 +83,6 @@ export interface EffectParams {
   send: { readonly to: NodeId; readonly message: Message };
   /** Sends the same message to several nodes. */
   broadcast: { readonly to: readonly NodeId[]; readonly message: Message };
-  /** Sends a separate message to each of several nodes. */
-  sendEach: readonly EffectParams["send"][];
   /** Starts a timer, replacing one with the same id. `delay` is in the node's local µs. */
   setTimer: TimerParams;
   /**

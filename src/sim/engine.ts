@@ -317,9 +317,6 @@ export class Engine {
           cause,
         );
         return;
-      case "sendEach":
-        for (const { to, message } of effect.params) this.send(node, to, message, cause);
-        return;
       case "restartTimer": {
         const { label, delay } = effect.params;
         const fired = this.firing;

@@ -32,8 +32,6 @@ export function describeEffects(
         return effects[i - 1]?.type === "send" ? [] : describeEach(sendsFrom(effects, i), nameOf);
       case "broadcast":
         return sends(params.message, params.to);
-      case "sendEach":
-        return describeEach(params, nameOf);
       case "setTimer":
       case "restartTimer":
         return params.label === ""

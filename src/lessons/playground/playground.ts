@@ -155,7 +155,6 @@ export class MachinePlayground {
       } else if (type === "cancelTimer") timers = timers.filter(({ id }) => id !== params.id);
       else if (type === "persist") disk = { ...disk, ...params };
       else if (type === "send" || type === "broadcast") sent = params.message;
-      else if (type === "sendEach") sent = params.at(-1)?.message ?? sent;
     }
     const snapshot: NodeSnapshot = { state, disk, timers, time, sent };
     const reaction: Reaction = {

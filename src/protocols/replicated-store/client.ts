@@ -158,15 +158,14 @@ const { machine, action, restartTimer } = protocol<
   },
 });
 
-/** Returns the actions that start the operation that `next` picks. */
-const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) => [
+/** Returns the action that starts the operation that `next` picks. */
+const begin = <E extends NodeEvent>(next: NextOperation<StoreClientContext, E>) =>
   action((node, event: E) => {
     const { via, ...operation } = next(node.context, event);
     const op = node.context.op + 1;
     node.assign({ op, operation, target: via ?? choose(node.context, node.monotonic) });
     node.call(op, operation);
-  }),
-];
+  });
 
 /** Picks the next automatic operation. */
 function think({ config, op }: StoreClientContext, { random }: NodeEvent): Operation {
@@ -229,12 +228,7 @@ const applySettings = action((node, { settings }: { readonly settings: Settings 
   node.assign({ workload: workloadIn(settings) }),
 );
 
-const idle = idleState(
-  { assign: (change) => action((node) => node.assign(change(node.context))) },
-  "asking",
-  begin,
-  think,
-);
+const idle = idleState(action, "asking", begin, think);
 
 const clientNode = machine({
   id: "client",

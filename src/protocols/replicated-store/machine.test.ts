@@ -72,7 +72,6 @@ class Bench {
   sent(): { to: string; message: StoreMessage; disk: Disk }[] {
     return this.done.flatMap(({ effect, disk }) => {
       if (effect.type === "send") return [{ ...effect.params, disk }];
-      if (effect.type === "sendEach") return effect.params.map((param) => ({ ...param, disk }));
       if (effect.type === "broadcast")
         return effect.params.to.map((to) => ({ to, message: effect.params.message, disk }));
       return [];

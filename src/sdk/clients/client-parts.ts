@@ -2,7 +2,7 @@
 import type { Boot, Command, Operation, Outcome, NodeEvent } from "../../sim/behavior.ts";
 import { between, type RandomValue } from "../../sim/random.ts";
 import type { Micros } from "../../sim/time.ts";
-import type { ManualRequest } from "../protocol/list-protocol.ts";
+import type { ManualRequest } from "../protocol/machine.ts";
 import type { Action } from "../protocol/chart.ts";
 
 /** The shortest and longest pause that a client takes between automatic requests, in simulated µs on its clock. */
@@ -93,19 +93,22 @@ export type NextOperation<C, E = NodeEvent> = (client: C, event: E) => Command;
 /**
  * Builds the `idle` state of a client's statechart. An idle client starts an operation when one is queued, when the
  * user requests one, or when the `thinkTime` delay expires. `think` picks the operation to start after that delay.
- * Starting an operation moves the client to the state `target` and runs the actions that `begin` returns.
+ * Starting an operation moves the client to the state `target` and runs the action that `begin` returns. `action` is
+ * the function that `protocol()` returned for this client.
  *
  * The protocol must define two guards: "has something to ask" (an operation is queued) and "working" (automatic
  * requests are on).
  */
-export function idleState<C extends ClosedLoop, A>(
-  builders: { readonly assign: (f: (client: ClosedLoop) => Pick<ClosedLoop, "queue">) => A },
+export function idleState<C extends ClosedLoop>(
+  action: (
+    body: (node: { readonly context: C; assign(changes: Pick<ClosedLoop, "queue">): void }) => void,
+  ) => Action<unknown>,
   target: string,
-  begin: <E extends NodeEvent>(next: NextOperation<C, E>) => readonly Action<E>[],
+  begin: <E extends NodeEvent>(next: NextOperation<C, E>) => Action<E>,
   think: NextOperation<C>,
 ) {
-  const dequeue = builders.assign(({ queue }) => ({ queue: queue.slice(1) }));
-  const beginQueued = [...begin(({ queue }) => queue[0]!), dequeue];
+  const dequeue = action((node) => node.assign({ queue: node.context.queue.slice(1) }));
+  const beginQueued = [begin(({ queue }) => queue[0]!), dequeue];
   return {
     always: { guard: "has something to ask", target, actions: beginQueued },
     on: { command: { target, actions: begin((_, { operation }: ManualRequest) => operation) } },

@@ -22,8 +22,8 @@ import {
   type NextOperation,
   type ThinkTime,
 } from "./client-parts.ts";
-import type { StepInput, Received } from "../protocol/machine.ts";
-import { listProtocol } from "../protocol/list-protocol.ts";
+import type { ManualRequest, Received, StepInput } from "../protocol/machine.ts";
+import { protocol } from "../protocol/protocol.ts";
 
 export interface ClientRequest {
   readonly type: "ClientRequest";
@@ -136,167 +136,152 @@ function nextServer({ servers, target }: ClientContext): NodeId {
   return servers[(servers.indexOf(target) + 1) % servers.length] ?? target;
 }
 
-const builders = listProtocol<ClientContext, Record<never, never>, ClientRequest>()({
-  guards: {
-    "has something to ask": ({ queue }) => queue.length > 0,
-    working: ({ parameters }) => parameters["workload"] !== "off",
-    "answers this": ({ op }, reply: ClientReply) => reply.op === op && reply.ok,
-    "refuses for good": ({ op }, { op: answered, ok, reason }: ClientReply) =>
-      answered === op && !ok && reason !== undefined,
-    "sends elsewhere": ({ op, target }, reply: Received<ClientReply>) =>
-      reply.op === op && !reply.ok && reply.reason === undefined && reply.from === target,
-  },
-  delays: {
-    thinkTime,
-    attempt: ({ config }) => config.attempt,
-    patience: ({ config }) => config.timeout,
-    retryDelay: ({ config }) => config.retry,
-  },
-});
-const { assign } = builders;
-
 /** Builds the client's statechart. */
 function clientMachine<C extends ClientConfig, M extends object>(
   own: ClientStrategy<C, M>,
 ): Behavior {
   const strategy = own as unknown as ClientStrategy<ClientConfig, object>;
 
-  /** Returns the actions that start an operation and record its start in the run's operation history. */
-  const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) => [
-    assign((client, event: E) => {
-      const { via, ...operation } = next(client, event);
-      const target =
-        via ?? strategy.firstTarget?.(client, operation, event.random) ?? client.target;
-      return { op: client.op + 1, operation, attempts: 0, refused: false, target };
-    }),
-    builders.call(({ op, operation }) => ({ op, operation: operation! })),
-  ];
-
-  return builders.machine({
-    id: "client",
-    context: ({ input }) => {
-      const config = input.config as ClientConfig;
-      const servers = strategy.servers?.(config) ?? input.members[config.servers] ?? [];
+  const { machine, action } = protocol<
+    ClientRequest,
+    Record<never, never>,
+    ClientContext,
+    ClientReply
+  >()({
+    initialContext(boot) {
+      const config = boot.config as ClientConfig;
+      const servers = strategy.servers?.(config) ?? boot.members[config.servers] ?? [];
       return {
-        id: input.id,
+        id: boot.id,
         servers,
         config,
-        parameters: input.settings.parameters,
+        parameters: boot.settings.parameters,
         target: servers[0] ?? "",
-        op: lastOpNumber(input),
+        op: lastOpNumber(boot),
         operation: null,
         attempts: 0,
         refused: false,
         queue: [],
-        ...strategy.initialState(input, config, servers),
+        ...strategy.initialState(boot, config, servers),
         last: null,
       };
     },
+    durable: ["op"],
+    guards: {
+      "has something to ask": ({ queue }) => queue.length > 0,
+      working: ({ parameters }) => parameters["workload"] !== "off",
+      "answers this": ({ op }, reply: ClientReply) => reply.op === op && reply.ok,
+      "refuses for good": ({ op }, { op: answered, ok, reason }: ClientReply) =>
+        answered === op && !ok && reason !== undefined,
+      "sends elsewhere": ({ op, target }, reply: Received<ClientReply>) =>
+        reply.op === op && !reply.ok && reply.reason === undefined && reply.from === target,
+    },
+    delays: {
+      thinkTime,
+      attempt: ({ config }) => config.attempt,
+      patience: ({ config }) => config.timeout,
+      retryDelay: ({ config }) => config.retry,
+    },
+  });
+
+  /** Returns the action that starts an operation and records its start in the run's operation history. */
+  const begin = <E extends NodeEvent>(next: NextOperation<ClientContext, E>) =>
+    action((node, event: E) => {
+      const client = node.context;
+      const { via, ...operation } = next(client, event);
+      const target = via ?? strategy.firstTarget?.(client, operation, node.random) ?? client.target;
+      const op = client.op + 1;
+      // The `busy` state writes the new operation number to disk, before the request is sent.
+      node.assign({ op, operation, attempts: 0, refused: false, target }, { persist: false });
+      node.call(op, operation);
+    });
+
+  const sendRequest = action((node) => {
+    node.assign({ attempts: node.context.attempts + 1 });
+    const client = node.context;
+    node.send(client.target, {
+      type: "ClientRequest",
+      op: client.op,
+      operation: client.operation!,
+      ...strategy.requestFields?.(client),
+    });
+  });
+
+  const succeed = action((node, reply: Received<ClientReply>) => {
+    const client = node.context;
+    const { value, about } = reply;
+    node.assign({
+      last: { operation: client.operation!, outcome: "ok", value },
+      ...strategy.onReply?.(client, value, reply),
+    });
+    node.return({ op: client.op, outcome: "ok", value, ...(about && { data: about }) });
+  });
+
+  const fail = action((node, reply: ClientReply) => {
+    const client = node.context;
+    const outcome = refusedOutcome(reply);
+    node.assign({
+      last: { operation: client.operation!, outcome, value: reply.reason },
+      ...strategy.onRejection?.(client),
+    });
+    const reason = reply.reason!.replaceAll("-", " ");
+    node.return({ op: client.op, outcome, data: { reason, answered: true } });
+  });
+
+  const giveUp = action((node) => {
+    const client = node.context;
+    const { op, refused } = client;
+    const outcome = timeoutOutcome(client);
+    const reason = refused ? REFUSED : "nobody answered in time";
+    node.return({ op, outcome, data: { reason, answered: refused } });
+    node.assign({
+      last: { operation: client.operation!, outcome, value: refused ? REFUSED : null },
+      target: nextServer(client),
+      ...strategy.onTimeout?.(client),
+    });
+  });
+
+  const switchServer = action((node) => {
+    const target = strategy.retryTarget?.(node.context) ?? nextServer(node.context);
+    node.assign({ refused: false, target });
+  });
+
+  const followRedirect = action((node, { leader }: ClientReply) => {
+    const client = node.context;
+    node.assign({
+      refused: client.refused || client.attempts === 1,
+      target: leader !== null && leader !== client.target ? leader : nextServer(client),
+    });
+  });
+
+  const queueCommand = action((node, command: ManualRequest) =>
+    node.assign(enqueue(node.context, command)),
+  );
+
+  return machine({
+    id: "client",
     initial: "idle",
     states: {
-      idle: idleState(builders, "busy", begin, (client, { random }: StepInput) =>
+      idle: idleState(action, "busy", begin, (client, { random }: StepInput) =>
         strategy.nextOperation(client, random),
       ),
       busy: {
         initial: "asking",
-        entry: builders.persist(({ op }) => ({ op })),
+        entry: action((node) => node.persist("op")),
         on: {
-          command: { actions: assign(enqueue) },
+          command: { actions: queueCommand },
           ClientReply: [
-            {
-              guard: "answers this",
-              target: "idle",
-              actions: [
-                assign((client, reply: Received<ClientReply>) => ({
-                  last: { operation: client.operation!, outcome: "ok", value: reply.value },
-                  ...strategy.onReply?.(client, reply.value, reply),
-                })),
-                builders.return(({ op }, { value, about }: ClientReply) => ({
-                  op,
-                  outcome: "ok",
-                  value,
-                  ...(about && { data: about }),
-                })),
-              ],
-            },
-            {
-              guard: "refuses for good",
-              target: "idle",
-              actions: [
-                assign((client, reply: ClientReply) => ({
-                  last: {
-                    operation: client.operation!,
-                    outcome: refusedOutcome(reply),
-                    value: reply.reason,
-                  },
-                  ...strategy.onRejection?.(client),
-                })),
-                builders.return(({ op }, reply: ClientReply) => ({
-                  op,
-                  outcome: refusedOutcome(reply),
-                  data: { reason: reply.reason!.replaceAll("-", " "), answered: true },
-                })),
-              ],
-            },
+            { guard: "answers this", target: "idle", actions: succeed },
+            { guard: "refuses for good", target: "idle", actions: fail },
           ],
         },
-        after: {
-          patience: {
-            target: "idle",
-            actions: [
-              builders.return((client) => ({
-                op: client.op,
-                outcome: timeoutOutcome(client),
-                data: {
-                  reason: client.refused ? REFUSED : "nobody answered in time",
-                  answered: client.refused,
-                },
-              })),
-              assign((client) => ({
-                last: {
-                  operation: client.operation!,
-                  outcome: timeoutOutcome(client),
-                  value: client.refused ? REFUSED : null,
-                },
-                target: nextServer(client),
-                ...strategy.onTimeout?.(client),
-              })),
-            ],
-          },
-        },
+        after: { patience: { target: "idle", actions: giveUp } },
         states: {
           asking: {
-            entry: [
-              assign(({ attempts }) => ({ attempts: attempts + 1 })),
-              builders.send((client) => ({
-                to: client.target,
-                message: {
-                  type: "ClientRequest",
-                  op: client.op,
-                  operation: client.operation!,
-                  ...strategy.requestFields?.(client),
-                },
-              })),
-            ],
-            after: {
-              attempt: {
-                target: "asking",
-                reenter: true,
-                actions: assign((client) => ({
-                  refused: false,
-                  target: strategy.retryTarget?.(client) ?? nextServer(client),
-                })),
-              },
-            },
+            entry: sendRequest,
+            after: { attempt: { target: "asking", reenter: true, actions: switchServer } },
             on: {
-              ClientReply: {
-                guard: "sends elsewhere",
-                target: "waiting",
-                actions: assign((client, { leader }: ClientReply) => ({
-                  refused: client.refused || client.attempts === 1,
-                  target: leader !== null && leader !== client.target ? leader : nextServer(client),
-                })),
-              },
+              ClientReply: { guard: "sends elsewhere", target: "waiting", actions: followRedirect },
             },
           },
           waiting: { after: { retryDelay: "asking" } },

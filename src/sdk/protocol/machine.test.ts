@@ -17,10 +17,7 @@ const machine = setup({ actions: effects }).createMachine({
   })),
   on: {
     done: {
-      actions: [
-        { type: "cancelTimer", params: { id: "serviceTime.2" } },
-        { type: "setTimer", params: null },
-      ],
+      actions: [{ type: "cancelTimer", params: { id: "serviceTime.2" } }],
     },
   },
 });

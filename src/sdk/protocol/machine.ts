@@ -30,6 +30,16 @@ export type Received<M> = M & StepInput & { readonly from: string };
  */
 export type TimerEvent = StepInput & { readonly to?: string };
 
+/** The event that actions receive while a node boots. */
+export interface BootEvent extends NodeEvent {
+  readonly input: Boot;
+}
+
+/** The event that a client receives when the user requests an operation. */
+export interface ManualRequest extends NodeEvent {
+  readonly operation: Command;
+}
+
 /** Events that any protocol can receive. Only clients receive `command`. */
 export type CommonEvent =
   | (StepInput & { readonly type: "settings"; readonly settings: Settings })

@@ -1,4 +1,4 @@
-/** Connects guards, delays, and settings to XState. Both `protocol()` and the older `listProtocol()` build on this. */
+/** Connects a protocol's guards, delays, and settings to XState. */
 import { assign, setup, type AnyEventObject } from "xstate";
 import type { Behavior, Boot, Message, NodeEvent } from "../../sim/behavior.ts";
 import type { RandomValue } from "../../sim/random.ts";
@@ -33,7 +33,7 @@ export function currentEvent(event: AnyEventObject): AnyEventObject {
 }
 
 /** Adapts a function of `(context, event)` to XState's calling convention. */
-export function withArgs<C, R>(f: (context: C, event: never) => R): (args: Args<C>) => R {
+function withArgs<C, R>(f: (context: C, event: never) => R): (args: Args<C>) => R {
   return ({ context, event }) => f(context, currentEvent(event) as never);
 }
 

@@ -223,10 +223,7 @@ function compileAction(machine: AnyStateMachine, action: Action): Expression<voi
 }
 
 function effectBy(type: string, paramsOf: Expression<unknown>): Expression<void> {
-  return (frame) => {
-    const params = paramsOf(frame);
-    if (params !== null) frame.effects.push({ type, params } as Effect);
-  };
+  return (frame) => void frame.effects.push({ type, params: paramsOf(frame) } as Effect);
 }
 
 function assign(frame: Frame, change: object): void {

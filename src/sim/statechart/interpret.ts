@@ -24,7 +24,7 @@ function effectOf({ type, params }: { type: string; params: unknown }): Effect |
     return { type: "setTimer", params: { id, label: timerLabel(id), delay, event } };
   }
   if (!Object.hasOwn(effects, type)) throw new Error(`action ${type} isn’t a simulator effect`);
-  return params === null ? null : ({ type, params } as Effect);
+  return { type, params } as Effect;
 }
 
 /**

@@ -23,22 +23,18 @@ export interface ActionFrame<C = object> {
 /** Runs a statechart one step at a time. A step that changes nothing returns the same snapshot object. */
 export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "stateName">;
 
-/**
- * The simulator's effects as XState actions: `{ type: "send", params: ({ context }) => ({ to, message }) }`. An effect
- * is skipped if its `params` evaluate to null.
- */
+/** The simulator's effects as XState actions, such as `{ type: "send", params: { to, message } }`. */
 export const effects = {
-  send: (_: unknown, _params: EffectParams["send"] | null) => {},
-  sendEach: (_: unknown, _params: EffectParams["sendEach"]) => {},
-  broadcast: (_: unknown, _params: EffectParams["broadcast"] | null) => {},
+  send: (_: unknown, _params: EffectParams["send"]) => {},
+  broadcast: (_: unknown, _params: EffectParams["broadcast"]) => {},
   /** Starts a named timer. Use it when a state's `after` isn't enough, such as for one timer per worker. */
-  setTimer: (_: unknown, _params: EffectParams["setTimer"] | null) => {},
-  cancelTimer: (_: unknown, _params: EffectParams["cancelTimer"] | null) => {},
+  setTimer: (_: unknown, _params: EffectParams["setTimer"]) => {},
+  cancelTimer: (_: unknown, _params: EffectParams["cancelTimer"]) => {},
   restartTimer: (_: unknown, _params: EffectParams["restartTimer"]) => {},
-  persist: (_: unknown, _params: EffectParams["persist"] | null) => {},
+  persist: (_: unknown, _params: EffectParams["persist"]) => {},
   call: (_: unknown, _params: EffectParams["call"]) => {},
   return: (_: unknown, _params: EffectParams["return"]) => {},
-  log: (_: unknown, _params: EffectParams["log"] | null) => {},
+  log: (_: unknown, _params: EffectParams["log"]) => {},
 };
 
 /** The prefix of XState's event types for `after` transitions. */

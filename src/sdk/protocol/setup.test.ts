@@ -1,9 +1,9 @@
-/** Tests the actions of `listProtocol` on a simple counter node. */
-import { expect, expectTypeOf, test } from "vitest";
-import type { Boot } from "../../sim/behavior.ts";
-import { contextOf } from "./machine.ts";
-import type { LogEvent, LogEvents } from "../logs.ts";
-import { listProtocol, type BootEvent } from "./list-protocol.ts";
+/** Tests guards, delays, and settings on a simple counter node. */
+import { expect, test } from "vitest";
+import type { Boot, Message } from "../../sim/behavior.ts";
+import { contextOf, type BootEvent } from "./machine.ts";
+import type { LogEvent } from "../logs.ts";
+import { protocol } from "./protocol.ts";
 
 interface Counter {
   readonly count: number;
@@ -14,10 +14,13 @@ interface Add {
   readonly amount: number;
 }
 
-const builders = listProtocol<
-  Counter,
-  { started: LogEvent<{ at: number }>; large: LogEvent<{ count: number }> }
+const { machine, action, restartTimer, applySettings } = protocol<
+  Message,
+  { started: LogEvent<{ at: number }>; large: LogEvent<{ count: number }> },
+  Counter
 >()({
+  initialContext: ({ settings }) => ({ count: 0, parameters: settings.parameters }),
+  durable: ["count"],
   guards: { positive: (_, { amount }: Add) => amount > 0 },
   delays: {
     tick: ({ parameters }, random, { monotonic }) =>
@@ -25,40 +28,25 @@ const builders = listProtocol<
   },
 });
 
+const add = action((node, { amount }: Add) => {
+  node.assign({ count: node.context.count + amount });
+  const { count } = node.context;
+  if (count <= 9) return;
+  node.reply({ type: "Full" });
+  node.log("large", { count });
+});
+
 const counter = (on = {}) =>
-  builders.machine({
+  machine({
     id: "counter",
-    context: ({ input }) => ({ count: 0, parameters: input.settings.parameters }),
-    entry: builders.log("started", (_, { now }: BootEvent) => ({ at: now })),
-    after: { tick: { actions: builders.restart("tick") } },
+    entry: action((node, { now }: BootEvent) => node.log("started", { at: now })),
+    after: { tick: { actions: restartTimer("tick") } },
     on: {
-      Add: {
-        guard: "positive",
-        actions: [
-          builders.assign(({ count }, { amount }: Add) => ({ count: count + amount })),
-          builders.persist(({ count }) => ({ count })),
-          builders.reply(({ count }) => (count > 9 ? { type: "Full" } : null)),
-          builders.log("large", ({ count }) => (count > 9 ? { count } : null)),
-        ],
-      },
-      Wait: { actions: builders.restart("tick") },
+      Add: { guard: "positive", actions: add },
+      Wait: { actions: restartTimer("tick") },
       ...on,
     },
   });
-
-test("a guard or action for one message doesn't type-check under another", () => {
-  type Vote = { type: "Vote"; term: number };
-  const { machine, assign } = listProtocol<{ term: number }, LogEvents, Vote | { type: "Ping" }>()({
-    guards: { newer: (own, { term }: Vote) => term > own.term },
-    delays: {},
-  });
-  type On = NonNullable<Parameters<typeof machine>[0]["on"]>;
-  const adopt = { actions: assign((_, { term }: Vote) => ({ term })) };
-  expectTypeOf(adopt).toExtend<On["Vote"]>();
-  expectTypeOf(adopt).not.toExtend<On["Ping"]>();
-  expectTypeOf({ guard: "newer" } as const).toExtend<On["Vote"]>();
-  expectTypeOf({ guard: "newer" } as const).not.toExtend<On["Ping"]>();
-});
 
 const clocks = { now: 5_000, monotonic: 20, random: 3 };
 const settingsAt = (pace: string) => ({ parameters: { pace }, rules: { careful: true } });
@@ -106,10 +94,6 @@ test("effects see earlier assignments, and a reply goes to the sender", () => {
   ]);
 });
 
-test("a reply or log event is skipped when its function returns null", () => {
-  expect(deliver("Add", { amount: 1 }).effects).toEqual([["persist", { count: 1 }]]);
-});
-
 test("restarting a timer reevaluates its delay", () => {
   expect(deliver("Wait", { random: 9 }).effects).toEqual([
     ["restartTimer", { label: "tick", delay: 129 }],
@@ -122,7 +106,7 @@ test("a node updates only the settings fields that its context has", () => {
 });
 
 test("a timer that depends on a parameter restarts only when the parameter changes", () => {
-  const paced = counter({ settings: { actions: builders.applySettings({ pace: ["tick"] }) } });
+  const paced = counter({ settings: { actions: applySettings({ pace: ["tick"] }) } });
   const set = (pace: string) => deliver("settings", { settings: settingsAt(pace) }, paced).effects;
   expect(set("200")).toEqual([["restartTimer", { label: "tick", delay: 223 }]]);
   expect(set("100")).not.toContainEqual(["restartTimer", { label: "tick", delay: 123 }]);
