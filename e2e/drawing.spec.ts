@@ -1,12 +1,10 @@
-/** Checks the drawing kit's gallery, and that nothing covers text in the lessons that use the kit's parts. */
+/** Checks the drawing kit's gallery, and that nothing covers text in any lesson. */
 import { expect, test, type Page } from "@playwright/test";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
-/** The lessons whose `lesson.md` opens with a card. The others are still in the older format. */
-const CONVERTED = LESSONS.filter((lesson) => scenesOf(lesson).opening);
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 /** A system with more nodes than this is drawn as dots. */
 const MAX_BODIES = 24;
@@ -102,7 +100,7 @@ test("the measurement finds small, covered, crossed, and cut off text", async ({
   });
 });
 
-for (const lesson of CONVERTED) {
+for (const lesson of LESSONS) {
   for (const [screen, viewport] of Object.entries(SCREENS)) {
     test(`the lab of ${lesson} is legible on a ${screen}`, async ({ page }) => {
       await page.setViewportSize(viewport);

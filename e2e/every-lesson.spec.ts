@@ -13,10 +13,8 @@ import { axeViolations } from "./pages/scan.ts";
 /** Steps through a whole lesson with the keyboard. For each question, it picks a wrong answer before the right one. */
 async function read(reader: Reader, lesson: SceneLesson): Promise<void> {
   const { keyboard } = reader.page;
-  if (lesson.opening) {
-    await reader.waitForBeat(lesson.opening.caption);
-    await keyboard.press("Space");
-  }
+  await reader.waitForBeat(lesson.opening.caption);
+  await keyboard.press("Space");
   for (const { parts, stage } of lesson.scenes) {
     let caption = "";
     let before = 0;
@@ -61,34 +59,29 @@ for (const lesson of LESSONS) {
     const lab = new Lab(page);
     const reader = new Reader(page);
     const scenes = scenesOf(lesson);
-    const [first] = scenes.scenes[0]!.parts;
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${lesson}`);
-    await reader.waitForBeat(
-      scenes.opening?.caption ?? (first!.type === "beat" ? first!.caption : ""),
-    );
+    await reader.waitForBeat(scenes.opening.caption);
 
     await test.step("opens with only the basic controls and no accessibility violations", async () => {
       await expect(page.getByRole("tab")).toHaveCount(0);
       await expect(page.getByRole("region", { name: "Playback controls" })).toHaveCount(0);
       await expect(
         page.locator("main").getByRole("button", { name: /^(Back|Replay|Next|Start)/ }),
-      ).toHaveCount(scenes.opening ? 2 : 3);
+      ).toHaveCount(2);
       expect(await axeViolations(page)).toEqual([]);
     });
 
     await test.step("can be read to the end with one key, including its questions", () =>
       read(reader, scenes));
 
-    const { child } = scenes;
-    if (child)
-      await test.step("the child's story can be read to the end", async () => {
-        await reader.setLevel("Like I’m five");
-        await reader.button("Restart lesson").click();
-        await reader.text.focus();
-        await read(reader, child);
-        await reader.setLevel("Student");
-      });
+    await test.step("the child's story can be read to the end", async () => {
+      await reader.setLevel("Like I’m five");
+      await reader.button("Restart lesson").click();
+      await reader.text.focus();
+      await read(reader, scenes.child!);
+      await reader.setLevel("Student");
+    });
 
     await test.step("its lab matches the approved screenshot", async () => {
       await lab.open(lesson);

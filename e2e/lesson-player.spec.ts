@@ -21,7 +21,7 @@ async function openStill(page: Page, query: string): Promise<Reader> {
 
 test("the lesson opens with its card, and earlier text stays readable", async ({ page }) => {
   const reader = await openStill(page, "");
-  await reader.waitForBeat(cap.opening!.caption);
+  await reader.waitForBeat(cap.opening.caption);
   await expect(reader.text).toContainText(/About \d+ minutes/);
   await expect(reader.text).toContainText("Know first:");
   const canvas = page.locator("#stage");
@@ -43,7 +43,7 @@ test("the Watch line appears before the motion and stays during it", async ({ pa
   const reader = new Reader(page);
   const { watch, caption } = beat(cap, 1, 1);
   await page.goto("./#/cap");
-  await reader.waitForBeat(cap.opening!.caption);
+  await reader.waitForBeat(cap.opening.caption);
   // Measure inside the page, so that the result doesn't depend on how fast the test runs.
   const measured = page.evaluate(
     (text) =>
@@ -56,14 +56,14 @@ test("the Watch line appears before the motion and stays during it", async ({ pa
             resolve({ lead: performance.now() - (since ?? Infinity), during });
         }, 10);
       }),
-    watch!,
+    watch,
   );
   await reader.button("Start").click();
   const { lead, during } = await measured;
   expect(lead).toBeGreaterThan(750);
   expect(during).toBe(true);
   await reader.waitForBeat(caption);
-  await expect(page.locator("main")).not.toContainText(watch!);
+  await expect(page.locator("main")).not.toContainText(watch);
 });
 
 test("the child's track has its own text, scene count, tasks, and prompts", async ({ page }) => {

@@ -12,18 +12,29 @@ import { scenario } from "./cap/scenario.ts";
 const FILE = fileURLToPath(new URL("cap/lesson.md", import.meta.url));
 const SOLVED = "**Solved:** One bad link is enough.";
 
-/** Parses an exercise whose `body` starts on line 8. In its run, c1 writes Park at 1 s, and c2 reads at 1.3 s. */
-function exerciseWith(body: string): Exercise {
-  const text = `# Title
+/** The lesson up to the exercise's body. In its run, c1 writes Park at 1 s, and c2 reads at 1.3 s. */
+const START = `# Title
+> # Story
+## Before you start
+A problem.
+- A cast.
+
+**Know first:** Nothing.
+> A problem.
+> - A cast.
 ## Scene
 \`run 2-challenge\` \`opens 950ms\`
+> \`skip\`
 ### A beat.
+**Watch:** The clients.
 ### Your turn: Make c2 read \`Zoo\`.
-\`tools cut, heal\` \`goal c2 RETURNS read: ok, value Zoo\` \`solution at 1s cut n1-n5\`\n\n${body}
+\`tools cut, heal\` \`goal c2 RETURNS read: ok, value Zoo\` \`solution at 1s cut n1-n5\`
 
-## Remember this
-## Exam questions`;
-  return readLessonFile(FILE, text).scenes[0]!.turn!;
+`;
+const END = "\n\n## Remember this\n> The end.\n## Exam questions";
+
+function exerciseWith(body: string): Exercise {
+  return readLessonFile(FILE, START + body + END).scenes[0]!.turn!;
 }
 
 /** Plays the learner's `actions` until the exercise ends, and returns the attempt's status. */
@@ -41,10 +52,9 @@ function statusAfter(hints: string, actions: string) {
 }
 
 describe("parsing", () => {
-  test("with a Solved paragraph, the heading is the task", () => {
+  test("the heading is the task, and the Solved paragraph is the explanation", () => {
     const hint = "1. `reject after 1s before 2s A then B` `try at 1s heal; at 2s heal` Not _that_.";
     expect(exerciseWith(`${hint}\n\n${SOLVED}`)).toMatchObject({
-      titleIsTask: true,
       task: "<p>Make c2 read <code>Zoo</code>.</p>",
       done: "<p>One bad link is enough.</p>",
       hints: [
@@ -58,31 +68,24 @@ describe("parsing", () => {
     });
   });
 
-  test("without one, the first paragraph is the task", () => {
-    expect(exerciseWith("Do it.\n\n1. `else` No.\n\nDone.")).toMatchObject({
-      titleIsTask: false,
-      task: "<p>Do it.</p>",
-      done: "<p>Done.</p>",
-      hints: [{ type: "else" }],
-    });
-  });
-
   test.each([
-    ["1. No condition.", 8, "write a hint as one paragraph"],
-    ["1. `if A`", 8, "write a hint as one paragraph"],
-    ["1. `when A` Text.", 8, "“when” isn’t a valid directive"],
-    ["1. `if` Text.", 8, "isn’t a condition"],
-    ["1. `if after 2s` Text.", 8, "isn’t a condition"],
-    ["1. `if A then` Text.", 8, "isn’t a condition"],
-    ["1. `if after soon A` Text.", 8, "“soon” isn’t a time"],
-    ["1. `else A` Text.", 8, "“else” takes no condition"],
-    ["1. `if A` `reject B` Text.", 8, "exactly one of"],
-    ["1. `try at 1s heal` Text.", 8, "exactly one of"],
-    ["1. `else` `try heal` Text.", 8, "each action needs a time"],
-    ["1. `else` Text.\n2. `if A` Text.", 9, "put “else” last"],
-    ["- `else` Text.", 8, "only a numbered list of hints"],
-    [`${SOLVED}\n\n1. \`else\` Text.`, 10, "hints go in a numbered list before"],
-  ])("%j is an error", (body, line, message) => {
+    ["1. No condition.", 0, "write a hint as one paragraph"],
+    ["1. `if A`", 0, "write a hint as one paragraph"],
+    ["1. `when A` Text.", 0, "“when” isn’t a valid directive"],
+    ["1. `if` Text.", 0, "isn’t a condition"],
+    ["1. `if after 2s` Text.", 0, "isn’t a condition"],
+    ["1. `if A then` Text.", 0, "isn’t a condition"],
+    ["1. `if after soon A` Text.", 0, "“soon” isn’t a time"],
+    ["1. `else A` Text.", 0, "“else” takes no condition"],
+    ["1. `if A` `reject B` Text.", 0, "exactly one of"],
+    ["1. `try at 1s heal` Text.", 0, "exactly one of"],
+    ["1. `else` `try heal` Text.", 0, "each action needs a time"],
+    ["1. `else` Text.\n2. `if A` Text.", 1, "put “else” last"],
+    ["Do it.", 0, "the heading states the task"],
+    ["- `else` Text.", 0, "only a numbered list of hints"],
+    [`${SOLVED}\n\n1. \`else\` Text.`, 2, "hints go in a numbered list before"],
+  ])("%j is an error", (body, offset, message) => {
+    const line = START.split("\n").length + offset;
     expect(() => exerciseWith(`${body}\n\n${SOLVED}`)).toThrow(
       new RegExp(`lesson\\.md: line ${line}: .*${message}`),
     );

@@ -1,9 +1,8 @@
 /**
- * Builds the “Like I’m five” track from the blockquotes of a lesson that has an opening card. Every section needs a
- * blockquote or a `skip`, so the child never sees the student's text. This also checks the other rules for such lessons.
+ * Builds the “Like I’m five” track from a lesson's blockquotes. Every section needs a blockquote or a `skip`, so the
+ * child never sees the student's text.
  */
 import type {
-  Beat,
   Exercise,
   LessonScene,
   SceneLesson,
@@ -107,13 +106,6 @@ function childScene(scene: LessonScene, section: Section): LessonScene {
   const inner = splitSections(section.body, 3);
   const sources = inner.filter(({ title }) => !title.startsWith(EXERCISE_PREFIX));
   const task = inner.findLast(({ title }) => title.startsWith(EXERCISE_PREFIX));
-  for (const [i, part] of scene.parts.entries())
-    if (part.type === "beat") checkBeat(part, sources[i]!);
-  if (task && !scene.turn!.titleIsTask)
-    throw new LessonError(
-      lineOf(task.heading),
-      `state the task in the heading, and add a **${SOLVED_LABEL}** paragraph`,
-    );
   if (!quote) return { ...scene, skipped: true, parts: scene.parts.map(skip), turn: null };
   const parts = scene.parts.map((part, i) => childPart(part, sources[i]!));
   if (parts.every(({ skipped }) => skipped))
@@ -141,16 +133,6 @@ function childScene(scene: LessonScene, section: Section): LessonScene {
   };
 }
 
-function checkBeat({ watch, texts }: Pick<Beat, "watch" | "texts">, { heading }: Section): void {
-  if (watch === undefined)
-    throw new LessonError(lineOf(heading), "this beat needs a **Watch:** line");
-  if (texts.five !== undefined)
-    throw new LessonError(
-      lineOf(heading),
-      "replace **Like I’m five:** with a blockquote at the end of the beat",
-    );
-}
-
 /** Marks a part as skipped. A beat keeps its moves, because they determine where the next beat starts. */
 function skip(part: ScenePart): ScenePart {
   return part.type === "beat"
@@ -163,7 +145,6 @@ function childPart(part: ScenePart, section: Section): ScenePart {
   if (!quote) return skip(part);
   if (part.type === "question") return parseQuestion(quote);
   const text = parseBeatText(quote);
-  checkBeat(text, quote);
   const { beside, sliders } = relabel(quote, part.run?.beside, part.sliders);
   return {
     ...part,

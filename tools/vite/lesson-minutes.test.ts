@@ -3,19 +3,21 @@ import type { Beat, ScenePart } from "../../src/sdk/teaching/scenes.ts";
 import { estimateMinutes } from "./lesson-minutes.ts";
 
 const beat = (more: Partial<Beat>): Beat => ({
-  ...{ type: "beat", caption: "", run: null, moves: [], light: null, figures: null, texts: {} },
+  ...{ type: "beat", caption: "", watch: "", run: null, moves: [], light: null, figures: null },
+  texts: {},
   ...more,
 });
 
 function minutes(...parts: ScenePart[]): number {
   const scene = { title: "", script: "", opens: 1e6, pace: 0.1, stage: null, rings: [] };
   const scenes = [{ ...scene, figures: [], shows: null, parts, turn: null }];
-  return estimateMinutes({ question: "", remember: "", scenes });
+  const opening = { caption: "", minutes: 0, problem: "", cast: [], knowFirst: "" };
+  return estimateMinutes({ question: "", remember: "", scenes, opening });
 }
 
-test("reading time counts the student’s words, without markup or the other levels", () => {
+test("reading time counts the student’s words, without markup or the expert’s text", () => {
   const text = '<a class="term" href="#">word</a> '.repeat(300);
-  expect(minutes(beat({ texts: { student: text, expert: text, five: text } }))).toBe(2);
+  expect(minutes(beat({ texts: { student: text, expert: text } }))).toBe(2);
 });
 
 test("playback time uses each move’s pace, and starts over when a step opens another run", () => {

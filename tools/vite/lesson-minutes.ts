@@ -19,8 +19,7 @@ function countWords(texts: readonly (string | undefined)[]): number {
 
 /** Returns what a student reads in one step or question. Of a question's replies, that's only the right one. */
 function textsOf(part: ScenePart): readonly (string | undefined)[] {
-  if (part.type === "beat")
-    return [part.watch, part.caption, part.texts.student ?? part.texts.five];
+  if (part.type === "beat") return [part.watch, part.caption, part.texts.student];
   const replies = part.answers.map(({ text, right, reply }) => (right ? `${text} ${reply}` : text));
   return [part.ask, part.text, ...replies];
 }
@@ -59,19 +58,16 @@ export function estimateMinutes({
   const words = countWords([
     question,
     remember,
-    opening?.problem,
-    opening?.knowFirst,
-    ...(opening?.cast ?? []).map(({ text }) => text),
+    opening.problem,
+    opening.knowFirst,
+    ...opening.cast.map(({ text }) => text),
     ...scenes.flatMap(({ parts }) => parts.flatMap(textsOf)),
   ]);
   const seconds = scenes.reduce((sum, scene) => sum + playingTime(scene), 0);
   return Math.ceil(words / WORDS_PER_MINUTE + seconds / 60);
 }
 
-/** Returns the lesson with its length on its opening card, if it has one. */
+/** Returns the lesson with its length on its opening card. */
 export function withMinutes(lesson: SceneLesson): SceneLesson {
-  const { opening } = lesson;
-  return opening
-    ? { ...lesson, opening: { ...opening, minutes: estimateMinutes(lesson) } }
-    : lesson;
+  return { ...lesson, opening: { ...lesson.opening, minutes: estimateMinutes(lesson) } };
 }

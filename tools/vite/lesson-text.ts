@@ -1,5 +1,5 @@
 /** Parses the text of beats and questions, which is written the same way in the student's and the child's track. */
-import type { Answer, Beat, Level, Question } from "../../src/sdk/teaching/scenes.ts";
+import type { Answer, Beat, Question } from "../../src/sdk/teaching/scenes.ts";
 import {
   applyDirectives,
   hasLabel,
@@ -15,10 +15,15 @@ export const EXERCISE_PREFIX = "Your turn: ";
 export const REMEMBER = "Remember this";
 export const SOLVED_LABEL = "Solved:";
 const WATCH_LABEL = "Watch:";
+const EXPERT_LABEL = "Expert:";
 const MAX_WATCH_WORDS = 20;
 
-/** Parses a beat's caption, Watch line, and explanation. @throws LessonError if the Watch line is malformed. */
-export function parseBeatText({ title, body }: Section): Pick<Beat, "caption" | "watch" | "texts"> {
+/** Parses a beat's caption, Watch line, and explanation. @throws LessonError if the Watch line is missing or malformed. */
+export function parseBeatText({
+  heading,
+  title,
+  body,
+}: Section): Pick<Beat, "caption" | "watch" | "texts"> {
   const misplaced = body.slice(1).find((node) => hasLabel(node, WATCH_LABEL));
   if (misplaced)
     throw new LessonError(
@@ -26,7 +31,8 @@ export function parseBeatText({ title, body }: Section): Pick<Beat, "caption" | 
       `a beat has one **${WATCH_LABEL}** line, before its other text`,
     );
   const [first, ...rest] = body;
-  if (!first || !hasLabel(first, WATCH_LABEL)) return { caption: title, texts: textsByLevel(body) };
+  if (!first || !hasLabel(first, WATCH_LABEL))
+    throw new LessonError(lineOf(heading), `this beat needs a **${WATCH_LABEL}** line`);
   const watch = textOf(first).slice(WATCH_LABEL.length).trim();
   const words = watch.match(/\S+/g)?.length ?? 0;
   if (words === 0 || words > MAX_WATCH_WORDS)
@@ -37,32 +43,30 @@ export function parseBeatText({ title, body }: Section): Pick<Beat, "caption" | 
   return { caption: title, watch, texts: textsByLevel(rest) };
 }
 
-const LEVEL_LABELS: Readonly<Record<string, Level>> = {
-  "Student:": "student",
-  "Like I’m five:": "five",
-  "Like I'm five:": "five",
-  "Expert:": "expert",
-};
-
 /**
- * Splits the text of a lesson step (beat) by explanation level. A label such as `**Expert:**` applies to its own
- * paragraph and the following ones, up to the next label.
+ * Splits a beat's explanation at the paragraph that starts with `**Expert:**`.
+ * @throws LessonError if the child's text is written as such a paragraph instead of a blockquote.
  */
 function textsByLevel(body: readonly Node[]): Beat["texts"] {
-  const found = new Map<Level, Node[]>();
-  let level: Level = "student";
-  for (const node of body) {
-    const [first, next, ...more] = node.type === "paragraph" ? node.children! : [];
-    const label = first?.type === "strong" ? LEVEL_LABELS[textOf(first)] : undefined;
-    let own = node;
-    if (label) {
-      level = label;
-      const start = next && { ...next, ...(next.value && { value: next.value.trimStart() }) };
-      own = { ...node, children: start ? [start, ...more] : [] };
-    }
-    found.set(level, [...(found.get(level) ?? []), own]);
-  }
-  return Object.fromEntries([...found].map(([name, nodes]) => [name, renderHtml(nodes)]));
+  const child = body.find((node) => /^Like I.m five:/.test(textOf(node)));
+  if (child)
+    throw new LessonError(
+      lineOf(child),
+      "replace **Like I’m five:** with a blockquote at the end of the beat",
+    );
+  const start = body.findIndex((node) => hasLabel(node, EXPERT_LABEL));
+  const student = start < 0 ? body : body.slice(0, start);
+  return {
+    ...(student.length > 0 && { student: renderHtml(student) }),
+    ...(start >= 0 && { expert: renderHtml(body.slice(start).map(withoutExpertLabel)) }),
+  };
+}
+
+function withoutExpertLabel(node: Node): Node {
+  if (!hasLabel(node, EXPERT_LABEL)) return node;
+  const [, first, ...rest] = node.children!;
+  const start = first?.value ? { ...first, value: first.value.trimStart() } : first;
+  return { ...node, children: start ? [start, ...rest] : [] };
 }
 
 /** Parses a multiple-choice question. @throws LessonError if it's malformed. */

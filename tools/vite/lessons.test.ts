@@ -1,4 +1,4 @@
-/** Tests the rules for lessons that have an opening card, by breaking the template's lesson in one place at a time. */
+/** Tests the rules for `lesson.md`, by breaking the template's lesson in one place at a time. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -41,6 +41,8 @@ test("a beat can override its scene's board and flags, in both tracks", () => {
 });
 
 test.each([
+  ["## Before you start", "## Introduction", "needs an opening card"],
+  ["**Solved:** ", "", "starts with **Solved:**"],
   ["> ## Numbered notes", "", "has no child’s version"],
   ["> ### The second messenger gets there first.", "> Hello.", "its own heading"],
   ["**Watch:** The same race", "The same race", "needs a **Watch:** line"],

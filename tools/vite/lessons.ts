@@ -9,6 +9,8 @@
  *     ### c2 asks n3, the only replica that still has Rome.
  *     `to c2>n3 arrives` `light c2 n3`
  *
+ *     **Watch:** The request from c2 travels to n3.
+ *
  * An error fails the build and reports its line number. docs/writing-lessons.md describes the full notation.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -306,41 +308,30 @@ function parseHints(list: Node | undefined): readonly Hint[] {
   return hints;
 }
 
-/**
- * Parses an exercise's task, hints, and explanation. If a paragraph starts with `**Solved:**`, the heading is the task.
- * Otherwise, the heading is only a title, and the first paragraph is the task.
- */
-function parseExerciseText({
-  heading,
-  body,
-}: Section): Pick<Exercise, "task" | "titleIsTask" | "hints" | "done"> {
-  const titleIsTask = body.some((node) => hasLabel(node, SOLVED_LABEL));
-  const afterTask = body.slice(titleIsTask ? 0 : 1);
-  const list = afterTask[0]?.ordered ? afterTask[0] : undefined;
-  const hints = parseHints(list);
-  const [done, ...more] = afterTask.slice(list ? 1 : 0);
-  if (!done || (!titleIsTask && body[0]!.type !== "paragraph"))
+/** Parses an exercise's task, which is its heading, followed by its hints and its explanation. */
+function parseExerciseText({ heading, body }: Section): Pick<Exercise, "task" | "hints" | "done"> {
+  if (!body.some((node) => hasLabel(node, SOLVED_LABEL)))
     throw new LessonError(
       lineOf(heading),
       `an exercise needs a paragraph that starts with **${SOLVED_LABEL}** and says what it shows`,
     );
-  if (titleIsTask && !hasLabel(done, SOLVED_LABEL))
+  const list = body[0]!.ordered ? body[0] : undefined;
+  const hints = parseHints(list);
+  const [done, ...more] = body.slice(list ? 1 : 0) as [Node, ...Node[]];
+  if (!hasLabel(done, SOLVED_LABEL))
     throw new LessonError(
       lineOf(done),
       `only a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
     );
-  const stray = [done, ...more].find(
+  const stray = more.find(
     ({ type, children }) =>
       type === "list" &&
       /^(if|reject|else)\b/.test(children![0]!.children?.[0]?.children?.[0]?.value ?? ""),
   );
   if (stray)
     throw new LessonError(lineOf(stray), "hints go in a numbered list before the explanation");
-  if (!titleIsTask)
-    return { task: renderHtml([body[0]!]), titleIsTask, hints, done: renderHtml([done, ...more]) };
   return {
     task: renderParagraph(heading.children!, EXERCISE_PREFIX.length),
-    titleIsTask,
     hints,
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };
@@ -509,8 +500,6 @@ function readLesson(text: string, readRun: ReadRun): SceneLesson {
   for (const child of children) linkRuns(child, readRun);
   const [source] = splitSections(children, 1);
   if (!source) throw new LessonError(1, "a lesson must begin with its title: # Quorums");
-  const hasCard = splitSections(source.body, 2).some(({ title }) => title === OPENING);
-  if (!hasCard) return studentTrack(source, readRun);
   const body = source.body.filter(({ type }) => type !== "blockquote");
   const student = studentTrack({ ...source, body }, readRun);
   const scenes = splitSections(source.body, 2).filter(({ title }) => !NOT_SCENES.includes(title));
@@ -523,7 +512,9 @@ function studentTrack(whole: Section, readRun: ReadRun): SceneLesson {
   const named = (title: string): Section | undefined =>
     sections.find((section) => section.title === title);
   const [opening, remember, exam, lecture, pseudocode] = NOT_SCENES.map(named);
-  if (opening && opening !== sections[0])
+  if (!opening)
+    throw new LessonError(lineOf(whole.heading), `the lesson needs an opening card: ## ${OPENING}`);
+  if (opening !== sections[0])
     throw new LessonError(lineOf(opening.heading), `“${OPENING}” must come before the first scene`);
   if (!remember || !exam)
     throw new LessonError(lineOf(whole.heading), `“${REMEMBER}” or “${EXAM}” is missing`);
@@ -539,7 +530,7 @@ function studentTrack(whole: Section, readRun: ReadRun): SceneLesson {
     exam: parseExam(exam),
     lecture: lecture ? renderHtml(lecture.body) : null,
     playList: parsePlayList(lecture, scenes),
-    ...(opening && { opening: parseOpening(opening, whole.body.slice(0, start), "student") }),
+    opening: parseOpening(opening, whole.body.slice(0, start), "student"),
     ...(pseudocode && { pseudocode: parsePseudocode(pseudocode) }),
   };
 }

@@ -237,12 +237,12 @@ export function testScenes(scenario: LessonScenario): void {
 }
 
 function testCardAndChild(lesson: SceneLesson): void {
-  const { opening, child } = lesson;
-  if (!opening || !child) return;
+  const { opening } = lesson;
+  const child = lesson.child!;
   test("the opening card names only nodes that the first scene shows", async () => {
     const { stage, script } = lesson.scenes[0]!;
     const shown = (stage ?? (await play(script)).scenario.nodes).map(({ id }) => id);
-    const named = [...opening.cast, ...child.opening!.cast].flatMap(({ nodes }) => nodes);
+    const named = [...opening.cast, ...child.opening.cast].flatMap(({ nodes }) => nodes);
     expect(named.filter((id) => !shown.includes(id))).toEqual([]);
   });
   test("the child's captions fit under the canvas and end with punctuation", () => {

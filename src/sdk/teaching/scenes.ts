@@ -45,11 +45,12 @@ export interface SceneLesson {
    * Without a plan, this lists every step.
    */
   readonly playList: readonly string[];
-  /** The card that comes before the first scene. A lesson that has one also has a `child` track. */
-  readonly opening?: Opening;
+  /** The card that comes before the first scene. */
+  readonly opening: Opening;
   /**
    * The lesson as it's told at the “Like I’m five” level. It has the same scenes and parts at the same indexes, so a
-   * position means the same in both. The ones that the story leaves out are marked `skipped`.
+   * position means the same in both. The ones that the story leaves out are marked `skipped`. Only the child's
+   * track itself lacks this field.
    */
   readonly child?: SceneLesson;
   readonly pseudocode?: readonly PseudocodeLine[];
@@ -162,7 +163,7 @@ export interface Beat {
   /** What just happened, in one or two short sentences. */
   readonly caption: string;
   /** Where to look. It's on the screen before and during the motion. */
-  readonly watch?: string;
+  readonly watch: string;
   /** Makes this step a toy, which plays in a loop while the learner moves these sliders. */
   readonly sliders?: readonly Slider[];
   /** Set in the child's track if the story leaves this step out. */
@@ -182,7 +183,8 @@ export interface Beat {
   readonly board?: Board | null;
   /** Replaces the scene's `flags` during this step. */
   readonly flags?: readonly string[];
-  readonly texts: Readonly<Partial<Record<Level, Html>>>;
+  /** The explanation, and what experts see after it. In the child's track, `student` holds the child's text. */
+  readonly texts: { readonly student?: Html; readonly expert?: Html };
 }
 
 export type Move =
@@ -295,10 +297,9 @@ export interface TaskEvent {
 
 /** A hands-on task at the end of a scene, with its text. */
 export interface Exercise extends Task {
+  /** The task as plain text. */
   readonly title: string;
   readonly task: Html;
-  /** Whether the title is the instruction itself, in which case `task` repeats it. */
-  readonly titleIsTask: boolean;
   /** The explanation shown after the learner solves it. */
   readonly done: Html;
   /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */

@@ -16,6 +16,7 @@ const OTHER = "scenario primary-backup\nseed 2\n";
 const beat = (caption: string, to: number, run: Beat["run"] = null): Beat => ({
   type: "beat",
   caption,
+  watch: "",
   run,
   moves: [{ to: { at: to }, pace: null }],
   light: null,
@@ -37,11 +38,12 @@ const scene = (title: string, parts: LessonScene["parts"]): LessonScene => ({
 const turn: LessonScene["turn"] = {
   ...{ title: "Cut it", task: "", done: "", script: OWN, tools: ["cut"], goals: [], where: [] },
   ...{ never: [], until: null, ends: 12 * S, acts: 3 * S, pace: null, solution: [] },
-  ...{ titleIsTask: false, opens: 0, hints: [] },
+  ...{ opens: 0, hints: [] },
 };
 const lesson: SceneLesson = {
   title: "Split brain",
   question: "",
+  opening: { caption: "", minutes: 1, problem: "", cast: [], knowFirst: "" },
   scenes: [
     scene("Two runs", [
       beat("With it.", 2 * S),
@@ -128,6 +130,8 @@ beforeEach(() => {
 test("opens a beat's own run when moving forward, moving back, or replaying", async () => {
   await enter(null);
   const player = getLessonPlayer(worker.lab);
+  expect(worker.position).toEqual([OWN, 1]);
+  await player.next();
   expect(worker.position).toEqual([OWN, 2]);
   await player.next();
   expect(worker.position).toEqual([OTHER, 3]);

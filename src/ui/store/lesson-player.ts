@@ -30,7 +30,7 @@ import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
 import {
   beatAt,
-  firstPosition,
+  CARD,
   formatPosition,
   nearestPosition,
   positionOf,
@@ -197,7 +197,7 @@ export class LessonPlayer {
   }
 
   #trackOf(source: SceneLesson): SceneLesson {
-    return (this.lab.page.getState().level === "five" && source.child) || source;
+    return this.lab.page.getState().level === "five" ? source.child! : source;
   }
 
   /** Switches between the student's and the child's track, and moves to the nearest part that the new track has. */
@@ -236,7 +236,7 @@ export class LessonPlayer {
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     const position = positionOf(lesson, at ?? "");
-    await this.#moveTo(position ?? firstPosition(lesson), "play");
+    await this.#moveTo(position ?? CARD, "play");
   }
 
   /** Returns the URL hash of the current position. A lecturer's link also includes the presentation settings. */
@@ -245,9 +245,7 @@ export class LessonPlayer {
     if (id === null || !lesson) return this.lab.loader.address;
     const hash = linkToScene(
       id,
-      scene === firstPosition(lesson).scene && part === 0
-        ? null
-        : formatPosition(lesson, { scene, part }),
+      scene === CARD.scene ? null : formatPosition(lesson, { scene, part }),
     );
     if (audience === "class") return hash;
     const { presenter: present, level } = this.lab.page.getState();
@@ -264,7 +262,7 @@ export class LessonPlayer {
   get caption(): string {
     const { lesson, scene, part, captions } = this.state.getState();
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
-    if (!parts) return (scene < 0 && lesson?.opening?.caption) || "Lesson complete";
+    if (!parts) return (scene < 0 && lesson?.opening.caption) || "Lesson complete";
     const own = this.lab.page.getState().presenter ? captions[this.beat!] : undefined;
     const beats = parts.filter((entry) => entry.type === "beat");
     return own ?? beats.findLast(({ skipped }) => !skipped)?.caption ?? "";
@@ -639,7 +637,7 @@ export class LessonPlayer {
     await this.lab.playbackControls.seek(plays ? before : (own.at(-1) ?? before));
     if (!plays || part.type !== "beat" || generation !== this.#generation) return;
     this.state.setState({ moving: true });
-    if (part.watch !== undefined) await wait(WATCH_LEAD);
+    await wait(WATCH_LEAD);
     // A toy starts its loop once this step has settled.
     if (part.sliders || generation !== this.#generation) return;
     let at = 0;

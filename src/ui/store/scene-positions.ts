@@ -24,19 +24,16 @@ export function formatPosition({ scenes }: SceneLesson, { scene, part }: Positio
 const QUESTION = "q";
 const START = "start";
 const END = "end";
-const CARD: Position = { scene: -1, part: 0 };
 
-/** Returns the position at which a lesson starts: its opening card if it has one, or else its first step. */
-export function firstPosition({ opening }: SceneLesson): Position {
-  return opening ? CARD : { scene: 0, part: 0 };
-}
+/** The position of the opening card, where every lesson starts. */
+export const CARD: Position = { scene: -1, part: 0 };
 
 /** Returns every position that the lesson visits, in order, from the opening card to the summary. */
-function allPositions({ opening, scenes }: SceneLesson): readonly Position[] {
+function allPositions({ scenes }: SceneLesson): readonly Position[] {
   const visited = scenes.flatMap(({ parts }, scene) =>
     parts.flatMap(({ skipped }, part) => (skipped ? [] : [{ scene, part }])),
   );
-  return [...(opening ? [CARD] : []), ...visited, { scene: scenes.length, part: 0 }];
+  return [CARD, ...visited, { scene: scenes.length, part: 0 }];
 }
 
 /**

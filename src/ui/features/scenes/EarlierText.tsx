@@ -26,10 +26,9 @@ export const EarlierText = memo(function EarlierText({
           : [],
       ),
     );
-  if (beats.length === 0 && !lesson.opening) return null;
   return (
     <section className={styles.earlier} aria-label="Earlier in this lesson">
-      {lesson.opening && <Text html={lesson.opening.problem} />}
+      <Text html={lesson.opening.problem} />
       {beats.map(({ beat, key }) => (
         <div key={key}>
           <p className={styles.said}>{beat.caption}</p>
@@ -51,10 +50,10 @@ export function BeatText({
   readonly texts: Beat["texts"];
   readonly level: Level;
 }) {
-  const { student = "", five = student, expert } = texts;
+  const { student = "", expert } = texts;
   return (
     <>
-      <Text html={level === "five" ? five : student} />
+      <Text html={student} />
       {level === "expert" && expert !== undefined && (
         <div className={styles.beyond}>
           <Text html={expert} />

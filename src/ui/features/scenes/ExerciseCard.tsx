@@ -93,9 +93,9 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   return (
     <section className={styles.exercise} aria-label="Your turn">
       <p className={styles.where}>
-        Your turn{!exercise.titleIsTask && `: ${exercise.title}`} <Clock />
+        Your turn <Clock />
       </p>
-      <div role="heading" aria-level={2} className={styles.task} data-long={!exercise.titleIsTask}>
+      <div role="heading" aria-level={2} className={styles.task}>
         <Text html={exercise.task} />
       </div>
       {met === null && <Tools key={state.attempt} exercise={exercise} />}

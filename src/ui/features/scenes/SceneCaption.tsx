@@ -2,7 +2,7 @@ import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
-import { firstPosition } from "../../store/scene-positions.ts";
+import { CARD } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 import { clickWord } from "./click-word.ts";
@@ -24,7 +24,6 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const here = parts?.[part];
   const awaitsAnswer = here?.type === "question" && answer === null;
   const finished = scene >= lesson.scenes.length;
-  const first = firstPosition(lesson);
   const watch = !settled && here?.type === "beat" ? here.watch : undefined;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
@@ -55,7 +54,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
         <button
           type="button"
           className={styles.back}
-          disabled={scene === first.scene && part === 0}
+          disabled={scene === CARD.scene}
           onClick={step("back")}
         >
           <ChevronLeft aria-hidden="true" />
@@ -75,7 +74,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           <button
             type="button"
             className={styles.again}
-            onClick={() => void player.goTo(first.scene)}
+            onClick={() => void player.goTo(CARD.scene)}
           >
             Restart lesson
           </button>

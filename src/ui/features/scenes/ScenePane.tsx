@@ -67,7 +67,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       )}
       <div ref={current} className={styles.current}>
         {scene < 0 ? (
-          lesson.opening && <OpeningCard opening={lesson.opening} />
+          <OpeningCard opening={lesson.opening} />
         ) : !here ? (
           brief ? (
             <>
@@ -115,7 +115,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           </p>
           <h2>{title}</h2>
           <div className={styles.meaning} aria-busy={!settled}>
-            {here.watch !== undefined && <p className={styles.watch}>{here.watch}</p>}
+            <p className={styles.watch}>{here.watch}</p>
             <BeatText texts={here.texts} level={level} />
           </div>
         </>

@@ -37,20 +37,18 @@ export function SceneSheet({ fetched, id }: SceneSheetProps) {
           <Text html={playList(lesson.lecture, lesson, id)} />
         </section>
       )}
-      {lesson.opening && (
-        <section>
-          <h2>Before you start</h2>
-          <Text html={lesson.opening.problem} />
-          <ul>
-            {lesson.opening.cast.map(({ text }) => (
-              <li key={text}>
-                <Text html={text} />
-              </li>
-            ))}
-          </ul>
-          <Text html={lesson.opening.knowFirst} />
-        </section>
-      )}
+      <section>
+        <h2>Before you start</h2>
+        <Text html={lesson.opening.problem} />
+        <ul>
+          {lesson.opening.cast.map(({ text }) => (
+            <li key={text}>
+              <Text html={text} />
+            </li>
+          ))}
+        </ul>
+        <Text html={lesson.opening.knowFirst} />
+      </section>
       <h2>Scene by scene</h2>
       {lesson.scenes.map((scene, i) => (
         <PrintedScene key={scene.title} scene={scene} number={i + 1} id={id} />
