@@ -124,6 +124,11 @@ export function testScenes(scenario: LessonScenario): void {
             expect.arrayContaining([...flags]),
           );
           const shown = (part.shows === undefined ? shows : part.shows) ?? [];
+          // Plots exist only for the main run, so two runs would both show the top one's.
+          if (stretch.beside)
+            expect([...FIGURES, ...drawn], "two runs can't show a plot").toEqual(
+              expect.arrayContaining([shown].flat()),
+            );
           expect([...FIGURES, ...metrics]).toEqual(
             expect.arrayContaining([...(part.figures ?? figures)].concat(shown)),
           );

@@ -1,4 +1,5 @@
 import { useStore } from "zustand";
+import { ChildWords } from "../../components/ChildWords.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import type { LessonPlayerState } from "../../store/lesson-player.ts";
 import { flaggedVerdicts } from "../overlays/highlighted.ts";
@@ -29,19 +30,21 @@ export function RunTitle({ second, which }: RunTitleProps) {
   return (
     <div className={styles.title} data-run={which}>
       <h2>{beside.titles[which === "top" ? 0 : 1]}</h2>
-      {beside.results.map((source) => {
-        const result = measure(source, { ...run, nodes }, second.opens, track);
-        return (
-          result && (
-            <span
-              key={source.label}
-              data-tone={flagged && result.tone === "good" ? "plain" : result.tone}
-            >
-              {result.text}
-            </span>
-          )
-        );
-      })}
+      <ChildWords>
+        {beside.results.map((source) => {
+          const result = measure(source, { ...run, nodes }, second.opens, track);
+          return (
+            result && (
+              <span
+                key={source.label}
+                data-tone={flagged && result.tone === "good" ? "plain" : result.tone}
+              >
+                {result.text}
+              </span>
+            )
+          );
+        })}
+      </ChildWords>
     </div>
   );
 }
