@@ -16,7 +16,7 @@ test("a case is solved from the dashboard, and the next seed begins unsolved", a
     .getByRole("combobox", { name: "Culprit" });
   await expect(dashboard).toContainText("A bad order: trace");
   await culprit.selectOption("db");
-  await expect(dashboard).toContainText("No, db has no bug.");
+  await expect(dashboard).toContainText("No, Database has no bug.");
   await culprit.selectOption("cart");
   await expect(dashboard).toContainText("Right:");
   expect(await axeViolations(page)).toEqual([]);

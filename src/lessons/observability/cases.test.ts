@@ -1,4 +1,4 @@
-/** Every hidden fault can be found from the dashboard, and is not shown at the services. */
+/** Tests that the dashboard reveals every hidden fault, and that the drawing of the services doesn't. */
 import { describe, expect, test } from "vitest";
 import { MILLISECOND, SECOND, type LessonScenario, type Table, type Waterfall } from "#sdk";
 import type { Log } from "../../sdk/view/figure.ts";
@@ -18,7 +18,7 @@ const logsNamed = (run: Run<LessonScenario>, kind: string) =>
     .filter((event) => event.type === kind)
     .map((event) => formatEvent(event, run.scenario));
 
-/** Reads the waterfall of a bad order as the lesson teaches it. */
+/** Returns the service that the waterfall of a bad order points to, using the method that the lesson teaches. */
 function suspectIn(run: Run<LessonScenario>): string {
   const { spans } = figureOf(run, "bad") as Waterfall;
   return spans.findLast(({ failed, duration }) => failed || duration > 700 * MILLISECOND)!.label;
@@ -42,14 +42,11 @@ describe.each(Array.from({ length: 12 }, (_, i) => i + 1))("seed %i", (seed) => 
   });
 });
 
-test.each([1, 2, 3])(
-  "seed %i: after the bug has struck, the services look like healthy ones",
-  (seed) => {
-    expect(shown(played(seed, 12, "at 9s set workload off"))).toEqual(
-      shown(played(seed, 0, "set fault none")),
-    );
-  },
-);
+test.each([1, 2, 3])("seed %i: once idle, a buggy service looks like a healthy one", (seed) => {
+  expect(shown(played(seed, 12, "at 9s set workload off"))).toEqual(
+    shown(played(seed, 0, "set fault none")),
+  );
+});
 
 test("requests that arrive in the same instant get spans of their own", () => {
   const run = played(1, 4, "at 10ms pause cart", "at 1s resume cart");
@@ -68,14 +65,20 @@ test.each(["bank -60s", "web +60s"])("the clock %s does not hide bank's log line
   expect(lines.map(({ node }) => node)).toContain("bank");
 });
 
+test("the log in scene 5's exercise shows the database's own error", () => {
+  const { lines } = figureOf(play(scenario, "5-case.txt", 15.1), "logs") as Log;
+  expect(lines).toContainEqual(expect.objectContaining({ node: "db", level: "error" }));
+});
+
 describe("the figures show the numbers that the lesson quotes", () => {
   test.each([
-    ["2-slow", 4.1, "metrics", ["web 8 0 0 626 ms", "cart 8 0 – 204 ms", "db 8 0 – 63 ms"]],
-    ["2-slow", 15.1, "metrics", ["web 16 0 4 827 ms", /^cart .* 402 ms/, /^db .* 249 ms/]],
-    ["5-errors", 15.1, "metrics", ["web 20 7", "pay 20 7", "bank 20 7"]],
-    ["7-five-coins", 190.1, "sampling", ["any span 22 = 5.5 %", "all five 0 ="]],
-    ["7-one-coin", 190.1, "sampling", ["all five 4 = 1 %"]],
-    ["8-case", 15.1, "metrics", ["web 17", "db 43"]],
+    ["2-slow", 4.1, "metrics", ["calls 8 8 8", "errors 0 0 0", "slow 0", "mean ms 626 204 63"]],
+    ["2-slow", 15.1, "metrics", ["calls 16", "errors 0", "slow 4", "mean ms 827 402 249"]],
+    ["2-slow", 15.1, "self-time", ["total 1407 1007 852", "self time 203 155 852"]],
+    ["5-errors", 15.1, "metrics", ["calls 20 22 22 20 20", "errors 7 0 0 7 7"]],
+    ["7-five-coins", 190.1, "sampling", ["at least one 22 = 5.5%", "all five 0 ="]],
+    ["7-one-coin", 190.1, "sampling", ["all five 4 = 1%"]],
+    ["8-case", 15.1, "metrics", ["calls 17 17 43"]],
   ])("%s at %d s: %s", (name, seconds, id, quoted) => {
     const { rows } = figureOf(play(scenario, `${name}.txt`, seconds), id) as Table;
     const lines = rows.map(({ label, cells }) => [label, ...cells.map((it) => it!.text)].join(" "));

@@ -6,7 +6,7 @@ import { scenario } from "./scenario.ts";
 
 test("the sampling rate takes any value", () => {
   const run = play(scenario, "set sampling 10%; rule sample-whole-traces off", 0.1);
-  expect(figureOf(run, "sampling")).toHaveProperty("rows.0.cells.1.text", "41 %");
+  expect(figureOf(run, "sampling")).toHaveProperty("rows.0.cells.1.text", "41%");
 });
 
 test("a paused collector doesn't show old numbers as those of the last 10 s", () => {

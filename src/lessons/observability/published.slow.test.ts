@@ -1,4 +1,4 @@
-/** Sampling against its formulas: of n services that each keep the share k, all keep their span with kⁿ, and some with 1 − (1 − k)ⁿ. */
+/** Compares sampling with its formulas. If n services each sample at rate k, kⁿ of the traces are complete, and 1 − (1 − k)ⁿ have a span. */
 import { expect, test } from "vitest";
 import { drawAt, SECOND, streamOf } from "#sdk";
 import { emptyScript } from "../../sim/intervention.ts";
@@ -29,7 +29,7 @@ function played(rate: string, follows: boolean, seconds: number) {
   return { ...counts, figure: sampling.figure!(counts, run.world) };
 }
 
-// So many orders would take too long through the network: the services' sampler is called directly.
+// Simulating this many orders would take too long, so the test calls the sampler directly.
 test.each(CASES)(
   "the sampler at $rate keeps $kept: $computed",
   ({ rate, follows, kept, computed, tolerance }) => {
@@ -47,14 +47,14 @@ test.each(CASES)(
   },
 );
 
-// The runs of scene 7 claim what the running shop keeps at 1 %.
-test("in the running shop, five coins of 50 % leave one trace in 32 whole", () => {
+// The claims in scene 7's runs cover the rate of 1%.
+test("in the running shop, independent sampling at 50% leaves one trace in 32 complete", () => {
   const { orders, whole } = played("50%", false, 120);
   expect(Math.abs(whole - orders / 32)).toBeLessThan(2.5 * Math.sqrt(orders / 32));
 });
 
-test("five coins of 1 % leave one whole trace in ten thousand million", () => {
+test("independent sampling at 1% leaves one trace in ten billion complete", () => {
   expect(played("1%", false, 5).figure).toMatchObject({
-    rows: [{}, { cells: [{ text: "0 = 0 %" }, { text: "0.00000001 %" }] }],
+    rows: [{}, { cells: [{ text: "0 = 0%" }, { text: "0.00000001%" }] }],
   });
 });

@@ -1,4 +1,4 @@
-/** Two customers, a shop of five services and a collector. The seed decides which service has which bug. */
+/** Two customers, a shop made of five services, and a collector. The seed picks the buggy service and its bug. */
 import {
   clientTimers,
   defineClient,
@@ -13,9 +13,9 @@ import {
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { panels } from "../../protocols/observability/dashboard.ts";
+import { currentTrace, panels, selfTimes } from "../../protocols/observability/dashboard.ts";
 import { parameters, rules } from "../../protocols/observability/text.ts";
-import { presets } from "./text.ts";
+import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { sampling, verdict } from "../../protocols/observability/metrics.ts";
 import { oneTrace, wholeTraces } from "../../protocols/observability/invariants.ts";
@@ -36,7 +36,7 @@ const customer = defineClient({
   nextOperation: () => ({ f: "order" }),
 });
 
-/** A customer gives up before it would ask again. */
+/** Customers never retry, because the overall timeout is shorter than the timeout for one attempt. */
 const config: ClientConfig = {
   servers: "service",
   thinkLow: 100 * MILLISECOND,
@@ -47,18 +47,19 @@ const config: ClientConfig = {
 };
 
 function shopWith(fault: Fault | null) {
-  const metrics = [verdict(fault), ...panels, sampling];
+  const dashboard = [verdict(fault), ...panels, sampling];
   const nodes = [
     ...["c1", "c2"].map((id) => ({ id, kind: "client", behavior: customer, config })),
     ...SERVICES.map((id) => ({
       id,
-      kind: "service",
+      kind: id === "db" ? "database" : "service",
       behavior: shopService,
       config: fault?.[0] === id ? fault[1] : null,
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  return { nodes, metrics, dashboard: metrics.map(({ id }) => id) };
+  const metrics = [...dashboard, currentTrace, selfTimes];
+  return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 
 const sendsTo = (from: string, to: string): boolean =>
@@ -86,15 +87,37 @@ export const scenario = lesson({
   links: ({ id: a }, { id: b }) =>
     sendsTo(a, b) || sendsTo(b, a) ? { latency: { type: "fixed", value: 40 * MILLISECOND } } : null,
   layout: {
-    c1: { x: 0.08, y: 0.3 },
-    c2: { x: 0.08, y: 0.78 },
-    web: { x: 0.28, y: 0.54 },
-    cart: { x: 0.48, y: 0.25 },
-    db: { x: 0.9, y: 0.25 },
-    pay: { x: 0.48, y: 0.83 },
-    bank: { x: 0.9, y: 0.83 },
-    ops: { x: 0.69, y: 0.54 },
+    c1: { x: 0.06, y: 0.2 },
+    c2: { x: 0.06, y: 0.85 },
+    web: { x: 0.3, y: 0.52 },
+    cart: { x: 0.5, y: 0.18 },
+    db: { x: 0.92, y: 0.18 },
+    pay: { x: 0.5, y: 0.86 },
+    bank: { x: 0.92, y: 0.86 },
+    ops: { x: 0.71, y: 0.52 },
   },
+  portrait: {
+    c1: { x: 0, y: 0 },
+    c2: { x: 0, y: 1 },
+    web: { x: 0.1, y: 0.5 },
+    cart: { x: 0.5, y: 0 },
+    db: { x: 1, y: 0 },
+    pay: { x: 0.5, y: 1 },
+    bank: { x: 1, y: 1 },
+    ops: { x: 0.8, y: 0.5 },
+  },
+  board: { figure: "trace", side: "below" },
+  names: {
+    c1: "Alice",
+    c2: "Bob",
+    web: "Web",
+    cart: "Cart",
+    db: "Database",
+    pay: "Payments",
+    bank: "Bank",
+    ops: "Collector",
+  },
+  childNames,
   parameters,
   lab,
   rules,

@@ -1,17 +1,46 @@
-/** Ways to make the evidence mislead. */
+/** The lesson's presets, which make the evidence misleading, and its words for children. */
 import type { Preset } from "#sdk";
 
 export const presets: readonly Preset[] = [
   {
     id: "lose-reports",
-    label: "Drop db’s reports",
-    help: "db works on, but its spans are missing. Its time now looks like cart’s own.",
+    label: "Drop the database’s reports",
+    help: "The database keeps working, but its spans are lost, so its time looks like Cart’s self time.",
     script: () => ["cut db-ops"],
   },
   {
     id: "wrong-clock",
-    label: "Set bank’s clock back",
-    help: "In the waterfall, bank then seems to answer before it is called.",
+    label: "Set Bank’s clock back",
+    help: "In the waterfall, Bank then appears to respond before it’s called.",
     script: () => ["clock bank -300ms"],
   },
 ];
+
+export const childNames = {
+  c1: "Mia",
+  c2: "Ben",
+  web: "Wally",
+  cart: "Carla",
+  db: "Dot",
+  pay: "Pete",
+  bank: "Bea",
+  ops: "Boss",
+  Culprit: "Bad recipe",
+  Unknown: "Not sure",
+  culprit: "found it!",
+  innocent: "not me!",
+  order: "pizza",
+  "Order placed": "Yum!",
+  "Order failed": "No pizza!",
+  trace: "tag",
+  calls: "jobs",
+  errors: "ruined",
+  slow: "late",
+  "Too slow": "It’s late!",
+  "mean ms": "usual time",
+  "Where the time went, in ms": "Where the time went",
+  "self time": "working",
+  "Metrics for the last 10 s": "The boss’s scorecard",
+  "Spans in the latest traces": "The boss’s notes, sorted by tag",
+  "The collector has no such trace.": "The boss has no notes like that.",
+};

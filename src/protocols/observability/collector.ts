@@ -1,6 +1,6 @@
 /**
- * The collector knows only what the services report. It groups spans by trace ID, and it alerts while the error budget is burning too
- * fast over both a long and a short window (The Site Reliability Workbook, chapter 5).
+ * The collector knows only what the services report. It groups spans by trace ID, and it alerts while the error budget
+ * is burning too fast over both a long and a short window (The Site Reliability Workbook, chapter 5).
  */
 import { protocol, SECOND, type Micros, type NodeId, type Received } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -9,46 +9,46 @@ import { SLO, type Counters, type LogLine, type Report, type Span } from "./tele
 
 /** The windows in local µs, and the burn rate that both must exceed. */
 export const ALERT = { long: 30 * SECOND, short: 10 * SECOND, rate: 10 };
-const KEPT = { traces: 60, lines: 8 };
+const KEPT = { traces: 60, lines: 6 };
 
 export type Trace = readonly Span[];
 
 export interface Collector {
-  /** Where the windows end, by its monotonic clock. */
+  /** The end of the alerting windows, on the collector's monotonic clock. */
   readonly time: Micros;
   /** When each service sent the last report that was accepted. */
   readonly heard: Readonly<Record<NodeId, Micros>>;
-  /** Each service's last counters, with the time of their arrival. */
+  /** Each service's recent counters, with the times at which they arrived. */
   readonly counters: Readonly<Record<NodeId, readonly (Counters & { readonly at: Micros })[]>>;
-  /** The oldest first. */
+  /** The most recent traces, oldest first. */
   readonly traces: readonly Trace[];
-  /** The last to arrive. If their timestamps chose them, a wrong clock would hide a service’s lines, or all others. */
+  /** The log lines that arrived last. Selecting them by timestamp would let one wrong clock hide lines. */
   readonly lines: readonly (LogLine & { readonly arrived: Micros })[];
 }
 
-/** One counter of a service, added up over a window. */
+/** Returns the sum of one of a service's counters over a window. */
 export function total(
   { counters, time }: Collector,
   service: NodeId,
-  what: keyof Counters,
+  counter: keyof Counters,
   window = ALERT.short,
 ): number {
   return (counters[service] ?? []).reduce(
-    (sum, sample) => sum + (sample.at > time - window ? sample[what] : 0),
+    (sum, sample) => sum + (sample.at > time - window ? sample[counter] : 0),
     0,
   );
 }
 
-/** The share of bad orders, divided by the share that is allowed; null without orders. */
+/** Returns the fraction of bad orders divided by the fraction that the SLO allows, or null if there were no orders. */
 export function burnRate(ops: Collector, window = ALERT.short): number | null {
   const calls = total(ops, FRONT, "calls", window);
   return calls === 0 ? null : Math.round(total(ops, FRONT, "bad", window) / calls / SLO.budget);
 }
 
-const burns = (ops: Collector): boolean =>
+const burnsFast = (ops: Collector): boolean =>
   [ALERT.short, ALERT.long].every((window) => (burnRate(ops, window) ?? 0) > ALERT.rate);
 
-function joined(traces: readonly Trace[], span: Span): readonly Trace[] {
+function withSpan(traces: readonly Trace[], span: Span): readonly Trace[] {
   const at = traces.findLastIndex(([first]) => first!.trace === span.trace);
   return at < 0 ? [...traces, [span]].slice(-KEPT.traces) : traces.with(at, [...traces[at]!, span]);
 }
@@ -57,9 +57,9 @@ const { machine, action } = protocol<Report, typeof logEvents, Collector>()({
   initialContext: () => ({ time: 0, heard: {}, counters: {}, traces: [], lines: [] }),
   guards: {
     "is newer": ({ heard }, { from, sent }: Received<Report>) => sent > (heard[from] ?? -1),
-    "budget burns fast": burns,
-    // Silence does not end an alert.
-    "budget burns slowly": (ops) => burnRate(ops) !== null && !burns(ops),
+    "budget burns fast": burnsFast,
+    // Missing data doesn't end an alert.
+    "budget burns slowly": (ops) => burnRate(ops) !== null && !burnsFast(ops),
   },
   delays: { tick: () => SECOND },
 });
@@ -76,7 +76,7 @@ const collect = action((node, report: Received<Report>) => {
     time,
     heard: { ...heard, [from]: report.sent },
     counters: { ...counters, [from]: [...recent, { ...report.counters, at: time }] },
-    traces: report.spans.reduce(joined, traces),
+    traces: report.spans.reduce(withSpan, traces),
     lines: lines.toSorted((a, b) => a.arrived - b.arrived || a.at - b.at).slice(-KEPT.lines),
   });
 });

@@ -1,10 +1,11 @@
-/** The evidence. Each figure is drawn from the collector's memory alone. */
+/** Draws the evidence. Every figure uses only what the collector has received. */
 import {
   MILLISECOND,
   nodeSelectors,
   figureMetric,
   SECOND,
   type Figure,
+  type TableCell,
   type TableRow,
   type Waterfall,
 } from "#sdk";
@@ -20,7 +21,7 @@ const panel = (id: string, draw: (ops: Collector) => Figure) =>
     return ops ? draw(ops) : null;
   });
 
-/** Each span below its parent. One whose parent is missing stands at the top level. */
+/** Orders a trace's spans so that each follows its parent. A span whose parent is missing goes at the top level. */
 function rowsOf(trace: Trace): Waterfall["spans"] {
   const spans = trace.toSorted((a, b) => a.start - b.start);
   const rows = (
@@ -35,39 +36,82 @@ function rowsOf(trace: Trace): Waterfall["spans"] {
     .flatMap((root) => rows(root, 0));
 }
 
-const waterfall = (kind: "good" | "bad") =>
-  panel(kind, ({ traces }) => {
-    const fits = (span: Span) => span.service === FRONT && isBad(span) === (kind === "bad");
-    const trace = traces.findLast((spans) => spans.some(fits));
-    const spans = rowsOf(trace ?? []);
-    return {
-      type: "waterfall",
-      title: `A ${kind} order${trace ? `: trace ${formatId(trace[0]!.trace)}` : ""}`,
-      length: Math.max(0.1 * SECOND, ...spans.map(({ start, duration }) => start + duration)),
-      spans,
-      ...(!trace && { below: `ops has no trace of a ${kind} order.` }),
-    };
-  });
+type Kind = "good" | "bad";
 
-const faults = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
+const latestTrace = ({ traces }: Collector, kind: Kind): Trace | undefined =>
+  traces.findLast((spans) =>
+    spans.some((span) => span.service === FRONT && isBad(span) === (kind === "bad")),
+  );
+
+function waterfallOf(ops: Collector, kind: Kind): Waterfall {
+  const trace = latestTrace(ops, kind);
+  const spans = rowsOf(trace ?? []);
+  return {
+    type: "waterfall",
+    title: `A ${kind} order${trace ? `: trace ${formatId(trace[0]!.trace)}` : ""}`,
+    length: Math.max(0.1 * SECOND, ...spans.map(({ start, duration }) => start + duration)),
+    spans,
+    ...(!trace && { below: "The collector has no such trace." }),
+  };
+}
+
+const waterfall = (kind: Kind) => panel(kind, (ops) => waterfallOf(ops, kind));
+
+/** The lab's key figure: the latest bad order while orders are going wrong, and otherwise the latest good one. */
+export const currentTrace = panel("trace", (ops) =>
+  waterfallOf(ops, total(ops, FRONT, "bad") > 0 ? "bad" : "good"),
+);
+
+const formatMs = (time: number): string => `${Math.round(time / MILLISECOND)}`;
+
+/** Splits each span of the latest bad order into time spent in its children and self time. */
+export const selfTimes = panel("self-time", (ops) => {
+  const trace = (latestTrace(ops, "bad") ?? []).toSorted((a, b) => a.start - b.start);
+  const waits = trace.map(({ span }) =>
+    trace.reduce((sum, child) => sum + (child.parent === span ? child.duration : 0), 0),
+  );
+  const selves = trace.map(({ duration }, i) => duration - waits[i]!);
+  const row = (label: string, times: readonly number[]): TableRow => ({
+    label,
+    cells: times.map((time) => ({ text: formatMs(time) })),
+  });
+  const selfRow: TableRow = {
+    label: "self time",
+    cells: selves.map((time) => ({
+      text: formatMs(time),
+      tone: time === Math.max(...selves) ? "traitor" : "follower",
+    })),
+  };
+  const totals = trace.map(({ duration }) => duration);
+  return {
+    type: "table",
+    title: "Where the time went, in ms",
+    columns: trace.map(({ service }) => service),
+    rows: [row("total", totals), row("waiting", waits), selfRow],
+  };
+});
+
+const countCell = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
 
 function metricsOf(ops: Collector): Figure {
-  const rows = SERVICES.map((label): TableRow => {
-    const calls = total(ops, label, "calls");
-    const mean = Math.round(total(ops, label, "time") / calls / MILLISECOND);
-    const errors = total(ops, label, "errors");
-    // The objective is about whole orders, so only the front has slow calls.
-    const slow = label === FRONT ? faults(total(ops, label, "bad") - errors) : { text: "–" };
-    const cells = [
-      { text: `${calls}` },
-      faults(errors),
-      slow,
-      { text: calls ? `${mean} ms` : "–" },
-    ];
-    return { label, cells };
+  const row = (label: string, cell: (id: string) => TableCell) => ({
+    label,
+    cells: SERVICES.map(cell),
   });
-  const columns = ["calls", "errors", "slow", "mean time"];
-  return { type: "table", title: "Metrics of the last 10 s", columns, rows };
+  const calls = (id: string) => total(ops, id, "calls");
+  const errors = (id: string) => total(ops, id, "errors");
+  const rows = [
+    row("calls", (id) => ({ text: `${calls(id)}` })),
+    row("errors", (id) => countCell(errors(id))),
+    // The objective is about whole orders, so only the front service counts slow calls.
+    row("slow", (id) =>
+      id === FRONT ? countCell(total(ops, id, "bad") - errors(id)) : { text: "–" },
+    ),
+    row("mean ms", (id) => ({
+      text: calls(id) ? formatMs(total(ops, id, "time") / calls(id)) : "–",
+    })),
+  ];
+  return { type: "table", title: "Metrics for the last 10 s", columns: SERVICES, rows };
 }
 
 /** A collector that isn't running can't move its window, so its numbers would no longer be those of the last 10 s. */
@@ -76,27 +120,29 @@ const metrics = figureMetric("metrics", (world) => {
   if (node.status === "up") return metricsOf(collectors.getContext(node)!);
   return {
     type: "table",
-    title: `ops is ${node.status === "paused" ? "paused" : "down"}.`,
+    title: `The collector is ${node.status === "paused" ? "paused" : "down"}.`,
     rows: [],
   };
 });
 
 const logs = panel("logs", ({ lines }) => ({
   type: "log",
-  title: "The last log lines",
+  title: "Latest log lines",
   lines: lines.toSorted((a, b) => a.at - b.at).map((it) => ({ ...it, tag: formatId(it.trace) })),
   ...(lines.length === 0 && { below: "None so far." }),
 }));
 
 const lastTraces = panel("traces", ({ traces }) => ({
   type: "table",
-  title: "Spans in the last traces",
+  title: "Spans in the latest traces",
   columns: SERVICES,
   rows: traces.slice(-5).map((trace) => ({
     label: formatId(trace[0]!.trace),
     cells: SERVICES.map((id) => {
       const { length } = trace.filter(({ service }) => service === id);
-      return length === 0 ? { text: "–", state: "open" } : { text: `${length}`, tone: "follower" };
+      return length === 0
+        ? { text: "–", tone: "traitor", state: "open" }
+        : { text: `${length}`, tone: "follower" };
     }),
   })),
 }));

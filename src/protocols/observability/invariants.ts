@@ -1,4 +1,4 @@
-/** What tracing promises about the spans of one order. It does not promise that they reach the collector. */
+/** Checks what tracing guarantees about the spans of one order. Nothing guarantees that they reach the collector. */
 import {
   defineChecks,
   withBoundedEntry,
@@ -9,9 +9,8 @@ import {
   type NodeId,
   type ViolationEvidence,
 } from "#sdk";
-import type { logEvents, Opened } from "./text.ts";
+import { invariantInfo, verdicts, type logEvents, type Opened } from "./text.ts";
 import { FRONT } from "./shop.ts";
-import { formatId } from "./telemetry.ts";
 
 type Seen = Opened & { readonly node: NodeId; readonly id: EventId };
 
@@ -21,11 +20,11 @@ interface Orders {
   readonly missed: string | null;
 }
 
-/** How many of the latest orders are remembered. */
+/** The number of recent orders that each check remembers. */
 const ORDERS = 64;
 
-/** A promise that compares each span with the first one of its order. */
-function comparing(
+/** Creates an invariant that compares each span with the first span of the same order. */
+function compareSpans(
   info: InvariantInfo,
   differs: (first: Seen, span: Seen) => Pick<ViolationEvidence, "eli5" | "expert"> | false,
 ) {
@@ -49,33 +48,13 @@ function comparing(
   });
 }
 
-export const oneTrace = comparing(
-  {
-    id: "one-trace",
-    title: "One order, one trace",
-    eli5: "All slips about one pizza have the same number.",
-    source: "Sigelman et al. 2010, §2.1",
-  },
-  (first, { node, trace }) =>
-    trace !== first.trace && {
-      eli5: `${first.node} and ${node} work on the same pizza, but their slips have different numbers.`,
-      expert: `The same order is trace ${formatId(first.trace)} at ${first.node} and trace ${formatId(trace)} at ${node}.`,
-    },
+export const oneTrace = compareSpans(
+  invariantInfo.oneTrace,
+  (first, span) => span.trace !== first.trace && verdicts.split(first, span),
 );
 
-export const wholeTraces = comparing(
-  {
-    id: "whole-traces",
-    title: "A trace is sampled whole or not at all",
-    eli5: "The cooks keep all slips about a pizza, or none.",
-    source: "Sigelman et al. 2010, §4.6",
-  },
-  (first, { node, trace, sampled }) => {
-    if (trace !== first.trace || sampled === first.sampled) return false;
-    const [keeps, drops] = sampled ? [node, first.node] : [first.node, node];
-    return {
-      eli5: `${keeps} keeps its slip about a pizza, but ${drops} does not.`,
-      expert: `${keeps} keeps its span of trace ${formatId(trace)}, but ${drops} does not: the trace has a gap.`,
-    };
-  },
-);
+export const wholeTraces = compareSpans(invariantInfo.wholeTraces, (first, span) => {
+  if (span.trace !== first.trace || span.sampled === first.sampled) return false;
+  const [keeps, drops] = span.sampled ? [span, first] : [first, span];
+  return verdicts.gap(keeps.node, drops.node, span.trace);
+});

@@ -1,12 +1,15 @@
-/** What only an onlooker knows: how much of each order was sampled, and whether the learner has named the right service. */
+/** Measures what no node knows: how much of each order was sampled, and whether the learner named the right service. */
 import {
   defineChecks,
+  errorCount,
+  metricValue,
   plural,
   withBoundedEntry,
   ruleOn,
   type Annotation,
   type ObservedEvent,
   type NodeId,
+  type TableRow,
   type Micros,
 } from "#sdk";
 import { verdictOn, type logEvents, type Opened } from "./text.ts";
@@ -15,9 +18,9 @@ import { PROPAGATE, rateIn, WHOLE } from "./telemetry.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-/** Of the orders that have reached all services since sampling was last changed. */
+/** Counts of the orders that have reached every service since the sampling settings last changed. */
 interface Sampled extends Readonly<Record<"orders" | "some" | "whole", number>> {
-  /** The first span of each service, for the last orders. */
+  /** Each service's first span for each recent order. */
   readonly open: ReadonlyMap<number, Readonly<Record<NodeId, Opened>>>;
   /** When the last order was counted. */
   readonly countedAt: Micros | null;
@@ -40,10 +43,10 @@ function opened(counts: Sampled, span: Opened, { node, time }: ObservedEvent<"lo
   };
 }
 
-/** To two digits, and without an exponent however small it is. */
-function percent(share: number): string {
-  const digits = Number((100 * share).toPrecision(2)).toFixed(10);
-  return `${digits.replace(/\.?0+$/, "")} %`;
+/** Formats a fraction as a percentage with two significant digits and no exponent. */
+function percent(fraction: number): string {
+  const digits = Number((100 * fraction).toPrecision(2)).toFixed(10);
+  return `${digits.replace(/\.?0+$/, "")}%`;
 }
 
 export const sampling = defineMetric<Sampled>({
@@ -57,30 +60,36 @@ export const sampling = defineMetric<Sampled>({
         : counts,
   },
   measuredAt: ({ countedAt }) => countedAt,
-  read: () => [],
+  read: ({ some, whole }) => [
+    metricValue("complete", "complete traces", whole),
+    errorCount("broken", "orders with broken traces", some - whole),
+  ],
   figure({ orders, some, whole }, { settings }) {
     const [rate, joined] = [rateIn(settings), ruleOn(settings, PROPAGATE)];
-    const coins = joined && ruleOn(settings, WHOLE) ? 1 : SERVICES.length;
-    const row = (label: string, count: number, computed: number) => ({
+    const decisions = joined && ruleOn(settings, WHOLE) ? 1 : SERVICES.length;
+    const row = (label: string, count: number, computed: number): TableRow => ({
       label,
       cells: [
-        { text: `${count} = ${percent(count / (orders || 1))}`, tone: "follower" as const },
+        {
+          text: `${count} = ${percent(count / (orders || 1))}`,
+          tone: count < some ? "traitor" : "follower",
+        },
         { text: percent(computed) },
       ],
     });
     return {
       type: "table",
-      title: `What was sampled of ${plural(orders, "{n} order", "{n} orders")}`,
+      title: `Spans kept from ${plural(orders, "{n} order", "{n} orders")}`,
       columns: ["measured", "computed"],
       rows: [
-        row("any span", some, 1 - (1 - rate) ** coins),
-        row("all five", whole, joined ? rate ** coins : 0),
+        row("at least one", some, 1 - (1 - rate) ** decisions),
+        row("all five", whole, joined ? rate ** decisions : 0),
       ],
     };
   },
 });
 
-/** Answers when a service is named as the culprit. Until then it shows nothing. */
+/** Tells the learner whether the service that they named is the culprit. It shows nothing until they name one. */
 export const verdict = (fault: Fault | null) =>
   defineMetric<Annotation | null>({
     id: "verdict",

@@ -1,6 +1,7 @@
 /**
- * An instrumented service. For each request it opens a span, does some work, calls its dependencies in order, and responds. It can serve
- * any number of requests at the same time. Once a second it sends its telemetry to the collector, out of band (Sigelman et al. 2010, §2.5.1).
+ * An instrumented service. For each request, it opens a span, does some work, calls its dependencies in order, and
+ * responds. It can serve any number of requests at the same time. Once a second, it sends its telemetry to the
+ * collector, out of band (Sigelman et al. 2010, §2.5.1).
  */
 import {
   between,
@@ -24,13 +25,14 @@ import {
   childOf,
   countersOf,
   PROPAGATE,
+  SLO,
   type LogLine,
   type Report,
   type Span,
   type TraceContext,
 } from "./telemetry.ts";
 
-/** `op` pairs it with its answer. `order` is the shop's own data, which tracing does not read. */
+/** A call between services. `op` matches it with its response. `order` is application data, which tracing doesn't read. */
 interface Call {
   readonly type: "Call";
   readonly op: number;
@@ -46,16 +48,16 @@ interface Answer {
 
 export type ShopMessage = Call | Answer | Report | ClientReply;
 
-/** A request that has not been answered. */
+/** A request that the service is still working on. */
 interface Job extends Pick<Call, "op" | "order">, Pick<Span, "parent" | "start"> {
   readonly caller: NodeId;
   readonly context: TraceContext;
-  /** By the monotonic clock. */
+  /** When the request arrived, on the monotonic clock. */
   readonly began: Micros;
   readonly fails: boolean;
-  /** The services that have yet to answer. */
+  /** The services that still have to respond. */
   readonly left: readonly NodeId[];
-  /** The `op` of the timer or the answer that it waits for. */
+  /** The `op` of the timer or response that the job is waiting for. */
   readonly awaits: number;
 }
 
@@ -63,10 +65,10 @@ export interface Service {
   readonly id: NodeId;
   readonly bug: Bug | null;
   readonly settings: Settings;
-  /** How many requests it has received since it started. */
+  /** The number of requests that the service has received since it started. */
   readonly received: number;
   readonly jobs: readonly Job[];
-  /** Since the last report, as are the lines. */
+  /** The spans that ended since the last report. */
   readonly ended: readonly Span[];
   readonly lines: readonly LogLine[];
 }
@@ -76,7 +78,7 @@ type Awaited = Pick<Answer, "op">;
 
 type ServiceNode = ProtocolNode<ShopMessage, typeof logEvents, Service>;
 
-/** In this share of its calls any service logs a harmless warning. */
+/** The probability that a successful call logs a harmless warning. */
 const NOISE = 0.04;
 
 const jobOf = ({ jobs }: Service, { op }: Awaited) => jobs.find(({ awaits }) => awaits === op);
@@ -102,13 +104,14 @@ function finish(node: ServiceNode, job: Job, error: string | null): void {
   const { id, jobs, ended, lines } = node.context;
   const { op, context, parent, start, began } = job;
   const ok = error === null;
+  const duration = node.monotonic - began;
+  const details = ok ? { about: { slow: duration > SLO.within } } : { reason: "error" };
   node.send(
     job.caller,
     id === FRONT
-      ? { type: "ClientReply", op, ok, value: null, leader: null, ...(!ok && { reason: "error" }) }
+      ? { type: "ClientReply", op, ok, value: null, leader: null, ...details }
       : { type: "Answer", op, ok },
   );
-  const duration = node.monotonic - began;
   node.assign({
     jobs: jobs.filter((other) => other !== job),
     ended: [...ended, { ...context, parent, service: id, start, duration, failed: !ok }],
@@ -132,7 +135,7 @@ const { machine, action, restartTimer } = protocol<ShopMessage, typeof logEvents
   guards: {
     "is awaited": (service, answer: Awaited) => jobOf(service, answer) !== undefined,
     "has a request": ({ jobs }) => jobs.length > 0,
-    "has answered all": ({ jobs }) => jobs.length === 0,
+    "has no requests": ({ jobs }) => jobs.length === 0,
   },
   delays: { report: () => SECOND },
 });
@@ -146,7 +149,7 @@ const startJob = action((node, request: Received<Call | ClientRequest>) => {
   const context = childOf(parent, settings, random);
   // Naming a service as the culprit rolls it back, which removes its bug.
   const isExposed = node.monotonic >= BUG.from && settings.parameters["culprit"] !== id;
-  const fault = isExposed && happens(drawAgain(random, 4), BUG.share) ? bug : null;
+  const fault = isExposed && happens(drawAgain(random, 4), BUG.probability) ? bug : null;
   const work = between(random, 40, 80) * MILLISECOND + (fault === "slow" ? BUG.delay : 0);
   const job: Job = {
     context,
@@ -180,7 +183,7 @@ const handleAnswer = action((node, answer: Received<Answer>) => {
 
 const handleTimeout = action((node, timer: Awaited) => {
   const job = jobOf(node.context, timer)!;
-  finish(node, job, logTexts.silent(job.left[0]!));
+  finish(node, job, logTexts.timedOut(job.left[0]!));
 });
 
 const sendReport = action((node) => {
@@ -197,7 +200,7 @@ const sendReport = action((node) => {
   node.assign({ ended: [], lines: [] });
 });
 
-/** A service. Its node's `config` is its {@link Bug}, or null. */
+/** A service. Its node's `config` is its {@link Bug}, or null if it has none. */
 export const shopService = machine({
   id: "service",
   on: {
@@ -211,6 +214,6 @@ export const shopService = machine({
   initial: "idle",
   states: {
     idle: { always: { guard: "has a request", target: "serving" } },
-    serving: { always: { guard: "has answered all", target: "idle" } },
+    serving: { always: { guard: "has no requests", target: "idle" } },
   },
 });

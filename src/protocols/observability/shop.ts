@@ -1,12 +1,12 @@
-/** The shop's call graph, and the fault that a seed hides in it. */
+/** Defines the shop's call graph and the fault that each seed hides in it. */
 import { MILLISECOND, SECOND, type NodeId } from "#sdk";
 
-/** The service that clients ask. */
+/** The service that clients send their orders to. */
 export const FRONT = "web";
 /** The node that collects the telemetry. */
 export const OPS = "ops";
 
-/** Which services each one calls for an order, one after the other. */
+/** The services that each service calls for an order, in sequence. */
 export const CALLS: Readonly<Record<NodeId, readonly NodeId[]>> = {
   web: ["cart", "pay"],
   cart: ["db"],
@@ -16,15 +16,15 @@ export const CALLS: Readonly<Record<NodeId, readonly NodeId[]>> = {
 };
 export const SERVICES = Object.keys(CALLS);
 
-/** What a faulty version does: it takes long, answers with an error, or makes its call many times. */
+/** The ways in which a buggy service misbehaves: it runs slowly, returns an error, or repeats its call. */
 export type Bug = "slow" | "fails" | "repeats";
 
-/** From when on the bug strikes (local µs), in which share of the calls, and how hard. */
-export const BUG = { from: 5 * SECOND, share: 0.4, delay: 800 * MILLISECOND, repeats: 6 };
+/** When the bug starts (local µs), the fraction of calls that it affects, and how severe it is. */
+export const BUG = { from: 5 * SECOND, probability: 0.4, delay: 800 * MILLISECOND, repeats: 6 };
 
 export type Fault = readonly [culprit: NodeId, bug: Bug];
 
-/** Neighbours have different culprits. */
+/** Consecutive entries have different culprits, so the next seed always gives a new case. */
 const FAULTS: readonly Fault[] = [
   ["db", "fails"],
   ["cart", "slow"],

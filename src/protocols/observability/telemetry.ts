@@ -1,4 +1,4 @@
-/** What services record of their work: spans (Sigelman et al. 2010, §2.1), counters and log lines. */
+/** Defines the telemetry that services record: spans (Sigelman et al. 2010, §2.1), counters, and log lines. */
 import {
   drawAgain,
   happens,
@@ -11,19 +11,19 @@ import {
   type Settings,
 } from "#sdk";
 
-/** Off: calls carry no trace context. */
+/** If this rule is off, calls carry no trace context. */
 export const PROPAGATE = "propagate-context";
-/** Off: each service decides by itself whether it keeps its span. */
+/** If this rule is off, each service decides independently whether to keep its span. */
 export const WHOLE = "sample-whole-traces";
 
-/** What a call carries, as W3C's `traceparent` does. Ids are 32 random bits. */
+/** The context that each call carries, like the W3C `traceparent` header. IDs are 32 random bits. */
 export interface TraceContext {
   readonly trace: number;
   readonly span: number;
   readonly sampled: boolean;
 }
 
-/** One service's part in one order. `start` is by its wall clock, `duration` by its monotonic one. */
+/** One service's work on one order. `start` comes from its wall clock, and `duration` from its monotonic clock. */
 export interface Span extends TraceContext {
   readonly parent: number | null;
   readonly service: NodeId;
@@ -32,7 +32,7 @@ export interface Span extends TraceContext {
   readonly failed: boolean;
 }
 
-/** `at` is by the wall clock of its node. */
+/** A log line. `at` comes from the wall clock of the node that wrote it. */
 export interface LogLine {
   readonly at: Micros;
   readonly node: NodeId;
@@ -41,10 +41,10 @@ export interface LogLine {
   readonly text: string;
 }
 
-/** Of all calls, sampled or not. `bad`: failed or too slow. `time`: their durations added up, in µs. */
+/** Totals over all calls, sampled or not. `bad` counts failed and slow calls, and `time` sums the durations in µs. */
 export type Counters = Readonly<Record<"calls" | "errors" | "bad" | "time", number>>;
 
-/** What a service has recorded since its last report. `sent`, by its monotonic clock, tells reports apart. */
+/** The telemetry that a service recorded since its last report. `sent` comes from its monotonic clock and orders the reports. */
 export interface Report {
   readonly type: "Report";
   readonly sent: Micros;
@@ -53,7 +53,7 @@ export interface Report {
   readonly lines: readonly LogLine[];
 }
 
-/** The objective: at most the share `budget` of orders fails or takes longer than `within`. */
+/** The service level objective: at most the fraction `budget` of orders can fail or take longer than `within`. */
 export const SLO = { within: SECOND, budget: 0.01 };
 
 export const isBad = ({ failed, duration }: Span): boolean => failed || duration > SLO.within;
@@ -65,10 +65,10 @@ export const countersOf = (spans: readonly Span[]): Counters => ({
   time: spans.reduce((sum, { duration }) => sum + duration, 0),
 });
 
-/** The sampling rate, 0 to 1. */
+/** Returns the sampling rate, from 0 to 1. */
 export const rateIn = ({ parameters }: Settings): number => numberOf(parameters["sampling"]);
 
-/** The context of a new span. Without a parent it begins a new trace. */
+/** Returns the context of a new span. A span without a parent starts a new trace. */
 export function childOf(
   parent: TraceContext | null,
   settings: Settings,
@@ -82,5 +82,5 @@ export function childOf(
   };
 }
 
-/** An id as people see it, by its last four digits: `#3fa9`. */
+/** Formats an ID as its last four hexadecimal digits, such as `#3fa9`. */
 export const formatId = (id: number): string => `#${id.toString(16).padStart(4, "0").slice(-4)}`;

@@ -1,4 +1,7 @@
-/** How the shop shows. Nothing here tells a faulty service from a healthy one, or an error from another answer: that is left to the telemetry. */
+/**
+ * Describes how the shop is drawn. Nothing here marks the buggy service or a failed call between services, because the
+ * learner has to find those in the telemetry.
+ */
 import {
   clientRenderer,
   clientStyle,
@@ -6,7 +9,10 @@ import {
   createLegend,
   createMessageRenderer,
   createRenderer,
+  plural,
   type MessageStyles,
+  type NodeRenderer,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { ALERT, burnRate, total, type Collector } from "./collector.ts";
@@ -22,6 +28,7 @@ const messages: MessageStyles<ShopMessage> = {
     legend: "call",
     label: ({ context }) => (context ? `call ${formatId(context.trace)}` : "call"),
     varies: ({ context }) => ({
+      ...(context && { value: formatId(context.trace) }),
       fields: context
         ? inMemory({
             trace: formatId(context.trace),
@@ -34,8 +41,8 @@ const messages: MessageStyles<ShopMessage> = {
   Answer: {
     glyph: "circle",
     tone: "follower",
-    label: "answer",
-    legend: "answer, good or bad",
+    label: "response",
+    legend: "response or error",
     varies: () => ({ fields: [] }),
   },
   Report: {
@@ -56,41 +63,75 @@ const service: StateStyle = {
 };
 const collectorStyles = {
   quiet: { role: "collector", tone: "plain", shape: "square", legend: "collector" },
-  alerting: { role: "alert", tone: "candidate", shape: "hexagon", legend: "collector, alerting" },
+  alerting: { role: "alert", tone: "traitor", shape: "hexagon", legend: "collector, alerting" },
 } satisfies Record<string, StateStyle>;
 
-export const renderers = {
-  client: clientRenderer(message),
-  service: {
-    ...createRenderer<Service>({
-      body: "server",
-      stateStyles: { idle: service, serving: service },
-      logEvents,
-      message,
-      view: ({ id, jobs, settings }) => ({
+/** Returns the service's newest span that it hasn't reported yet. The row is dashed while the span is open. */
+function spanRows({ jobs, ended }: Service): NonNullable<NodeView["rows"]> {
+  const span = jobs.at(-1)?.context ?? ended.at(-1);
+  if (!span) return [];
+  const id = formatId(span.trace);
+  if (!span.sampled)
+    return [{ value: id, text: "not kept", pending: true, title: `Span dropped from trace ${id}` }];
+  return [{ value: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
+}
+
+const serviceRenderer = (body: "server" | "database"): NodeRenderer => ({
+  ...createRenderer<Service>({
+    body,
+    room: { rows: 1 },
+    stateStyles: { idle: service, serving: service },
+    logEvents,
+    message,
+    view(context) {
+      const { id, jobs, settings } = context;
+      const isRolledBack = settings.parameters["culprit"] === id;
+      return {
+        rows: spanRows(context),
+        ...(isRolledBack && { caption: "rolled back" }),
         fields: inMemory({
           calls: CALLS[id]!.join(", then ") || "no other service",
           "open spans": jobs.length,
-          version: settings.parameters["culprit"] === id ? "rolled back" : "new",
+          version: isRolledBack ? "rolled back" : "new",
         }),
-      }),
-    }),
-    // The length of this timer would give a slow service away.
-    randomTimers: { work: "finish its work" },
-  },
+      };
+    },
+  }),
+  // Showing this timer's length would give away a slow service.
+  randomTimers: { work: "finish its work" },
+});
+
+const answer: NonNullable<NodeRenderer["answer"]> = ({ outcome, data }) => {
+  if (outcome !== "ok") return { text: "Order failed", note: undefined };
+  return data?.["slow"] === true
+    ? { service: "degraded", text: "Too slow", note: undefined }
+    : { text: "Order placed", note: undefined };
+};
+
+export const renderers = {
+  client: { ...clientRenderer(message), answer },
+  service: serviceRenderer("server"),
+  database: serviceRenderer("database"),
   collector: createRenderer<Collector>({
     body: "server",
+    room: { rows: 1 },
     stateStyles: collectorStyles,
     logEvents,
     message,
     view(ops, stateName) {
       const [short, long] = [burnRate(ops), burnRate(ops, ALERT.long)];
+      const orders = `${total(ops, FRONT, "bad")} of ${total(ops, FRONT, "calls")} bad`;
+      const isAlerting = stateName === "alerting";
+      const title = "Orders in the last 10 seconds";
       return {
-        ...(stateName === "alerting" && {
-          caption: short === null ? "no data" : `burn rate ${short}`,
+        rows: short === null ? [] : [{ value: "order", text: orders, conflict: isAlerting, title }],
+        caption: plural(ops.traces.length, "{n} trace", "{n} traces"),
+        ...(isAlerting && {
+          caption: short === null ? "alert: no data" : `alert: burn rate ${short}`,
+          severity: "bad",
         }),
         fields: inMemory({
-          orders: `${total(ops, FRONT, "bad")} of ${total(ops, FRONT, "calls")} bad in 10 s`,
+          orders: `${orders} in 10 s`,
           "burn rate, 10 s": short,
           "burn rate, 30 s": long,
           traces: ops.traces.length,
@@ -100,7 +141,4 @@ export const renderers = {
   }),
 };
 
-export const legend = createLegend(
-  [{ clientLook: clientStyle, service }, collectorStyles],
-  messages,
-);
+export const legend = createLegend([{ client: clientStyle, service }, collectorStyles], messages);
