@@ -68,9 +68,9 @@ function nextVotes(
   const ends = NODES.map((to) =>
     conclusionOf(inTime("proposal", proposals, to), THREE, { rules: {} }),
   );
-  return ends.some(({ is }) => is === "decides")
+  return ends.some(({ type }) => type === "decides")
     ? null
-    : ends.map((end, i) => (end.is === "free" ? free(i) : end.value));
+    : ends.map((end, i) => (end.type === "free" ? free(i) : end.value));
 }
 
 const choose = (most: number, from: readonly string[]): string[][] =>

@@ -1,20 +1,21 @@
 /**
- * Ben-Or’s consensus on one bit. In each round the nodes exchange votes, then proposals. A node goes on when it has heard n − f, itself
- * among them, and uses all that come in a short while after that. Where no proposal binds it, it takes a fixed value or tosses a coin.
+ * Ben-Or's protocol for consensus on one bit. In each round, the nodes exchange votes and then proposals. Once a node has
+ * heard from n − f nodes, including itself, it waits briefly for stragglers and then moves on. If it received no proposal
+ * for a value, it votes for a fixed value or flips a coin.
  *
- * Beside the paper: a node that decides tells the others, so that all can stop. And because hands can lose messages, a node that is
- * stuck repeats its own; one that is behind joins the round of such a vote.
+ * There are two additions to the paper. A node that decides tells its peers, so that they can stop. And because the user
+ * can drop messages, a stuck node resends its own, which lets a node that is behind join that round.
  */
 import {
   happens,
-  listProtocol,
   MILLISECOND,
+  protocol,
   ruleOn,
   SECOND,
   type Boot,
   type Micros,
-  type NodeEvent,
   type NodeId,
+  type ProtocolNode,
   type Received,
   type Settings,
 } from "#sdk";
@@ -30,7 +31,7 @@ import {
 
 export const PEER = "peer";
 
-/** Which consensus, counted from 1, and which round of it. */
+/** Identifies a consensus instance and one of its rounds. Both are numbered from 1. */
 export interface RoundId {
   readonly instance: number;
   readonly round: number;
@@ -39,7 +40,7 @@ export interface RoundId {
 export interface RoundMessage<T extends "Vote" | "Proposal" = "Vote" | "Proposal"> extends RoundId {
   readonly type: T;
   readonly value: Proposed;
-  /** Its sender is stuck and repeats it. */
+  /** Marks a message that a stuck node is resending. */
   readonly again?: true;
 }
 
@@ -50,10 +51,10 @@ export interface Decided extends RoundId {
 
 export type BenOrMessage = RoundMessage<"Vote"> | RoundMessage<"Proposal"> | Decided;
 
-/** On disk, so that no node says two things in one round. */
+/** The state that is saved to disk, so that a restarted node can't send two different values in one round. */
 export interface Durable extends RoundId {
   readonly step: "idle" | "voting" | "proposing" | "decided";
-  /** Its vote of this round; in the end its decision. */
+  /** The node's vote in this round, or its decision once it has one. */
   readonly value: Bit;
   readonly proposal: Proposed;
 }
@@ -62,31 +63,31 @@ export interface Peer extends Durable, Settings, Group {
   readonly id: NodeId;
   readonly index: number;
   readonly peers: readonly NodeId[];
-  /** What others have said in this round and in later ones. */
+  /** The messages received for this round and later ones. */
   readonly inbox: readonly (RoundMessage & { readonly sender: NodeId })[];
 }
 
-function start({ id, peers, members, settings, config, disk }: Boot): Peer {
+function initialContext({ id, peers, members, settings, config }: Boot): Peer {
   const fresh: Durable = { instance: 0, round: 0, step: "idle", value: 0, proposal: null };
   const index = members[PEER]!.indexOf(id);
-  return { ...settings, ...(config as Group), ...fresh, ...disk, id, index, peers, inbox: [] };
+  return { ...settings, ...(config as Group), ...fresh, id, index, peers, inbox: [] };
 }
 
-/** The first nodes start with 1, the others with 0. */
+/** Returns the node's input. The first nodes start with 1, and the rest with 0. */
 function inputOf({ parameters, index, n }: Peer): Bit {
   const ones =
     { "most-1": (n >> 1) + 1, "most-0": (n - 1) >> 1, "all-1": n }[parameters["inputs"]!] ?? 0;
   return index < ones ? 1 : 0;
 }
 
-/** How long a node that has heard n − f waits for the rest, in local µs. */
+/** Returns how long a node waits for stragglers after it hears from n − f nodes, in local µs. */
 export const waitOf = ({ parameters }: Pick<Settings, "parameters">): Micros =>
   Number(parameters["wait"]) * MILLISECOND;
 
 const compare = (a: RoundId, b: RoundId): number => a.instance - b.instance || a.round - b.round;
 const roundIdOf = ({ instance, round }: RoundId): RoundId => ({ instance, round });
 
-/** What it has heard in this step of this round, by sender, itself among them. */
+/** Returns the value that each node, including this one, has sent in the current step. */
 export function heard(peer: Peer): Readonly<Record<NodeId, Proposed>> {
   const type = peer.step === "voting" ? "Vote" : "Proposal";
   const all = { [peer.id]: type === "Vote" ? peer.value : peer.proposal };
@@ -96,171 +97,151 @@ export function heard(peer: Peer): Readonly<Record<NodeId, Proposed>> {
 }
 
 const conclusion = (peer: Peer) => conclusionOf(Object.values(heard(peer)), peer, peer);
-const concluded = (peer: Peer): Bit => (conclusion(peer) as { readonly value: Bit }).value;
+const proposedValue = (peer: Peer): Bit => (conclusion(peer) as { readonly value: Bit }).value;
 
-const { machine, assign, persist, broadcast, reply, log, restart } = listProtocol<
-  Peer,
-  typeof logEvents,
-  BenOrMessage
->()({
+const { machine, action } = protocol<BenOrMessage, typeof logEvents, Peer>()({
+  initialContext,
+  // These fields are one record on disk, so actions rewrite all of them with `node.persist()`.
+  durable: ["instance", "round", "step", "value", "proposal"],
   guards: {
     "was voting": ({ step }) => step === "voting",
     "was proposing": ({ step }) => step === "proposing",
     "had decided": ({ step }) => step === "decided",
-    "has heard n − f": (peer) => Object.keys(heard(peer)).length >= peer.n - peer.f,
-    "f + 1 propose a value": (peer) => conclusion(peer).is === "decides",
-    "somebody proposes a value": (peer) => conclusion(peer).is === "adopts",
+    "heard from n − f": (peer) => Object.keys(heard(peer)).length >= peer.n - peer.f,
+    "f + 1 propose a value": (peer) => conclusion(peer).type === "decides",
+    "someone proposes a value": (peer) => conclusion(peer).type === "adopts",
     "has a coin": ({ parameters }) => parameters["fallback"] === "coin",
     repeats: ({ parameters }) => parameters["repeat"] === "on",
     "sender lacks the decision": ({ step, instance }, message: RoundMessage) =>
       message.again === true && step === "decided" && message.instance === instance,
-    "comes late": (peer, message: RoundMessage) =>
+    "is late": (peer, message: RoundMessage) =>
       (compare(message, peer) ||
         (peer.step === "decided" || (peer.step === "proposing" && message.type === "Vote")
           ? -1
           : 0)) < 0,
-    "others are stuck further on": (peer, vote: RoundMessage) =>
+    "sender is stuck in a later round": (peer, vote: RoundMessage) =>
       vote.again === true &&
       compare(vote, peer) > 0 &&
       !(peer.step === "decided" && vote.instance === peer.instance),
-    "is news": ({ instance, step }, decided: Decided) =>
+    "is a new decision": ({ instance, step }, decided: Decided) =>
       decided.instance > instance || (decided.instance === instance && step !== "decided"),
   },
   delays: { pause: () => SECOND, wait: waitOf, repeat: () => 2 * SECOND },
 });
 
-const write = persist(({ instance, round, step, value, proposal }) => ({
-  instance,
-  round,
-  step,
-  value,
-  proposal,
-}));
-const voteOf = (peer: Peer): RoundMessage<"Vote"> => ({
-  type: "Vote",
-  ...roundIdOf(peer),
-  value: peer.value,
-});
-const proposed = (peer: Peer): RoundMessage<"Proposal"> => ({
-  type: "Proposal",
-  ...roundIdOf(peer),
-  value: peer.proposal,
-});
-const decision = (peer: Peer): Decided => ({
-  type: "Decided",
-  ...roundIdOf(peer),
-  value: peer.value,
-});
-const toAll = (message: (peer: Peer) => BenOrMessage) =>
-  broadcast((peer) => ({ to: peer.peers, message: message(peer) }));
-const logData = (peer: Peer) => ({ ...roundIdOf(peer), value: peer.value });
+type PeerNode = ProtocolNode<BenOrMessage, typeof logEvents, Peer, "pause" | "wait" | "repeat">;
 
-/** Begins a round, and forgets the earlier ones. */
-const beginRound = <E>(next: (peer: Peer, event: E) => RoundId & { readonly value: Bit }) =>
-  assign((peer, event: E) => {
-    const begun = next(peer, event);
-    const inbox = peer.inbox.filter((message) => compare(message, begun) >= 0);
-    return { ...begun, step: "voting", proposal: null, inbox };
-  });
+/** A value in a particular round. */
+type RoundValue = RoundId & { readonly value: Bit };
 
-const vote = [write, log("voted", logData), toAll(voteOf)];
+const roundValueOf = (peer: Peer): RoundValue => ({ ...roundIdOf(peer), value: peer.value });
+const voteMessage = (peer: Peer) => ({ type: "Vote", ...roundValueOf(peer) }) as const;
+const decidedMessage = (peer: Peer) => ({ type: "Decided", ...roundValueOf(peer) }) as const;
+const proposalMessage = (peer: Peer) =>
+  ({ type: "Proposal", ...roundIdOf(peer), value: peer.proposal }) as const;
 
-const nextInstance = {
-  target: "#voting",
-  actions: [
-    beginRound((peer) => ({ instance: peer.instance + 1, round: 1, value: inputOf(peer) })),
-    ...vote,
-  ],
-};
+/** Enters a round, discards the messages from earlier rounds, and votes. */
+function startRound(node: PeerNode, next: RoundValue): void {
+  const inbox = node.context.inbox.filter((message) => compare(message, next) >= 0);
+  node.assign({ ...next, step: "voting", proposal: null, inbox });
+  node.persist();
+  node.log("voted", next);
+  node.send(node.context.peers, voteMessage(node.context));
+}
 
-const nextRound = (
-  why: "adopted" | "tossed" | "fellBack",
-  value: (peer: Peer, step: NodeEvent) => Bit,
-) => ({
-  target: "#voting",
-  actions: [
-    beginRound((peer, step: NodeEvent) => ({
-      instance: peer.instance,
-      round: peer.round + 1,
-      value: value(peer, step),
-    })),
-    log(why, logData),
-    ...vote,
-  ],
-});
-
-const propose = [
-  assign((peer) => ({
-    step: "proposing",
-    proposal: ruleOn(peer, MAJORITY) ? proposalOf(Object.values(heard(peer)), peer) : peer.value,
-  })),
-  write,
-  log("proposed", (peer) => ({ ...roundIdOf(peer), value: peer.proposal })),
-  toAll(proposed),
-];
-
-const decide = [
-  assign((peer) => ({ step: "decided", value: concluded(peer) })),
-  write,
-  log("decided", logData),
-  toAll(decision),
-];
-
-const keep = assign(({ inbox }, { type, instance, round, value, from }: Received<RoundMessage>) => {
+/** Adds a message to the inbox, replacing any earlier copy. */
+function store(
+  node: PeerNode,
+  { type, instance, round, value, from }: Received<RoundMessage>,
+): void {
   const message = { type, instance, round, value, sender: from };
-  const others = inbox.filter(
+  const others = node.context.inbox.filter(
     (entry) => entry.sender !== from || entry.type !== type || compare(entry, message) !== 0,
   );
-  return { inbox: [...others, message] };
+  node.assign({ inbox: [...others, message] });
+}
+
+const storeMessage = action(store);
+
+const startInstance = action((node) =>
+  startRound(node, { instance: node.context.instance + 1, round: 1, value: inputOf(node.context) }),
+);
+
+/** Creates an action that logs `reason` and starts the next round with the vote that `choose` returns. */
+const nextRound = (reason: "adopted" | "tossed" | "fellBack", choose: (node: PeerNode) => Bit) =>
+  action((node) => {
+    const { instance, round } = node.context;
+    const next = { instance, round: round + 1, value: choose(node) };
+    node.log(reason, next);
+    startRound(node, next);
+  });
+
+const adoptProposal = nextRound("adopted", ({ context }) => proposedValue(context));
+const flipCoin = nextRound("tossed", ({ random }) => (happens(random, 0.5) ? 1 : 0));
+const fallBack = nextRound("fellBack", ({ context }) =>
+  context.parameters["fallback"] === "1" ? 1 : 0,
+);
+
+/** Catches up with a stuck node by joining its round and copying its vote. */
+const joinRound = action((node, vote: Received<RoundMessage>) => {
+  store(node, vote);
+  startRound(node, { ...roundIdOf(vote), value: vote.value! });
 });
 
-const handleByRound = [
-  { guard: "sender lacks the decision", actions: reply(decision) },
-  {
-    guard: "comes late",
-    actions: log("late", (_, { from, type, round }: Received<RoundMessage>) => ({
-      from,
-      type,
-      round,
-    })),
-  },
-] as const;
+const propose = action((node) => {
+  const { context } = node;
+  const votes = Object.values(heard(context));
+  const proposal = ruleOn(context, MAJORITY) ? proposalOf(votes, context) : context.value;
+  node.assign({ step: "proposing", proposal });
+  node.persist();
+  node.log("proposed", { ...roundIdOf(context), value: proposal });
+  node.send(context.peers, proposalMessage(node.context));
+});
 
-const again = (message: (peer: Peer) => RoundMessage) =>
-  toAll((peer) => ({ ...message(peer), again: true }));
-const collecting = { always: { guard: "has heard n − f", target: "waiting" } } as const;
+const decide = action((node) => {
+  node.assign({ step: "decided", value: proposedValue(node.context) });
+  node.persist();
+  node.log("decided", roundValueOf(node.context));
+  node.send(node.context.peers, decidedMessage(node.context));
+});
+
+const learnDecision = action((node, { instance, round, value }: Decided) => {
+  node.assign({ instance, round, value, step: "decided" });
+  node.persist();
+  node.log("learned", { instance, round, value });
+});
+
+const resend = action((node) => {
+  const { context } = node;
+  node.send(context.peers, { ...voteMessage(context), again: true });
+  if (context.step === "proposing")
+    node.send(context.peers, { ...proposalMessage(context), again: true });
+  node.restartTimer("repeat");
+});
+
+const sendDecision = action((node) => node.reply(decidedMessage(node.context)));
+const logLate = action((node, { from, type, round }: Received<RoundMessage>) =>
+  node.log("late", { from, type, round }),
+);
+
+const handleOldMessage = [
+  { guard: "sender lacks the decision", actions: sendDecision },
+  { guard: "is late", actions: logLate },
+] as const;
+const nextInstance = { target: "#voting", actions: startInstance } as const;
+const collecting = { always: { guard: "heard from n − f", target: "waiting" } } as const;
 
 export const peer = machine({
   id: "peer",
-  context: ({ input }) => start(input),
   initial: "idle",
   on: {
     Vote: [
-      ...handleByRound,
-      {
-        guard: "others are stuck further on",
-        target: ".voting",
-        actions: [
-          beginRound((_, message: RoundMessage) => ({
-            ...roundIdOf(message),
-            value: message.value!,
-          })),
-          keep,
-          ...vote,
-        ],
-      },
-      { actions: keep },
+      ...handleOldMessage,
+      { guard: "sender is stuck in a later round", target: ".voting", actions: joinRound },
+      { actions: storeMessage },
     ],
-    Proposal: [...handleByRound, { actions: keep }],
-    Decided: {
-      guard: "is news",
-      target: ".decided",
-      actions: [
-        assign((_, { instance, round, value }) => ({ instance, round, value, step: "decided" })),
-        write,
-        log("learned", logData),
-      ],
-    },
+    Proposal: [...handleOldMessage, { actions: storeMessage }],
+    Decided: { guard: "is a new decision", target: ".decided", actions: learnDecision },
   },
   states: {
     idle: {
@@ -274,7 +255,7 @@ export const peer = machine({
     voting: {
       id: "voting",
       initial: "collecting",
-      after: { repeat: { actions: [again(voteOf), restart("repeat")] } },
+      after: { repeat: { actions: resend } },
       states: {
         collecting,
         waiting: { after: { wait: { target: "#proposing", actions: propose } } },
@@ -283,19 +264,16 @@ export const peer = machine({
     proposing: {
       id: "proposing",
       initial: "collecting",
-      after: { repeat: { actions: [again(voteOf), again(proposed), restart("repeat")] } },
+      after: { repeat: { actions: resend } },
       states: {
         collecting,
         waiting: {
           after: {
             wait: [
               { guard: "f + 1 propose a value", target: "#decided", actions: decide },
-              { guard: "somebody proposes a value", ...nextRound("adopted", concluded) },
-              {
-                guard: "has a coin",
-                ...nextRound("tossed", (_, { random }) => (happens(random, 0.5) ? 1 : 0)),
-              },
-              nextRound("fellBack", ({ parameters }) => (parameters["fallback"] === "1" ? 1 : 0)),
+              { guard: "someone proposes a value", target: "#voting", actions: adoptProposal },
+              { guard: "has a coin", target: "#voting", actions: flipCoin },
+              { target: "#voting", actions: fallBack },
             ],
           },
         },

@@ -25,8 +25,8 @@ export function proposalOf(votes: readonly Proposed[], { n }: Group): Proposed {
 }
 
 export type Conclusion =
-  | { readonly is: "decides" | "adopts"; readonly value: Bit }
-  | { readonly is: "free" };
+  | { readonly type: "decides" | "adopts"; readonly value: Bit }
+  | { readonly type: "free" };
 
 /** Every node hears at least one of any f + 1 proposals. So when one node decides, all others adopt its value. */
 export function conclusionOf(
@@ -35,8 +35,8 @@ export function conclusionOf(
   settings: Pick<Settings, "rules">,
 ): Conclusion {
   const value = proposals.find((proposal) => proposal !== null);
-  if (value === undefined) return { is: "free" };
+  if (value === undefined) return { type: "free" };
   const count = proposals.filter((proposal) => proposal === value).length;
-  if (count > f || !ruleOn(settings, ENOUGH_PROPOSALS)) return { is: "decides", value };
-  return ruleOn(settings, ADOPT) ? { is: "adopts", value } : { is: "free" };
+  if (count > f || !ruleOn(settings, ENOUGH_PROPOSALS)) return { type: "decides", value };
+  return ruleOn(settings, ADOPT) ? { type: "adopts", value } : { type: "free" };
 }
