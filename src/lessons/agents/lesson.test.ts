@@ -16,7 +16,7 @@ testLesson(scenario, {
     check: ["off", "50%", "100%"][Math.floor(seed / 9) % 3]!,
     question: ["off", "on"][seed % 2]!,
   }),
-  // Over the seeds, cancellations meet every phase of a job.
+  // The time varies with the seed, so that cancellations hit every phase of a job.
   interventions: (seed) =>
     [500, 5_000].flatMap((ms) =>
       parseActions(`at ${ms + 20 * seed}ms client c1 cancel`, schema, 0),

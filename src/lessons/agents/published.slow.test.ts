@@ -1,4 +1,4 @@
-/** Chains of steps as they run here, counted against the formula and against what the lesson says of them. */
+/** Compares simulated chains of steps with the formula and with the numbers that the lesson quotes. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { drawAgain } from "#sdk";
@@ -19,20 +19,20 @@ function worldAfter(name: string) {
 
 const JOBS = 50_000;
 
-// So many jobs would take a minute over the network, so these use the agent's step function alone.
+// Simulating this many jobs would take a minute, so these tests call the agent's step function directly.
 test.each([
-  { steps: 20, detection: 0, share: 0.358486, tolerance: 0.0086 },
-  { steps: 20, detection: 1, share: 0.95117, tolerance: 0.0039 },
-  { steps: 5, detection: 0, share: 0.773781, tolerance: 0.0075 },
-])("$steps steps, detection $detection", ({ steps, detection, share, tolerance }) => {
+  { steps: 20, detection: 0, expected: 0.358486, tolerance: 0.0086 },
+  { steps: 20, detection: 1, expected: 0.95117, tolerance: 0.0039 },
+  { steps: 5, detection: 0, expected: 0.773781, tolerance: 0.0075 },
+])("$steps steps, detection $detection", ({ steps, detection, expected, tolerance }) => {
   const work = { steps, detection, accuracy: 0.95 };
-  expect(qualityProbabilities(work).right).toBeCloseTo(share, 5);
+  expect(qualityProbabilities(work).right).toBeCloseTo(expected, 5);
   let right = 0;
   for (let job = 0; job < JOBS; job++) {
     const results = Array.from({ length: steps }, (_, i) => takeStep(work, drawAgain(job, i)));
     if (qualityOf(results) === "right") right++;
   }
-  expect(Math.abs(right / JOBS - share)).toBeLessThan(tolerance);
+  expect(Math.abs(right / JOBS - expected)).toBeLessThan(tolerance);
 });
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
   expect(stepTable.figure!(0, worldAfter(run))).toHaveProperty("rows.2.cells.2.text", text);
 });
 
-test("each step changes a meter's memory, so that the page draws the steps anew", () => {
+test("each step changes a metric's state, so that the page redraws the steps", () => {
   const [before, after] = [2.3, 2.4].map((time) => play(scenario, "6-one-mistake.txt", time));
   expect(after!.world.metrics).not.toEqual(before!.world.metrics);
 });

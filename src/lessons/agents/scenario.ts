@@ -1,27 +1,36 @@
-/** A manager and four agents of two companies: cards, bids, tasks, and work that is sometimes wrong. */
+/** A manager that assigns jobs, and four agents from two companies that bid on them and sometimes make mistakes. */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { AGENT, agentNode, DELAYS } from "../../protocols/agents/agent.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/agents/text.ts";
-import { presets } from "./text.ts";
+import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
-import { bids, lifeCycle, organizations, steps, tally } from "../../protocols/agents/metrics.ts";
+import {
+  bids,
+  finalStates,
+  flaws,
+  lifeCycle,
+  organizations,
+  steps,
+  tally,
+} from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { jobsEnd } from "../../protocols/agents/progress.ts";
 import { legend, renderers } from "../../protocols/agents/view.ts";
 
 const CARDS: Record<string, AgentCard> = {
-  a1: { organisation: "company A", skill: SKILL },
-  a2: { organisation: "company A", skill: SKILL },
-  b1: { organisation: "company B", skill: SKILL },
-  b2: { organisation: "company B", skill: "draw" },
+  a1: { organization: "Acme", skill: SKILL },
+  a2: { organization: "Acme", skill: SKILL },
+  b1: { organization: "Bolt", skill: SKILL },
+  b2: { organization: "Bolt", skill: "draw" },
 };
 const latency = uniformMs(80, 120);
 
 export const scenario = lesson({
   id: "agents",
+  version: 2,
   nodes: [
     { id: "c1", kind: MANAGER, behavior: managerNode },
     ...Object.entries(CARDS).map(([id, config]) => ({
@@ -39,11 +48,21 @@ export const scenario = lesson({
     b1: { x: 0.84, y: 0.3 },
     b2: { x: 0.84, y: 0.74 },
   },
+  portrait: {
+    c1: { x: 0.5, y: 0.5 },
+    a1: { x: 0, y: 0 },
+    a2: { x: 0, y: 1 },
+    b1: { x: 1, y: 0 },
+    b2: { x: 1, y: 1 },
+  },
+  board: { figure: "steps", side: "right" },
+  names: { c1: "Alice", a1: "Acme 1", a2: "Acme 2", b1: "Bolt 1", b2: "Bolt 2" },
+  childNames,
   parameters,
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, organizations, bids, lifeCycle, steps],
+  metrics: [tally, organizations, bids, lifeCycle, steps, flaws, finalStates],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

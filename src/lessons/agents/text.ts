@@ -1,4 +1,4 @@
-/** The lab's buttons. */
+/** The lesson's presets and its words for children. */
 import type { Preset } from "#sdk";
 
 export const presets: readonly Preset[] = [
@@ -6,13 +6,13 @@ export const presets: readonly Preset[] = [
     id: "duplicates",
     label: "Duplicate messages",
     key: "D",
-    help: "From now on the network duplicates half of all messages.",
+    help: "Makes the network duplicate half of all messages.",
     script: () => ["duplication all 50%"],
   },
   {
     id: "sdk",
     label: "Mimic the A2A SDK",
-    help: "A new run without the two rules that @a2a-js/sdk 1.3.0 lacks. The first task is canceled while its result is saved.",
+    help: "Starts a run without the two rules that @a2a-js/sdk 1.3.0 lacks, and cancels the first task while its result is being saved.",
     opens: [
       "rule deduplicate off",
       "rule report-stored-state off",
@@ -21,3 +21,33 @@ export const presets: readonly Preset[] = [
     ],
   },
 ];
+
+export const childNames = {
+  c1: "Mia",
+  a1: "Fox",
+  a2: "Duck",
+  b1: "Bear",
+  b2: "Owl",
+  Acme: "Oak Street",
+  Bolt: "Elm Street",
+  job: "cake",
+  jobs: "cakes",
+  "do job": "bake cake",
+  translate: "cakes",
+  draw: "pictures",
+  skill: "makes",
+  bid: "price",
+  submitted: "ordered",
+  working: "baking",
+  "input-required": "question!",
+  completed: "ready",
+  canceled: "crossed out",
+  right: "yummy",
+  wrong: "yucky",
+  twice: "two cakes!",
+  failed: "gave up",
+  measured: "counted",
+  computed: "expected",
+  "No task has started yet.": "Nobody is baking yet.",
+  "award only once": "Stick with one baker",
+};

@@ -1,8 +1,9 @@
 /**
- * An agent is a contractor in the contract net and an A2A server. It publishes a card, bids, turns an award into a task, and reports
- * each change in the task's state. Saving the result takes time, so a cancellation can be stored between the work and its completion.
+ * An agent is a contractor in the contract net and an A2A server. It publishes a card, bids, turns an award into a task,
+ * and reports each change in the task's state. Saving the result takes time, so a cancellation can be stored between the
+ * end of the work and the task's completion.
  *
- * With `deduplicate` and `report-stored-state` off, it handles duplicate messages and that race the way @a2a-js/sdk 1.3.0 does.
+ * With `deduplicate` and `report-stored-state` off, it handles duplicates and that race like @a2a-js/sdk 1.3.0.
  */
 import {
   between,
@@ -29,11 +30,11 @@ import {
 import { qualityOf, takeStep, workOf, type StepResult, type Work } from "./steps.ts";
 
 export const AGENT = "agent";
-/** Off: each copy of a message creates a task. */
+/** If this rule is off, every copy of a message creates a task. */
 export const DEDUPLICATE = "deduplicate";
-/** Off: a completion overwrites a cancellation. */
+/** If this rule is off, a completion overwrites a cancellation. */
 export const TERMINAL_IS_FINAL = "terminal-is-final";
-/** Off: a completion is reported even if the store has refused it. */
+/** If this rule is off, the agent reports a completion even if its store rejected it. */
 export const REPORT_STORED_STATE = "report-stored-state";
 
 export interface Task extends Status {
@@ -44,19 +45,19 @@ export interface Task extends Status {
 
 export interface Agent extends Settings {
   readonly card: AgentCard;
-  /** On disk: the number of its last task. */
+  /** The number of the agent's latest task. Durable. */
   readonly serial: number;
-  /** On disk at each change of state: all open tasks and the latest ones, oldest first. */
+  /** All open tasks and the most recent finished ones, oldest first. Saved whenever a task's state changes. */
   readonly tasks: readonly Task[];
 }
 
-/** The timers of a task, in local µs. */
+/** The duration of each phase of a task, in local µs. */
 export const DELAYS = {
   prepare: 300 * MILLISECOND,
   step: 50 * MILLISECOND,
   save: 300 * MILLISECOND,
 };
-/** How many earlier tasks are kept beside a new one even if they have ended. */
+/** The number of finished tasks that the agent keeps when it starts a new one. */
 const KEPT = 1;
 
 export const isOpen = ({ state }: Status): boolean => !isTerminal(state);
@@ -64,7 +65,7 @@ const taskOf = ({ tasks }: Agent, { taskId }: OfTask) =>
   tasks.find((task) => task.taskId === taskId);
 const statusOf = ({ job, taskId, state }: Status) =>
   ({ type: "TaskStatus", job, taskId, state }) as const;
-const replaced = ({ tasks }: Agent, task: Task) =>
+const withTask = ({ tasks }: Agent, task: Task) =>
   tasks.map((old) => (old.taskId === task.taskId ? task : old));
 
 type AgentNode = ProtocolNode<AgentMessage, typeof logEvents, Agent>;
@@ -76,7 +77,7 @@ function startTimer(node: AgentNode, name: keyof typeof DELAYS, { taskId }: OfTa
 /** Stores a task's new state, and only then reports it to the client. */
 function setState(node: AgentNode, task: Task, state: TaskState): void {
   const updated = { ...task, state };
-  node.assign({ tasks: replaced(node.context, updated) });
+  node.assign({ tasks: withTask(node.context, updated) });
   node.persist();
   node.log("stored", { job: task.job, taskId: task.taskId, state });
   node.send(task.client, statusOf(updated));
@@ -100,13 +101,13 @@ const { machine, action } = protocol<AgentMessage, typeof logEvents, Agent>()({
     "has an open task": ({ tasks }) => tasks.some(isOpen),
     "has no open task": ({ tasks }) => !tasks.some(isOpen),
     // IDs only grow, so a late duplicate is recognized even after its task is deleted.
-    "is not new": (agent, { messageId }: Award) =>
+    "is a duplicate": (agent, { messageId }: Award) =>
       ruleOn(agent, DEDUPLICATE) && agent.tasks.some(({ job }) => job >= messageId),
     "task is unknown": (agent, event: OfTask) => !taskOf(agent, event),
     "task is open": isRunning,
     "task needs input": isIn("input-required"),
     "task is canceled": isIn("canceled"),
-    "task may change": (agent, event: OfTask) =>
+    "task can change": (agent, event: OfTask) =>
       isRunning(agent, event) || !ruleOn(agent, TERMINAL_IS_FINAL),
   },
 });
@@ -137,7 +138,7 @@ const createTask = action((node, { messageId: job, from: client }: Received<Awar
 });
 
 const answerDuplicate = action((node, { messageId }: Award) => {
-  node.log("recognised", { job: messageId });
+  node.log("recognized", { job: messageId });
   const task = node.context.tasks.find(({ job }) => job === messageId);
   if (task) node.reply(statusOf(task));
 });
@@ -167,7 +168,7 @@ const runStep = action((node, event: OfTask) => {
     return;
   }
   // Progress stays in memory until the state changes, because a crash fails the task anyway.
-  node.assign({ tasks: replaced(node.context, task) }, { persist: false });
+  node.assign({ tasks: withTask(node.context, task) }, { persist: false });
   const isFinished = results.length >= work.steps;
   if (isFinished) node.log("worked", { job, quality, ...work });
   startTimer(node, isFinished ? "save" : "step", task);
@@ -187,14 +188,14 @@ const sendError = (type: "TaskNotFound" | "TaskNotCancelable") =>
   action((node, { taskId }: OfTask) => node.reply({ type, taskId }));
 const notFound = { guard: "task is unknown", actions: sendError("TaskNotFound") } as const;
 
-/** The agent. Its node's `config` is a {@link Card}. */
+/** The agent. Its node's `config` is an {@link AgentCard}. */
 export const agentNode = machine({
   id: "agent",
   entry: failOpenTasks,
   on: {
     GetAgentCard: { actions: sendCard },
     TaskAnnouncement: { actions: bid },
-    SendMessage: [{ guard: "is not new", actions: answerDuplicate }, { actions: createTask }],
+    SendMessage: [{ guard: "is a duplicate", actions: answerDuplicate }, { actions: createTask }],
     FollowUp: { guard: "task needs input", actions: moveTo("working") },
     GetTask: [notFound, { actions: sendStatus }],
     CancelTask: [
@@ -207,7 +208,7 @@ export const agentNode = machine({
     step: { guard: "task is open", actions: runStep },
     save: [
       { guard: "task is unknown" },
-      { guard: "task may change", actions: moveTo("completed") },
+      { guard: "task can change", actions: moveTo("completed") },
       { actions: refuseCompletion },
     ],
   },

@@ -1,4 +1,4 @@
-/** What delegation promises: no job is done twice, and no task ends in two ways. It does not promise a right result. */
+/** Checks that no job is done twice and that no task ends in two states. Nothing guarantees that a result is correct. */
 import {
   defineChecks,
   disksSurvive,
@@ -7,12 +7,12 @@ import {
   type NodeId,
   type ObservedEvent,
 } from "#sdk";
-import type { logEvents } from "./text.ts";
+import { invariantInfo, verdicts, type logEvents } from "./text.ts";
 import { isTerminal, type AgentMessage, type TaskState } from "./messages.ts";
 
 const { defineInvariant } = defineChecks<typeof logEvents, AgentMessage>();
 
-/** How many jobs are remembered, and how many tasks of each agent. */
+/** The number of jobs, and of tasks per agent, that the checks remember. */
 const REMEMBERED = 64;
 
 interface Jobs {
@@ -23,10 +23,7 @@ interface Jobs {
 }
 
 export const doneOnce = defineInvariant<Jobs>({
-  id: "done-once",
-  title: "Each job is done at most once",
-  eli5: "One order never becomes two cakes.",
-  source: "A2A 1.0 §3.3.1",
+  ...invariantInfo.doneOnce,
   assumes: [disksSurvive],
   start: () => ({ done: new Map(), discarded: 0, missed: null }),
   missed: ({ missed }) => missed,
@@ -48,8 +45,7 @@ export const doneOnce = defineInvariant<Jobs>({
           };
         const nodes = [...new Set([first.node, event.node])];
         return violated({
-          eli5: "You have ordered one cake, and two were baked.",
-          expert: `Job ${job} was done twice, by ${nodes.join(" and ")}.`,
+          ...verdicts.doneTwice(job, nodes),
           nodes,
           events: [first.id, event.id],
         });
@@ -66,10 +62,7 @@ type Ends = ReadonlyMap<string, { readonly state: TaskState; readonly id: number
  * finished tasks when it starts new ones, so only its own latest tasks matter, however many the other agents finish.
  */
 export const oneFinalState = defineInvariant<ReadonlyMap<NodeId, Ends>>({
-  id: "one-final-state",
-  title: "A task has one final state",
-  eli5: "An order is finished or called off, never both.",
-  source: "A2A 1.0 §3.1.5",
+  ...invariantInfo.oneFinalState,
   start: () => new Map(),
   on: {
     send: {
@@ -82,8 +75,7 @@ export const oneFinalState = defineInvariant<ReadonlyMap<NodeId, Ends>>({
             : all;
         if (first.state === state) return all;
         return violated({
-          eli5: `${node} tells you two different endings of one order.`,
-          expert: `${node} has reported ${taskId} as ${first.state}, and then as ${state}.`,
+          ...verdicts.twoEnds(node, taskId, first.state, state),
           nodes: [node, peer],
           events: [first.id, id],
         });

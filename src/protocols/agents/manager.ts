@@ -1,6 +1,7 @@
 /**
- * The manager of a contract net (Smith 1980), which is also an A2A client. It reads the agents' cards, announces a job to the agents with
- * the right skill, and awards it to the lowest bidder at the deadline. Then it follows the task to a terminal state, one job at a time.
+ * The manager of a contract net (Smith 1980), which is also an A2A client. It reads the agents' cards, announces a job
+ * to the agents with the right skill, and awards it to the lowest bidder at the deadline. Then it follows the task to a
+ * terminal state. It handles one job at a time.
  */
 import {
   scaleByWorkload,
@@ -30,7 +31,7 @@ import {
 export const MANAGER = "client";
 /** The skill that every job needs. */
 export const SKILL = "translate";
-/** Off: after a timeout the job is announced again. */
+/** If this rule is off, the manager announces the job again after a timeout. */
 export const ONE_AWARD = "one-award";
 
 /** What the manager keeps on disk about its latest job. */
@@ -43,14 +44,14 @@ interface Contract extends OfJob {
 
 export interface Manager extends Settings, Contract {
   readonly agents: readonly NodeId[];
-  /** From the cards that it has read. */
+  /** Each agent's skill, according to its card. */
   readonly skills: Readonly<Record<NodeId, string>>;
   readonly bids: Readonly<Record<NodeId, number>>;
-  /** The terminal states that it was told of its latest job. */
-  readonly heard: readonly TaskState[];
-  /** Whether a call waits for this job. A crash ends the call, but not the contract. */
+  /** The terminal states that the contractor has reported for the latest job. */
+  readonly reported: readonly TaskState[];
+  /** Whether a client operation is waiting for this job. A crash ends the operation, but not the contract. */
   readonly called: boolean;
-  /** Jobs asked for by hand that have not begun. */
+  /** The number of jobs that the user has requested and that haven't started yet. */
   readonly backlog: number;
 }
 
@@ -59,7 +60,7 @@ const NO_JOB = {
   contractor: null,
   taskId: null,
   canceling: false,
-  heard: [],
+  reported: [],
   bids: {},
 };
 
@@ -94,7 +95,7 @@ const { machine, action, restartTimer } = protocol<AgentMessage, typeof logEvent
     "has a bid": ({ bids }) => Object.keys(bids).length > 0,
     "is a cancellation": (_, { operation }: ManualRequest) => operation.f === "cancel",
     "is canceled": ({ canceling }) => canceling,
-    "is of its task": isOwn,
+    "is about its task": isOwn,
     "ends its task": (manager, status: Received<Status>) =>
       isOwn(manager, status) && isTerminal(status.state),
     "names its task": ({ contractor, taskId }, error: Received<OfTask>) =>
@@ -167,11 +168,14 @@ const followTask = action((node, { taskId, state }: Status) => {
 
 /** Records a terminal state in memory. If that ends the job, `endJob` writes the contract to disk. */
 const recordTerminalState = action((node, { state, taskId }: Status) =>
-  node.assign({ taskId, heard: [...new Set([...node.context.heard, state])] }, { persist: false }),
+  node.assign(
+    { taskId, reported: [...new Set([...node.context.reported, state])] },
+    { persist: false },
+  ),
 );
 
 /** Returns the job's outcome. Unless its task completed, the caller can't know how much of the work was done. */
-function outcomeOf({ contractor, heard: [state] }: Manager) {
+function outcomeOf({ contractor, reported: [state] }: Manager) {
   if (state === "completed") return { outcome: "ok" } as const;
   const reason = contractor ? (state ?? "task not found") : "withdrawn";
   return { outcome: contractor ? "unknown" : "fail", data: { reason, answered: true } } as const;
@@ -234,7 +238,7 @@ export const managerNode = machine({
         command: { guard: "is a cancellation", actions: [setCanceling(true), pollContractor] },
         TaskStatus: [
           { guard: "ends its task", target: "idle", actions: [recordTerminalState, endJob] },
-          { guard: "is of its task", actions: followTask },
+          { guard: "is about its task", actions: followTask },
         ],
         TaskNotCancelable: {
           guard: "names its task",

@@ -1,7 +1,7 @@
-/** The messages: announcement and bid are the contract net's (Smith 1980), the others are Agent2Agent's (A2A 1.0, section 3.1). */
+/** Defines the messages. Announcements and bids come from the contract net (Smith 1980), and the rest from A2A 1.0, section 3.1. */
 
 const TERMINAL = ["completed", "canceled", "failed"] as const;
-/** The states of a task that occur here, in the order of its life cycle. */
+/** The task states that this model uses, in life cycle order. */
 export type TaskState = "submitted" | "working" | "input-required" | (typeof TERMINAL)[number];
 
 /** Whether a task in this state has ended. */
@@ -10,15 +10,15 @@ export const isTerminal = (state: TaskState): boolean => TERMINAL.some((end) => 
 /** What an agent publishes about itself. It is also its node's `config`. */
 export interface AgentCard {
   readonly skill: string;
-  readonly organisation: string;
+  readonly organization: string;
 }
 
 export interface OfJob {
-  /** The manager's number for it. Numbers only grow. */
+  /** The manager's number for the job. Job numbers only increase. */
   readonly job: number;
 }
 export interface OfTask {
-  /** Chosen by the agent, and unique there. */
+  /** The agent chooses this ID, which is unique only at that agent. */
   readonly taskId: string;
 }
 export interface Status extends OfJob, OfTask {
@@ -27,7 +27,7 @@ export interface Status extends OfJob, OfTask {
 export interface Bid extends OfJob {
   readonly price: number;
 }
-/** The first message of a task. Its id is the number of the job. */
+/** The message that creates a task. Its ID is the job's number. */
 export interface Award {
   readonly messageId: number;
 }

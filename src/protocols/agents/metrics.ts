@@ -1,4 +1,4 @@
-/** The lesson's figures, and the share of right jobs beside the formula. */
+/** Draws the lesson's figures, and compares the fraction of correct jobs with the formula. */
 import {
   axis,
   defineChecks,
@@ -11,12 +11,14 @@ import {
   computedValue,
   formulaNote,
   SECOND,
+  valueColor,
+  type Annotation,
   type TableCell,
   type TableRow,
   type Micros,
 } from "#sdk";
 import { AGENT, type Agent } from "./agent.ts";
-import type { logEvents } from "./text.ts";
+import { annotations, type logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
 import { isTerminal, type AgentCard } from "./messages.ts";
 import { qualityProbabilities, workOf, type Quality, type StepResult, type Work } from "./steps.ts";
@@ -27,11 +29,11 @@ const managers = nodeSelectors<Manager>(MANAGER);
 
 export const organizations = figureMetric("organisations", (world) => ({
   type: "outlines",
-  outlines: ["company A", "company B"].map((label, i) => ({
+  outlines: ["Acme", "Bolt"].map((label, i) => ({
     label,
     nodes: agents
       .all(world)
-      .flatMap(({ spec }) => ((spec.config as AgentCard).organisation === label ? spec.id : [])),
+      .flatMap(({ spec }) => ((spec.config as AgentCard).organization === label ? spec.id : [])),
     tone: i === 0 ? "read" : "write",
     incomplete: false,
   })),
@@ -42,14 +44,17 @@ export const bids = figureMetric("bids", (world) => {
   if (!manager) return null;
   const rows = Object.entries(manager.skills).map(([label, skill]) => ({
     label,
-    cells: [{ text: skill }, label in manager.bids ? { text: `€${manager.bids[label]}` } : null],
+    cells: [
+      { text: skill, epoch: valueColor(skill) },
+      label in manager.bids ? { text: `$${manager.bids[label]}` } : null,
+    ],
     note: label === manager.contractor ? "wins" : "",
   }));
   return { type: "table", title: "What c1 knows", columns: ["skill", "bid"], rows };
 });
 
 const MARKS: Record<StepResult, TableCell> = {
-  right: { text: "✓" },
+  right: { text: "✓", tone: "follower" },
   corrected: { text: "2", tone: "leader" },
   wrong: { text: "✗", tone: "traitor" },
   failed: { text: "!", tone: "traitor" },
@@ -58,43 +63,47 @@ const MARKS: Record<StepResult, TableCell> = {
 export const steps = figureMetric("steps", (world) => {
   const tasks = agents.all(world).flatMap((node) => agents.contextOrDisk(node).tasks ?? []);
   const task = tasks.toSorted((a, b) => a.job - b.job).at(-1);
-  if (!task) return null;
+  if (!task) return { type: "table", title: "No task has started yet.", rows: [] };
   const count = task.work.steps;
+  const cells = Array.from({ length: count }, (_, i): TableCell => {
+    const result = task.results[i];
+    return result ? MARKS[result] : { text: "·", state: "open" };
+  });
   const width = count > 50 ? 10 : 5;
   const rows = Array.from({ length: Math.ceil(count / width) }, (_, i) => ({
     label: `${width * i + 1}–${Math.min(count, width * (i + 1))}`,
-    cells: task.results.slice(width * i, width * (i + 1)).map((result) => MARKS[result]),
+    cells: cells.slice(width * i, width * (i + 1)),
   }));
-  return { type: "table", title: `The steps of job ${task.job}`, rows };
+  return { type: "table", title: `Steps of job ${task.job}`, rows };
 });
 
 const SHOWN = 6;
 
-/** The latest changes of state. */
+/** Lists the latest changes in the tasks' states. */
 export const lifeCycle = defineMetric<readonly TableRow[]>({
   id: "life-cycle",
   start: () => [],
   on: {
     log: {
       stored(rows, { job, taskId, state }) {
-        const cell: TableCell = { text: state, tone: isTerminal(state) ? "follower" : "leader" };
+        const cell: TableCell = { text: state, epoch: valueColor(state) };
         const note = isTerminal(state) ? "terminal" : "";
         return [...rows, { label: `job ${job}, ${taskId}`, cells: [cell], note }].slice(-SHOWN);
       },
     },
   },
   read: () => [],
-  figure: (rows) => ({ type: "table", title: "The stored states, in order", rows }),
+  figure: (rows) => ({ type: "table", title: "Stored states, in order", rows }),
 });
 
-/** The jobs that have ended since the kind of work last changed. One that an agent lost in a crash counts as failed. */
+/** Counts the jobs that have ended since the work's parameters last changed. A job that was lost in a crash counts as failed. */
 export interface Tally extends Work, Readonly<Record<Quality | "jobs" | "lost", number>> {
   /** The job that was counted last, and when. */
   readonly last: { readonly job: number; readonly quality: Quality; readonly at: Micros };
 }
 
 const QUALITIES = ["right", "wrong", "failed"] as const;
-const percent = (share: number): number => Math.round(1_000 * share) / 10;
+const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
 const isSame = (a: Work, b: Work): boolean =>
   a.steps === b.steps && a.accuracy === b.accuracy && a.detection === b.detection;
 
@@ -158,7 +167,7 @@ export const tally = defineMetric<Tally | null>({
       (_, n) => [n, percent(qualityProbabilities({ ...count, steps: n }).right)] as const,
     );
     const series = [
-      measuredSeries("run", "counted", "points", [
+      measuredSeries("run", "measured", "points", [
         [count.steps, percent(count.right / count.jobs)],
       ]),
       ...(fault === null ? [publishedSeries("formula", "computed", "line", curve)] : []),
@@ -178,15 +187,61 @@ export const tally = defineMetric<Tally | null>({
   figure(count) {
     if (!count) return null;
     const probabilities = qualityProbabilities(count);
-    const cell = (share: number) => ({ text: `${percent(share)} %` });
+    const cell = (fraction: number) => ({ text: `${percent(fraction)}%` });
     const cells = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
+    const counts = QUALITIES.map((quality): TableCell => {
+      const tone = quality === "right" ? "follower" : count[quality] > 0 ? "traitor" : "plain";
+      return { text: `${count[quality]}`, tone };
+    });
     const rows: TableRow[] = [
-      { label: "counted", cells: cells.map((cell) => ({ ...cell, tone: "leader" })) },
+      { label: "jobs", cells: counts },
+      { label: "measured", cells },
       { label: "computed", cells: QUALITIES.map((quality) => cell(probabilities[quality])) },
     ];
     const title = plural(count.jobs, "{n} job", "{n} jobs");
     const table = { type: "table", title, columns: QUALITIES, rows } as const;
     const fault = faultOf(count);
-    return fault === null ? table : { ...table, rows: rows.slice(0, 1), note: formulaNote(fault) };
+    return fault === null ? table : { ...table, rows: rows.slice(0, 2), note: formulaNote(fault) };
   },
+});
+
+interface Delivery {
+  /** The latest job that an agent worked on, and what is wrong with its result. */
+  readonly job: number | null;
+  readonly flaw: keyof typeof annotations | null;
+  readonly annotation: Annotation | null;
+}
+
+/** Annotates the manager when it accepts a completed job that has a mistake or was done twice. */
+export const flaws = defineMetric<Delivery>({
+  id: "flaws",
+  start: () => ({ job: null, flaw: null, annotation: null }),
+  on: {
+    log: {
+      worked(before, { job, quality }) {
+        const flaw = job === before.job ? "twice" : quality === "wrong" ? "wrong" : null;
+        return { job, flaw, annotation: null };
+      },
+    },
+    return(before, { id: cause, node, data: { op, outcome } }) {
+      if (outcome !== "ok" || op !== before.job || before.flaw === null) return before;
+      return { ...before, annotation: { node, cause, ...annotations[before.flaw](op) } };
+    },
+  },
+  read: () => [],
+  annotate: ({ annotation }) => annotation,
+});
+
+/** Counts the different terminal states that the manager has received for its latest job. */
+export const finalStates = defineMetric<number>({
+  id: "final-states",
+  current: true,
+  start: () => 0,
+  step: (_, __, world) => managers.getContext(managers.one(world))?.reported.length ?? 0,
+  read: (count) => [
+    metricValue("final-states", "final states of the latest job", count, {
+      kind: "current",
+      tone: count > 1 ? "bad" : "plain",
+    }),
+  ],
 });

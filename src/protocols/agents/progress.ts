@@ -1,4 +1,4 @@
-/** When the manager's job has to end. A task that fails or is canceled has ended too. */
+/** Checks that the manager's jobs end on time. A failed or canceled task counts as having ended. */
 import {
   clientsServed,
   groupFault,

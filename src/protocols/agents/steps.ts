@@ -1,27 +1,27 @@
-/** An agent's work: a chain of steps that go wrong independently. A check may find a mistake; the step is then tried once more. */
+/** Models an agent's work as a chain of steps that go wrong independently. If a check catches a mistake, the step is retried once. */
 import { drawAgain, happens, numberOf, type RandomValue, type Settings } from "#sdk";
 
 export interface Work {
   readonly steps: number;
-  /** The probability that one try is right. */
+  /** The probability that one attempt at a step is correct. */
   readonly accuracy: number;
-  /** The probability that the check finds a mistake; 0 without a check. */
+  /** The probability that the check catches a mistake, or 0 if there is no check. */
   readonly detection: number;
 }
 
-/** `corrected`: right at the second try. `wrong`: a mistake that was not found. `failed`: both tries were found wrong. */
+/** `corrected` means that the retry was correct, `wrong` that a mistake went unnoticed, and `failed` that the check rejected both attempts. */
 export type StepResult = "right" | "corrected" | "wrong" | "failed";
-/** What became of a whole chain. */
+/** The outcome of a whole chain of steps. */
 export type Quality = Exclude<StepResult, "corrected">;
 
-/** The work of a task that is created under these knobs. */
+/** Returns the work for a task that is created with these parameters. */
 export const workOf = (parameters: Settings["parameters"]): Work => ({
   steps: numberOf(parameters["steps"]),
   accuracy: numberOf(parameters["accuracy"]),
   detection: numberOf(parameters["check"]) || 0,
 });
 
-/** One step, with its check and its second try. */
+/** Performs one step, including its check and retry. */
 export function takeStep({ accuracy, detection }: Work, random: RandomValue): StepResult {
   for (const attempt of [0, 1]) {
     if (happens(drawAgain(random, attempt), accuracy)) return attempt === 0 ? "right" : "corrected";
@@ -30,11 +30,11 @@ export function takeStep({ accuracy, detection }: Work, random: RandomValue): St
   return "failed";
 }
 
-/** One bad step spoils the chain. */
+/** Returns the outcome of a chain, which a single bad step ruins. */
 export const qualityOf = (results: readonly StepResult[]): Quality =>
   results.includes("failed") ? "failed" : results.includes("wrong") ? "wrong" : "right";
 
-/** The computed probability of each quality. */
+/** Returns the theoretical probability of each outcome. */
 export function qualityProbabilities({
   steps,
   accuracy,

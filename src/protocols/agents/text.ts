@@ -1,35 +1,40 @@
-/** The text that this protocol shows to learners. */
-import { workloadParameter, integerRange, type LogEvents, type Parameter, type Rule } from "#sdk";
+/** The text that this protocol shows to learners. For a child, the manager orders a cake from one of several bakers. */
+import {
+  workloadParameter,
+  integerRange,
+  type LogEvents,
+  type NodeId,
+  type Parameter,
+  type Rule,
+} from "#sdk";
 import type { OfJob, OfTask, Status, TaskState } from "./messages.ts";
 import type { Quality, Work } from "./steps.ts";
 import { DEDUPLICATE, REPORT_STORED_STATE, TERMINAL_IS_FINAL } from "./agent.ts";
 import { ONE_AWARD } from "./manager.ts";
 
-// What manager and agents tell of themselves. For a child, a cake is ordered from one of several bakers.
-
 const BAKER: Record<TaskState, string> = {
-  submitted: "writes the order into the book",
+  submitted: "writes down the order",
   working: "is baking",
   "input-required": "has a question about the cake",
   completed: "has the cake ready",
-  canceled: "crosses the order out",
+  canceled: "crosses out the order",
   failed: "gives up on the cake",
 };
 const RESULT: Record<Quality, string> = {
-  right: "every step is right",
-  wrong: "it contains a mistake that nobody has noticed",
+  right: "every step is correct",
+  wrong: "it contains an undetected mistake",
   failed: "one step failed its check twice",
 };
 
 export const logEvents = {
   awarded: (manager, { job, to }: OfJob & { readonly to: string }) => ({
-    eli5: `${manager} orders the cake from ${to}. No offer was cheaper.`,
-    expert: `${manager} awards job ${job} to ${to}. It has received no lower bid.`,
+    eli5: `${manager} orders the cake from ${to}, who has the best price.`,
+    expert: `${manager} awards job ${job} to ${to}, which sent the lowest bid that arrived.`,
     source: "Smith 1980",
   }),
   "timed-out": (manager, { agent }: { readonly agent: string }) => ({
-    eli5: `${manager} has heard nothing from ${agent} for a while.`,
-    expert: `${manager} has had no status from ${agent} in time. It does not know how far the work is.`,
+    eli5: `${manager} hasn’t heard from ${agent} in a while.`,
+    expert: `${manager} times out waiting for a status update from ${agent}.`,
     source: "A2A 1.0 §3.1.3",
   }),
   stored: (agent, { taskId, state }: Status) => ({
@@ -37,69 +42,105 @@ export const logEvents = {
     expert: `${agent} stores task ${taskId} as ${state}.`,
     source: "A2A 1.0 §3.1.2",
   }),
-  recognised: (agent, { job }: OfJob) => ({
-    eli5: `${agent} sees that this order is not new, and starts no cake.`,
-    expert: `${agent} sees that messageId ${job} is not new, and creates no task.`,
+  recognized: (agent, { job }: OfJob) => ({
+    eli5: `${agent} remembers this order and doesn’t start another cake.`,
+    expert: `${agent} has already seen message ID ${job}, so it doesn’t create another task.`,
     source: "A2A 1.0 §3.3.1",
   }),
   worked: (agent, { job, quality }: OfJob & Work & { readonly quality: Quality }) => ({
-    eli5: `${agent} has stopped baking. The cake is ${quality === "right" ? "good" : "spoilt"}.`,
-    expert: `${agent} ends its work on job ${job}: ${RESULT[quality]}.`,
+    eli5: `${agent} is done baking. The cake is ${quality === "right" ? "yummy" : "ruined"}.`,
+    expert: `${agent} finishes working on job ${job}, and ${RESULT[quality]}.`,
     weight: "detail",
   }),
   "completion-refused": (agent, { taskId }: OfTask) => ({
-    eli5: `${agent} has packed the cake, but the order is already crossed out.`,
-    expert: `${agent} cannot store ${taskId} as completed: it is already canceled.`,
+    eli5: `${agent} put the cake in a box, but the order is already crossed out.`,
+    expert: `${agent} can’t store ${taskId} as completed, because it’s already canceled.`,
     source: "A2A 1.0 §3.1.5",
   }),
 } satisfies LogEvents;
 
-// What each rule is for, and what history knows it by.
+export const invariantInfo = {
+  doneOnce: {
+    id: "done-once",
+    title: "Each job is done at most once",
+    eli5: "One order never turns into two cakes.",
+    source: "A2A 1.0 §3.3.1",
+  },
+  oneFinalState: {
+    id: "one-final-state",
+    title: "A task has one final state",
+    eli5: "An order can be ready or crossed out, but never both.",
+    source: "A2A 1.0 §3.1.5",
+  },
+};
+
+export const verdicts = {
+  doneTwice: (job: number, agents: readonly NodeId[]) => ({
+    eli5: "There was only one order, but two cakes got baked.",
+    expert: `Job ${job} was done twice, by ${agents.join(" and ")}.`,
+  }),
+  twoEnds: (agent: NodeId, taskId: string, first: TaskState, second: TaskState) => ({
+    eli5: `${agent} says that the same order ended in two different ways.`,
+    expert: `${agent} reported ${taskId} as ${first}, and then as ${second}.`,
+  }),
+};
+
+/** The annotations for a job that the manager believes went well. */
+export const annotations = {
+  twice: (job: number) => ({
+    word: "twice",
+    eli5: "The cake is here, but two of them got baked.",
+    expert: `Job ${job} completed, but the work was done twice.`,
+  }),
+  wrong: (job: number) => ({
+    word: "wrong",
+    eli5: "The cake looks fine, but it tastes yucky.",
+    expert: `Job ${job} completed, but its result contains an undetected mistake.`,
+  }),
+};
 
 export const rules: readonly Rule[] = [
   {
     id: DEDUPLICATE,
     label: "deduplicate",
-    eli5: "The baker looks at the number on your order. The same number means the same cake.",
+    eli5: "The baker checks the number on the order. The same number means the same cake.",
     expert:
-      "An agent stores the messageId with the task, and answers a copy with that task. Off: each copy creates a task.",
+      "An agent stores the message ID with the task and answers a duplicate with that task. Without this rule, every copy creates a new task.",
     source: "A2A 1.0 §3.3.1",
     realWorld:
-      "A2A 1.0 leaves it optional. @a2a-js/sdk 1.3.0 creates two tasks for a message that is sent twice.",
+      "Deduplication is optional in A2A 1.0, and @a2a-js/sdk 1.3.0 creates two tasks for a message that’s sent twice.",
   },
   {
     id: ONE_AWARD,
-    label: "one award",
-    eli5: "If the baker does not answer, you ask again. You do not order from another one.",
+    label: "award only once",
+    eli5: "If the baker doesn’t answer, call again. Don’t order from someone else.",
     expert:
-      "After a timeout the manager asks the same contractor again. Off: it announces the job again, although the first contractor may still work.",
+      "After a timeout, the manager polls the same contractor. Without this rule, it announces the job again, even though the first contractor might still be working.",
     source: "Smith 1980 (the award); A2A 1.0 §3.1.3 (polling)",
     realWorld:
-      "Work queues such as Amazon SQS choose otherwise: after the visibility timeout another worker gets the job, so it may be done twice.",
+      "Work queues such as Amazon SQS make the opposite choice. After the visibility timeout, another worker gets the job, so it can be done twice.",
   },
   {
     id: TERMINAL_IS_FINAL,
-    label: "terminal is final",
-    eli5: "An order that is crossed out in the baker’s book stays crossed out.",
+    label: "terminal states are final",
+    eli5: "Once an order is crossed out, it stays crossed out.",
     expert:
-      "The first terminal state that is stored stays. Off: a completion overwrites a cancellation.",
+      "The first terminal state to be stored never changes. Without this rule, a completion overwrites a cancellation.",
     source: "A2A 1.0 §3.1.1, §3.1.5",
     realWorld:
-      "@a2a-js/sdk 1.3.0 keeps it for status updates: it does not store another state for a task that has ended.",
+      "@a2a-js/sdk 1.3.0 follows this rule for status updates: it won’t store a new state for a task that has ended.",
   },
   {
     id: REPORT_STORED_STATE,
-    label: "report stored state",
-    eli5: "The baker looks into the order book before telling you anything.",
+    label: "report the stored state",
+    eli5: "The baker checks the order book before calling with any news.",
     expert:
-      "An agent reports the state that its store holds. Off: it reports a completion even if the store has refused it.",
+      "An agent reports only the state that’s in its store. Without this rule, it reports a completion even if the store rejected it.",
     source: "A2A 1.0 §3.1.2",
     realWorld:
       "With @a2a-js/sdk 1.3.0 and a store that takes 10 ms, a stream can end with “completed” while the stored task is canceled.",
   },
 ];
-
-// What a learner may set, and what that does.
 
 const values = (...all: readonly string[]) => all.map((value) => ({ value, label: value }));
 
@@ -107,21 +148,21 @@ export const parameters: readonly Parameter[] = [
   {
     id: "steps",
     label: "Steps per task (n)",
-    help: "How many steps each new task has. One wrong step spoils the result.",
+    help: "The number of steps in each new task. One wrong step ruins the result.",
     values: values("20", "5", "50"),
     range: integerRange(1, 100),
   },
   {
     id: "accuracy",
     label: "Step accuracy (p)",
-    help: "How often one try of one step is right. It counts from the next task on.",
+    help: "The probability that one attempt at a step is correct. Changes apply to new tasks.",
     values: values("95%", "99%", "100%"),
     range: { min: "0%", max: "100%" },
   },
   {
     id: "check",
     label: "Mistakes caught",
-    help: "The share of mistakes that a check finds. Such a step is tried once more. It counts from the next task on.",
+    help: "The percentage of mistakes that a check catches, so that the step is retried once. Changes apply to new tasks.",
     values: [
       { value: "off", label: "Off" },
       { value: "50%", label: "50%" },
@@ -132,7 +173,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "question",
     label: "Follow-up question",
-    help: "Whether an agent needs more input half-way through a task.",
+    help: "Whether an agent needs more input halfway through a task.",
     values: [
       { value: "off", label: "Off" },
       { value: "on", label: "On" },

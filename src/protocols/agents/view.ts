@@ -1,4 +1,4 @@
-/** How the manager, the agents and their messages show. */
+/** Describes how the manager, the agents, and their messages are drawn. */
 import {
   inMemory,
   createLegend,
@@ -7,6 +7,7 @@ import {
   createRenderer,
   type Cell,
   type MessageStyles,
+  type NodeView,
   type StateStyle,
 } from "#sdk";
 import { AGENT, isOpen, type Agent, type Task } from "./agent.ts";
@@ -32,18 +33,26 @@ const agentStyles = {
 } satisfies Record<string, StateStyle>;
 
 const request = { glyph: "diamond", tone: "client", legend: "request" } as const;
-const response = { glyph: "circle", tone: "follower", legend: "card, bid or status" } as const;
+const response = { glyph: "circle", tone: "follower", legend: "card, bid, or status" } as const;
 const error = { glyph: "cross", tone: "candidate", legend: "error" } as const;
 const messages: MessageStyles<AgentMessage> = {
   GetAgentCard: { ...request, label: "card?" },
-  AgentCard: { ...response, label: ({ skill }) => skill },
+  AgentCard: {
+    ...response,
+    label: ({ skill }) => skill,
+    varies: ({ skill }) => ({ value: skill }),
+  },
   TaskAnnouncement: { ...request, label: ({ job }) => `job ${job}?` },
-  Bid: { ...response, label: ({ price }) => `bid €${price}` },
+  Bid: { ...response, label: ({ price }) => `bid $${price}` },
   SendMessage: { ...request, label: ({ messageId }) => `do job ${messageId}` },
   FollowUp: { ...request, label: ({ taskId }) => `input for ${taskId}` },
   GetTask: { ...request, label: ({ taskId }) => `get ${taskId}` },
   CancelTask: { ...request, label: ({ taskId }) => `cancel ${taskId}` },
-  TaskStatus: { ...response, label: ({ taskId, state }) => `${taskId} ${state}` },
+  TaskStatus: {
+    ...response,
+    label: ({ taskId, state }) => `${taskId} ${state}`,
+    varies: ({ state }) => ({ value: state }),
+  },
   TaskNotCancelable: { ...error, label: "not cancelable" },
   TaskNotFound: { ...error, label: "not found" },
 };
@@ -57,9 +66,39 @@ const cellOf = (task: Task): Cell => ({
   title: `Task ${task.taskId}, for job ${task.job}: ${task.state}`,
 });
 
-function captionOf({ state, results: { length }, work }: Task): string {
-  if (state !== "working") return state;
-  return length < work.steps ? `working ${length}/${work.steps}` : "working (saving)";
+/** Returns whether an earlier task in the list is for the same job. */
+const isDuplicate = (task: Task, tasks: readonly Task[]): boolean =>
+  tasks.find(({ job }) => job === task.job) !== task;
+
+/** Returns the task's progress, or what went wrong. The learner sees undetected mistakes, although the agent doesn't. */
+function statusOf(task: Task, tasks: readonly Task[]): Pick<NodeView, "caption" | "severity"> {
+  const { taskId, job, state, results, work } = task;
+  const mistake = results.findIndex((result) => result === "wrong" || result === "failed");
+  if (isDuplicate(task, tasks)) return { caption: `${taskId} repeats job ${job}`, severity: "bad" };
+  if (mistake >= 0) return { caption: `step ${mistake + 1} is wrong`, severity: "bad" };
+  if (state === "failed") return { caption: `${taskId} lost in a crash`, severity: "bad" };
+  if (state === "working" && results.length === work.steps) return { caption: `${taskId}: saving` };
+  return { caption: `${taskId}: ${results.length}/${work.steps} steps` };
+}
+
+/** Returns the state of the latest task, and a ticket for each task that the agent remembers. */
+function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | "cells"> {
+  const isBad = (task: Task): boolean =>
+    isDuplicate(task, tasks) || task.state === "failed" || task.results.includes("wrong");
+  return {
+    rows: tasks.slice(-1).map((task) => ({
+      value: task.state,
+      pending: isOpen(task),
+      conflict: isBad(task),
+      title: cellOf(task).title,
+    })),
+    tickets: tasks.map((task) => ({
+      // A ticket has no room for both the word and a long number.
+      text: task.job < 100 ? `job ${task.job}` : `#${task.job}`,
+      severity: isBad(task) ? "bad" : "plain",
+    })),
+    cells: tasks.map(cellOf),
+  };
 }
 
 export const renderers = {
@@ -68,25 +107,35 @@ export const renderers = {
     stateStyles: managerStyles,
     logEvents,
     message,
-    view: ({ job, open, contractor, taskId, heard, backlog }) => ({
-      ...(open && { caption: contractor ? `job ${job} → ${contractor}` : `job ${job}` }),
-      ...(heard.length > 0 && { caption: heard.join(" and ") }),
+    answer({ outcome, data }) {
+      const text = outcome === "ok" ? "completed" : data?.["reason"];
+      if (typeof text !== "string") return {};
+      // A cancellation is what the manager asked for, so it isn't drawn as a failure.
+      const isCanceled = text === "canceled" || text === "withdrawn";
+      return { text, note: undefined, ...(isCanceled && { service: "degraded" }) };
+    },
+    view: ({ job, open, contractor, taskId, reported, backlog }) => ({
+      ...(open && {
+        caption: contractor ? `job ${job} → ${contractor}` : `Who can do job ${job}?`,
+      }),
+      ...(reported.length > 0 && { caption: reported.join(" and ") }),
       fields: [...onDisk({ job, contractor, task: taskId }), ...inMemory({ backlog })],
     }),
   }),
   [AGENT]: createRenderer<Agent, Agent>({
     body: "server",
+    room: { rows: 1, tickets: true },
     stateStyles: agentStyles,
     logEvents,
     message,
     view({ card, tasks }) {
       const task = tasks.at(-1);
       return {
-        ...(task && { caption: captionOf(task) }),
-        cells: tasks.map(cellOf),
-        fields: onDisk({ ...card }),
+        ...taskParts(tasks),
+        ...(task ? statusOf(task, tasks) : { rows: [{ value: card.skill, title: "Its skill" }] }),
+        fields: onDisk({ ...card, "task state": task?.state ?? null }),
       };
     },
-    down: ({ tasks = [] }) => ({ cells: tasks.map(cellOf) }),
+    down: ({ tasks = [] }) => taskParts(tasks),
   }),
 };
