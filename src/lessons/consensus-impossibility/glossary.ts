@@ -1,4 +1,3 @@
-/** The words of the impossibility of consensus that only this lesson's texts use, in English. */
 import type { Term } from "#sdk";
 
 const TOPIC = "The network, time and faults";
@@ -9,36 +8,36 @@ export const terms: readonly Term[] = [
     term: "scheduler",
     also: ["adversary"],
     about: TOPIC,
-    eli5: "A postman who brings every letter, but chooses when.",
+    eli5: "A mail carrier who brings every letter, but gets to choose when.",
     expert:
-      "What chooses the order in which messages arrive. A guarantee must hold for every order, so proofs think of it as an opponent that knows the protocol and sees the nodes’ states.",
+      "Whatever chooses the order in which messages arrive. A guarantee has to hold for every order, so proofs treat the scheduler as an adversary that knows the protocol and sees every node’s state.",
     related: ["asynchronous-model", "flp"],
   },
   {
     id: "bivalent",
     term: "bivalent",
     about: TOPIC,
-    eli5: "It can still go either way.",
+    eli5: "It could still go either way.",
     expert:
-      "A state of the whole system from which some order of messages leads to the decision 0 and another to 1. No node has decided in it.",
+      "Describes a state of the whole system from which one order of messages leads to the decision 0, and another leads to 1. No node has decided yet in such a state.",
     related: ["flp", "adversarial-scheduler"],
   },
   {
     id: "partial-synchrony",
     term: "partial synchrony",
     about: TOPIC,
-    eli5: "Letters are never later than some limit, but nobody tells you the limit.",
+    eli5: "Letters can only be so late, but nobody tells you how late that is.",
     expert:
-      "Delays have a bound that is unknown, or that holds only from an unknown time on. Consensus can then be solved (Dwork, Lynch and Stockmeyer 1988).",
+      "A model in which delays have a bound that’s unknown, or that holds only after an unknown time. Consensus is solvable in this model (Dwork, Lynch, and Stockmeyer 1988).",
     related: ["asynchronous-model", "synchronous-model"],
   },
   {
-    id: "randomised-consensus",
-    term: "randomised consensus",
+    id: "randomized-consensus",
+    term: "randomized consensus",
     about: TOPIC,
-    eli5: "When you cannot tell what the others want, toss a coin.",
+    eli5: "When you can’t tell what your friends want, flip a coin.",
     expert:
-      "Nodes make random choices that the scheduler cannot foresee. They never disagree, and decide with probability 1, but within no fixed number of rounds (Ben-Or 1983).",
+      "Consensus in which nodes make random choices that the scheduler can’t predict. They never disagree, and they decide with probability 1, but the number of rounds has no bound (Ben-Or 1983).",
     related: ["flp", "consensus"],
   },
 ];

@@ -2,9 +2,11 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Some friends are picking a game by mail, soccer or tag. The mail carrier never loses a letter, but he gets to decide which ones come late.",
+    five: "Some friends are voting by mail on where to play, the park or the zoo. The mail carrier never loses a letter, but he gets to decide which ones come late.",
     student:
-      "The nodes vote in rounds to reach [consensus](term:consensus) on 0 or 1. A scheduler decides how long each message is delayed, and the nodes can’t tell a slow peer from a crashed one.",
+      "The nodes vote in rounds to reach [consensus](term:consensus) on Park or Zoo. A scheduler decides how long each message is delayed, and the nodes can’t tell a slow peer from a crashed one.",
+    expert:
+      "The nodes run Ben-Or’s binary [consensus](term:consensus) protocol, with either a fixed fallback value or a local coin. The scheduler sees every node’s state and controls message delays.",
   },
   mainSetting: { parameter: "scheduler" },
   window: 4 * SECOND,
@@ -16,9 +18,11 @@ export const lab: LabGuide = {
     {
       fault: "crash",
       text: {
-        five: "You can’t wait forever for a friend who might be sick. You go on once you have enough letters, but not before.",
+        five: "Nobody can wait forever for a friend who might be asleep. The friends move on as soon as they have enough letters.",
         student:
           "Each node waits to hear from n − f nodes, including itself, so the protocol tolerates f crashes. If more nodes than that are down, no round can finish.",
+        expert:
+          "Each step needs n − f messages. With exactly f nodes down, a node has to hear from every survivor, so the scheduler can’t hide any of their votes.",
       },
     },
     {
@@ -27,29 +31,37 @@ export const lab: LabGuide = {
         five: "A friend who doesn’t get enough letters keeps waiting and writes again. Lost letters look just like slow ones.",
         student:
           "A node has to hear from n − f nodes, including itself, to finish a round. A node that can’t reach that many keeps waiting and resends its messages.",
+        expert:
+          "FLP assumes reliable links, so this protocol retransmits every 2 s to emulate them. A partition then acts like a long delay, which can’t violate safety.",
       },
     },
     {
       settings: { scheduler: "hostile", fallback: "coin" },
       text: {
-        five: "The mail carrier tries to keep you from agreeing, but he can’t guess a coin toss. He can’t be lucky forever.",
+        five: "The mail carrier tries to keep the friends from agreeing, but he can’t guess a coin flip. He can’t be lucky forever.",
         student:
           "The scheduler delays messages to keep the votes split, but it can’t predict a coin flip. Sooner or later, enough coins match and the nodes decide.",
+        expert:
+          "Each round has a fixed, positive probability of producing votes whose majority the scheduler can’t hide, so the nodes decide with probability 1.",
       },
     },
     {
       settings: { scheduler: "hostile" },
       text: {
-        five: "The mail carrier knows your rules. He holds back just the letters that would help you agree.",
+        five: "The mail carrier knows the rules. He holds back just the letters that would help the friends agree.",
         student:
           "The [adversarial scheduler](term:adversarial-scheduler) delays exactly the messages that would settle the vote. [FLP](term:flp) says that with unbounded delays, every deterministic protocol that tolerates a crash has a run that never decides.",
+        expert:
+          "When the inputs are split and the fallback differs from the majority, unbounded delays let the scheduler end each round in the [bivalent](term:bivalent) state that it started in.",
       },
     },
     {
       text: {
-        five: "This mail carrier isn’t trying to trick anyone. Once enough letters say the same thing, you go out and play.",
+        five: "This mail carrier isn’t trying to trick anyone. Once enough letters say the same thing, the friends go out and play.",
         student:
           "This scheduler isn’t working against the nodes. [FLP](term:flp) only says that a run without a decision exists, not that it’s likely.",
+        expert:
+          "The schedule isn’t adversarial. A run that never decides needs a bad delivery order in every round, which a benign network is very unlikely to sustain.",
       },
     },
   ],
@@ -57,14 +69,14 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a friend to make that friend sick. Can the other two still pick a game?",
+        five: "Click a friend to start a nap. Can the other two still pick a place?",
         student: "Click a node to crash it. Can the other two still decide?",
       },
     },
     {
       done: "set scheduler hostile",
       text: {
-        five: "Use “Heal all” and pick “Hostile.” Nobody is sick, but do the friends ever agree?",
+        five: "Use “Heal all” and pick “Tricky.” Everyone is awake, but do the friends ever agree?",
         student:
           "Use “Heal all” and switch to “Hostile.” Nothing has failed, but does anyone decide?",
       },

@@ -23,7 +23,7 @@ testLesson(scenario, {
   },
 });
 
-test("a node that is 24 instances behind is not accused of deciding a value from nowhere", () => {
+test("a node that is 24 instances behind isn't reported as violating validity", () => {
   const lines = "set scheduler prompt; latency n1>n3 30s; latency n2>n3 30s";
   const { results } = play(scenario, lines, 40).world;
   expect(results.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);

@@ -1,4 +1,4 @@
-/** A few nodes that must agree on one bit, and a network that chooses the order of their messages. */
+/** A few nodes that have to agree on one bit, and a scheduler that chooses the order of their messages. */
 import {
   nodeGroup,
   circleLayout,
@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
-import { presetTexts } from "./text.ts";
+import { childNames, presetTexts } from "./text.ts";
 import { lengths, votes } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -48,7 +48,7 @@ export const scenario = lesson({
   id: "consensus-impossibility",
   ...variant({ nodes: "3-1" }),
   variant,
-  // All differences between delays are the scheduler’s.
+  // Every link has the same latency, so only the scheduler makes delays differ.
   links: () => ({ latency: { type: "fixed", value: 100 * MILLISECOND } }),
   scheduler,
   parameters,
@@ -56,6 +56,9 @@ export const scenario = lesson({
   validateSettings,
   monitors: [agreement, validity],
   metrics: [votes, lengths],
+  board: { figure: "votes", side: "right" },
+  names: { n1: "A", n2: "B", n3: "C", n4: "D", n5: "E", n6: "F", n7: "G", n8: "H", n9: "I" },
+  childNames,
   dashboard: ["votes", "average"],
   renderers: { [PEER]: renderer },
   legend,

@@ -1,4 +1,4 @@
-/** The safety of consensus. Termination has no judge: no run that ends can show that they never decide. */
+/** Checks the safety properties of consensus. Termination has no check, because a finite run can't violate it. */
 import {
   defineChecks,
   disksSurvive,

@@ -1,4 +1,4 @@
-/** The votes of the last rounds, and how many rounds each consensus has taken, beside the formula. */
+/** Shows the votes in recent rounds, and compares the number of rounds per decision with the formula. */
 import {
   axis,
   defineChecks,
@@ -10,17 +10,17 @@ import {
   computedValue,
   formulaNote,
   isDisturbance,
+  valueColor,
   type ObservedEvent,
   type NodeId,
   type TableCell,
   type World,
   type Micros,
 } from "#sdk";
-import type { logEvents, RoundData } from "./text.ts";
+import { formatValue, type logEvents, type RoundData } from "./text.ts";
 import type { RoundId } from "./machine.ts";
 import type { Bit, Group } from "./round.ts";
 import { escapeProbability, peers } from "./scheduler.ts";
-import { colorOf } from "./view.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
@@ -31,9 +31,9 @@ interface Round extends RoundId {
   readonly at: Micros;
 }
 
-const SHOWN = 5;
+const SHOWN = 3;
 
-/** Changes a round that is shown, or begins a later one. */
+/** Updates one of the rounds on display, or appends a later one. */
 function updateRound(
   rounds: readonly Round[],
   { instance, round }: RoundId,
@@ -67,14 +67,15 @@ export const votes = defineMetric<readonly Round[]>({
   figure(rounds, world) {
     const names = peers.names(world);
     const cell = (vote: Bit | undefined): TableCell | null =>
-      vote === undefined ? null : { text: String(vote), epoch: colorOf(vote) };
+      vote === undefined ? null : { text: formatValue(vote), epoch: valueColor(formatValue(vote)) };
     const rows = rounds.map((round) => ({
       label: `round ${round.round}`,
       cells: names.map((id) => cell(round.votes[id])),
-      ...(round.decided !== null && { note: `decides ${round.decided}` }),
     }));
     const none = [{ label: "round 1", cells: names.map(() => null) }];
-    return { type: "table", title: "Votes", columns: names, rows: rows.length > 0 ? rows : none };
+    const decided = rounds.find((round) => round.decided !== null)?.decided ?? null;
+    const title = decided === null ? "Votes" : `Votes (decided: ${formatValue(decided)})`;
+    return { type: "table", title, columns: names, rows: rows.length > 0 ? rows : none };
   },
 });
 
@@ -122,7 +123,7 @@ function lockstepFault(world: World): string | null {
   return fault && `${fault} for part of the run`;
 }
 
-/** The chance that a round after the first decides, or null where the formula doesn't apply. */
+/** Returns the probability that a round after the first one decides, or null if the formula doesn't apply. */
 function decisionProbability(state: Lengths, world: World): number | null {
   return formulaFault(state, world) === null
     ? escapeProbability(world.nodes[0]!.spec.config as Group)
@@ -181,7 +182,7 @@ export const lengths = defineMetric<Lengths>({
     const longest = Math.max(...Object.keys(state.byRound).map(Number));
     return {
       type: "table",
-      title: plural(count, "Rounds, in {n} decision", "Rounds, in {n} decisions"),
+      title: plural(count, "Rounds needed for {n} decision", "Rounds needed for {n} decisions"),
       columns: ["average", "longest"],
       ...noteOf(state, world),
       rows: [
@@ -206,15 +207,15 @@ export const lengths = defineMetric<Lengths>({
   plots(state, world) {
     const [{ count }, probability] = [summaryOf(state), decisionProbability(state, world)];
     if (count === 0) return [];
-    const percent = (share: (round: number) => number) =>
-      PLOTTED.map((round) => [round, tenths(100 * share(round))] as const);
+    const percent = (fraction: (round: number) => number) =>
+      PLOTTED.map((round) => [round, tenths(100 * fraction(round))] as const);
     const counted = percent((round) => (state.byRound[round] ?? 0) / count);
     const formula = (p: number) =>
       percent((round) => (round === 1 ? 0 : p * (1 - p) ** (round - 2)));
     return [
       {
         id: "rounds",
-        title: "The round in which they decide",
+        title: "Rounds needed to decide",
         ...noteOf(state, world),
         x: axis("round"),
         y: axis("of all decisions", { unit: "%", from: 0 }),

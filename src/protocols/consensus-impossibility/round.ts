@@ -1,15 +1,15 @@
-/** The two steps of a round of Ben-Or’s protocol (1983), for n nodes of which f < n/2 may crash. */
+/** The rules for the two steps in a round of Ben-Or's protocol (1983), for n nodes of which f < n/2 can crash. */
 import { ruleOn, type Settings } from "#sdk";
 
 export type Bit = 0 | 1;
-/** Null is the “?” of a node that has seen no majority. */
+/** A proposal. Null means that the node saw no majority, which is shown as “?”. */
 export type Proposed = Bit | null;
 
-/** Off: a node proposes its own vote, whatever the others say. */
+/** If this rule is off, a node proposes its own vote, regardless of the other votes. */
 export const MAJORITY = "majority";
-/** Off: one proposal is enough to decide. */
+/** If this rule is off, one proposal is enough to decide. */
 export const ENOUGH_PROPOSALS = "enough-proposals";
-/** Off: proposals that are too few to decide are ignored. */
+/** If this rule is off, a node ignores proposals unless it has enough of them to decide. */
 export const ADOPT = "adopt";
 
 export interface Group {
@@ -17,7 +17,7 @@ export interface Group {
   readonly f: number;
 }
 
-/** A value that more than half of all nodes have voted for. So all proposals of a round are for the same value. */
+/** Returns the value that more than half of all nodes voted for, if any. A round therefore has proposals for only one value. */
 export function proposalOf(votes: readonly Proposed[], { n }: Group): Proposed {
   return (
     ([0, 1] as const).find((bit) => 2 * votes.filter((vote) => vote === bit).length > n) ?? null
@@ -28,7 +28,10 @@ export type Conclusion =
   | { readonly type: "decides" | "adopts"; readonly value: Bit }
   | { readonly type: "free" };
 
-/** Every node hears at least one of any f + 1 proposals. So when one node decides, all others adopt its value. */
+/**
+ * Returns what a node does with the proposals that it received. Every node receives at least one of any f + 1 proposals,
+ * so if one node decides a value, all the others adopt it.
+ */
 export function conclusionOf(
   proposals: readonly Proposed[],
   { f }: Group,

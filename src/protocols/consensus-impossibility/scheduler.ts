@@ -1,4 +1,4 @@
-/** The network as an adversary. It sees every node’s memory, but no coin before it is tossed. It only makes messages late. */
+/** Models the network as an adversary that can only delay messages. It sees every node's state, but can't predict a coin flip. */
 import {
   between,
   drawAt,
@@ -12,15 +12,16 @@ import { PEER, waitOf, type BenOrMessage, type Peer, type RoundMessage } from ".
 
 export const peers = nodeSelectors<Peer>(PEER);
 
-/** So long after its receiver has gone on, a message that was held back arrives. */
+/** How long a delayed message arrives after its receiver has moved on. */
 const LATE = 40 * MILLISECOND;
 const MAX_RANDOM_DELAY = 100 * MILLISECOND;
 
 /**
- * Whether the receiver must not hear this in time, so that the votes stay split.
+ * Returns whether this message has to arrive late to keep the votes split.
  *
- * Against coins it hides the majority from everybody, so that all must toss. Against a fixed value that would not do: all would take
- * it. So one node sees the majority and proposes it, and the minority does not hear that proposal.
+ * Against coins, the scheduler hides the majority from every node, so that they all have to flip. Against a fixed
+ * fallback, that would make the votes unanimous. Instead, it lets one node see the majority and propose it, and hides
+ * that proposal from the minority.
  */
 function shouldDelay(
   message: RoundMessage,
@@ -37,7 +38,7 @@ function shouldDelay(
     .find((voters) => 2 * voters.length > n);
   if (!majority || parameters["fallback"] === String(majority[0]!.value)) return false;
   const tooMany = majority.length - Math.floor(n / 2);
-  // The receiver would simply wait for more than f missing votes.
+  // If more than f votes were missing, the receiver would wait for them.
   if (tooMany > f) return false;
   const proposer = parameters["fallback"] === "coin" ? null : majority[0];
   if (message.type === "Proposal") return sender === proposer && !majority.includes(receiver);
@@ -75,8 +76,8 @@ export function scheduler(packet: InFlightMessage, world: World): Micros {
 }
 
 /**
- * The chance that n coins leave so few dissenters that the scheduler cannot hide the majority: fewer than n − f − ⌊n/2⌋. The round
- * after such a toss decides.
+ * Returns the probability that n coin flips leave fewer than n − f − ⌊n/2⌋ dissenters. The scheduler then can't hide the
+ * majority, so the next round decides.
  */
 export function escapeProbability({ n, f }: Pick<Peer, "n" | "f">): number {
   let [ways, sum] = [1, 0];

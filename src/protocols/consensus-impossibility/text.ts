@@ -1,8 +1,6 @@
-/** The text that this protocol shows to learners. */
+/** The text that this protocol shows to learners. For a child, the nodes are friends who pick a place to play by mail. */
 import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import { ADOPT, ENOUGH_PROPOSALS, MAJORITY, type Bit, type Proposed } from "./round.ts";
-
-// What the nodes tell of themselves. For a child, they are friends who choose a game by letter: 1 is football, 0 is tag.
 
 export interface RoundData<V = Bit> {
   readonly instance: number;
@@ -10,70 +8,74 @@ export interface RoundData<V = Bit> {
   readonly value: V;
 }
 
-export const shown = (value: Proposed): string => (value === null ? "?" : String(value));
-export const gameOf = (bit: Bit): string => (bit === 1 ? "football" : "tag");
+/** Returns the word for a bit, where 1 is Park and 0 is Zoo, or “?” for an empty proposal. */
+export const formatValue = (value: Proposed): string =>
+  value === null ? "?" : value === 1 ? "Park" : "Zoo";
+const placeOf = (bit: Bit): string => `the ${formatValue(bit).toLowerCase()}`;
 
 const source = "Ben-Or 1983";
 
 export const logEvents = {
   voted: (node, { round, value }: RoundData) => ({
-    eli5: `${node} writes to the others: “I want ${gameOf(value)}.”`,
-    expert: `${node} votes ${value} in round ${round}.`,
+    eli5: `${node} writes, “I vote for ${placeOf(value)}.”`,
+    expert: `${node} votes for ${formatValue(value)} in round ${round}.`,
     weight: "detail",
   }),
   proposed: (node, { value }: RoundData<Proposed>) => ({
-    eli5: `${node} writes: “${value === null ? "I cannot tell what most of us want" : `Most of us want ${gameOf(value)}`}.”`,
-    expert: value === null ? `${node} proposes no value.` : `${node} proposes ${value}.`,
+    eli5: `${node} writes, “${value === null ? "I can’t tell who won" : `Most of us want ${placeOf(value)}`}.”`,
+    expert:
+      value === null
+        ? `${node} sees no majority, so it proposes no value.`
+        : `${node} proposes ${formatValue(value)}.`,
     source,
   }),
   adopted: (node, { value }: RoundData) => ({
-    eli5: `Somebody has seen that most want ${gameOf(value)}. So ${node} wants it too.`,
-    expert: `${node} has heard a proposal for ${value}, but too few to decide. It adopts ${value}.`,
+    eli5: `Someone saw that most friends want ${placeOf(value)}, so ${node} will vote for it.`,
+    expert: `${node} has too few proposals for ${formatValue(value)} to decide, so it adopts that value as its next vote.`,
     source,
   }),
   fellBack: (node, { value }: RoundData) => ({
-    label: "fixed value",
-    eli5: `${node} cannot tell what most want, and picks ${gameOf(value)} as agreed.`,
-    expert: `No proposal binds ${node}, so it takes the fixed value ${value}.`,
-    source: "Fischer, Lynch & Paterson 1985",
+    label: "fallback",
+    eli5: `${node} can’t tell who won, so the rule says to vote for ${placeOf(value)}.`,
+    expert: `${node} received no proposal for a value, so it falls back to ${formatValue(value)}.`,
+    source: "Fischer, Lynch, and Paterson 1985",
   }),
   tossed: (node, { value }: RoundData) => ({
-    eli5: `${node} tosses a coin: ${gameOf(value)}!`,
-    expert: `No proposal binds ${node}, so it tosses a coin: ${value}.`,
+    label: "coin flip",
+    eli5: `${node} flips a coin and gets ${placeOf(value)}!`,
+    expert: `${node} received no proposal for a value, so it flips a coin and gets ${formatValue(value)}.`,
     source,
   }),
   decided: (node, { round, value }: RoundData) => ({
-    eli5: `${node} is sure now: they play ${gameOf(value)}.`,
-    expert: `${node} decides ${value} in round ${round}.`,
+    eli5: `${node} is sure now: they’re going to ${placeOf(value)}.`,
+    expert: `${node} decides ${formatValue(value)} in round ${round}.`,
     source,
     weight: "turn",
   }),
   learned: (node, { value }: RoundData) => ({
-    eli5: `${node} reads that it is settled: ${gameOf(value)}.`,
-    expert: `${node} is told that ${value} was decided, and decides it too.`,
+    eli5: `${node} gets the news that they’re going to ${placeOf(value)}.`,
+    expert: `${node} learns that a peer decided ${formatValue(value)}, so it decides the same.`,
     source,
   }),
   late: (node, data: { readonly from: NodeId; readonly type: string; readonly round: number }) => ({
-    eli5: `A letter from ${data.from} comes too late. ${node} has gone on already.`,
-    expert: `The ${data.type.toLowerCase()} of ${data.from} for round ${data.round} reaches ${node} too late.`,
+    eli5: `A letter from ${data.from} comes too late. ${node} has already moved on.`,
+    expert: `${data.from}’s ${data.type.toLowerCase()} for round ${data.round} reaches ${node} too late.`,
     weight: "detail",
   }),
 } satisfies LogEvents;
-
-// The promises’ cards, and what is said when one is broken.
 
 export const invariantInfo = {
   agreement: {
     id: "agreement",
     title: "Agreement: no two nodes decide differently",
-    eli5: "All friends settle on the same game.",
-    source: "Fischer, Lynch & Paterson 1985",
+    eli5: "All the friends go to the same place.",
+    source: "Fischer, Lynch, and Paterson 1985",
   },
   validity: {
     id: "validity",
     title: "Validity: the decision is some node’s input",
-    eli5: "They settle on a game that one of them wanted.",
-    source: "Ben-Or 1983",
+    eli5: "They go to a place that one of them wanted.",
+    source,
   },
 };
 
@@ -84,59 +86,55 @@ interface Decision {
 
 export const verdicts = {
   split: (a: Decision, b: Decision) => ({
-    eli5: `${a.node} goes out to play ${gameOf(a.value)}, and ${b.node} to play ${gameOf(b.value)}.`,
-    expert: `${a.node} has decided ${a.value}, and ${b.node} has decided ${b.value}.`,
+    eli5: `${a.node} goes to ${placeOf(a.value)}, but ${b.node} goes to ${placeOf(b.value)}.`,
+    expert: `${a.node} decided ${formatValue(a.value)}, but ${b.node} decided ${formatValue(b.value)}.`,
   }),
   unwanted: (node: NodeId, value: Bit) => ({
-    eli5: `${node} goes out to play ${gameOf(value)}, which nobody wanted.`,
-    expert: `${node} has decided ${value}, which was no node’s input.`,
+    eli5: `${node} goes to ${placeOf(value)}, which nobody wanted.`,
+    expert: `${node} decided ${formatValue(value)}, which wasn’t any node’s input.`,
   }),
 };
 
-/** What the inspector’s rows are for. */
+/** The help text for the inspector's rows. */
 export const help = {
-  instance: "Which consensus this is. Each begins anew from the inputs.",
-  round: "Messages of earlier rounds are ignored, those of later ones kept.",
-  value: "What it votes for in this round. In the end: its decision.",
-  proposal: "The value for which it has seen a majority of all nodes, or “?”.",
+  instance: "The number of this consensus instance. Each instance starts over from the inputs.",
+  round: "The node ignores messages from earlier rounds and saves those from later rounds.",
+  value: "The node’s vote in this round, or its decision once it has one.",
+  proposal: "The value that the node saw a majority vote for, or “?” if there was none.",
 };
-
-// What each rule is for, and what history knows it by.
 
 export const rules: readonly Rule[] = [
   {
     id: MAJORITY,
-    label: "majority",
-    eli5: "Say “most of us want this” only if you have read it from most of your friends.",
+    label: "propose only a majority",
+    eli5: "Say “most of us want this” only after you’ve counted the votes.",
     expert:
-      "A node proposes a value only if more than n/2 have voted for it. Off: it proposes its own vote, so one round has proposals for both values.",
-    source: "Ben-Or 1983",
+      "A node proposes a value only if more than n/2 nodes voted for it. Without this rule, it proposes its own vote, so a round can have proposals for both values.",
+    source,
     realWorld:
-      "Raft keeps the same rule for its elections: a leader needs the votes of a majority, so a term has at most one (Ongaro and Ousterhout 2014).",
+      "Raft’s elections follow the same rule. A leader needs votes from a majority, so each term has at most one (Ongaro and Ousterhout 2014).",
   },
   {
     id: ENOUGH_PROPOSALS,
-    label: "enough proposals",
-    eli5: "Go out to play only when so many have said it that no friend can miss it.",
+    label: "decide on f + 1 proposals",
+    eli5: "Don’t leave home until so many friends have said the same thing that nobody can miss it.",
     expert:
-      "A node decides only on f + 1 proposals. Off: one is enough, and the others may never hear of that one.",
-    source: "Ben-Or 1983",
+      "A node needs f + 1 proposals to decide. Without this rule, one is enough, and the other nodes might never receive it.",
+    source,
     realWorld:
-      "In Paxos a value is chosen only when a majority has accepted it, for the same reason (Lamport, Paxos Made Simple, 2001).",
+      "For the same reason, Paxos chooses a value only after a majority accepts it (Lamport, Paxos Made Simple, 2001).",
   },
   {
     id: ADOPT,
-    label: "adopt",
-    eli5: "If a friend writes “most of us want this”, want it too. Somebody may be outside already.",
+    label: "adopt proposals",
+    eli5: "If a friend writes “most of us want this,” vote for it too. Someone might already be on the way there.",
     expert:
-      "A node that hears a proposal for a value votes for it next, because another node may have decided it. Off: it falls back as if it had heard none.",
-    source: "Ben-Or 1983",
+      "A node that receives a proposal for a value votes for it next, because another node might have decided it. Without this rule, the node uses the fallback instead.",
+    source,
     realWorld:
-      "A Paxos proposer must take over the latest accepted value that it hears of: invariant P2c (Lamport, Paxos Made Simple, 2001).",
+      "A Paxos proposer must adopt the latest accepted value that it learns about. This is invariant P2c (Lamport, Paxos Made Simple, 2001).",
   },
 ];
-
-// What a learner may set, and what that does.
 
 const inMs = (...values: readonly number[]) =>
   values.map((ms) => ({ value: String(ms), label: `${ms} ms` }));
@@ -145,54 +143,62 @@ export const parameters: readonly Parameter[] = [
   {
     id: "scheduler",
     label: "Scheduler",
-    help: "Which messages are held back when they arrive. None is lost.",
+    help: "Chooses which messages get an extra delay. It never drops one.",
     values: [
-      { value: "random", label: "Random", help: "Each is held for up to 100 ms, by chance." },
-      { value: "prompt", label: "Immediate", help: "None is held back." },
-      { value: "hostile", label: "Hostile", help: "It holds back what would let the nodes agree." },
+      {
+        value: "random",
+        label: "Random",
+        help: "Delays each message by a random time of up to 100 ms.",
+      },
+      { value: "prompt", label: "Immediate", help: "Adds no delay." },
+      {
+        value: "hostile",
+        label: "Hostile",
+        help: "Delays the messages that would let the nodes decide.",
+      },
     ],
   },
   {
     id: "fallback",
     range: integerRange(0, 1),
     label: "Fallback value",
-    help: "What a node votes next when it has heard no proposal for a value.",
+    help: "A node’s next vote if it received no proposal for a value. As bits, Zoo is 0 and Park is 1.",
     values: [
-      { value: "0", label: "0" },
-      { value: "1", label: "1" },
+      { value: "0", label: "Zoo" },
+      { value: "1", label: "Park" },
       { value: "coin", label: "Coin flip" },
     ],
   },
   {
     id: "inputs",
     label: "Inputs",
-    help: "What the nodes start with, from the next consensus on.",
+    help: "The values that the nodes start with. Changes apply to the next consensus instance.",
     values: [
-      { value: "most-1", label: "Mostly 1" },
-      { value: "most-0", label: "Mostly 0" },
-      { value: "all-1", label: "All 1" },
-      { value: "all-0", label: "All 0" },
+      { value: "most-1", label: "Mostly Park" },
+      { value: "most-0", label: "Mostly Zoo" },
+      { value: "all-1", label: "All Park" },
+      { value: "all-0", label: "All Zoo" },
     ],
   },
   {
     id: "wait",
     range: integerRange(1, 1_000, "ms"),
     label: "Wait for stragglers",
-    help: "How long a node that has heard n − f waits for the others.",
+    help: "How long a node waits for more messages after it hears from n − f nodes.",
     values: inMs(20, 100, 200, 400),
   },
   {
     id: "limit",
     range: integerRange(0, 2_000, "ms"),
     label: "Maximum added delay",
-    help: "How long the scheduler may hold a message back at most.",
+    help: "The longest that the scheduler can delay a message.",
     values: [{ value: "none", label: "None" }, ...inMs(150, 300)],
   },
   {
     id: "nodes",
     range: integerRange(3, 9),
     label: "Nodes",
-    help: "How many there are, n, and how many of them may crash, f. A plain number tolerates as many crashes as it can.",
+    help: "The number of nodes (n) and of tolerated crashes (f). If you enter only n, f is as large as possible.",
     atStart: true,
     values: [
       { value: "3-1", label: "3 (f = 1)" },
@@ -216,7 +222,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "repeat",
     label: "Repeat",
-    help: "Whether a new consensus begins one second after each decision.",
+    help: "Whether a new consensus instance starts one second after each decision.",
     atStart: true,
     values: [
       { value: "on", label: "On" },

@@ -1,65 +1,78 @@
-/** How nodes and their messages show. */
+/** Describes how the nodes and their messages are drawn. */
 import {
   createLegend,
   createMessageRenderer,
   onDisk,
   createRenderer,
+  valueColor,
   type Cell,
   type MessageStyles,
   type NodeView,
   type StateStyle,
 } from "#sdk";
-import { help, logEvents, shown } from "./text.ts";
+import { help, logEvents, formatValue } from "./text.ts";
 import { heard, type BenOrMessage, type Durable, type Peer } from "./machine.ts";
-import type { Bit } from "./round.ts";
+import type { Proposed } from "./round.ts";
 
-/** Each value has one colour of the cycle, in figures and on the stage. */
-export const colorOf = (bit: Bit): number => bit + 1;
+/** With a fixed fallback, reaching this round is a sign that the votes are repeating. */
+const STUCK_ROUND = 4;
+
+/** Returns the word that selects a value's color. */
+const inkOf = (value: Proposed): string => (value === null ? "no majority" : formatValue(value));
+const colored = ({ value }: { readonly value: Proposed }) => ({ value: inkOf(value) });
 
 const stateStyles = {
   idle: { role: "idle", tone: "plain", shape: "circle" },
-  voting: { role: "votes", tone: "follower", shape: "circle", legend: "collects votes" },
-  proposing: { role: "proposes", tone: "candidate", shape: "dashed", legend: "collects proposals" },
-  decided: { role: "decided", tone: "leader", shape: "hexagon", legend: "has decided" },
+  voting: { role: "voting", tone: "follower", shape: "circle", legend: "collecting votes" },
+  proposing: {
+    role: "proposing",
+    tone: "candidate",
+    shape: "dashed",
+    legend: "collecting proposals",
+  },
+  decided: { role: "decided", tone: "leader", shape: "hexagon", legend: "decided" },
 } satisfies Record<string, StateStyle>;
 
 const messages: MessageStyles<BenOrMessage> = {
   Vote: {
     glyph: "circle",
     tone: "follower",
-    label: ({ value }) => `vote ${value}`,
+    label: ({ value }) => `vote ${formatValue(value)}`,
+    varies: colored,
     legend: "vote",
   },
   Proposal: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ value }) => `proposal ${shown(value)}`,
+    label: ({ value }) => `proposal ${formatValue(value)}`,
+    varies: colored,
     legend: "proposal",
   },
   Decided: {
     glyph: "star",
     tone: "leader",
-    label: ({ value }) => `decided ${value}`,
+    label: ({ value }) => `decided ${formatValue(value)}`,
+    varies: colored,
     legend: "decision",
   },
 };
 
 export const legend = createLegend([stateStyles], messages);
 
-/** A cell for each node: what has been heard of it in this step. */
+/** Returns a cell for each node, with the value received from it in the current step. */
 function cellsOf(peer: Peer): Cell[] {
   const all = heard(peer);
   return peer.peers.toSpliced(peer.index, 0, peer.id).map((id) => {
     const value = all[id];
     if (value === undefined)
       return { text: "·", column: id, settled: false, title: `nothing from ${id}` };
-    const title = `${id} ${peer.step === "voting" ? "votes" : "proposes"} ${shown(value)}`;
+    const title = `${id} ${peer.step === "voting" ? "votes" : "proposes"} ${formatValue(value)}`;
     return {
-      text: shown(value),
+      text: formatValue(value),
       column: id,
       settled: true,
       title,
-      ...(value !== null && { epoch: colorOf(value) }),
+      ...(value !== null && { epoch: valueColor(formatValue(value)) }),
     };
   });
 }
@@ -68,30 +81,53 @@ const fieldsOf = ({ instance = 0, round = 0, value, step, proposal = null }: Par
   onDisk({
     instance,
     round,
-    value: step === undefined || step === "idle" ? null : value!,
-    proposal: step === "proposing" ? shown(proposal) : null,
+    value: step === undefined || step === "idle" ? null : formatValue(value!),
+    proposal: step === "proposing" ? formatValue(proposal) : null,
   });
 
-function viewOf(peer: Peer): Partial<NodeView> {
-  const { step, round, value, proposal } = peer;
+/** Returns a row for each value received in the current step, with its count. */
+function tallyOf(peer: Peer): NonNullable<NodeView["rows"]> {
+  const values = Object.values(heard(peer));
+  const title = peer.step === "voting" ? "Votes received" : "Proposals received";
+  return ([1, 0, null] as const).flatMap((value) => {
+    const { length } = values.filter((other) => other === value);
+    const text = `${length} × ${formatValue(value)}`;
+    return length === 0 ? [] : [{ value: inkOf(value), text, pending: true, title }];
+  });
+}
+
+function statusOf(peer: Peer, stateName: string): Pick<NodeView, "caption" | "severity"> {
+  const { step, round, value, proposal, parameters, peers } = peer;
+  if (round >= STUCK_ROUND && parameters["fallback"] !== "coin")
+    return { caption: "still undecided", severity: "bad" };
+  if (step === "proposing") return { caption: `proposes ${formatValue(proposal)}` };
+  const votes = heard(peer);
+  const missing = peers.filter((id) => !(id in votes));
+  return stateName === "voting.waiting" && missing.length > 0
+    ? { caption: `no vote from ${missing.join(" ")}`, severity: "warning" }
+    : { caption: `votes ${formatValue(value)}` };
+}
+
+function viewOf(peer: Peer, stateName: string): Partial<NodeView> {
+  const { step, round, value } = peer;
   if (step === "idle") return {};
-  if (step === "decided") return { role: `round ${round}`, caption: `decided ${value}` };
-  return {
-    role: `round ${round}`,
-    cells: cellsOf(peer),
-    caption: step === "voting" ? `votes ${value}` : `proposes ${shown(proposal)}`,
-  };
+  const badge = { text: `${round}`, title: `round ${round}` };
+  if (step !== "decided")
+    return { badge, rows: tallyOf(peer), cells: cellsOf(peer), ...statusOf(peer, stateName) };
+  const decision = formatValue(value);
+  return { badge, rows: [{ value: decision }], caption: `decided ${decision}`, severity: "good" };
 }
 
 export const renderer = createRenderer<Peer, Durable>({
   body: "server",
+  room: { rows: 2 },
   stateStyles,
   logEvents,
   help,
   message: createMessageRenderer(messages),
-  view: (peer) => ({
-    ...viewOf(peer),
-    fields: fieldsOf(peer),
+  view: (peer, stateName) => ({ ...viewOf(peer, stateName), fields: fieldsOf(peer) }),
+  down: (disk) => ({
+    rows: disk.step === "decided" ? [{ value: formatValue(disk.value!) }] : [],
+    fields: fieldsOf(disk),
   }),
-  down: (disk) => ({ fields: fieldsOf(disk) }),
 });
