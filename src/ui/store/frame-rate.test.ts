@@ -8,11 +8,12 @@ function isLowAfter(...runs: (readonly [frames: number, gap: number])[]): boolea
   return rate.low;
 }
 
-test("the rate is low only while frames keep arriving late", () => {
+test("the rate is low while frames keep arriving late, and for a few seconds afterward", () => {
   expect(isLowAfter([60, 40])).toBe(true);
   expect(isLowAfter([60, 16])).toBe(false);
   expect(isLowAfter([60, 16], [1, 100])).toBe(false);
-  expect(isLowAfter([60, 40], [60, 16])).toBe(false);
+  expect(isLowAfter([60, 40], [60, 16])).toBe(true);
+  expect(isLowAfter([60, 40], [400, 16])).toBe(false);
 });
 
 test("a pause isn't a slow frame", () => {
