@@ -30,11 +30,9 @@ export const emails = defineChecks<typeof logEvents>().defineMetric<Outcomes>({
       : {
           type: "table",
           title: "What happened to each job",
-          rows: [...outcomes]
-            .slice(-SHOWN)
-            .map(([job, outcome]) => ({
-              label: jobName(job),
-              cells: [cellOf(job, outcome, world)],
-            })),
+          rows: [...outcomes].slice(-SHOWN).map(([job, outcome]) => ({
+            label: jobName(job),
+            cells: [cellOf(job, outcome, world)],
+          })),
         },
 });
