@@ -37,6 +37,7 @@ const messages: MessageStyles<Vote> = {
 };
 const renderer = createRenderer<{ term: number }, { term: number }>({
   body: "server",
+  room: {},
   stateStyles,
   logEvents: {},
   help: { term: "The latest term." },

@@ -163,7 +163,7 @@ export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRendere
     fields.map((field) => ({ ...(field.name in help && { help: help[field.name]! }), ...field }));
   return {
     body,
-    ...(room && { room }),
+    room,
     ...(answer && { answer }),
     tone: (stateName) => styleOf(stateName)?.tone ?? "plain",
     view(state) {

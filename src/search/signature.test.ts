@@ -37,6 +37,7 @@ function cellsOf(log: string): Cell[] {
 
 const renderer: NodeRenderer = {
   body: "server",
+  room: {},
   view: (state): NodeView => {
     const { isLeader = false, term, log } = state as Shown;
     return {

@@ -40,6 +40,7 @@ const member: Behavior<Member> = {
 
 const renderer: NodeRenderer = {
   body: "server",
+  room: { role: true },
   view: (state) => ({
     role: "member",
     tone: "follower",

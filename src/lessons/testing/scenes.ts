@@ -136,8 +136,7 @@ export function testScenes(scenario: LessonScenario): void {
       },
     );
 
-    // Lessons in the older format, which have no opening card, don't use flags.
-    test.each(lesson.opening ? runs : [])(
+    test.each(runs)(
       "from part %i on, a run that ends with a violated invariant flags it",
       async (_first, segment) => {
         const both = await Promise.all(scriptsOf(segment).map(playOnce));

@@ -104,6 +104,8 @@ function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | 
 export const renderers = {
   [MANAGER]: createRenderer<Manager>({
     body: "user",
+    // A second terminal state can arrive after the request has ended, and the bubble has to show both.
+    room: { ownWords: true },
     stateStyles: managerStyles,
     logEvents,
     message,

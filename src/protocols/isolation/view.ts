@@ -213,6 +213,7 @@ export const renderers = {
   }),
   tester: createRenderer<Tester>({
     body: "user",
+    room: { role: true, cells: 1 },
     ...shared,
     stateStyles: { asking: testing, done: testing },
     view: ({ results }) => ({

@@ -121,6 +121,7 @@ const stored = ({ logs = [], groups = {} }: Partial<Stored>) =>
 
 const broker = createRenderer<Broker, Stored>({
   body: "broker",
+  room: {}, // `renderersFor` sizes this for the topic.
   ...shared,
   view: (topic, stateName) => ({
     tapes: tapesOf(topic),
@@ -157,6 +158,7 @@ function statusOf(
 
 const consumer = createRenderer<Consumer>({
   body: "server",
+  room: {}, // `renderersFor` sizes this for the group.
   ...shared,
   view(context, stateName) {
     const { group, generation, claims, batch, recent } = context;

@@ -105,6 +105,7 @@ export const raftLegend: readonly LegendEntry[] = [
 
 const style: NodeStyle<RaftContext, RaftDisk> = {
   body: "database",
+  room: { role: true, cells: 2 },
   stateStyles,
   logEvents,
   help,

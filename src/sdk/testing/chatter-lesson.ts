@@ -9,6 +9,7 @@ import { bareLesson } from "./bare-lesson.ts";
 const view: NodeView = { role: "talker", tone: "plain", shape: "circle", fields: [], cells: [] };
 const renderer: NodeRenderer = {
   body: "server",
+  room: {},
   view: () => view,
   down: () => ({ fields: [], cells: [] }),
   message: () => ({ glyph: "circle", tone: "plain", label: "Talk", fields: [] }),

@@ -55,6 +55,8 @@ export interface Room {
   readonly crowd?: string;
   /** The number of lines for the status text (`NodeView.caption`). Defaults to 1. */
   readonly status?: 0 | 1 | 2;
+  /** Keeps a user's `caption` in its speech bubble after a request ends, in place of the answer's text. */
+  readonly ownWords?: true;
 }
 
 /** Time that is running out: a running timer's label, or a deadline and full duration in µs on the node's clock. */

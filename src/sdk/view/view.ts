@@ -129,8 +129,8 @@ export interface LegendEntry {
 /** Describes how to display one kind of node, its messages, and its log events. */
 export interface NodeRenderer {
   readonly body: Body;
-  /** The space to reserve for parts. If omitted, the node shows its role, cells, and status line. */
-  readonly room?: Room;
+  /** The space to reserve for parts. With `{}`, the node has only its name and a status line or speech bubble. */
+  readonly room: Room;
   /** Overrides how the result of a request is shown at the user, for example to mark a fallback as degraded. */
   answer?(result: TraceData["return"]): Partial<Answer>;
   /**

@@ -82,6 +82,7 @@ const receiver: Behavior<Receiving> = {
 
 const renderer: NodeRenderer = {
   body: "server",
+  room: {},
   view: (state) => ({
     role: "node",
     tone: "plain",

@@ -38,8 +38,6 @@ export interface NodePosition extends Point {
   readonly client: boolean;
   /** Which person a user looks like. */
   readonly look: number;
-  /** Whether a user says its status line instead of the answer from the trace. */
-  readonly ownWords: boolean;
 }
 
 export interface Layout {
@@ -143,7 +141,7 @@ export function layOut(
     const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, free);
     if (!points) continue;
     let users = 0;
-    const positions = nodes.map(({ id, kind, room, look }, i): NodePosition => {
+    const positions = nodes.map(({ id, kind, look }, i): NodePosition => {
       const anatomy = anatomies[i]!;
       const at = { x: Math.round(points[i]!.x), y: Math.round(points[i]!.y) };
       return {
@@ -151,7 +149,6 @@ export function layOut(
         ...placeBody(anatomy, at, scale),
         client: kind === "client",
         look: anatomy.kind === "user" ? (look ?? users++) : 0,
-        ownWords: room === undefined,
       };
     });
     return {
@@ -347,7 +344,6 @@ function layOutDots(
       scale: 1,
       client,
       look: 0,
-      ownWords: false,
     };
   });
   return { r, positions: byId(positions) };
@@ -357,8 +353,8 @@ function layOutDots(
 const LANDMARK_GAP = 8;
 
 /**
- * Gives a body back to each dot that is the only node of its kind and declares `room`, such as the one database behind
- * a hundred web servers. They all stay dots if their bodies would touch another node.
+ * Gives a body back to each dot that is the only node of its kind, such as the one database behind a hundred
+ * web servers. They all stay dots if their bodies would touch another node.
  */
 function withLandmarks(
   nodes: readonly NodeInfo[],
@@ -368,9 +364,7 @@ function withLandmarks(
 ): Layout["positions"] {
   const unique = nodes.filter(
     (node) =>
-      node.room &&
-      node.kind !== "client" &&
-      !nodes.some((other) => other !== node && other.kind === node.kind),
+      node.kind !== "client" && !nodes.some((other) => other !== node && other.kind === node.kind),
   );
   for (const detail of ["full", "tight", "brief", "small"] as const) {
     const bodies = unique.map((node): NodePosition => {

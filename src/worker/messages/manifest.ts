@@ -94,6 +94,7 @@ export interface NodeInfo {
   readonly portrait?: Position | undefined;
   /** Defaults to a user for the kind `client`, and to a server for other kinds. */
   readonly body?: Body | undefined;
+  /** Defaults to no room for parts. */
   readonly room?: Room | undefined;
   /** Which person a user looks like. A scene sets this so that hiding one user doesn't change the others' faces. */
   readonly look?: number;

@@ -47,3 +47,24 @@ test("lists bubbles, then bad news, and merges nodes that say the same thing", (
 test("gives a child plain words and no status lines", () => {
   expect(listed(true)).toEqual(["c1: read x …", "P0: s3 asleep · 4 to go"]);
 });
+
+test("a user says the latest answer, unless its room asks for its own words", () => {
+  const view = { caption: "canceled and completed" };
+  const latest = { service: "degraded", text: "canceled" } as const;
+  const frame = { outcomes: { latest, recent: [latest.service], ops: [1] } };
+  const scene = sceneOf(
+    {
+      title: "",
+      text: "",
+      nodes: [
+        { id: "c1", body: "user", view, frame },
+        { id: "c2", body: "user", room: { ownWords: true }, view, frame },
+      ],
+    },
+    false,
+  );
+  expect(omittedWords(scene.manifest.nodes, scene.nodes, false).map(({ text }) => text)).toEqual([
+    "canceled",
+    "canceled and completed",
+  ]);
+});

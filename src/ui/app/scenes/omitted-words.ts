@@ -53,7 +53,7 @@ function wordsOf(
 ): OmittedWords[] {
   const subjects = [id];
   if (body === "user" || (body === undefined && kind === "client")) {
-    const speech = speechOf(frame, room === undefined);
+    const speech = speechOf(frame, room?.ownWords);
     return speech ? [{ part: "bubble", subjects, ...speech }] : [];
   }
   const { caption, severity = "plain", tapes = [] } = frame.view;

@@ -70,14 +70,6 @@ function estimateWidth(text: string, size: number): number {
   return Math.ceil(size * (text.length * 0.6 - narrow * 0.22 + wide * 0.2));
 }
 
-/** Returns the room for a node whose renderer declares none. */
-function defaultRoom(kind: Body, client: boolean, detail: Detail): Room {
-  if (kind === "user") return client ? {} : { role: true, cells: 1 };
-  if (kind === "crowd") return { status: 2 };
-  if (kind in FIGURE_SIZES) return { cells: 1, status: 2 };
-  return { role: true, cells: detail === "full" ? 2 : 1, status: 2 };
-}
-
 export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy {
   const client = info.kind === "client";
   const kind = info.body ?? (client ? "user" : "server");
@@ -87,7 +79,7 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
     status: 0,
     ...(info.room?.tapes && kind !== "broker" && { tapes: info.room.tapes }),
   };
-  const room = detail === "small" ? least : (info.room ?? defaultRoom(kind, client, detail));
+  const room = detail === "small" ? least : (info.room ?? {});
   const slots: Partial<Record<Slot, Box>> = {};
   const contents = contentsOf(kind, room, detail);
   const nameWidth = estimateWidth(name, nameSize(detail));

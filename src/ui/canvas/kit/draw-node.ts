@@ -272,7 +272,7 @@ function drawWords(
   if (slots.bubble) {
     const speech =
       lie === null
-        ? speechOf(frame, position.ownWords)
+        ? speechOf(frame, room.ownWords)
         : { text: `says ${lie}`, note: view.caption, severity: "bad" as const };
     if (speech) drawBubble(pen, slots.bubble, speech, detail !== "full");
     return;

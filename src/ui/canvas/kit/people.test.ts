@@ -13,7 +13,7 @@ test("a user who has waited too long looks it, whatever the last answer was", ()
   const waiting = servedNode(1, { waitingSince: [0], overdue: 1 });
   expect(moodOf(servedNode(1, { waitingSince: [0] }), false)).toBe("happy");
   expect(moodOf(waiting, false)).toBe("worried");
-  expect(speechOf(waiting, false)).toEqual({ text: "Still waiting…", severity: "warning" });
+  expect(speechOf(waiting)).toEqual({ text: "Still waiting…", severity: "warning" });
   expect(outcomeMarks(waiting)).toEqual(["served", "overdue"]);
 });
 

@@ -141,7 +141,7 @@ const SEVERITIES = { served: "good", degraded: "warning", failed: "bad" } as con
  * Returns what a user says: the status line while waiting, and the latest answer afterward. With `ownWords`, the status
  * line also replaces the answer's text.
  */
-export function speechOf(frame: NodeFrame, ownWords: boolean): Speech | null {
+export function speechOf(frame: NodeFrame, ownWords = false): Speech | null {
   const { view, outcomes, waitingSince, annotation } = frame;
   const caption = view.caption || null;
   if (frame.status === "crashed") return null;

@@ -42,6 +42,7 @@ export const legend = createLegend([stateStyles], messages);
 
 export const renderer = createRenderer<Station, Pick<Station, "number">>({
   body: "server",
+  room: { role: true },
   stateStyles,
   logEvents,
   help,
