@@ -12,7 +12,7 @@ test("on a phone, the checker goes from an example history to its evidence @fast
   await expect(check.evidence).toBeVisible();
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   expect(wide).toBeLessThanOrEqual(0);
-  const bar = check.verdict.locator("button[data-culprit=true]").last();
+  const bar = check.verdict.locator("button[data-evidence=true]").last();
   expect((await bar.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   await bar.tap();
   await expect(bar).toHaveAttribute("aria-current", "true");

@@ -33,7 +33,7 @@ test("in AP mode, a partition violates linearizability, and the page highlights 
   const history = page.getByRole("region", { name: "Client history", exact: true });
   // Verify that the highlighted read really happened and returned a stale value.
   const operations = await page.evaluate(() => window.netsplit.history());
-  const highlighted = history.locator("button[data-culprit=true]");
+  const highlighted = history.locator("button[data-evidence=true]");
   const last = highlighted.and(history.getByRole("button", { name: /\bread\b/ })).last();
   const [, client, key, value] = /^(\S+) read (\S+) → (\S+),/.exec(
     (await last.getAttribute("aria-label")) ?? "",
@@ -103,7 +103,7 @@ test("a violation alert links to the exact operations in its evidence", async ({
   await expect(breakReason).toBeVisible({ timeout: 60_000 });
   await breakReason.getByRole("button", { name: "Show evidence" }).click();
   const history = page.getByRole("region", { name: "Client history", exact: true });
-  const highlighted = history.locator("button[data-culprit=true]");
+  const highlighted = history.locator("button[data-evidence=true]");
   await expect(highlighted.filter({ hasText: "read x → a" })).toHaveCount(1);
   await expect(highlighted.filter({ hasText: "read x → b" })).toHaveCount(1);
   await expect(history).toContainText("Bob read a");
@@ -263,7 +263,7 @@ test("the checker page has no accessibility violations", async ({ page }) => {
   await expect(model(page, "Linearizable")).toHaveAccessibleName("Linearizable: no");
   expect(await axeViolations(page)).toEqual([]);
   await lab.button("Show client history").click();
-  await expect(page.locator("button[data-culprit=true]").first()).toBeVisible();
+  await expect(page.locator("button[data-evidence=true]").first()).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   const check = new CheckPage(page);
   await check.open();

@@ -39,7 +39,7 @@ describe("check", () => {
   test("explains a read that returns two written values", async () => {
     const both = STALE.replace(/:f :read, :value 1/, ":f :read, :value [1 2]");
     expect(await checkText(both, "--model", "register")).toContain(
-      "several values at once, but a register holds only one",
+      "several values, but a register holds only one",
     );
   });
 

@@ -84,7 +84,7 @@ export const parameters: readonly Parameter[] = [
 /** The text of the presets' buttons, keyed by ID. */
 export const presetTexts = {
   twins: {
-    label: "Two blocks at once",
+    label: "Simultaneous blocks",
     key: "T",
     help: "Two miners find a block at the same time, which forks the chain.",
   },

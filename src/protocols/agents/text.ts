@@ -138,7 +138,7 @@ export const rules: readonly Rule[] = [
       "An agent reports only the state that’s in its store. Without this rule, it reports a completion even if the store rejected it.",
     source: "A2A 1.0 §3.1.2",
     realWorld:
-      "With @a2a-js/sdk 1.3.0 and a store that takes 10 ms, a stream can end with “completed” while the stored task is canceled.",
+      "With @a2a-js/sdk 1.3.0 and a task store that takes 10 ms, a stream can end with “completed” while the stored task is canceled.",
   },
 ];
 

@@ -43,7 +43,7 @@ export interface MembershipContext {
   readonly change: Change;
   /** The nodes that have not settled yet. On disk. */
   readonly unsettled: readonly NodeId[];
-  /** The last change that was made for each client, and its answer once all have settled. On disk. */
+  /** The last change that was made for each client, and its answer once every node has settled. On disk. */
   readonly agreed: Readonly<Record<NodeId, Agreed>>;
   /** A request to remove a node that hasn't confirmed yet. */
   readonly leaving: Received<Leave> | null;
@@ -129,8 +129,8 @@ const { machine, action } = protocol<HashingMessage, typeof logEvents, Service>(
     "is invalid": (service, request: Request) => validateChange(service, request) !== null,
     "is for this view": ({ change, unsettled }, { from, epoch }: Received<Settled>) =>
       epoch === change.now.epoch && unsettled.includes(from),
-    "all have settled": ({ unsettled }) => unsettled.length === 0,
-    "some have not settled": ({ unsettled }) => unsettled.length > 0,
+    "every node has settled": ({ unsettled }) => unsettled.length === 0,
+    "a node has not settled": ({ unsettled }) => unsettled.length > 0,
     "churn is on": ({ parameters, nodes }) =>
       parameters["churn"] !== "off" && parameters["workload"] !== "off" && nodes.length > 1,
     "placement changed": ({ parameters, change }) =>
@@ -198,7 +198,7 @@ export const membershipNode = machine({
   states: {
     settled: {
       always: [
-        { guard: "some have not settled", target: "changing" },
+        { guard: "a node has not settled", target: "changing" },
         { guard: "placement changed", target: "changing", actions: changePlacement },
       ],
       on: {
@@ -221,7 +221,7 @@ export const membershipNode = machine({
       after: { announceInterval: { target: "settled", actions: refuseLeave } },
     },
     changing: {
-      always: { guard: "all have settled", target: "settled" },
+      always: { guard: "every node has settled", target: "settled" },
       on: {
         Join: [{ guard: "in progress" }, again, busy],
         Leave: [{ guard: "in progress" }, again, busy],

@@ -136,7 +136,7 @@ export const verdicts = {
     seen: string,
   ) => ({
     eli5: isSame
-      ? `${second} showed ${object} = “${was}” and now shows “${is}”, even though it got nothing new.`
+      ? `${second} showed ${object} = “${was}” and now shows “${is},” even though it got nothing new.`
       : `${first} and ${second} got the same changes, but one says “${was}” and the other says “${is}.”`,
     expert: `With the same updates applied (${seen}), ${first} had ${object} = “${was},” but ${second} has “${is}.”`,
   }),

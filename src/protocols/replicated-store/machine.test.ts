@@ -35,7 +35,7 @@ function settings(mode: Mode, conflicts = "last-write-wins"): Settings {
   return { parameters: { mode, conflicts, silence: "stop" }, rules: {} };
 }
 
-/** A replica with its disk, stepped by hand. */
+/** A replica with its disk, stepped manually. */
 class Bench {
   disk: Disk = {};
   state: unknown;

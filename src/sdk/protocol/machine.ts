@@ -25,7 +25,7 @@ export type StepInput = Pick<NodeEvent, "now" | "monotonic" | "random">;
 export type Received<M> = M & StepInput & { readonly from: string };
 
 /**
- * The event that a node receives when a timer fires. Some timers let the user fire them by hand and pick the node to
+ * The event that a node receives when a timer fires. Some timers let the user fire them manually and pick the node to
  * send a message to (see `Scenario.receivers`). `to` is the node that the user picked.
  */
 export type TimerEvent = StepInput & { readonly to?: string };

@@ -95,7 +95,7 @@ export interface RenderFrame {
   readonly steps: number | null;
 }
 
-type Surroundings = Pick<RenderFrame, "scene" | "plan" | "palette" | "time" | "ghosts">;
+type PillContext = Pick<RenderFrame, "scene" | "plan" | "palette" | "time" | "ghosts">;
 
 /** A message shows its label during playback only if it's on screen for at least this long, in wall-clock µs. */
 const READING_TIME = 280_000;
@@ -166,8 +166,8 @@ export class Renderer {
   }
 
   /** Decides which messages are drawn as pills, and where, given the nodes as they were last drawn. */
-  withPills(marks: readonly Mark[], around: Surroundings): Mark[] {
-    const { scene, plan, palette, ghosts } = around;
+  withPills(marks: readonly Mark[], context: PillContext): Mark[] {
+    const { scene, plan, palette, ghosts } = context;
     const { layout } = plan;
     if (layout.dots) return hideBehind(marks, this.nodes.occupied());
     if (marks.length === 0 || marks.length > MANY_MESSAGES) return [...marks];
@@ -189,14 +189,14 @@ export class Renderer {
     return placePills(
       new Pen(this.screen, palette),
       marks,
-      { text: this.occupied(around), lost },
+      { text: this.occupied(context), lost },
       layout,
       wants,
     );
   }
 
   /** Returns the boxes that messages must not cover. */
-  private occupied({ scene, plan }: Surroundings): Box[] {
+  private occupied({ scene, plan }: PillContext): Box[] {
     if (plan.layout.dots) return [];
     return [
       ...this.nodes.occupied(),

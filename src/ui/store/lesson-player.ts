@@ -363,7 +363,7 @@ export class LessonPlayer {
     const { part, lab } = this;
     if (!toy || part?.type !== "beat" || !part.run) return;
     this.state.setState({ toy: { ...toy, values: { ...toy.values, [parameter]: value } } });
-    // A simulation is under way, and the loop below picks up the new value after it.
+    // A simulation is in progress, and the loop below picks up the new value after it.
     if (this.#toyTime !== null) return;
     const generation = ++this.#generation;
     const time = (this.#toyTime = lab.live.getState().time);

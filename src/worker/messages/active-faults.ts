@@ -57,7 +57,7 @@ function partition({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   const detail =
     sides.length === 2
       ? `${sides[0]} can’t ${eli5 ? "talk to" : "reach"} ${sides[1]}.`
-      : `The network is split into ${sides.length} groups that can’t reach each other.`;
+      : `${summary} into ${sides.length} groups that can’t reach each other.`;
   return [{ type: "network", summary, detail }];
 }
 

@@ -50,7 +50,7 @@ export const valueFromNowhere: Precheck = (operations, initial) => {
     seen.length > 1 &&
     seen.every((item) => written.has(canonicalString(item)))
   )
-    return fromNowhere(offender, "several values at once, but a register holds only one");
+    return fromNowhere(offender, "several values, but a register holds only one");
   return fromNowhere(
     offender,
     offender.f === "read" ? "which nobody wrote" : `but nobody wrote ${formatValue(seen)}`,

@@ -144,7 +144,7 @@ function OperationBar({ bar, isUnexplained, dim, shown, stop, onShow }: Operatio
         type="button"
         data-operation={op.id}
         data-outcome={op.outcome}
-        data-culprit={evidenceNumber !== null}
+        data-evidence={evidenceNumber !== null}
         data-accused={isUnexplained}
         data-dim={dim}
         aria-current={shown}

@@ -15,8 +15,8 @@ const manifest = {
       ],
     },
     {
-      id: "patience",
-      label: "patience",
+      id: "timeout",
+      label: "timeout",
       help: "",
       values: [
         { value: "1s", label: "1 s" },
@@ -44,9 +44,9 @@ test("a run can be compared with every other setting, branch, and lesson", () =>
   expect(choices.settings.flatMap((group) => group.choices)).toEqual([
     { beside: { changes: { parameters: { mode: "CP" } } }, left: "AP", right: "CP" },
     {
-      beside: { changes: { parameters: { patience: "5s" } } },
-      left: "patience: 1 s",
-      right: "patience: 5 s",
+      beside: { changes: { parameters: { timeout: "5s" } } },
+      left: "timeout: 1 s",
+      right: "timeout: 5 s",
     },
     {
       beside: { changes: { rules: { "write-back": true } } },

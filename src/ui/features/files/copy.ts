@@ -36,7 +36,7 @@ export function urlOf(hash: string): string {
 
 /**
  * Copies a link to the clipboard and returns a message for the user. If the browser blocks copying, the message
- * includes the link so that the user can copy it by hand.
+ * includes the link so that the user can copy it manually.
  */
 export function copyLinkText(hash: Promise<string>, done: string): Promise<string> {
   return copyText(

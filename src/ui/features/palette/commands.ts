@@ -149,7 +149,7 @@ function counterexampleCommands(lab: Lab, manifest: Manifest | null): readonly P
   if (!manifest) return [];
   return [
     {
-      id: "find a bad run",
+      id: "find a counterexample",
       group: "Runs",
       label: "Find a counterexample…",
       aside: "B",

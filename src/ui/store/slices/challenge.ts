@@ -12,7 +12,7 @@ export interface ChallengeAttempt {
 
 /** The lab's challenges. */
 export interface ChallengeSlice {
-  /** The attempt that is under way. Its card appears below the canvas. */
+  /** The attempt that is in progress. Its card appears below the canvas. */
   readonly attempt: ChallengeAttempt | null;
 }
 

@@ -14,7 +14,7 @@ export interface SessionSlice {
   readonly opened: number;
   /** The run as the panels see it: at most 200 ms old while it plays, and exact while it is paused. */
   readonly shown: Run;
-  /** The progress of a long seek, or null if none is under way. */
+  /** The progress of a long seek, or null if none is running. */
   readonly progress: Progress | null;
 }
 

@@ -59,7 +59,7 @@ const bodies: Sample[] = [
   },
   {
     title: "Crowd",
-    text: "many users at once",
+    text: "a group of users",
     nodes: [
       { id: "Customers", body: "crowd", room: { status: 0 }, frame: outcomes("o".repeat(30)) },
     ],
@@ -359,7 +359,7 @@ const messages: Sample[] = [
   },
   {
     title: "Waiting",
-    text: "a request is under way",
+    text: "a request is in progress",
     nodes: [{ id: "Alice", body: "user", view: { caption: "read x …" } }],
   },
   {
