@@ -6,10 +6,13 @@ import { linkName } from "./handles.ts";
 import { layOut, repaintBox } from "./layout.ts";
 import { pathsOf, pointOn, distanceToPath, scriptName, pairsOf, statesOf } from "./link-paths.ts";
 
+const SERVER_ROOM = { role: true, cells: 1, status: 2 } as const;
+
 const ids = ["n1", "n2", "n3", "n4", "n5", "c1", "c2"];
 const around: Manifest["nodes"] = ids.map((id, i) => ({
   id,
   kind: id.startsWith("c") ? "client" : "server",
+  room: id.startsWith("c") ? {} : SERVER_ROOM,
   place: {
     x: 0.5 + 0.4 * Math.cos((i / 7) * 2 * Math.PI),
     y: 0.5 + 0.4 * Math.sin((i / 7) * 2 * Math.PI),
@@ -36,6 +39,7 @@ function row(): Manifest {
   const nodes = [0.1, 0.5, 0.9].map((x, i) => ({
     id: `n${i + 1}`,
     kind: "server",
+    room: SERVER_ROOM,
     place: { x, y: 0.5 },
   }));
   return { nodes, links: LINKS } as unknown as Manifest;
@@ -219,7 +223,7 @@ describe("a user's link", () => {
   ] as const)("stays out of the %s", (part, place) => {
     const nodes = [
       { id: "c1", kind: "client", place: { x: 0.5, y: 0.45 } },
-      { id: "n1", kind: "server", place },
+      { id: "n1", kind: "server", room: SERVER_ROOM, place },
     ];
     const layout = layOut(nodes, 900, 520, false, { exact: true });
     const manifest = { nodes, links: [{ from: "c1", to: "n1" }] } as unknown as Manifest;

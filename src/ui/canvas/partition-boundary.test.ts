@@ -6,7 +6,13 @@ import { crossings, type Point } from "./geometry.ts";
 import { layOut, type Layout } from "./layout.ts";
 
 function byIds(points: Readonly<Record<string, readonly [number, number]>>): Manifest["nodes"] {
-  return Object.entries(points).map(([id, [x, y]]) => ({ id, kind: "server", place: { x, y } }));
+  const room = { role: true, cells: 2, status: 2 } as const;
+  return Object.entries(points).map(([id, [x, y]]) => ({
+    id,
+    kind: "server",
+    room,
+    place: { x, y },
+  }));
 }
 
 function crossed(lines: readonly Point[][], layout: Layout, a: string, b: string): number {
