@@ -22,6 +22,8 @@ export const lab: LabGuide = {
         five: "A new head cook doesn’t ask what’s on the other cards, so a settled line can get erased.",
         student:
           "A new leader skips phase 1 and trusts its own log. If it missed a chosen command, it overwrites that slot.",
+        expert:
+          "Acceptors compare only ballots, so they let the new leader replace a chosen value. Only phase 1 forces a higher ballot to carry the same value.",
       },
     },
     {
@@ -30,6 +32,8 @@ export const lab: LabGuide = {
         five: "A new head cook asks too few cooks, and might not hear about a settled line.",
         student:
           "The phase 1 quorum is too small to overlap every phase 2 quorum, so a new leader can miss a chosen command.",
+        expert:
+          "With Q₁ + Q₂ ≤ N, a phase 1 quorum can miss every acceptor of a chosen value, so a second value can be chosen for that slot.",
       },
     },
     {
@@ -38,6 +42,8 @@ export const lab: LabGuide = {
         five: "A line is settled only when every cook has it. If one cook can’t hear, everyone has to wait.",
         student:
           "Every server must accept a command, so one unreachable server blocks all new commands. In exchange, a new leader needs only its own promise.",
+        expert:
+          "Q₂ = N and Q₁ = 1. Every server holds every chosen value, so a takeover is local, but replication tolerates no failures.",
       },
     },
     {
@@ -46,6 +52,8 @@ export const lab: LabGuide = {
         five: "The head cook can settle a line alone. But a new head cook has to ask around a lot more to find out what’s been settled.",
         student:
           "The leader chooses commands by itself, so it doesn’t need its followers. In exchange, a new leader needs a promise from every server.",
+        expert:
+          "Q₂ = 1 and Q₁ = N. A chosen value may exist only on the leader’s disk, so no server can take over while the leader is unreachable.",
       },
     },
     {
@@ -54,6 +62,8 @@ export const lab: LabGuide = {
         five: "A line is settled once enough cooks have it. If a line gets lost, the lines after it wait until the head cook calls it out again.",
         student:
           "The leader needs a phase 2 quorum to choose each command, and it steps down without one. Followers only redirect, so a client has to reach the leader. Commands are applied in order, so one [gap](term:log-gap) holds up every later slot.",
+        expert:
+          "The leader resends accepts every 500 ms and steps down after a 2.4 s check without a phase 2 quorum. An isolated server can depose a healthy leader when it returns with a higher ballot.",
       },
     },
     {
@@ -62,6 +72,8 @@ export const lab: LabGuide = {
         five: "The head cook only needs enough cooks to be awake. If the head cook falls asleep, another cook tries to take over.",
         student:
           "The leader only needs enough servers for a phase 2 quorum. If the leader is down, requests wait while another server tries to take over with a higher ballot.",
+        expert:
+          "After 1.5 to 3 s without a leader, a server prepares all unapplied slots. It proposes each slot’s highest-ballot value again and fills gaps with no-ops.",
       },
     },
     {
@@ -69,6 +81,8 @@ export const lab: LabGuide = {
         five: "The head cook doesn’t ask for permission each time. A line is settled as soon as enough cooks have it.",
         student:
           "A command is [chosen](term:chosen) once a phase 2 quorum accepts it. The smaller that quorum is, the more promises a new leader needs in phase 1.",
+        expert:
+          "Phase 1 uses Q₁ = N − Q₂ + 1 promises. Two phase 2 quorums don’t have to intersect, because each ballot has only one proposer.",
       },
     },
   ],
