@@ -19,6 +19,8 @@ export const lab: LabGuide = {
         five: "These friends don’t use question marks. If nobody can reach you on the first try, you’re crossed off the list.",
         student:
           "With suspicion off, one failed probe is enough to declare a member failed. A member that’s only slow gets no chance to object first.",
+        expert:
+          "This is basic SWIM (§3). A failed probe is confirmed immediately, and Confirm overrides every incarnation, so one late ack removes a live member.",
       },
     },
     {
@@ -27,6 +29,8 @@ export const lab: LabGuide = {
         five: "These friends don’t number their news. Once you have a question mark, no one believes you when you say, “I’m awake!”",
         student:
           "Without [incarnation numbers](term:incarnation-number), a suspect can’t show that its “alive” is newer than the suspicion, so it has no way to refute it.",
+        expert:
+          "Alive overrides Suspect only with a higher incarnation number. Without one, every suspicion runs to its timeout and is confirmed.",
       },
     },
     {
@@ -56,6 +60,8 @@ export const lab: LabGuide = {
         five: "Nobody asks for help with a call. One broken string is enough to give a friend a question mark.",
         student:
           "Without indirect probes, one unanswered ping makes a member a suspect. A single cut link can cast suspicion on a healthy member again and again.",
+        expert:
+          "With k = 0, a probe has only one path. The two ends of a cut link keep suspecting each other and refuting through other members, so both flap.",
       },
     },
     {
@@ -63,6 +69,8 @@ export const lab: LabGuide = {
         five: "Everyone makes one call at a time, however big the group gets. Sooner or later, every friend gets a call.",
         student:
           "Each member starts one probe per period, however large the group is. Updates piggyback on pings and acks, so spreading them takes no extra messages.",
+        expert:
+          "The expected load is one ping and one ack per member per period. Each member piggybacks an update at most 3⌈log₂(n + 1)⌉ times, least-sent updates first.",
       },
     },
   ],

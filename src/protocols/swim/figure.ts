@@ -91,13 +91,13 @@ export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>(
     const visible = (spans: Spans): Spans => spans.filter((span) => (span.to ?? time) > from);
     return {
       type: "times",
-      title: `What any or all of the others think of ${about}`,
+      title: `What the others think of ${about}`,
       from,
       to,
       lines: [
         { label: about, spans: visible(truth) },
-        { label: "any", spans: visible(anyone) },
-        { label: "all", spans: visible(everyone) },
+        { label: "at worst", spans: visible(anyone) },
+        { label: "at best", spans: visible(everyone) },
       ],
     };
   },
