@@ -19,6 +19,8 @@ export const lab: LabGuide = {
         five: "Each friend goes as soon as they know the plan. If Alice’s plane gets lost, she sits there alone.",
         student:
           "A general attacks as soon as it knows the plan, without waiting for an acknowledgment. If the plan doesn’t get through, Alice attacks alone.",
+        expert:
+          "The acknowledgments no longer affect either decision, so this is equivalent to k = 0. Alice attacks alone whenever the plan is lost.",
       },
     },
     {
@@ -27,6 +29,8 @@ export const lab: LabGuide = {
         five: "Alice throws one plane and goes to the seesaw. She never finds out whether Bob got it.",
         student:
           "With no acknowledgments, Alice sends the plan and attacks regardless. If the plan doesn’t get through, Alice attacks alone.",
+        expert:
+          "With k = 0, the plan is the last message. Alice’s view is the same whether or not it arrives, so she attacks alone with probability p.",
       },
     },
     {
@@ -35,6 +39,8 @@ export const lab: LabGuide = {
         five: "Each friend goes only if every plane they’re waiting for arrives. A sleeping friend looks just like a plane stuck in a tree.",
         student:
           "A general attacks only if it has received every message that it expects. To the other general, a crash is [indistinguishable](term:indistinguishable) from a lost message.",
+        expert:
+          "A crash looks like message loss to the other general. Each general keeps the night’s messages on disk, and the impossibility holds even without crashes.",
       },
     },
     {
