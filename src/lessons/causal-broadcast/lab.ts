@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Friends mail postcards to the whole group and pin them on their walls. Some cards are slow, so an answer can arrive before its question.",
     student:
       "In this group chat, each message travels to each member separately, so an answer can overtake its question. [Causal broadcast](term:causal-broadcast) delivers the question first.",
+    expert:
+      "The members run CBCAST, which implements [causal broadcast](term:causal-broadcast) with vector timestamps and a hold-back queue. They repair losses by periodically exchanging vectors.",
   },
   mainSetting: { rule: "hold-back-queue" },
   traffic: workloadTraffic,
@@ -21,6 +23,8 @@ export const lab: LabGuide = {
         five: "Everyone pins up each card as soon as it comes, even an answer whose question is still in the mail.",
         student:
           "Without the hold-back queue, a member delivers each message as soon as it arrives. If a question is slow or lost, its answer can show up first.",
+        expert:
+          "Delivery follows arrival order. Even FIFO links wouldn’t give [causal delivery](term:causal-delivery), because a cause and its effect can travel on different links.",
       },
     },
     {
@@ -29,6 +33,8 @@ export const lab: LabGuide = {
         five: "Nobody waits for a sleeping friend. The others save the cards and mail them again after the nap.",
         student:
           "Members don’t wait for a crashed peer. They keep each message until it’s [stable](term:stable-message), meaning everyone has it, so a restarted member can catch up.",
+        expert:
+          "Delivered messages are on disk, but the queue isn’t. No new message becomes [stable](term:stable-message) while a member is down, so the others’ buffers grow until it returns.",
       },
     },
     {
@@ -37,6 +43,8 @@ export const lab: LabGuide = {
         five: "When a card gets lost, the answers to it wait in a drawer. Any friend who has the lost card can send a copy.",
         student:
           "A lost message holds up every message that causally follows it. Members periodically compare vectors, so any reachable member that has the message can resend it.",
+        expert:
+          "Loss affects only liveness, and each side of a partition keeps delivering its own messages. Every two seconds, a member sends its vector to one peer, which resends what’s missing.",
       },
     },
     {

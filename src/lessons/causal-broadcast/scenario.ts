@@ -37,7 +37,12 @@ export const scenario = lesson({
   ...groupOf(3),
   variant: ({ members }) => groupOf(numberOf(members)),
   names: Object.fromEntries(MEMBER_IDS.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
-  childNames: { held: "drawer" },
+  childNames: {
+    held: "drawer",
+    "held back": "in the drawer",
+    Chats: "Walls",
+    "Dots are events, and arrows are messages": "Each arrow is a postcard",
+  },
   board: { figure: "spacetime", side: "below" },
   links: () => ({ latency }),
   parameters,
