@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Mia and Ben want to meet. Each animal keeps the plan on a note, and the kids can ask about it or change it.",
     student:
       "The [replicas](term:replica) each keep a copy of the same data, and two clients read and write it. During a partition, the database can stay consistent or stay available, but not both.",
+    expert:
+      "Each key is a replicated register. CP mode runs ABD with majority quorums, AP mode replicates asynchronously, and CA mode uses a primary that waits for every replica.",
   },
   mainSetting: { parameter: "mode", captions: { CP: "consistent", AP: "available" } },
   traffic: workloadTraffic,
@@ -63,6 +65,8 @@ export const lab: LabGuide = {
         five: "These animals want everyone to know every plan. If they can’t hear one animal, they all stop.",
         student:
           "In CA mode, the [primary](term:primary) waits for every replica, so one unreachable replica stops the whole store.",
+        expert:
+          "Writing to all replicas keeps the register linearizable but tolerates no faults. Even the majority side of a partition refuses requests.",
       },
     },
     {
@@ -70,6 +74,8 @@ export const lab: LabGuide = {
         five: "These animals go on without anyone they can’t hear. Two groups can end up with two different plans.",
         student:
           "In this CA mode, replicas assume that a silent peer has crashed. After a partition, each side has its own primary, which is called [split brain](term:split-brain).",
+        expert:
+          "Each side drops its silent peers and uses its lowest ID as the primary. With no quorum or fencing, a partition causes [split brain](term:split-brain), and both primaries acknowledge writes.",
       },
     },
   ],
