@@ -252,7 +252,7 @@ const diskRenderer = createRenderer<DiskContext, DiskContext>({
     return {
       tone: "plain",
       ...(highest > 0 ? { badge: epochBadge(highest) } : {}),
-      caption: rules[FENCING] === false ? "accepts any epoch" : `accepts e${highest} and up`,
+      caption: rules[FENCING] === false ? "no epoch check" : `accepts e${highest} and up`,
       cells,
       rows,
       severity: rules[FENCING] === false ? "warning" : "plain",
