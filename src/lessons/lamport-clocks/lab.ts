@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Paula, Quinn, and Rosa mail postcards that say how to change their candy jars. They number the cards so that everyone follows them in the same order.",
     student:
       "Processes stamp their updates with [Lamport clocks](term:lamport-clock). Sorting by timestamp, then by process name, gives all of them the same order without using wall clocks.",
+    expert:
+      "The processes replicate a state machine with Lamport’s totally ordered multicast. Updates are ordered by (timestamp, process ID), which extends [happened-before](term:happened-before).",
   },
   mainSetting: { rule: "merge-on-receive" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
@@ -21,6 +23,8 @@ export const lab: LabGuide = {
         five: "The friends follow each card right away. A card with a smaller number might still be in the mail, so their jars can end up different.",
         student:
           "Each process applies updates without waiting to hear from the others. Faults don’t block it, but an earlier update can arrive late, so the orders can differ.",
+        expert:
+          "Timestamps order only the updates that a process already has. Without waiting for every peer, it can apply an update before a concurrent one that sorts earlier.",
       },
     },
     {
@@ -29,6 +33,8 @@ export const lab: LabGuide = {
         five: "These friends forget their numbers when they nap. They start over from zero, so new cards look old.",
         student:
           "Clocks aren’t saved to disk, so a restarted process counts from 0. Its new events can get lower timestamps than its old ones.",
+        expert:
+          "A restart resets the clock, which violates the [clock condition](term:clock-condition). It also breaks the peers’ assumption that nothing earlier can arrive from that process.",
       },
     },
     {
@@ -37,6 +43,8 @@ export const lab: LabGuide = {
         five: "Before you follow a card, you have to hear from everyone. A sleeping friend keeps everybody waiting.",
         student:
           "A process applies an update only after it hears a later timestamp from every other process. One crashed process blocks all new updates until it’s back.",
+        expert:
+          "Safety holds, but progress needs every process. To continue without one, the others would have to agree on its last update, which takes [consensus](term:consensus).",
       },
     },
     {
@@ -45,6 +53,8 @@ export const lab: LabGuide = {
         five: "You have to hear from each friend yourself. If one friend’s cards can’t reach you, your list has to wait.",
         student:
           "A process needs a later timestamp directly from every other process. One that can’t hear a peer queues new updates, and senders retransmit until the link heals.",
+        expert:
+          "Each message counts its sender’s updates, and its timestamp is used only once the receiver has them all. Loss therefore delays updates but can’t reorder them.",
       },
     },
     {
@@ -53,6 +63,8 @@ export const lab: LabGuide = {
         five: "The friends ignore the numbers on the cards they get. An answer can end up with a smaller number than its question.",
         student:
           "A receiver ignores the message’s timestamp when it advances its clock. An effect can get a lower timestamp than its cause, which violates the [clock condition](term:clock-condition).",
+        expert:
+          "Without the maximum, a receive can get a lower timestamp than its send. A lagging process can then create an update that sorts before ones that were already applied.",
       },
     },
     {
@@ -70,7 +82,7 @@ export const lab: LabGuide = {
       done: "crash",
       text: {
         five: "Click Rosa to put her to sleep. Can the others still change their jars?",
-        student: "Click r to crash it. Can p and q still apply updates?",
+        student: "Click r to crash her. Can p and q still apply updates?",
       },
     },
     {
@@ -78,7 +90,7 @@ export const lab: LabGuide = {
       text: {
         five: "Wake Rosa up. Does everyone catch up?",
         student:
-          "Restart the process and watch the queues drain. Do they all apply the same order?",
+          "Restart her and watch the queues drain. Does everyone apply the updates in the same order?",
       },
     },
     {

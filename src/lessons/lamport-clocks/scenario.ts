@@ -80,7 +80,13 @@ export const scenario = lesson({
     w: "Wendy",
     y: "Yuri",
   },
-  childNames: { counter: "number", x: "candies" },
+  childNames: {
+    counter: "number",
+    x: "candies",
+    "Each node’s local clock": "The time on each friend’s watch",
+    "Dots are events, and arrows are messages": "Each arrow is a postcard",
+    "Updates in order (dashed: not applied yet)": "Cards in order (dashed: still waiting)",
+  },
   parameters,
   rules,
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
