@@ -2,6 +2,7 @@
  * Builds frames, which are the updates that the worker sends to the page. A frame describes the run at the current
  * playback position, and includes only what changed since the previous frame.
  */
+import { NOTHING } from "../sim/byzantine.ts";
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import type { UndoHistory } from "../sim/undo-history.ts";
@@ -215,13 +216,27 @@ export class Frames {
   private viewOf(node: NodeState): NodeView {
     const renderer = this.run.scenario.renderers[node.spec.kind];
     if (!renderer) throw new Error(`kind ${node.spec.kind} has no renderer`);
-    if (node.status !== "crashed") return renderer.view(node.state, { id: node.spec.id });
+    if (node.status !== "crashed") {
+      const view = renderer.view(node.state, { id: node.spec.id });
+      return node.lies.length === 0 ? view : { lie: this.describeLies(node), ...view };
+    }
     return {
       role: "down",
       tone: "crashed",
       shape: node.spec.kind === "client" ? "rounded" : "circle",
       ...renderer.down(node.disk),
     };
+  }
+
+  /** Lists the labels of a node's false claims, without quotation marks, or “nothing” if it only withholds messages. */
+  private describeLies({ lies }: NodeState): string {
+    const spoken = lies.filter(({ claim }) => claim !== NOTHING);
+    if (spoken.length === 0) return NOTHING;
+    const labels = spoken.map(({ topic, claim }) => {
+      const claims = this.run.scenario.topics?.find(({ id }) => id === topic)?.claims;
+      return claims?.find(({ id }) => id === claim)?.label.replaceAll(/[“”]/g, "") ?? claim;
+    });
+    return [...new Set(labels)].join(", ");
   }
 
   private changedPackets(world: World): PacketFrame[] {
