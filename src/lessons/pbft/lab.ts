@@ -85,7 +85,7 @@ export const lab: LabGuide = {
     {
       done: "rule matching-replies off",
       text: {
-        five: "Turn off “matching replies” while r3 is fibbing, and turn up the traffic. What happens when the fibber answers first?",
+        five: "Turn off “double-checking” while r3 is fibbing, and turn up the traffic. What happens when the fibber answers first?",
         student:
           "Turn off “matching replies” while r3 is lying, and turn up the traffic. What happens when r3 answers a read first?",
       },

@@ -102,7 +102,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
 ];
 
 const claim = (id: string, label: string, lie: Lie) => ({ id, label, says: rewriteWith(lie) });
-const SWAPPED = claim("swapped", "swapped numbers", swap);
+const SWAPPED = claim("swapped", "another order", swap);
 const FORGED = claim("forged", `“${MADE_UP}”`, forge);
 
 function topic(
@@ -123,7 +123,7 @@ export const topics: readonly Topic[] = [
     "view-change",
     "its certificates",
     ["ViewChange", "NewView"],
-    [claim("hidden", "“I prepared nothing”", hide), SWAPPED, FORGED],
+    [claim("hidden", "“I have none”", hide), SWAPPED, FORGED],
   ),
   topic("state", "its stable checkpoint", ["State"], [FORGED]),
   topic("reply", "its replies", ["Reply"], [FORGED]),
