@@ -40,7 +40,7 @@ export const lab: LabGuide = {
       text: {
         five: "A broken line between cooks ruins the pizza. A broken line to the boss only loses the notes.",
         student:
-          "A cut between two services makes the caller time out. A cut between a service and the collector only loses reports, which leaves gaps in the traces.",
+          "A cut between two services makes the caller time out. A cut between a service and the collector only loses reports, which leaves gaps in the traces. An order that never reaches Web isn’t reported at all.",
         expert:
           "A cut on the request path causes timeouts. A cut on the telemetry path loses spans, and a lost span’s duration looks like its parent’s self time.",
       },
@@ -79,9 +79,9 @@ export const lab: LabGuide = {
     {
       done: "set culprit cart",
       text: {
-        five: "Wait for a late pizza. Which cook works for a long time, and doesn’t just wait? Try picking Carla.",
+        five: "Wait for a late pizza. Which cook works for a long time, and doesn’t just wait? Pick that cook.",
         student:
-          "Wait for a bad order and read its trace. Is Cart to blame? Name it under “Culprit” to find out.",
+          "Wait for a bad order and read its trace. Which service is to blame? Name it under “Culprit” to find out.",
       },
     },
     {
