@@ -84,7 +84,7 @@ export const lab: LabGuide = {
       text: {
         five: "The coach only picks a new scorekeeper when the old one stops answering. If the scorekeeper just can’t reach the helpers or you, you have to wait.",
         student:
-          "The operator replaces a primary only when its own pings go unanswered. If the primary still answers them but can’t reach its backups or a client, those requests keep failing.",
+          "The operator starts a failover only when its own pings go unanswered, and it needs enough servers to finish one. If the primary still answers but can’t reach its backups or a client, those requests keep failing.",
         expert:
           "The failure detector tests only the path between the operator and the primary. A partial partition elsewhere is a gray failure: requests fail while the health check passes.",
       },
@@ -110,14 +110,14 @@ export const lab: LabGuide = {
     {
       done: "set replication synchronous",
       text: {
-        five: "Switch to Sync while one animal is asleep. Do goals still get counted?",
+        five: "Choose “Everyone” while one animal is asleep. Do goals still get counted?",
         student: "Switch to Sync while one server is down. Do writes still succeed?",
       },
     },
     {
       done: "set replication asynchronous",
       text: {
-        five: "Use “Heal all” and switch to Async. How fast is “Got it!” now?",
+        five: "Use “Heal all” and choose “No one.” How fast is “Got it!” now?",
         student: "Use “Heal all” and switch to Async. How much does latency drop?",
       },
     },
