@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Alice, Bob, and Carol are saving coins for a kite. Mom says whose turn it is, and Grandpa keeps a note of how many coins are in the jar.",
     student:
       "Alice, Bob, and Carol take turns incrementing a stored count. A [lock service](term:lock-service) decides whose turn it is, so that they don’t overwrite each other’s updates.",
+    expert:
+      "Three clients run read-modify-write cycles on one counter. A single [lock service](term:lock-service) grants leases that are never renewed, each with a higher fencing token.",
   },
   mainSetting: { rule: "lease-expiry" },
   traffic: workloadTraffic,
@@ -21,6 +23,8 @@ export const lab: LabGuide = {
         five: "Nobody gets a new turn while Mom is asleep.",
         student:
           "Only the lock service can grant the lock. While it’s down, the current holder can finish its turn, but everyone else has to wait.",
+        expert:
+          "The service is a single point of failure for liveness. It stays safe across a restart only if it wrote the lease and the token to disk before granting them.",
       },
     },
     {
@@ -29,6 +33,8 @@ export const lab: LabGuide = {
         five: "The children can still get a turn, but they can’t change the note while Grandpa is asleep.",
         student:
           "The lock service can still grant the lock, but the holder can’t read or write the count while the storage is down.",
+        expert:
+          "The lock service never contacts the storage, so it keeps granting leases. Each holder retries until its lease runs out, and a write without a reply has an unknown outcome.",
       },
     },
     {
@@ -37,6 +43,8 @@ export const lab: LabGuide = {
         five: "A turn lasts until the child says, “I’m done.” If that child runs home without a word, nobody else ever gets a turn.",
         student:
           "The lock is held until its holder releases it. If the holder crashes or its release is lost, everyone else waits forever.",
+        expert:
+          "Without expiry, mutual exclusion holds under any timing, but liveness doesn’t survive a single crash. The service can’t tell a crashed holder from a slow one.",
       },
     },
     {
@@ -45,6 +53,8 @@ export const lab: LabGuide = {
         five: "Grandpa writes down whatever he’s told. A child whose turn is already over can still mess up the note.",
         student:
           "A [lease](term:lease) can expire without its holder noticing. The storage doesn’t check tokens, so a late write from the old holder can overwrite a newer value.",
+        expert:
+          "The holder’s last lease check and its write aren’t atomic. A pause, a delayed message, or clock drift can put another client’s turn between them, which loses an update.",
       },
     },
     {
@@ -52,6 +62,8 @@ export const lab: LabGuide = {
         five: "Each turn has a time limit and a number. When time is up, Mom picks the next child. Once Grandpa has seen a newer number, he says “Too late!” to older ones.",
         student:
           "The lock is a [lease](term:lease), so it expires if its holder crashes or is cut off. Each grant carries a [fencing token](term:fencing-token), and the storage rejects tokens older than the newest it has seen.",
+        expert:
+          "[Leases](term:lease) provide liveness, and [fencing tokens](term:fencing-token) provide safety without relying on clocks. Reads carry the token too, so an old holder can’t write between a new holder’s read and write.",
       },
     },
   ],
