@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Waiters give pizza orders to Rosa, who pins them on her board. Whenever a cook is free, Rosa hands over the next order.",
     student:
       "Two producers send jobs to a [message broker](term:message-broker), which queues them for the workers. A request succeeds as soon as the broker stores the job, before any worker has done it.",
+    expert:
+      "A single durable [broker](term:message-broker) serves competing consumers by long polling. Like SQS, it hides each delivered message for a visibility timeout and deletes it on an ack.",
   },
   mainSetting: { rule: "ack-after-work" },
   traffic: { parameter: "workload", values: ["off", "on", "rush"] },
@@ -22,6 +24,8 @@ export const lab: LabGuide = {
         five: "Every order goes through Rosa. While she’s asleep, the waiters keep asking, and the old orders stay on her board.",
         student:
           "Producers and workers only talk to the broker, so no jobs move without it. Queued jobs are safe on disk, and producers keep resending until they get an acknowledgment.",
+        expert:
+          "The broker is a single point of failure, but its queue and delivery counts survive a restart. A producer whose confirm was lost resends the job, so it can be queued twice.",
       },
     },
     {
@@ -30,6 +34,8 @@ export const lab: LabGuide = {
         five: "Rosa takes an order off her board as soon as she hands it over. If that cook never bakes it, the order is gone.",
         student:
           "The broker deletes each job as it hands it out. If the worker crashes or the message is lost, no one does that job.",
+        expert:
+          "This is at-most-once delivery, like AMQP’s no-ack mode. Nothing is redelivered, so a worker’s crash loses its whole batch.",
       },
     },
     {
@@ -38,6 +44,8 @@ export const lab: LabGuide = {
         five: "Rosa has lost her problem box. An order that no one can read goes back to the cooks again and again.",
         student:
           "Without a [dead-letter queue](term:dead-letter-queue), an unacknowledged job is redelivered forever. A poison message ties up a worker every time.",
+        expert:
+          "A redelivered message keeps its place at the head of the queue. A few poison messages can therefore occupy every worker and starve newer jobs.",
       },
     },
     {
@@ -46,12 +54,14 @@ export const lab: LabGuide = {
         five: "An order stays on Rosa’s board until its pizza is done. If a cook falls asleep, another cook can take it.",
         student:
           "The broker keeps a job until a worker acknowledges it, so a failed worker’s job can be redelivered. Producers only notice missing workers when the queue fills up.",
+        expert:
+          "An unacknowledged message becomes visible again when its timeout expires, so it can finish after newer ones. Delivery is at least once and unordered, so jobs must be idempotent.",
       },
     },
     {
       fault: "network",
       text: {
-        five: "If Rosa doesn’t hear that a pizza is done, she hands out the order again when her timer rings. The guest might get two.",
+        five: "If Rosa doesn’t hear that a pizza is done, she hands out the order again when her timer rings. The customer might get two pizzas.",
         student:
           "An unacknowledged job is redelivered after its [visibility timeout](term:visibility-timeout). If only the acknowledgment was lost, the job is done twice. A producer that’s cut off keeps resending.",
         expert:
@@ -73,6 +83,8 @@ export const lab: LabGuide = {
         five: "Rosa pins up every order she gets. If orders keep coming faster than pizzas, her board falls off the wall.",
         student:
           "Without backpressure, the broker accepts every job. If producers keep outpacing the workers, it eventually runs out of memory.",
+        expert:
+          "With arrival rate λ above service rate μ, the queue grows by λ − μ per second. The broker crashes at 14 messages and restarts with the same backlog.",
       },
     },
   ],
@@ -95,7 +107,7 @@ export const lab: LabGuide = {
     {
       done: "rule ack-after-work off",
       text: {
-        five: "Turn off “Ack after work,” then put a cook to sleep during the next pizza. Where does the order go?",
+        five: "Turn off “Wait for the bell,” then put a cook to sleep during the next pizza. Where does the order go?",
         student:
           "Turn off “Ack after work,” then crash a worker during its next job. Does anyone finish that job?",
       },

@@ -100,6 +100,10 @@ function withWorkers(count: number) {
       p2: "Wanda",
       broker: "Rosa",
       DLQ: "Box",
+      "Ack after work": "Wait for the bell",
+      "What happened to each job": "What happened to each pizza",
+      "not sent yet": "not ready",
+      sent: "baked",
       ...byWorker((i) => COOKS[i]!),
     },
   };
