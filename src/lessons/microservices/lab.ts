@@ -120,14 +120,14 @@ export const lab: LabGuide = {
     {
       done: "rule bulkhead off",
       text: {
-        five: "Turn off “bulkhead” while the balloon stand is closed. Where do all the waiters end up?",
+        five: "Turn off the balloon rule while the balloon stand is closed. Where do all the waiters end up?",
         student: "Turn off “bulkhead” while Recommendations is down. Why do orders start to fail?",
       },
     },
     {
       done: "crash pay",
       text: {
-        five: "Use “Heal all,” turn “bulkhead” back on, and click Cashier to send the cashier home. Can anyone get lunch?",
+        five: "Use “Heal all,” turn the balloon rule back on, and click Cashier to send the cashier home. Can anyone get lunch?",
         student:
           "Use “Heal all,” turn “bulkhead” back on, and crash Payments. Does the bulkhead help this time?",
       },

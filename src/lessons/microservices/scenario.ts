@@ -87,6 +87,7 @@ export const scenario = lesson({
     Customers: "Kids",
     order: "lunch",
     "page view": "balloon",
+    bulkhead: "balloon rule",
   },
   renderers,
   legend,
