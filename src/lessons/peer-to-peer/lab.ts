@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "The teacher has a book that every kid wants. She copies it one page at a time, and kids who have a page can copy it for each other.",
     student:
       "A server has a file that every peer wants. In a [peer-to-peer](term:peer-to-peer) swarm, peers can upload the chunks they already have. The run goes quiet once everyone has the whole file.",
+    expert:
+      "A BitTorrent-like [swarm](term:peer-to-peer) on a fixed overlay, with one upload slot per node and unlimited downlinks. Each peer chooses which chunk to request and which neighbor to unchoke.",
   },
   mainSetting: { parameter: "sharing" },
   window: 3 * SECOND,
