@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "The animals keep addresses on notes. You tell a few animals when you move, and your friends ask a few. If they ask enough, one will have your new address.",
     student:
       "Each key is stored on N of the nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
+    expert:
+      "A leaderless, Dynamo-style store with last-write-wins timestamps. Any of a key’s N replicas can coordinate a request, and strict [quorums intersect](term:quorum-intersection) if R + W > N.",
   },
   mainSetting: { parameter: "r" },
   traffic: workloadTraffic,
@@ -81,14 +83,14 @@ export const lab: LabGuide = {
     {
       done: "set r 3",
       text: {
-        five: "Set the read quorum to 3 while n3 sleeps. Does Ben get an answer?",
+        five: "Set “How many to ask” to 3 while n3 sleeps. Does Ben get an answer?",
         student: "With n3 down, set R to 3. Which requests fail now?",
       },
     },
     {
       done: "set r 1",
       text: {
-        five: "Use “Heal all” and set the read quorum to 1. How fast are the answers now?",
+        five: "Use “Heal all” and set “How many to ask” to 1. How fast are the answers now?",
         student: "Use “Heal all” and set R to 1. What happens to latency?",
       },
     },

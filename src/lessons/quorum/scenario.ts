@@ -196,6 +196,7 @@ export const scenario = lesson({
     write: "tell",
     read: "ask",
     quorum: "group",
+    "Read quorum (R)": "How many to ask",
   },
   portrait: PORTRAIT,
   links: serviceLinks([30 * MILLISECOND, 240 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),
