@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Tess the travel agent books Mia’s trip one call at a time: a flight, a hotel, a car. If one says no, what happens to the others?",
     student:
       "An orchestrator books each trip as a [saga](term:saga), where every step commits separately at a different service. If a step fails, [compensating transactions](term:compensating-transaction) can cancel the earlier bookings.",
+    expert:
+      "Two orchestrators each run one [saga](term:saga) at a time, with backward recovery only. Every step and [compensation](term:compensating-transaction) is a local transaction, so no locks span services and there’s no isolation.",
   },
   mainSetting: { rule: "compensate" },
   traffic: workloadTraffic,
@@ -103,7 +105,7 @@ export const lab: LabGuide = {
     {
       done: "rule compensate off",
       text: {
-        five: "Turn off “compensate” and close the car rental again. Who cancels the seats now?",
+        five: "Turn off “canceling” and close the car rental again. Who cancels the seats now?",
         student:
           "Turn off “compensate” and crash the car service again. Which bookings are left behind?",
       },

@@ -134,6 +134,8 @@ export const scenario = lesson({
     B1: "Ben",
     completed: "all set",
     failed: "no trip",
+    refused: "can’t go",
+    compensate: "canceling",
     "Steps (T) and compensations (C)": "Tries (T) and cancels (C)",
   },
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
