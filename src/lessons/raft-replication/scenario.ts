@@ -177,7 +177,11 @@ const own = lesson({
   timers: raftTimers,
   renderers: { ...raftRenderers, server: logRenderer },
   names: raftNames,
-  childNames: raftChildNames,
+  childNames: {
+    ...raftChildNames,
+    "log matching check": "check the line before",
+    "Log matching check": "Check the line before",
+  },
   layout: layoutOf(5),
   legend: raftLegend,
   presets,

@@ -81,7 +81,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "start",
     label: "Initial logs",
-    help: "Whether the servers start with empty logs or with those of one of the paper's figures.",
+    help: "Whether the servers start with empty logs or with those of one of the paper’s figures.",
     atStart: true,
     values: [
       { value: "empty", label: "Empty" },

@@ -5,13 +5,16 @@ import {
   disksSurvive,
   entryAt,
   lastIndex,
+  nodeSelectors,
   termAt,
   violated,
+  type ClientContext,
   type EventId,
   type Log,
   type NodeId,
   type Violation,
   type World,
+  type WrongAnswer,
 } from "#sdk";
 import { invariantInfo, verdicts } from "../text.ts";
 import type { Command } from "../messages.ts";
@@ -97,6 +100,7 @@ export const stateMachineSafety = defineInvariant<AppendOnlyList<AppliedEntry>>(
 
 interface CommittedEntry {
   readonly term: number;
+  readonly command: Command;
   /** `by` is the leader that committed the entry, and `in` is that leader's term. */
   readonly by: NodeId;
   readonly in: number;
@@ -110,16 +114,16 @@ export const leaderCompleteness = defineInvariant<AppendOnlyList<CommittedEntry>
   ...invariantInfo.leaderCompleteness,
   assumes: [disksSurvive],
   start: () => ({ items: [undefined], length: 1 }),
-  step(before, step) {
+  step(before, step, world) {
     const raft = step.node?.stateName === "leader" ? raftOf(step.node) : null;
     if (!raft) return before;
     const elected = became(step, "leader");
-    const violation = elected === 0 ? null : findMissingEntry(before, raft, elected);
+    const violation = elected === 0 ? null : findMissingEntry(before, raft, elected, world);
     if (violation) return violation;
     let entries = before;
     const by = { by: raft.id, in: raft.currentTerm, event: firstEventId(step) };
-    for (const { index, term } of appliedIn(step))
-      if (index >= entries.length) entries = put(entries, index, { term, ...by });
+    for (const { index, term, command } of appliedIn(step))
+      if (index >= entries.length) entries = put(entries, index, { term, command, ...by });
     return entries;
   },
 });
@@ -129,6 +133,7 @@ function findMissingEntry(
   entries: AppendOnlyList<CommittedEntry>,
   { id, currentTerm: leading, log }: RaftContext,
   elected: EventId,
+  world: World,
 ): Violation | null {
   for (let index = entries.length - 1; index > log.baseIndex; index--) {
     const entry = at(entries, index);
@@ -139,9 +144,34 @@ function findMissingEntry(
       ...verdicts.committedEntryMissing(id, index, leading, entry, held),
       nodes: [id, entry.by],
       events: [entry.event, elected],
+      wrongAnswers: lostWrites(entries, log, world),
     });
   }
   return null;
+}
+
+const clients = nodeSelectors<ClientContext>("client");
+
+/** Returns the committed writes that a new leader's log lacks, except for those that a client can still retry. */
+function lostWrites(
+  entries: AppendOnlyList<CommittedEntry>,
+  log: Log<Command>,
+  world: World,
+): WrongAnswer[] {
+  const lost: WrongAnswer[] = [];
+  for (let index = log.baseIndex + 1; index < entries.length; index++) {
+    const entry = at(entries, index);
+    if (entry?.command.is !== "operation" || termAt(log, index) === entry.term) continue;
+    const { client, op, operation } = entry.command;
+    // The entries of a preloaded log have no real client.
+    const sender = world.nodes.find(({ spec }) => spec.id === client);
+    if (!sender) continue;
+    const waiting = sender.stateName !== "idle" && clients.getContext(sender)?.op === op;
+    // A retry may have put the same request at another index.
+    const kept = log.entries.some(({ command }) => sameCommand(command, entry.command));
+    if (operation.f !== "read" && !waiting && !kept) lost.push({ client, op, note: "lost" });
+  }
+  return lost;
 }
 
 // ── Log Matching ──────────────────────────────────────────────────────────────────────────────────────────────
