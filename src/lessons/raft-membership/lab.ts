@@ -20,7 +20,7 @@ export const lab: LabGuide = {
     {
       down: "server",
       text: {
-        five: "A plan needs more than half of the names on the team’s page. A sleeping friend still counts until the coach crosses out that name.",
+        five: "A plan needs more than half of the names on the team’s list. A sleeping friend still counts until the coach crosses out that name.",
         student:
           "Progress takes a [majority](term:majority) of the current voters, and a crashed voter counts until it’s removed. A server outside the configuration doesn’t count, but it has to catch up before it can join.",
         expert:
@@ -30,7 +30,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "Only friends on the team’s page get a say. The captain has to reach more than half of them, even to change the page.",
+        five: "Only friends on the team’s list get a say. The captain has to reach more than half of them, even to change the list.",
         student:
           "The leader needs a [majority](term:majority) of the current voters to commit anything, including a new configuration. Reaching servers outside the configuration doesn’t help.",
         expert:
@@ -40,7 +40,7 @@ export const lab: LabGuide = {
     {
       settings: { method: "joint", "joint-consensus": "off" },
       text: {
-        five: "The coach swaps lots of friends in one step. Some have the old page and some have the new one, so there could be two teams.",
+        five: "The coach swaps lots of friends in one step. Some have the old list and some have the new one, so there could be two teams.",
         student:
           "Servers switch straight to the new configuration, each at a different time. The old and new voters can form [disjoint majorities](term:disjoint-majorities) and elect two leaders.",
         expert:
