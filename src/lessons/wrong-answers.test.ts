@@ -37,7 +37,12 @@ test.each([
   ["two-phase-commit", "6-time-out", ["c1 book mon: only partly"]],
   ["multi-leader", "2-swap", []],
   ["multi-leader", "3-lww", ["c1 write Oslo: lost"]],
-  ["raft-replication", "6-an-old-entry", ["c2 read Rome: wrong"]],
+  ["raft-replication", "6-an-old-entry", ["c1 write Oslo: lost", "c2 read Rome: wrong"]],
+  ["raft-replication", "7-an-entry-of-its-own", []],
+  ["raft-membership", "3-two-at-once", ["c1 write Oslo: lost", "c1 read Rome: wrong"]],
+  ["raft-membership", "8-joint", []],
+  ["session-guarantees", "6-first-wins", ["c1 write Sun: lost"]],
+  ["session-guarantees", "5-no-question", []],
 ])("in %s, the run %s has the wrong answers %j", async (lesson, name, expected) => {
   expect(await wrongAnswersIn(lesson, name)).toEqual(expected);
 });

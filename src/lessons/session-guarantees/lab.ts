@@ -47,6 +47,8 @@ export const lab: LabGuide = {
         five: "The clerk doesn’t check for your own notes before showing you the board. The note you just wrote might be missing.",
         student:
           "Without read your writes, a server answers even if it lacks the client’s own writes. A client can write a value and then read the old one.",
+        expert:
+          "Reads no longer carry the write vector. With n servers, a read right after a write misses it with probability up to (n − 1)/n. The other guarantees lower that, because they also make servers catch up.",
       },
     },
     {
@@ -71,7 +73,7 @@ export const lab: LabGuide = {
     {
       done: "rule read-your-writes off",
       text: {
-        five: "Turn off “read your writes.” Can everyone still find their own notes?",
+        five: "Turn off “find your own notes.” Whose note goes missing first?",
         student: "Turn off read your writes. How soon does a client miss its own write?",
       },
     },

@@ -42,7 +42,10 @@ interface MonitorState {
   /** Each session's current operation, and what the session had seen when it started. */
   readonly asked: Readonly<Record<NodeId, { readonly op: number; readonly past: Past }>>;
   /** For each write, what its session had seen before it. */
-  readonly before: ReadonlyMap<string, { readonly client: NodeId; readonly past: Past }>;
+  readonly before: ReadonlyMap<
+    string,
+    { readonly client: NodeId; readonly op: number; readonly past: Past }
+  >;
 }
 
 /** The maximum number of writes to track. */
@@ -83,7 +86,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     world: World,
   ): MonitorState | Violation {
     const copies = servers.contextOrDisk(world.node(node)).copies ?? {};
-    for (const { stamp } of Object.values(copies)) {
+    for (const [written, { stamp }] of Object.entries(copies)) {
       const writer = state.before.get(nameOf(stamp));
       for (const [key, met] of Object.entries(writer?.past ?? {}))
         if (isOlder(copies[key]?.stamp, met))
@@ -91,6 +94,9 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
             ...broken(writer!.client, key, node),
             nodes: [writer!.client, node],
             events: [met.event, event],
+            // A write loses to an earlier write of the same key that has a higher number.
+            wrongAnswers:
+              key === written ? [{ client: writer!.client, op: writer!.op, note: "lost" }] : [],
           });
     }
     return state;
@@ -117,7 +123,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
             const pending = state.asked[client];
             // A write can still be applied after its client gives up, and then no order is guaranteed.
             if (pending?.op !== op) return state;
-            const writer = { client, past: pending.past };
+            const writer = { client, op, past: pending.past };
             const before = withBoundedEntry(state.before, nameOf(stamp), writer, MAX_WRITES);
             return checkOperation({ ...state, before }, node, event, world);
           },
