@@ -25,6 +25,8 @@ export const lab: LabGuide = {
         five: "Each card is in just one box. If that clerk is asleep, you have to wait, but the other clerks keep working.",
         student:
           "Shards aren’t replicated here, so a crashed shard’s keys are unavailable until it restarts. Requests for other keys don’t depend on it, but a move that involves it blocks the balancer.",
+        expert:
+          "A move is never aborted, so one that involves this shard blocks all later moves. Production systems replicate each shard, usually with consensus.",
       },
     },
     {
@@ -33,6 +35,8 @@ export const lab: LabGuide = {
         five: "The manager is asleep. You can still go to a clerk you remember, but nobody can tell you where other cards are.",
         student:
           "Clients cache the ranges they’ve used and contact those shards directly. Without the [directory](term:shard-directory), they can’t look up other ranges, and no new move starts.",
+        expert:
+          "The directory is off the data path for cached ranges. A stale cache is safe, because the shards themselves check ownership.",
       },
     },
     {
@@ -41,6 +45,8 @@ export const lab: LabGuide = {
         five: "The front door is closed, so the clerks only have Mia and Leo to help.",
         student:
           "The web server only generates read load. The clients talk to the shards and the directory without it.",
+        expert:
+          "Only the web server’s reads count toward capacity, so that metric gets no new data.",
       },
     },
     {
@@ -49,6 +55,8 @@ export const lab: LabGuide = {
         five: "You have to reach the one clerk who has your card. If you don’t know who that is, you need the manager, too.",
         student:
           "A client must reach the one shard that owns its key. It needs the directory only for a range it hasn’t cached, or after a timeout.",
+        expert:
+          "Single ownership doesn’t depend on timing, because the source fences itself on disk before the handover. If the handover is cut off, the range has no owner until it’s resent.",
       },
     },
     {
@@ -57,6 +65,8 @@ export const lab: LabGuide = {
         five: "The cards are shuffled before they go into boxes, so cards that were next to each other end up with different clerks.",
         student:
           "Hash sharding scatters neighboring keys across shards. That spreads out a popular range, but not a single [hot key](term:hot-key), and scans touch many shards.",
+        expert:
+          "With n shards and a fraction h of the reads on one key, the busiest shard gets h + (1 − h)/n. No placement raises the capacity above 1/h.",
       },
     },
     {
@@ -64,6 +74,8 @@ export const lab: LabGuide = {
         five: "The cards go into the boxes in order. When everyone asks about the same box, one clerk gets a very long line.",
         student:
           "Range sharding keeps neighboring keys together. Scans stay cheap, but a popular range overloads one shard until it’s split and moved.",
+        expert:
+          "About every 3 s, the balancer looks for a shard with more than 1.5 times the mean load. It splits by past load, so it always lags behind sequential keys.",
       },
     },
   ],

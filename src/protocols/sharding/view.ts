@@ -15,6 +15,7 @@ import {
   type Cell,
   type MessageStyles,
   type NodeId,
+  type NodeRenderer,
   type StateStyle,
 } from "#sdk";
 import type { Directory } from "./directory.ts";
@@ -141,8 +142,17 @@ const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
   fields: onDisk({ version }, ...map.map((range) => [formatRange(range), range.owner] as const)),
 });
 
+const client: NodeRenderer = {
+  ...clientRenderer(shared.message),
+  // On a phone, a bubble with a note such as “lost” has no room for the key.
+  answer: ({ operation, outcome }) =>
+    operation.f === "write" && outcome === "ok"
+      ? { text: `Saved: ${formatValue(operation.value)}` }
+      : {},
+};
+
 export const renderers = {
-  client: clientRenderer(shared.message),
+  client,
   [SHARD]: createRenderer<Shard, Stored>({
     body: "database",
     ...shared,
