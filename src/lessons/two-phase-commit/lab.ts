@@ -94,7 +94,7 @@ export const lab: LabGuide = {
     {
       done: "rule wait-when-prepared off",
       text: {
-        five: "Turn off “wait when prepared,” and cut a shop’s line right after it promises. Do all the shops do the same thing?",
+        five: "Turn off “keep your promise,” and cut a shop’s line right after it promises. Do all the shops do the same thing?",
         student:
           "Turn off “wait when prepared,” and cut a participant’s link just after its vote arrives. Do all three still agree?",
       },

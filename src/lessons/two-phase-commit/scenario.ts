@@ -156,7 +156,11 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   names,
-  childNames,
+  childNames: {
+    ...childNames,
+    "wait when prepared": "keep your promise",
+    "Wait when prepared": "Keep your promise",
+  },
   links: serviceLinks([120_000, 200_000], [60_000, 90_000]),
   parameters,
   rules,
