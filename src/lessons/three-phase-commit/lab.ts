@@ -97,7 +97,7 @@ export const lab: LabGuide = {
     {
       done: "set protocol 2PC",
       text: {
-        five: "Pick 2PC, and put Penny to sleep right after the shops promise. How long do they wait?",
+        five: "Pick “2 calls,” and put Penny to sleep right after the shops promise. How long do they wait?",
         student:
           "Switch to 2PC, and crash the coordinator just after the participants vote. How long do they wait?",
       },

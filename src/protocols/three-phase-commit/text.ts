@@ -100,7 +100,7 @@ export const logEvents = {
 
 export const onlyCrashes = {
   id: "ac1-under-crashes",
-  title: "AC1, as long as nodes only crash",
+  title: "Atomicity, as long as nodes only crash",
   eli5: "As long as the phones work, you get the whole party or none of it.",
   source: "BHG 1987, ch. 7",
 };
