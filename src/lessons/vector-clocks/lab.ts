@@ -21,6 +21,8 @@ export const lab: LabGuide = {
         five: "The friends ignore the numbers on the cards they get, so they never learn what the others have done.",
         student:
           "A receiver increments its own entry but ignores the message’s vector. A send and its receive then look concurrent, even though one caused the other.",
+        expert:
+          "Without the maximum, a vector counts only local events. The clock condition then fails for every message, and a store would report false conflicts.",
       },
     },
     {
@@ -29,6 +31,8 @@ export const lab: LabGuide = {
         five: "These friends forget their numbers when they sleep. They start again from zero, so new things look old.",
         student:
           "Clocks aren’t saved to disk, so a restarted process counts from zero. It reuses timestamps, and its new events can look older than earlier ones.",
+        expert:
+          "After a reset, V(a) < V(b) no longer implies a → b, so a store can silently discard a newer version. The fix is to persist the counter or to restart under a new ID.",
       },
     },
     {
@@ -37,6 +41,8 @@ export const lab: LabGuide = {
         five: "A sleeping friend does nothing new, so that friend’s number stops growing. The others keep counting.",
         student:
           "Only a process can increment its own entry, so a crashed process’s entry stops growing. The others don’t wait for it, and it restarts with the clock on its disk.",
+        expert:
+          "Vector clocks need no failure detector. But a departed process’s entry can’t safely be removed, so vectors grow with every process that ever joins.",
       },
     },
     {
@@ -45,6 +51,8 @@ export const lab: LabGuide = {
         five: "A lost card tells you nothing. But news can still reach you through another friend.",
         student:
           "A lost message doesn’t affect the receiver’s clock. Entries still spread through other processes, and new events on opposite sides of a partition are concurrent.",
+        expert:
+          "A lost message adds no edge to happened-before, so the vectors stay exact. Merging is idempotent and commutative, so the clocks also tolerate duplicated and reordered messages.",
       },
     },
     {
@@ -75,7 +83,7 @@ export const lab: LabGuide = {
     {
       done: "rule merge-on-receive off",
       text: {
-        five: "Use “Heal all” and turn off “merge on receive.” Which numbers still change?",
+        five: "Use “Heal all” and turn off “copy bigger numbers.” Which numbers still change?",
         student: "Use “Heal all” and turn off merge on receive. Which entries still change?",
       },
     },

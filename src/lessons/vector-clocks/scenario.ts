@@ -67,7 +67,12 @@ export const scenario = lesson({
     w: "Wendy",
     x: "Xena",
   },
-  childNames: { version: "numbers" },
+  childNames: {
+    version: "numbers",
+    "merge on receive": "copy bigger numbers",
+    "Merge on receive": "Copy bigger numbers",
+    "Dots are events, and arrows are messages": "Each arrow is a card in the mail",
+  },
   parameters,
   rules,
   monitors: [strongClockCondition],
