@@ -100,6 +100,12 @@ function cellOf(entry: Entry | null, slot: number): Cell {
 
 type Tape = NonNullable<NodeView["tapes"]>[number];
 
+/** Short names for the crash drill’s commands, because “second” doesn’t fit in an entry on a phone. */
+const ORDINALS = new Map([
+  ["first", "1st"],
+  ["second", "2nd"],
+]);
+
 function tapeEntry(log: Log, slot: number): Tape["entries"][number] {
   const entry = entryAt(log, slot);
   if (slot <= log.base)
@@ -107,7 +113,7 @@ function tapeEntry(log: Log, slot: number): Tape["entries"][number] {
   if (!entry) return { text: "gap", ink: 0, state: "consumed", title: `slot ${slot}: empty` };
   const { text, title } = cellOf(entry, slot);
   return {
-    text,
+    text: ORDINALS.get(text) ?? text,
     ink: text,
     tag: `b${entry.ballot}`,
     title,

@@ -34,7 +34,11 @@ const messages: MessageStyles<ZabMessage> = {
   CEpoch: { ...answer, label: ({ epoch }) => `CEPOCH ${epoch}` },
   NewEpoch: { ...opening, label: ({ epoch }) => `NEWEPOCH ${epoch}` },
   AckEpoch: { ...answer, label: ({ history }) => `ACK-E, ${upTo(history)}` },
-  NewLeader: { ...opening, label: ({ epoch, history }) => `NEWLEADER ${epoch}, ${upTo(history)}` },
+  NewLeader: {
+    ...opening,
+    // A label has room for the history only while the epoch has one digit.
+    label: ({ epoch, history }) => `NEWLEADER ${epoch}${epoch < 10 ? `, ${upTo(history)}` : ""}`,
+  },
   AckLeader: { ...answer, label: "ACK-LD" },
   CommitLeader: { ...commit, label: "COMMIT-LD" },
   Propose: {
@@ -79,7 +83,8 @@ function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
       // An entry is too narrow for the key and three digits.
       text: value < 100 ? `x = ${value}` : String(value),
       ink: zxid.epoch,
-      tag: formatZxid(zxid),
+      // With a two-digit position, neighboring labels would run together.
+      ...(value < 10 && { tag: formatZxid(zxid) }),
       title: `${formatZxid(zxid)} sets x to ${value} (${delivered ? "delivered" : "stored"})`,
       ...(!delivered && { state: "pending" }),
     });
