@@ -59,6 +59,31 @@ test("a wrong solution is rejected with a hint, and the right one is then solved
   expect(lab.consoleErrors).toEqual([]);
 });
 
+test("Rewind takes back a wrong move, even if the exercise's script acted after it", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/cap?scene=1.3");
+  await reader.button("Try it").click();
+  await expect(reader.button("Play")).toBeVisible();
+  // The first move comes before Alice's write, which is in the script. The second comes after it.
+  for (const time of [null, 3]) {
+    if (time !== null) await lab.goTo(time);
+    await lab.node("n3").click();
+    await expect(lab.node("n3")).toHaveAccessibleName(/down/);
+    await lab.goTo(60);
+    await reader.button("Rewind").click();
+    await expect(reader.button("Play")).toBeVisible();
+    await expect(lab.node("n3")).not.toHaveAccessibleName(/down/);
+  }
+  // The move doesn't happen again when the run plays on.
+  await lab.goTo(60);
+  await expect(reader.caption).toContainText("Make your move before time runs out.");
+  expect(lab.consoleErrors).toEqual([]);
+});
+
 test("a failed attempt that matches no hint gets a neutral message", async ({ page }) => {
   const lab = new Lab(page);
   const reader = new Reader(page);

@@ -72,6 +72,22 @@ export class UndoHistory {
     this.undone.push(change);
   }
 
+  /**
+   * Moves the playhead to `margin` before the last change, but not before `earliest`. Removes every change from that
+   * time on, so that none of them happens again when the run plays forward.
+   *
+   * @throws ActionError if there is no change to take back.
+   */
+  takeBack(margin: Micros, earliest: Micros): void {
+    const last = this.toUndo;
+    if (!last) throw new ActionError("there is nothing to take back");
+    const time = Math.max(earliest, last.from - margin);
+    let steps = last.before;
+    for (const { from, before, after } of this.done.toReversed())
+      if (from >= time && sameSteps(after, steps)) steps = before;
+    this.run.adopt(steps, time, `undo ${last.what}`);
+  }
+
   /** Redoes the last undone change. @throws ActionError if there is none. */
   redo(): void {
     const change = this.toRedo;

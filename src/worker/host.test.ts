@@ -594,3 +594,27 @@ test("acting after a rewind keeps the faults that an exercise has scheduled", as
   // A frame includes the status only if it has changed, so the exercise is still unsolved.
   expect((await frame({ type: "seek", to: 4 * SECOND })).followed).toBeUndefined();
 });
+
+test("taking back a move removes it and the moves just before it, but keeps the script's faults", async () => {
+  const { frame } = await openSession("scenario raft-election\nseed 7\nat 3s crash n1\n");
+  for (const [seconds, text] of [
+    [1, "cut n2-n3"],
+    [1.95, "cut n2-n4"],
+    [2, "cut n2-n5"],
+  ] as const) {
+    await frame({ type: "seek", to: seconds * SECOND });
+    await frame({ type: "act", text });
+  }
+  await frame({ type: "seek", to: 4 * SECOND });
+  const takeBack = async () => {
+    const { time, branches } = await frame({
+      type: "take-back",
+      margin: 100_000,
+      earliest: SECOND,
+    });
+    const { interventions } = branches!.find(({ current }) => current)!;
+    return [time / SECOND, ...interventions.map(({ text }) => text)];
+  };
+  expect(await takeBack()).toEqual([1.9, "cut n2-n3", "crash n1"]);
+  expect(await takeBack()).toEqual([1, "crash n1"]);
+});

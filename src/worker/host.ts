@@ -46,6 +46,7 @@ const CHANGES: ReadonlySet<Request["type"]> = new Set([
   "follow",
   "undo",
   "redo",
+  "take-back",
 ]);
 
 const RUN_HAS_ENDED = "The lesson’s run had finished, so the lab started a new one.";
@@ -209,6 +210,9 @@ export class Host {
       case "undo":
       case "redo":
         session.undoHistory[request.type]();
+        return this.frame(true, null);
+      case "take-back":
+        session.undoHistory.takeBack(request.margin, request.earliest);
         return this.frame(true, null);
       case "chaos":
         session.chaosLevel = request.level;

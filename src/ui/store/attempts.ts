@@ -10,6 +10,11 @@ export interface Attempts {
    * the request.
    */
   follow(what: AttemptTarget | null): Promise<Rejection | null>;
+  /**
+   * Rewinds to `margin` before the learner's last action, but not before `earliest`, and removes their actions from
+   * then on. Both are in simulated µs. Returns null on success, or a rejection if the learner hasn't acted.
+   */
+  takeBack(margin: number, earliest: number): Promise<Rejection | null>;
   /** Calls `callback` whenever the attempt's status changes. */
   onFollowed(callback: (status: AttemptStatus) => void): void;
 }
@@ -17,6 +22,7 @@ export interface Attempts {
 export function createAttempts(simulation: Simulation): Attempts {
   return {
     follow: (what) => simulation.attempt({ type: "follow", what }),
+    takeBack: (margin, earliest) => simulation.attempt({ type: "take-back", margin, earliest }),
     onFollowed(callback) {
       simulation.followers.add(callback);
     },

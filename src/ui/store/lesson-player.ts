@@ -512,29 +512,32 @@ export class LessonPlayer {
     const { lesson, scene, exercise } = this.state.getState();
     const task = exercise && lesson?.scenes[scene]?.turn;
     if (!task || task.pace !== null) return;
-    const busy = Math.max(task.acts, this.lastAction ?? 0) + WATCH_DURATION;
+    const busy = Math.max(task.acts, this.#lastIntervention ?? 0) + WATCH_DURATION;
     const speed = time < busy ? EXERCISE_PACE : WAITING_PACE;
     if (this.lab.page.getState().speed !== speed) this.lab.page.setState({ speed });
   }
 
-  /** The time of the learner's last intervention in the exercise, in simulated µs, or null if there is none. */
-  get lastAction(): number | null {
+  /** The time of the last intervention by the learner or the exercise's script, in simulated µs, or null if none. */
+  get #lastIntervention(): number | null {
     const { exercise } = this.state.getState();
     const { rows, event } = this.lab.live.getState();
     const done = rows.all.findLast(({ id, type }) => type === "intervention" && id <= event);
     return exercise && done && done.time >= exercise.began ? done.time : null;
   }
 
-  /** Rewinds to just before the learner's last action, so that they can act earlier or try something else. */
+  /**
+   * Takes back the learner's last action and rewinds to just before it, so that they can act earlier or later, or try
+   * something else. Starts over if they haven't acted.
+   */
   async goBack(): Promise<void> {
+    const { lab } = this;
     const { exercise } = this.state.getState();
-    const { lastAction } = this;
-    // Seeking can't undo an action at the very start of the exercise, so start over in that case.
-    if (!exercise || lastAction === null || lastAction === exercise.began)
-      return this.startExercise();
-    this.lab.playbackControls.pause();
-    await this.lab.playbackControls.seek(Math.max(exercise.began, lastAction - REWIND_MARGIN));
-    this.#armStarter();
+    if (!exercise || lab.live.getState().undo.undo === null) return this.startExercise();
+    const generation = this.#generation;
+    lab.playbackControls.pause();
+    lab.page.setState({ selected: null });
+    await lab.attempts.takeBack(REWIND_MARGIN, exercise.began);
+    if (generation === this.#generation) this.#armStarter();
   }
 
   /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */

@@ -46,6 +46,11 @@ export type Request =
   | { readonly type: "lane-script"; readonly id: number }
   /** Undoes or redoes the user's last intervention. The reply is `frame`. */
   | { readonly type: "undo" | "redo" }
+  /**
+   * Rewinds to `margin` before the user's last intervention, but not before `earliest`, and removes the user's
+   * interventions from then on. Both are in simulated µs. The reply is `frame`.
+   */
+  | { readonly type: "take-back"; readonly margin: number; readonly earliest: number }
   /** Sets the chaos level, from 0 (off) to 3 (high). The reply is `frame`. */
   | { readonly type: "chaos"; readonly level: ChaosLevel }
   /** Requests all nodes as they were one step before the playhead. The reply is `before`. */
