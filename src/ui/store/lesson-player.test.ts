@@ -77,6 +77,8 @@ class FakeWorker implements WorkerLike {
   readonly lab: Lab;
   /** The parameters of each run that was opened with changes. */
   readonly changed: unknown[] = [];
+  /** The notice that comes with each opened run. */
+  notice: string | null = null;
   #script = "";
   #time = 0;
 
@@ -105,7 +107,7 @@ class FakeWorker implements WorkerLike {
       manifest: { scenario, nodes: [], pace: 1 } as unknown as Manifest,
       script: this.#script,
       until: null,
-      notice: null,
+      notice: this.notice,
       request: request.request,
     } as unknown as Numbered<Reply>;
     queueMicrotask(() => this.onmessage?.({ data: reply } as MessageEvent));
@@ -222,4 +224,20 @@ test("a dragged slider simulates its first value immediately, and then only its 
   await Promise.all(["1s", "2s", "3s"].map((value) => player.setSlider("delay", value)));
   expect(worker.changed).toEqual([{ delay: "1s" }, { delay: "3s" }]);
   player.leave();
+});
+
+test("a run that is interrupted by opening another doesn't report that it stopped early", async () => {
+  const { lab } = worker;
+  await enter("1.1");
+  const notices = new Set<string | null>();
+  lab.page.subscribe(({ notice }) => notices.add(notice));
+  worker.notice = "Stopped at 1 s.";
+  const interrupted = lab.loader.open({ script: OTHER, quiet: true });
+  worker.notice = null;
+  await Promise.all([interrupted, lab.loader.open({ script: OWN, quiet: true })]);
+  expect([...notices]).toEqual([null]);
+
+  worker.notice = "Stopped at 2 s.";
+  await lab.loader.open({ script: OTHER, quiet: true });
+  expect(lab.page.getState().notice).toBe("Stopped at 2 s.");
 });

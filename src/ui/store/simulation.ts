@@ -61,6 +61,8 @@ export class Simulation {
    */
   #start: string | null = null;
   #replacedAt = -Infinity;
+  /** The number of `open` requests that are waiting for a reply. */
+  #opening = 0;
 
   /** @param now returns the wall time in ms. */
   constructor(
@@ -79,9 +81,13 @@ export class Simulation {
 
   /** Sends a request to the worker. If the worker has crashed, an `open` request starts a new one. */
   request(request: Request): Promise<Reply> {
-    if (this.#port.broken && request.type === "open") this.#port = this.#connect();
-    if (request.type === "open") this.stop();
-    return this.#port.request(request);
+    if (request.type !== "open") return this.#port.request(request);
+    if (this.#port.broken) this.#port = this.#connect();
+    this.stop();
+    this.#opening++;
+    const reply = this.#port.request(request);
+    void reply.then(() => this.#opening--);
+    return reply;
   }
 
   /** Interrupts a long seek and leaves the playhead at the time that it has reached. */
@@ -133,7 +139,9 @@ export class Simulation {
     if (reply.type === "opened") {
       this.#start = reply.start;
       this.live.setState(applyFrame(emptyRun(), reply.frame, this.now()), true);
-      this.page.setState((page) => afterOpening(page, reply));
+      // Opening another run interrupts this one. The user didn't stop it, so don't report that it stopped early.
+      const notice = this.#opening > 1 ? null : reply.notice;
+      this.page.setState((page) => afterOpening(page, { ...reply, notice }));
       this.playback.send({ type: "OPENED" });
       this.#checkBreakReason(reply.frame);
       this.#updatePanels();
