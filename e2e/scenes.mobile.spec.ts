@@ -66,3 +66,14 @@ test("a crowded scene lists the words that the canvas has no room for", async ({
   await expect(page.getByText("Alice has her ticket.").first()).toBeVisible();
   await expect(items).toHaveCount(0);
 });
+
+test("the link to the next lesson is in view at the end of a long summary", async ({ page }) => {
+  await page.goto("./#/cap?scene=end");
+  await expect(page.getByRole("link", { name: /^Next lesson/ })).toBeInViewport({ ratio: 1 });
+});
+
+test("a phone in landscape doesn't suggest the space bar", async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await page.goto("./#/cap");
+  await expect(new Reader(page).button("Start")).toHaveText("Start", { useInnerText: true });
+});

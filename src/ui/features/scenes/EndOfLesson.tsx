@@ -46,7 +46,7 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
         </p>
       )}
       {next && (
-        <p>
+        <p className={styles.nextLesson}>
           <a className={styles.further} href={`#/${next.id}`}>
             Next lesson: {next.title}
           </a>
