@@ -14,7 +14,7 @@ const LABELS: ReadonlyMap<string, string> = new Map(
     "Outcome unknown": "Not sure",
     "requests succeeded": "went well",
     "valid requests succeeded": "went well",
-    "messages delivered": "messages arrived",
+    "messages arrived": "got through",
     "median latency": "usual wait",
     "stale reads": "old answers",
   }),

@@ -29,7 +29,8 @@ const POINTS_PER_WINDOW = 4;
 export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly MetricCard[] {
   const measured = overTime(run, guide, (period) => rateIn(run, guide, period));
   const requests = guide.validRejections ? "valid requests succeeded" : "requests succeeded";
-  const label = guide.requests ? requests : "messages delivered";
+  // “Delivered” would be wrong in a broadcast protocol, which can hold back a message that has arrived.
+  const label = guide.requests ? requests : "messages arrived";
   return [
     { label, unit: "%", tone: rateTone(measured.value), ...measured },
     ...guide.metrics.map((metric) => lessonMetric(run, guide, metric)),
