@@ -81,16 +81,18 @@ function statusOf(task: Task, tasks: readonly Task[]): Pick<NodeView, "caption" 
   return { caption: `${taskId}: ${results.length}/${work.steps} steps` };
 }
 
+/** Returns a row that repeats its value as text, because only text gets a child's words. */
+const rowOf = (value: string, title: string) => ({ value, text: value, title });
+
 /** Returns the state of the latest task, and a ticket for each task that the agent remembers. */
 function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | "cells"> {
   const isBad = (task: Task): boolean =>
     isDuplicate(task, tasks) || task.state === "failed" || task.results.includes("wrong");
   return {
     rows: tasks.slice(-1).map((task) => ({
-      value: task.state,
+      ...rowOf(task.state, cellOf(task).title),
       pending: isOpen(task),
       conflict: isBad(task),
-      title: cellOf(task).title,
     })),
     tickets: tasks.map((task) => ({
       // A ticket has no room for both the word and a long number.
@@ -134,7 +136,7 @@ export const renderers = {
       const task = tasks.at(-1);
       return {
         ...taskParts(tasks),
-        ...(task ? statusOf(task, tasks) : { rows: [{ value: card.skill, title: "Its skill" }] }),
+        ...(task ? statusOf(task, tasks) : { rows: [rowOf(card.skill, "Its skill")] }),
         fields: onDisk({ ...card, "task state": task?.state ?? null }),
       };
     },
