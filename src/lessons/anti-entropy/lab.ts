@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "The animals keep copies of one address book. They compare codes to find the pages that don’t match, so nobody has to read the whole book aloud.",
     student:
       "Each replica keeps a copy of one table. To find missed writes, replicas compare [Merkle trees](term:merkle-tree) and send only the rows under the leaves that differ.",
+    expert:
+      "Replicas use last write wins and forward each write once. Periodic pairwise repair over [Merkle trees](term:merkle-tree) makes them converge, and tombstones carry deletes until they’re purged.",
   },
   mainSetting: { parameter: "repair" },
   traffic: workloadTraffic,
@@ -63,7 +65,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The animals keep comparing their codes. If the numbers for the whole book match, there’s nothing to fix.",
+        five: "The animals keep comparing their codes. If the codes for the whole book match, there’s nothing to fix.",
         student:
           "At each repair interval, a replica compares its tree with a peer’s. If the root hashes match, the repair ends without sending any rows.",
         expert:

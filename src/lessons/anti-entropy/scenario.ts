@@ -100,6 +100,9 @@ export const scenario = lesson({
     ...replicaNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
     f: "Fay",
     m: "Max",
+    "Merkle trees": "Secret codes",
+    hash: "code",
+    "Repair interval": "Compare books",
   },
   board: { figure: "tree", side: "below" },
   links: (from, to) =>
