@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "The movie club has one door, and Gus guards it. Alice and Robot have real club cards. Eve drew hers with crayons.",
     student:
       "Every request goes through an [API gateway](term:api-gateway), which can check its API key and apply a [rate limit](term:rate-limit) before routing it to a service. Alice and a bot have valid keys, but Eve doesn’t.",
+    expert:
+      "The [API gateway](term:api-gateway) is a reverse proxy that authenticates, routes, and applies a per-key [rate limit](term:rate-limit). It keeps all of its state in memory and never retries.",
   },
   mainSetting: { rule: "rate-limit" },
   traffic: workloadTraffic,
@@ -93,7 +95,7 @@ export const lab: LabGuide = {
       done: "crash tickets",
       text: {
         five: "Click the ticket desk to put it to sleep. Can Alice still ask about movies?",
-        student: "Crash tickets. Can Alice still get the movie list?",
+        student: "Crash tickets. Can Alice still get the film list?",
       },
     },
     {

@@ -18,7 +18,7 @@ export const presets: readonly Preset[] = [
   {
     id: "bad-release",
     label: "Deploy a buggy canary",
-    help: "Half of the movie list requests go to a buggy version until the canary analysis runs, 30 seconds later.",
+    help: "Half of the film list requests go to a buggy version until the canary analysis runs, 30 seconds later.",
     opens: ["set limit 100", "set canary 50%"],
   },
   {
