@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "The friends each keep a copy of a book that says who paid whom. They roll dice to see who writes the next page. Mallory wants to buy a cake and keep her coin, too.",
     student:
       "Miners race to add [blocks](term:block) to a shared chain, with no one in charge. Mallory pays the shop and secretly mines a competing branch to attempt a [double spend](term:double-spend).",
+    expert:
+      "Miners run Nakamoto consensus, with exponentially distributed [block](term:block) times. An attacker with a fraction q of the hash power attempts a [double spend](term:double-spend) against a shop that waits for k confirmations.",
   },
   mainSetting: { rule: "longest-chain" },
   window: 5 * SECOND,
@@ -19,6 +21,8 @@ export const lab: LabGuide = {
         five: "Everyone sticks with the pages they saw first. Once two books are different, they stay different forever.",
         student:
           "Each node stays on the branch that it saw first, even if another one grows longer. Every [fork](term:fork) is permanent.",
+        expert:
+          "Without a fork choice rule, nodes never reorganize, so the common prefix property fails once both branches of a [fork](term:fork) are deep enough.",
       },
     },
     {
@@ -37,6 +41,8 @@ export const lab: LabGuide = {
         five: "Friends pass pages along any way they can. Groups that can’t reach each other write different pages, and when they meet again, the longer book wins.",
         student:
           "Nodes relay blocks over any working links. Groups that are completely cut off build separate branches. When they reconnect, the [longest chain](term:longest-chain-rule) wins and the other branch’s blocks are dropped.",
+        expert:
+          "The common prefix property assumes bounded delay. Each side of a partition grows in proportion to its hash power, so healing can reorganize the weaker side to any depth.",
       },
     },
     {
@@ -45,6 +51,8 @@ export const lab: LabGuide = {
         five: "Nobody has to wait for a sleeping friend. With fewer dice rolling, new pages just take longer.",
         student:
           "Mining doesn’t need a quorum, so the remaining miners keep going. Blocks arrive more slowly, and the attacker has a larger share of the remaining hash power.",
+        expert:
+          "The difficulty is fixed here, so losing hash power lengthens the block interval. Losing honest miners also raises q/p, which makes every confirmation worth less.",
       },
     },
     {
@@ -52,6 +60,8 @@ export const lab: LabGuide = {
         five: "Sometimes two friends write the same page number at the same time. Everyone switches to whichever book gets longer first.",
         student:
           "Two miners sometimes find a block at the same time, which creates a [fork](term:fork). Nodes follow the [longest chain](term:longest-chain-rule), so later blocks decide which branch survives.",
+        expert:
+          "The [fork](term:fork) rate is roughly the propagation delay divided by the block interval. While q < p, the risk of a reversal falls exponentially with the number of confirmations.",
       },
     },
   ],
