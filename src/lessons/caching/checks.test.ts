@@ -28,6 +28,19 @@ test.each([
   expect(play(scenario, script, 2).world.node(id).annotation).toBe(word);
 });
 
+test.each([
+  ["before the flush", "at 1.2s crash cache", [{ client: "w1", op: 1, note: "lost" }]],
+  ["while the flush is in flight", "at 1.515s crash cache", []],
+  ["after the flush", "at 1.6s crash cache", []],
+])("a write-back cache that crashes %s marks only what it lost", (_, crash, wrongAnswers) => {
+  const setup = "set policy write-back; set workload off; latency all 10ms";
+  const run = play(scenario, `${setup}; at 1s client w1 write menu tacos; ${crash}`, 2);
+  expect(metricValueOf(run, "lost-writes")).toMatchObject({
+    value: wrongAnswers.length,
+    wrongAnswers,
+  });
+});
+
 test.each(["crash cache", "crash db"])("reads count against the hit ratio after “%s”", (fault) => {
   const run = play(scenario, `set writes 0; set ttl 1; at 2s ${fault}`, 15);
   expect(metricValueOf(run, "hits").value).toBe(0);

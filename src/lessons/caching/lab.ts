@@ -28,6 +28,8 @@ export const lab: LabGuide = {
         five: "Without the board, the kids have to ask the cook. A kid who changes lunch has to wait until the board can be erased.",
         student:
           "When the cache doesn’t respond, reads fall back to the slower database. A write isn’t acknowledged until the cached copy has been deleted, so writes need the cache.",
+        expert:
+          "Reads that bypass the cache have no lease, so single flight can’t protect the database. A write commits, but its web server keeps retrying the delete, so it can time out after taking effect.",
       },
     },
     {
@@ -37,6 +39,8 @@ export const lab: LabGuide = {
         five: "New lunches go on the board first, and the cook hears later. If the board gets erased before then, the new lunch is forgotten.",
         student:
           "With write-back, a cache crash loses acknowledged writes that haven’t reached the database. Reads can fall back to the database, but new writes need the cache.",
+        expert:
+          "The dirty copy exists only in memory, so a crash loses up to 0.5 s of acknowledged writes, or more if the database was unreachable.",
       },
     },
     {
@@ -46,6 +50,8 @@ export const lab: LabGuide = {
         five: "Without the board, the kids can still ask the cook. But nobody can change lunch, because changes go to the board first.",
         student:
           "When the cache doesn’t respond, reads fall back to the slower database. With write-through, every write goes to the cache first, so writes have no fallback.",
+        expert:
+          "The cache is on the write path, so it’s a single point of failure for writes. No acknowledged write is lost, because the database commits before the cache acknowledges.",
       },
     },
     {
@@ -55,6 +61,8 @@ export const lab: LabGuide = {
         five: "The kids can read the board and write a new lunch on it. The cook hears about it after waking up.",
         student:
           "With write-back, the cache acknowledges writes itself and holds them until the database confirms them. A read only needs the database when the cache has no copy.",
+        expert:
+          "Write-back trades durability for write availability. The copy stays dirty for the whole outage, so a cache crash now would lose every write since the outage began.",
       },
     },
     {
@@ -63,6 +71,8 @@ export const lab: LabGuide = {
         five: "The kids can read the board until the chalk fades. After that they need the cook, and they need the cook to change lunch, too.",
         student:
           "The cache can serve reads without the database until its copy expires. Cache misses and writes both need the database.",
+        expert:
+          "The cache masks the outage for at most one TTL, because it doesn’t serve expired copies. After that, one lease holder at a time retries the query if single flight is on.",
       },
     },
     {
@@ -93,6 +103,8 @@ export const lab: LabGuide = {
         five: "Nobody waits for a turn. Every kid who finds the board empty runs to the cook.",
         student:
           "Every web server that misses sends its own query. The more reads arrive while the cache is empty, the bigger the [stampede](term:cache-stampede).",
+        expert:
+          "With r reads per second and a refill time of T, each expiration causes a [stampede](term:cache-stampede) of about 1 + rT queries, up to one per web server.",
       },
     },
     {
@@ -102,6 +114,8 @@ export const lab: LabGuide = {
         five: "New lunches go on the board first, and the cook hears a little later.",
         student:
           "The cache acknowledges each write immediately and sends it to the database up to half a second later. Until then, the copy is dirty, and a cache crash would lose it.",
+        expert:
+          "The cache coalesces writes and flushes the latest one after 0.5 s. Writes take one round trip to the cache, but they aren’t durable when they’re acknowledged.",
       },
     },
     {
@@ -111,6 +125,8 @@ export const lab: LabGuide = {
         five: "When lunch changes, the cook hears first, and then the new lunch goes on the board.",
         student:
           "The cache forwards each write to the database and then updates its own copy, so a write doesn’t cause a miss.",
+        expert:
+          "A write is acknowledged only after the database commits it. The cache compares versions, so a reordered reply can’t replace a newer copy.",
       },
     },
     {
@@ -118,6 +134,8 @@ export const lab: LabGuide = {
         five: "The kids check the board first. If it’s empty or they can’t see it, they take the long walk to the kitchen.",
         student:
           "A web server reads from the cache first. After a miss, or 100 ms without a response, it queries the database, which takes longer.",
+        expert:
+          "A miss comes with a lease, and the cache accepts a fill only if no write has revoked that lease. A read that times out at the cache has no lease, so its result isn’t cached.",
       },
     },
   ],
@@ -148,7 +166,7 @@ export const lab: LabGuide = {
     {
       done: "set policy write-back",
       text: {
-        five: "Switch to write-back, then put the cook to sleep again. Can the kids change lunch now?",
+        five: "Switch to “Tell later,” then put the cook to sleep again. Can the kids change lunch now?",
         student:
           "Switch to write-back, which starts a new run, and crash the database again. Do writes succeed now?",
       },

@@ -20,6 +20,7 @@ import { parameters, rules } from "../../protocols/caching/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "../../protocols/caching/messages.ts";
+import { lostWrites } from "../../protocols/caching/lost-writes.ts";
 import { herd, hits, staleness } from "../../protocols/caching/metrics.ts";
 import {
   boundedStaleness,
@@ -77,6 +78,10 @@ function variantOf({ servers, policy }: Choices) {
       ...named((i) => KIDS[i] ?? `Kid ${i + 1}`),
       cache: "Board",
       db: "Cook",
+      "Write policy": "New lunch",
+      "Cache-aside": "Erase",
+      "Write-through": "Tell now",
+      "Write-back": "Tell later",
       "web server": "hungry kid",
       "waiting for the database": "running to the kitchen",
     },
@@ -96,7 +101,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness],
+  metrics: [herd, hits, staleness, lostWrites],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },
