@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Animals sit in a row and pass your note along. When the last animal has it, everyone has it. A teacher watches the row.",
     student:
       "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding.",
+    expert:
+      "[Chain replication](term:chain-replication) orders writes at the head and commits them at the tail. A single master reconfigures the chain in numbered epochs, so f + 1 replicas survive f failures.",
   },
   mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
@@ -23,6 +25,8 @@ export const lab: LabGuide = {
         five: "The teacher is asleep. Notes can still go down the row, but soon nobody has permission to answer questions.",
         student:
           "Without the master, nobody repairs the chain or renews [leases](term:lease). Writes need only an intact chain, but a server stops answering reads when its lease expires.",
+        expert:
+          "The master is off the write path, but it grants the 2.5 s read [leases](term:lease). Once they expire, reads stop, because no server can rule out that it was replaced.",
       },
     },
     {
@@ -31,6 +35,8 @@ export const lab: LabGuide = {
         five: "The teacher is asleep. Notes can still go down the row, but nobody can fix the row if it breaks.",
         student:
           "The master isn’t involved in writes, but it’s the only node that can remove a failed server or add one back.",
+        expert:
+          "The configuration is frozen in its current epoch. Without leases, reads don’t depend on the master, but any server failure now blocks writes until that server or the master returns.",
       },
     },
     {
@@ -46,7 +52,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "A note has to reach each animal in turn. The teacher only takes out animals who stop answering the teacher.",
+        five: "A note has to reach each animal in turn. The teacher only skips animals who stop calling out, “I’m here!”",
         student:
           "The master removes only servers that it can’t hear. A cut between neighbors blocks writes for as long as both keep sending heartbeats to the master.",
         expert:
@@ -59,6 +65,8 @@ export const lab: LabGuide = {
         five: "Any animal answers right away, even from a note that’s still in pencil.",
         student:
           "Any server answers a read with its newest value, even if the tail hasn’t committed that value yet.",
+        expert:
+          "Reads can expose uncommitted writes, so a read at the head followed by one at the tail can go back in time. That violates [linearizability](term:linearizability).",
       },
     },
     {
@@ -85,7 +93,7 @@ export const lab: LabGuide = {
     {
       done: "crash n2",
       text: {
-        five: "Click n2, who’s in the middle, for a nap. How long until notes get through again?",
+        five: "Put n2 to sleep in the middle of the row. How long until notes get through again?",
         student: "Click n2 to crash the middle server. How long until writes commit again?",
       },
     },
