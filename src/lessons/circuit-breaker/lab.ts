@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Three teachers send pancake orders to Chef Sam by paper airplane. When no pancake comes back, extra airplanes can bury him.",
     student:
       "Three clients share one server. Retrying failed requests can keep an overloaded server down in a [retry storm](term:retry-storm), so each client can use a [circuit breaker](term:circuit-breaker) to stop calling for a while.",
+    expert:
+      "Three open-loop clients share a server with four workers and an unbounded queue. Each client can use its own [circuit breaker](term:circuit-breaker), retry budget, and jittered backoff to prevent a [retry storm](term:retry-storm).",
   },
   mainSetting: { rule: "breaker" },
   traffic: {
@@ -39,6 +41,8 @@ export const lab: LabGuide = {
         five: "The teachers each count their own airplanes. If Ms. Lee’s keep getting lost, she takes a break, but the others don’t have to.",
         student:
           "Each client has its own breaker. To that client, a cut link looks like a failed server, so its timeouts count toward opening the breaker.",
+        expert:
+          "Breakers share no state and count every timeout as a failure. A client that’s cut off alternates between open and [half-open](term:half-open), so it recovers only at the first trial after the link heals.",
       },
     },
     {
