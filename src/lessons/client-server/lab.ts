@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Mia, Ben, and Zoe send notes to ask for merry-go-round tickets. Bear makes the tickets one at a time.",
     student:
       "Three clients buy tickets from a server that handles one request at a time. When no response arrives, a client can use a [timeout](term:timeout) to stop waiting and a [retry](term:retry) to ask again.",
+    expert:
+      "Three clients make remote procedure calls to one [M/M/1 queue](term:m-m-1-queue). The server neither filters duplicates nor learns about a client’s [timeout](term:timeout), so every [retry](term:retry) that arrives is executed.",
   },
   mainSetting: { rule: "retry" },
   traffic: { parameter: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
@@ -81,7 +83,7 @@ export const lab: LabGuide = {
     {
       done: "rule retry off",
       text: {
-        five: "Turn off “retry.” Does s1 start to catch up?",
+        five: "Turn off “second notes.” Does s1 start to catch up?",
         student: "Turn off “retry” and watch the server’s queue. Does it keep growing?",
       },
     },
