@@ -5,6 +5,8 @@ export const lab: LabGuide = {
     five: "Each animal has a sign that says where to meet. They write the time on every note, and the latest time wins. But clocks can be wrong!",
     student:
       "The replicas store one value, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
+    expert:
+      "Three replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
   },
   mainSetting: { rule: "hybrid-clock" },
   traffic: workloadTraffic,
@@ -22,6 +24,8 @@ export const lab: LabGuide = {
         five: "A sleeping animal can’t answer anyone. The others don’t wait, and they keep sending their newest note until it gets through.",
         student:
           "Each replica answers on its own, so a crash affects only the requests sent to that replica. The others resend their latest write until it’s acknowledged.",
+        expert:
+          "Clients don’t fail over. A hybrid clock is saved to disk before each send, so a restart can’t make it go back.",
       },
     },
     {
@@ -30,6 +34,8 @@ export const lab: LabGuide = {
         five: "Animals who can’t reach each other keep changing their own signs. When their notes get through, the one with the latest time wins.",
         student:
           "Replicas accept writes without contacting each other. When they reconnect, the highest timestamp wins, and no clock can tell which of two [concurrent](term:concurrent) writes should survive.",
+        expert:
+          "Writes on opposite sides of a partition are [concurrent](term:concurrent), so dropping one of them violates no guarantee. Keeping both would take version vectors.",
       },
     },
     {
