@@ -20,7 +20,7 @@ export const lab: LabGuide = {
       text: {
         five: "Nobody can wait forever for a friend who might be asleep. The friends move on as soon as they have enough letters.",
         student:
-          "Each node waits to hear from n − f nodes, including itself, so the protocol tolerates f crashes. If more nodes than that are down, no round can finish.",
+          "To tolerate f crashes among n nodes, each node waits to hear from only n − f of them, including itself. If more than f are down, no round can finish.",
         expert:
           "Each step needs n − f messages. With exactly f nodes down, a node has to hear from every survivor, so the scheduler can’t hide any of their votes.",
       },
@@ -30,7 +30,7 @@ export const lab: LabGuide = {
       text: {
         five: "A friend who doesn’t get enough letters keeps waiting and writes again. Lost letters look just like slow ones.",
         student:
-          "A node has to hear from n − f nodes, including itself, to finish a round. A node that can’t reach that many keeps waiting and resends its messages.",
+          "To finish a round, a node has to hear from at least a majority, including itself. If it can’t reach enough nodes, it keeps waiting and resends its messages.",
         expert:
           "FLP assumes reliable links, so this protocol retransmits every 2 s to emulate them. A partition then acts like a long delay, which can’t violate safety.",
       },
