@@ -16,6 +16,8 @@ export const lab: LabGuide = {
     five: "Each animal keeps the party plan on a sign. They send each other the news by paper airplane, and that takes time.",
     student:
       "Each replica serves one client. The [consistency model](term:consistency-model) decides which values a read can return, and stronger models make clients wait longer.",
+    expert:
+      "Five databases replicate the same two registers. Every history is checked against each [consistency model](term:consistency-model), including those that the database doesn’t guarantee.",
   },
   mainSetting: { parameter: "store" },
   traffic: workloadTraffic,
@@ -37,7 +39,7 @@ export const lab: LabGuide = {
       text: {
         five: "Every question and every change needs a number from Owl. An animal who can’t reach Owl has to wait.",
         student:
-          "The [sequencer](term:sequencer), n1, numbers every read and write. A client is served only if its own replica is up and can reach n1.",
+          "To make the database linearizable, the [sequencer](term:sequencer), n1, numbers every read and write. A client is served only if its own replica is up and can reach n1.",
         expert:
           "Every operation goes through total order broadcast, which costs a round trip to n1. The [sequencer](term:sequencer) is fixed, so there’s no failover.",
       },
@@ -69,6 +71,8 @@ export const lab: LabGuide = {
         five: "Each animal answers from its own sign and posts news as it comes. The signs can say different things.",
         student:
           "Each replica answers from its own copy and applies remote writes as they arrive. A client needs only its own replica, but reads can be stale or out of order.",
+        expert:
+          "Updates don’t wait for their dependencies, so a client can see an effect before its cause. Nothing guarantees that the copies converge.",
       },
     },
   ],
