@@ -151,6 +151,7 @@ export const scenario = lesson({
     decrement: "take from",
     assign: "pick",
     partition: "snow",
+    "Latest acknowledged writes": "Party names",
   },
   dashboard: ["copies"],
   // Operation-based is the default, because its messages are easy to follow and both rules apply.

@@ -142,14 +142,16 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
   return { [REPLICA]: replica, client: { ...clientRenderer(message), answer } };
 }
 
-/** Words an update's result. Removing something that isn't there is a valid answer, not a failure. */
-const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, data }) => {
+/** Words a result briefly enough for a phone. Removing something that isn't there is a valid answer, not a failure. */
+const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
+  const { operation, outcome, data } = result;
   const { f, key = "" } = operation;
   if (data?.["reason"] === NOTHING_TO_REMOVE)
     return { service: "served", text: `Nothing to ${f}`, note: undefined };
   if (outcome !== "ok") return {};
   const value = formatValue(operation.value);
   const texts: Readonly<Record<string, string>> = {
+    read: `${key} = ${formatValue(result.value)}`,
     increment: `+1 ${key}`,
     decrement: `−1 ${key}`,
     assign: `Saved ${value}`,
