@@ -43,6 +43,8 @@ export const lab: LabGuide = {
         five: "The notes have numbers, but Owl doesn’t look at them. She moves coins for every note.",
         student:
           "Clients retry with the same request ID, but the bank isn’t checking IDs. It treats every copy as a new payment.",
+        expert:
+          "An ID does nothing unless the server looks it up, so this is at-least-once execution. The total stays correct, which hides the duplicates.",
       },
     },
     {
@@ -51,6 +53,8 @@ export const lab: LabGuide = {
         five: "Owl keeps the numbers in her head. After a nap, she can’t tell an old note from a new one.",
         student:
           "The bank keeps request IDs only in memory. After a restart, it treats a retry of a finished payment as a new one.",
+        expert:
+          "The deduplication table is less durable than the effects that it protects. Duplicates are filtered only between restarts.",
       },
     },
     {
@@ -59,6 +63,8 @@ export const lab: LabGuide = {
         five: "Owl moves the coins first and writes down the number afterward. A nap in the middle mixes her up.",
         student:
           "The debit, the credit, and the ID are separate writes. A crash between them can destroy money or make a retry look new.",
+        expert:
+          "A crash after the debit violates conservation, and a crash after the credit allows a second execution. No order of separate writes is safe.",
       },
     },
     {
@@ -68,6 +74,8 @@ export const lab: LabGuide = {
         five: "Owl is asleep, so everyone keeps sending notes. Her list of numbers will still be there when she wakes up.",
         student:
           "Clients keep retrying while the bank is down. Its [deduplication table](term:dedupe-table) is on disk, so it can still recognize recorded payments after a restart.",
+        expert:
+          "The ID commits atomically with the transfer, so each retry either finds a saved response or runs for the first time.",
       },
     },
     {

@@ -109,7 +109,12 @@ export const scenario = lesson({
   layout,
   portrait,
   names: { alice: "Alice", bob: "Bob", carol: "Carol", bank: "Bank" },
-  childNames: { bank: "Owl" },
+  childNames: {
+    bank: "Owl",
+    "≤ 1": "1 try",
+    "≥ 1": "retry",
+    "= 1": "retry",
+  },
   legend: [],
   presets,
   pace: 0.4,
