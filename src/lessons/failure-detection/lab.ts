@@ -19,6 +19,8 @@ export const lab: LabGuide = {
         five: "Once you decide that a friend is asleep, you never change your mind, even if you hear a knock.",
         student:
           "With “trust again” off, a suspicion is permanent. A late heartbeat doesn’t clear it, so the detector never corrects a false alarm.",
+        expert:
+          "Completeness still holds, but one false positive now lasts forever, so the detector can’t be [eventually perfect](term:eventually-perfect).",
       },
     },
     {
@@ -55,7 +57,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a friend to put them to sleep. How long until the others notice?",
+        five: "Click a friend to start a nap. How long until the others notice?",
         student: "Crash a node. How long does it take the others to suspect it?",
       },
     },
@@ -69,7 +71,7 @@ export const lab: LabGuide = {
     {
       done: "set detector 1.5s",
       text: {
-        five: "Use “Heal all,” pick 1.5 s, and put a friend to sleep. Do the others notice sooner?",
+        five: "Use “Heal all,” pick 1.5 s, and start another nap. Do the others notice sooner?",
         student:
           "Use “Heal all,” set the timeout to 1.5 s, and crash a node. How much sooner is it suspected?",
       },
