@@ -21,6 +21,8 @@ export const lab: LabGuide = {
         five: "The count isn’t done until a purple ball comes out of every pipe. A sleeping friend doesn’t roll any.",
         student:
           "A bank finishes its part only after a marker arrives on every incoming channel. A crashed bank sends no markers, so a new snapshot has to wait for it.",
+        expert:
+          "The algorithm assumes that processes don’t fail. Here, all state is on disk, so a crash delays termination but can’t make the cut inconsistent.",
       },
     },
     {
@@ -29,6 +31,8 @@ export const lab: LabGuide = {
         five: "The count isn’t done until a purple ball comes out of every pipe. A blocked pipe keeps the count waiting.",
         student:
           "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
+        expert:
+          "Sequence numbers and retransmission provide the reliable FIFO channels that the algorithm assumes. A cut link therefore affects liveness, not safety.",
       },
     },
     {
@@ -37,6 +41,8 @@ export const lab: LabGuide = {
         five: "The friends only count their bags. Marbles that are still rolling through a pipe get missed.",
         student:
           "Banks record only their balances. Money that’s in flight across the cut isn’t recorded anywhere, so the total can come up short.",
+        expert:
+          "With FIFO channels, the cut is still consistent, but the [global state](term:global-state) is incomplete. The shortfall is exactly the money in transit.",
       },
     },
     {
@@ -45,6 +51,8 @@ export const lab: LabGuide = {
         five: "Marbles can pass the purple ball in these wide pipes, so some get counted twice and some get missed.",
         student:
           "Without FIFO channels, a payment that overtakes a marker is counted twice, and a payment that a marker overtakes is missed.",
+        expert:
+          "A marker no longer separates the messages sent before the cut from those sent after it. Lai–Yang fixes this by tagging each message instead.",
       },
     },
     {
@@ -52,6 +60,8 @@ export const lab: LabGuide = {
         five: "After counting your bag, you write down the marbles that come out of each pipe until its purple ball arrives.",
         student:
           "A bank records its balance, then records each incoming channel until that channel’s marker arrives. The result is a [consistent cut](term:consistent-cut), including the money in flight.",
+        expert:
+          "A snapshot costs n(n − 1) markers. The recorded state might never have occurred, but any [stable property](term:stable-property) that holds in it still holds now.",
       },
     },
   ],

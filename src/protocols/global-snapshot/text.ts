@@ -136,7 +136,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "workload",
-    label: "Payments per second",
+    label: "Payment rate",
     help: "How often each bank pays another, on average. Unless this is off, p starts a snapshot every two seconds.",
     values: [
       ...["1", "0.2", "2", "4"].map((value) => ({ value, label: value })),
