@@ -6,7 +6,7 @@ export const rules: readonly Rule[] = [
   {
     id: ANTI_ENTROPY,
     label: "anti-entropy",
-    eli5: "At bedtime, every kid compares notes with a friend. Otherwise, a kid who missed the calls never finds out.",
+    eli5: "At snack time, every kid compares notes with a friend. Otherwise, a kid who missed the calls never finds out.",
     expert:
       "Every 20 rounds, each node compares its copy with a random peer’s, and the one that’s behind starts spreading the newer update. With this off, nodes that a rumor missed never get it.",
     source: "Demers et al. 1987 §1.3, §1.5",
@@ -142,6 +142,8 @@ export const KIDS =
 export const childWords = {
   Oslo: "Snow day!",
   Rome: "School",
+  "t=1.0": "7:00",
+  "t=2.9": "8:00",
   "susceptible: no update": "hasn’t heard",
   "infective: spreading it": "calling",
   "removed: stopped": "playing",

@@ -26,7 +26,7 @@ function createLook(news: News) {
     parts: {
       rows: [{ value, text: value }],
       badge: {
-        text: seconds.toFixed(seconds < 9.95 ? 1 : 0),
+        text: `t=${seconds.toFixed(seconds < 9.95 ? 1 : 0)}`,
         epoch: valueColor(value),
         title: `timestamp ${seconds.toFixed(2)} s`,
       },
