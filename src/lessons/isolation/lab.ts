@@ -36,6 +36,8 @@ export const lab: LabGuide = {
         five: "There’s only one list, and nobody can get to it right now. Anything in ink will still be there later.",
         student:
           "There’s only one database, so no transaction can finish while it’s down. Committed data is safe on its disk.",
+        expert:
+          "A crash rolls back every open transaction. Commits are atomic and durable, so no partial transaction survives.",
       },
     },
     {
@@ -44,6 +46,8 @@ export const lab: LabGuide = {
         five: "Ann and Bob each need to reach the fridge. Anyone who can’t get there gives up after a while.",
         student:
           "A client gives up if the database doesn’t answer in time. If it already sent its commit, the [outcome is unknown](term:outcome-unknown).",
+        expert:
+          "Writes stay private until the commit, so a timeout before that is a definite failure. After it, rerunning the transaction could apply it twice.",
       },
     },
     {
@@ -52,6 +56,8 @@ export const lab: LabGuide = {
         five: "Ann and Bob can read each other’s pencil marks, even ones that get erased later.",
         student:
           "Read uncommitted lets a transaction see writes that haven’t committed and might be rolled back. It doesn’t prevent lost updates, either.",
+        expert:
+          "A read returns the latest write, committed or not (P1), and nothing is validated at commit. Only dirty writes are prevented.",
       },
     },
     {
@@ -60,6 +66,8 @@ export const lab: LabGuide = {
         five: "Only ink counts. But if Ann and Bob both read “5 treats” and both write “6,” one treat goes missing.",
         student:
           "Read committed hides uncommitted writes. Two transactions can still read the same value and overwrite each other, which causes a lost update.",
+        expert:
+          "Each read returns the latest committed version, and nothing is validated at commit. That allows non-repeatable reads (P2), lost updates (P4), phantoms, and write skew.",
       },
     },
     {
@@ -68,6 +76,8 @@ export const lab: LabGuide = {
         five: "If a line that you read changes, you start over. But a brand-new line can still sneak onto the list.",
         student:
           "At repeatable read, a transaction aborts if a row that it read has changed. Newly inserted rows aren’t checked, so a repeated query can return a [phantom](term:phantom).",
+        expert:
+          "The read set is validated at commit, as in optimistic concurrency control. That prevents lost updates and write skew on existing rows, but predicates aren’t tracked.",
       },
     },
     {
@@ -76,6 +86,8 @@ export const lab: LabGuide = {
         five: "Ann and Bob each work from a photo, and no one checks whether the list has changed. A treat can go missing.",
         student:
           "Without first committer wins, a transaction can overwrite a row that changed after its snapshot, which causes a lost update.",
+        expert:
+          "Reads still come from one snapshot, but concurrent write sets can overlap. This is no longer snapshot isolation, because it allows P4.",
       },
     },
     {
@@ -84,6 +96,8 @@ export const lab: LabGuide = {
         five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave the dog alone.",
         student:
           "With [snapshot isolation](term:snapshot-isolation), each transaction reads from one snapshot. Two transactions can still read the same rows and write different ones, which is [write skew](term:write-skew).",
+        expert:
+          "First committer wins checks only write-write conflicts. Read-write antidependencies go unchecked, and two of them can form a cycle (A5B).",
       },
     },
     {
@@ -92,6 +106,8 @@ export const lab: LabGuide = {
         five: "It has to work out as if Ann and Bob took turns. If it wouldn’t, one of them starts over.",
         student:
           "At the [serializable](term:serializable) level, the database aborts a transaction that might not fit any serial order. The client then retries it from the start.",
+        expert:
+          "This is serializable snapshot isolation. It aborts a transaction that would complete two consecutive read-write antidependencies, even if they aren’t part of a cycle.",
       },
     },
     {
@@ -100,6 +116,8 @@ export const lab: LabGuide = {
         five: "Ann and Bob each work from a photo of the list, and they skip a check that their plans fit together.",
         student:
           "The serializable level relies on two checks, one for conflicting writes and one for [write skew](term:write-skew). With a rule turned off, the database skips that check.",
+        expert:
+          "Every cycle has two consecutive read-write antidependencies only if first committer wins holds. Serializability therefore needs both checks.",
       },
     },
     {
@@ -107,6 +125,8 @@ export const lab: LabGuide = {
         five: "If someone changed your page while you were thinking, you start over. No one checks the other pages.",
         student:
           "A document store replaces a document only if it hasn’t changed since it was read. It can’t protect a constraint that spans two documents.",
+        expert:
+          "Each update is a compare-and-set on one document’s revision. That prevents lost updates, but not write skew across documents.",
       },
     },
   ],

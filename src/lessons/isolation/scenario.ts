@@ -106,6 +106,7 @@ export const scenario = lesson({
     admit: "give a treat",
     commit: "ink",
     abort: "erase",
+    "roll back": "erase",
     Schedule: "Steps",
     "lost update": "missing treat",
     "dirty read": "only pencil",
