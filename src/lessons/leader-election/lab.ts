@@ -19,6 +19,8 @@ export const lab: LabGuide = {
         five: "A friend who wakes up sends a card around the circle to pick a captain. If anyone is asleep or can’t pass it along, it never makes it back.",
         student:
           "The ring has no heartbeats, so a crash goes unnoticed. A node starts an election when it restarts, and a candidate wins only if its message makes it through every node and link.",
+        expert:
+          "Chang–Roberts assumes that nodes and links don’t fail. A gap costs liveness but not safety, because no ID can complete a lap.",
       },
     },
     {
@@ -26,7 +28,9 @@ export const lab: LabGuide = {
       text: {
         five: "A friend who can’t hear anyone taller says, “I’m the captain!” With a wall in between, each side gets its own captain.",
         student:
-          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own.",
+          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. The lab checks each side separately, so its guarantees can still hold.",
+        expert:
+          "A partition breaks the synchronous model, so a timeout no longer proves a crash. The lab checks for one leader per connected group; one leader overall would take a majority.",
       },
     },
     {
@@ -35,6 +39,8 @@ export const lab: LabGuide = {
         five: "If the captain goes quiet, you ask everyone taller, “Are you there?” If nobody answers, you’re the captain.",
         student:
           "A node that stops hearing the leader contacts every higher node and takes over if none responds. When a higher node comes back, it takes the job back.",
+        expert:
+          "After the leader crashes, an election takes n − 1 messages if the second-highest node notices first, and O(n²) if the lowest does.",
       },
     },
     {
@@ -42,6 +48,8 @@ export const lab: LabGuide = {
         five: "The captain keeps calling, “I’m still here!” Nobody else tries to be captain unless the calls stop or someone taller shows up.",
         student:
           "The leader sends [heartbeats](term:heartbeat) to the other nodes. An election starts when a node stops hearing them or when a node restarts.",
+        expert:
+          "A follower waits about 3 s for a heartbeat, and a candidate waits 0.4 s for an OK. Safety depends on every round trip being shorter than that 0.4 s.",
       },
     },
   ],
@@ -49,14 +57,14 @@ export const lab: LabGuide = {
     {
       done: "crash n6",
       text: {
-        five: "Click the captain, n6, to put that friend to sleep. Who takes over?",
+        five: "Click Captain Camel to start a nap. Who takes over?",
         student: "Click the leader, n6, to crash it. Who takes over?",
       },
     },
     {
       done: "restart",
       text: {
-        five: "Click n6 again to wake that friend up. Who’s captain now?",
+        five: "Click again to wake Camel up. Who’s captain now?",
         student:
           "Click n6 again to restart it. What happens to the healthy leader that replaced it?",
       },
@@ -71,7 +79,7 @@ export const lab: LabGuide = {
     {
       done: "set algorithm ring",
       text: {
-        five: "Pick “Ring,” put two friends to sleep, and wake one up. Can a card still go all the way around?",
+        five: "Pick “Ring,” let two friends nap, and wake one up. Can a card still go all the way around?",
         student:
           "Switch to the ring, crash two nodes, and restart one of them. Can its election finish?",
       },
