@@ -24,6 +24,8 @@ export const lab: LabGuide = {
         five: "Every order goes through the waiter. While he’s asleep, the cooks get nothing new to bake.",
         student:
           "Every request and response passes through the load balancer. That makes it a single point of failure, however many servers are healthy.",
+        expert:
+          "The balancer’s list of open requests is lost in a crash, so it can’t resend them. Production systems run several balancers behind a shared address.",
       },
     },
     {
@@ -32,6 +34,8 @@ export const lab: LabGuide = {
         five: "The waiter never checks on the cooks. He can hand your order to one who’s asleep.",
         student:
           "Without health checks, the load balancer never takes a server out of rotation. It can keep sending requests to one that’s down or unreachable.",
+        expert:
+          "Round robin and random choice keep sending a dead server its full share. Least connections limits the damage, because unanswered requests count against that server.",
       },
     },
     {
@@ -40,6 +44,8 @@ export const lab: LabGuide = {
         five: "The waiter keeps asking each cook, “Are you there?” A cook who misses two calls gets no more orders, so the others have more to do.",
         student:
           "A server that misses two [health checks](term:health-check) in a row is taken out of rotation. The remaining servers share its load, and their queues grow if they can’t keep up.",
+        expert:
+          "Detection takes up to three probe intervals, or 1.5 s. With one of n servers out, the others’ utilization rises from ρ to ρ · n/(n − 1).",
       },
     },
     {
@@ -48,6 +54,8 @@ export const lab: LabGuide = {
         five: "The waiter skips any cook he can’t hear. But you can’t order at all unless you can reach the waiter.",
         student:
           "A server that’s cut off fails its health checks, just like one that crashed. Customers have no such fallback, because they can only reach the servers through the balancer.",
+        expert:
+          "Probes can’t distinguish a cut link from a crash. An unreachable server keeps working through its queue, so a resent request can be processed twice.",
       },
     },
     {
@@ -56,6 +64,8 @@ export const lab: LabGuide = {
         five: "The waiter gives your order to the cook with the smallest pile.",
         student:
           "Least connections picks the server with the fewest unanswered requests, so it steers around slow servers and long queues.",
+        expert:
+          "This approximates join-the-shortest-queue, using counts that include requests and responses in flight. Several balancers with separate counts can herd to one server.",
       },
     },
     {
@@ -64,6 +74,8 @@ export const lab: LabGuide = {
         five: "The cooks take turns, but Ann can get more or fewer turns than the others.",
         student:
           "Weighted round robin gives each server turns in proportion to its weight. It only helps if the weights match the servers’ real speeds.",
+        expert:
+          "Weights are static, so there’s no feedback. Each server’s queue is stable only if its share of the traffic is below its own capacity.",
       },
     },
     {
@@ -72,6 +84,8 @@ export const lab: LabGuide = {
         five: "The waiter points at two cooks and picks the one with the smaller pile.",
         student:
           "The load balancer samples two servers at random and picks the less busy one. That’s enough to avoid most long queues.",
+        expert:
+          "With many servers, the fraction that have at least i requests falls doubly exponentially in i. With one random choice, it falls only as ρⁱ.",
       },
     },
     {
@@ -79,6 +93,8 @@ export const lab: LabGuide = {
         five: "The waiter doesn’t look at the piles. Your order can get stuck behind a giant pizza while another cook is free.",
         student:
           "This algorithm ignores how busy the servers are. A request can wait behind a slow one while another server sits idle.",
+        expert:
+          "With random choice, each server is an M/M/1 queue, and W = S/(1 − ρ). Round robin does better by spacing out arrivals, but neither reacts to a slow server.",
       },
     },
   ],
@@ -107,7 +123,7 @@ export const lab: LabGuide = {
     {
       done: "crash lb",
       text: {
-        five: "Put the waiter to sleep. Does anyone get a pizza?",
+        five: "Let the waiter take a nap. Does anyone get a pizza?",
         student: "Crash the balancer. Does it matter how many servers are still up?",
       },
     },
