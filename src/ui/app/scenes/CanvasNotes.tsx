@@ -3,6 +3,7 @@ import { useStore } from "zustand";
 import { ChildWords } from "../../components/ChildWords.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
 import styles from "./CanvasNotes.module.css";
+import { withWrongAnswers, wrongAnswersIn } from "../../features/overlays/wrong-answers.ts";
 import { sceneNodes } from "../../features/scenes/figures/selectors.ts";
 import { Stacked } from "../../features/scenes/figures/stacked.ts";
 import { omittedWords } from "./omitted-words.ts";
@@ -17,9 +18,10 @@ export function CanvasNotes() {
 function Notes() {
   const staged = usePage((page) => page.staged);
   const manifest = usePage((page) => page.manifest);
-  const nodes = useRun((run) => run.nodes);
+  const run = useRun((shown) => shown);
   const child = useIsChildTrack();
   if (!staged || !manifest || staged.shows !== null) return null;
+  const nodes = withWrongAnswers(run.nodes, wrongAnswersIn(run, staged.flags ?? []));
   const lit = sceneNodes(manifest, staged).filter(
     ({ id }) => staged.light?.nodes.includes(id) ?? true,
   );
