@@ -230,6 +230,7 @@ test("one explanation level applies to the pane, the log, the lesson, and the gl
   await level("Like I’m five").check();
   await expect(lab.rightNow).toContainText("Bear is asleep");
   await expect(log).toContainText("asleep");
+  await expect(page.locator("[data-gesture-hint]")).toContainText("Click a line to snip it");
   await expect(page.getByLabel("Headline metrics").getByRole("term")).toHaveText([
     /^went well/,
     /^old answers/,

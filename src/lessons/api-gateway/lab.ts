@@ -101,7 +101,7 @@ export const lab: LabGuide = {
     {
       done: "crash g1",
       text: {
-        five: "Put Gus to sleep. Can anyone reach a desk?",
+        five: "Send Gus to bed. Can anyone reach a desk?",
         student: "Crash g1. Can anyone reach the services that are still up?",
       },
     },

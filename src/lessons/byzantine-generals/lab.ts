@@ -69,7 +69,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click Carl to put him to sleep. Do the others still follow the captain?",
+        five: "Click Carl to send him to bed. Do the others still follow the captain?",
         student:
           "Click g3 to crash him. Do the other lieutenants still follow the commander’s order?",
       },

@@ -150,7 +150,7 @@ export const lab: LabGuide = {
     {
       done: "crash db",
       text: {
-        five: "Use “Heal all,” wait a moment, and put the cook to sleep. What still works?",
+        five: "Use “Heal all,” wait a moment, and send the cook to bed. What still works?",
         student:
           "Use “Heal all,” let the cache refill, and crash the database. Which requests still succeed?",
       },
@@ -166,7 +166,7 @@ export const lab: LabGuide = {
     {
       done: "set policy write-back",
       text: {
-        five: "Switch to “Tell later,” then put the cook to sleep again. Can the kids change lunch now?",
+        five: "Switch to “Tell later,” then send the cook to bed again. Can the kids change lunch now?",
         student:
           "Switch to write-back, which starts a new run, and crash the database again. Do writes succeed now?",
       },

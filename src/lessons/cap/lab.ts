@@ -105,7 +105,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Switch to CP to make the animals careful. Then put them to sleep, one at a time. How many have to stay awake?",
+        five: "Switch to CP to make the animals careful. Then send them to bed, one at a time. How many have to stay awake?",
         student: "Switch to CP and crash replicas one at a time. How many can the store lose?",
       },
     },

@@ -76,7 +76,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Turn the queue back on. Put Bob to sleep, then wake him up. How does he catch up?",
+        five: "Turn the queue back on. Send Bob to bed, then wake him up. How does he catch up?",
         student:
           "Turn the queue back on, crash bob, and restart him a little later. How does he catch up?",
       },

@@ -93,7 +93,7 @@ export const lab: LabGuide = {
     {
       done: "crash n2",
       text: {
-        five: "Put n2 to sleep in the middle of the row. How long until notes get through again?",
+        five: "Send n2 to bed in the middle of the row. How long until notes get through again?",
         student: "Click n2 to crash the middle server. How long until writes commit again?",
       },
     },

@@ -87,7 +87,7 @@ export const lab: LabGuide = {
     {
       done: "crash n1",
       text: {
-        five: "Use “Heal all,” then put Owl to sleep. Who still gets answers?",
+        five: "Use “Heal all,” then send Owl to bed. Who still gets answers?",
         student:
           "Use “Heal all,” then crash n1. Do the other two replicas keep serving their clients?",
       },

@@ -81,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click Rosa to put her to sleep. Can the others still change their jars?",
+        five: "Click Rosa to send her to bed. Can the others still change their jars?",
         student: "Click r to crash her. Can p and q still apply updates?",
       },
     },

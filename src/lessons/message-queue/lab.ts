@@ -107,7 +107,7 @@ export const lab: LabGuide = {
     {
       done: "rule ack-after-work off",
       text: {
-        five: "Turn off “Wait for the bell,” then put a cook to sleep during the next pizza. Where does the order go?",
+        five: "Turn off “Wait for the bell,” then send a cook to bed during the next pizza. Where does the order go?",
         student:
           "Turn off “Ack after work,” then crash a worker during its next job. Does anyone finish that job?",
       },

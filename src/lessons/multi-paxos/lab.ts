@@ -90,7 +90,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the head cook to put that cook to sleep. Who takes over?",
+        five: "Click the head cook to send that cook to bed. Who takes over?",
         student: "Click the leader to crash it. Who takes over, and how long do the clients wait?",
       },
     },
@@ -105,7 +105,7 @@ export const lab: LabGuide = {
     {
       done: "set quorum all",
       text: {
-        five: "Pick “All,” and put any cook to sleep. Can the others settle a line?",
+        five: "Pick “All,” and send any cook to bed. Can the others settle a line?",
         student:
           "Set the phase 2 quorum to “All,” and crash one server. Can any new command be chosen?",
       },

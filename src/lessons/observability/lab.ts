@@ -94,7 +94,7 @@ export const lab: LabGuide = {
     {
       done: "crash db",
       text: {
-        five: "Wake the boss and put Dot to sleep. How many cooks get stuck?",
+        five: "Wake the boss and send Dot to bed. How many cooks get stuck?",
         student: "Restart the collector and crash the database. Which spans turn red?",
       },
     },

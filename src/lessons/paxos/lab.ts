@@ -100,7 +100,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a cook, like Owl, to put that cook to sleep. How many cooks have to stay awake?",
+        five: "Click a cook, like Owl, to send that cook to bed. How many cooks have to stay awake?",
         student:
           "Click acceptors to crash them, one at a time. How many can be down before rounds stop completing?",
       },

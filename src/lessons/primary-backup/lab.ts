@@ -103,7 +103,7 @@ export const lab: LabGuide = {
     {
       done: "crash n1",
       text: {
-        five: "Click n1 to put the scorekeeper to sleep. Who takes over?",
+        five: "Click n1 to send the scorekeeper to bed. Who takes over?",
         student: "Click n1 to crash the primary. How long do clients wait for the failover?",
       },
     },

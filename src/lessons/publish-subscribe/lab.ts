@@ -113,7 +113,7 @@ export const lab: LabGuide = {
     {
       done: "crash screen",
       text: {
-        five: "Put Parrot to sleep, then wake him up. Does he hear the orders he missed?",
+        five: "Send Parrot to bed, then wake him up. Does he hear the orders he missed?",
         student:
           "Crash the screen for a few seconds, then restart it. Does it get the events it missed?",
       },
@@ -121,7 +121,7 @@ export const lab: LabGuide = {
     {
       done: "crash broker",
       text: {
-        five: "Put Owl to sleep. Can the toy shop send in orders now?",
+        five: "Send Owl to bed. Can the toy shop send in orders now?",
         student: "Crash the broker. Can the shop still publish?",
       },
     },

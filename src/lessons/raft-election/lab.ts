@@ -60,7 +60,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the captain to put that friend to sleep. Who’s the next captain?",
+        five: "Click the captain to send that friend to bed. Who’s the next captain?",
         student:
           "Click the leader to crash it. Which follower’s timer expires first, and does it win?",
       },
@@ -84,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "set random-timeouts off",
       text: {
-        five: "Use “Heal all,” turn off random timeouts, and put the captain to sleep. Is it harder to pick a new one?",
+        five: "Use “Heal all,” turn off random timeouts, and send the captain to bed. Is it harder to pick a new one?",
         student:
           "Use “Heal all,” turn off random timeouts, and crash the leader. How many candidates compete?",
       },

@@ -79,7 +79,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Put a friend on the team to sleep. Is more than half of the team still awake?",
+        five: "Send a friend on the team to bed. Is more than half of the team still awake?",
         student: "Click a voter to crash it. Is a majority of the current configuration still up?",
       },
     },

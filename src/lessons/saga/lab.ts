@@ -98,7 +98,7 @@ export const lab: LabGuide = {
     {
       done: "crash o1",
       text: {
-        five: "Put Tess to sleep in the middle of a trip, then wake her up. Does she remember?",
+        five: "Send Tess to bed in the middle of a trip, then wake her up. Does she remember?",
         student: "Crash Agent A in the middle of a trip, then restart it. Where does it pick up?",
       },
     },

@@ -57,7 +57,7 @@ export const lab: LabGuide = {
     {
       done: "crash s2",
       text: {
-        five: "Click s2 to put her to sleep. Who checks her shelf now?",
+        five: "Click s2 to send her to bed. Who checks her shelf now?",
         student:
           "Crash s2. Which leaf answers for its shard, and how much longer does a search take?",
       },

@@ -90,7 +90,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Use “Heal all,” and put the scorekeeper to sleep. Can the others tell that from a snowstorm?",
+        five: "Use “Heal all,” and send the scorekeeper to bed. Can the others tell that from a snowstorm?",
         student:
           "Use “Heal all,” and crash the primary. Can the standbys tell a crash from a cut link?",
       },

@@ -92,7 +92,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click a friend to put them to sleep. Watch the news spread.",
+        five: "Click a friend to send them to bed. Watch the news spread.",
         student:
           "Crash a member and watch the suspicion spread. How long until it’s declared failed?",
       },

@@ -81,7 +81,7 @@ export const lab: LabGuide = {
     {
       done: "crash tm",
       text: {
-        five: "Click Penny to put her to sleep right after the shops promise. Can the shops finish by themselves?",
+        five: "Click Penny to send her to bed right after the shops promise. Can the shops finish by themselves?",
         student:
           "Crash the coordinator just after the participants vote. Can they finish without it?",
       },
@@ -97,7 +97,7 @@ export const lab: LabGuide = {
     {
       done: "set protocol 2PC",
       text: {
-        five: "Pick “2 calls,” and put Penny to sleep right after the shops promise. How long do they wait?",
+        five: "Pick “2 calls,” and send Penny to bed right after the shops promise. How long do they wait?",
         student:
           "Switch to 2PC, and crash the coordinator just after the participants vote. How long do they wait?",
       },

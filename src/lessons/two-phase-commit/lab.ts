@@ -72,7 +72,7 @@ export const lab: LabGuide = {
     {
       done: "crash tm",
       text: {
-        five: "Click Penny to put her to sleep right after the shops promise. What can the shops do now?",
+        five: "Click Penny to send her to bed right after the shops promise. What can the shops do now?",
         student: "Crash the coordinator while the participants hold locks. Can they release them?",
       },
     },

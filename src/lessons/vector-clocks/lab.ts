@@ -76,7 +76,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click Quinn to put him to sleep. Which numbers stop growing?",
+        five: "Click Quinn to send him to bed. Which numbers stop growing?",
         student: "Crash q as well. Which entries stop growing?",
       },
     },

@@ -82,7 +82,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the captain to put that friend to sleep. What does the new captain do before building?",
+        five: "Click the captain to send that friend to bed. What does the new captain do before building?",
         student:
           "Click the leader to crash it. What does the next leader do before it proposes anything?",
       },

@@ -123,7 +123,7 @@ function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | nul
   const check = run.verdicts.find(({ id }) => id === row.name);
   const expected = check?.guaranteed === false;
   const headlines = expected
-    ? { eli5: "Uh-oh, something got mixed up", expert: "An anomaly that no guarantee rules out" }
+    ? { eli5: "Uh-oh, something got mixed up", expert: "An anomaly that this design allows" }
     : { eli5: "A promise was broken", expert: "A guarantee was violated" };
   return {
     outcome: expected ? "degraded" : "failing",

@@ -15,11 +15,23 @@ interface GestureHintProps {
 export function GestureHint({ touch, showsLinks }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);
+  const child = usePage((page) => page.level === "five");
   const click = touch ? "Tap" : "Click";
+  const words = child
+    ? {
+        crash: `${click} someone for a nap`,
+        cut: `${click} a line to snip it`,
+        partition: "Draw a wall",
+      }
+    : {
+        crash: `${click} a ${hasClients ? "server" : "node"} to crash it`,
+        cut: `${click} a link to cut it`,
+        partition: touch ? "Draw a line to split" : "Draw a line to split the network",
+      };
   const tips: readonly (readonly [Gesture, string])[] = [
-    ["crash", `${click} a ${hasClients ? "server" : "node"} to crash it`],
-    ...(showsLinks ? [["cut", `${click} a link to cut it`] as const] : []),
-    ["partition", touch ? "Draw a line to split" : "Draw a line to split the network"],
+    ["crash", words.crash],
+    ...(showsLinks ? [["cut", words.cut] as const] : []),
+    ["partition", words.partition],
   ];
   const isDone = tips.every(([gesture]) => used.includes(gesture));
   return (

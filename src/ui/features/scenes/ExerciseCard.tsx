@@ -49,7 +49,7 @@ const CHILD_INSTRUCTIONS: typeof INSTRUCTIONS = {
   stall: "Click a line to make its messages wait.",
   "stall |": "Draw a wall that makes messages wait.",
   heal: "Click a snipped line to fix it.",
-  crash: "Click someone to put them to sleep.",
+  crash: "Click someone to send them to bed.",
   restart: "Click someone who’s asleep to wake them up.",
   pause: "Click someone to freeze them.",
   resume: "Click someone who’s frozen to unfreeze them.",
