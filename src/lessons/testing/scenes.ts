@@ -249,6 +249,17 @@ function testCardAndChild(lesson: SceneLesson): void {
     const named = [...opening.cast, ...child.opening.cast].flatMap(({ nodes }) => nodes);
     expect(named.filter((id) => !shown.includes(id))).toEqual([]);
   });
+  test("the child's story has a question and an exercise", () => {
+    const parts = child.scenes.flatMap((scene) => scene.parts);
+    expect(
+      parts.some(({ type, skipped }) => type === "question" && !skipped),
+      "write the child's version of a `### ?` question",
+    ).toBe(true);
+    expect(
+      child.scenes.some(({ turn }) => turn !== null),
+      "write the child's version of a `### Your turn:` exercise",
+    ).toBe(true);
+  });
   test("the child's captions fit under the canvas and end with punctuation", () => {
     for (const part of child.scenes.flatMap(({ parts }) => parts)) {
       if (part.type !== "beat" || part.skipped) continue;
