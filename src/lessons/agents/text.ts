@@ -50,4 +50,5 @@ export const childNames = {
   computed: "expected",
   "No task has started yet.": "Nobody is baking yet.",
   "award only once": "Stick with one baker",
+  "Award only once": "Stick with one baker",
 };

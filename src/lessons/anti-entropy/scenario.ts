@@ -103,6 +103,8 @@ export const scenario = lesson({
     "Merkle trees": "Secret codes",
     hash: "code",
     "Repair interval": "Compare books",
+    "e f": "Fay",
+    "m n": "Max",
   },
   board: { figure: "tree", side: "below" },
   links: (from, to) =>

@@ -90,6 +90,7 @@ const withGateways = (ids: readonly string[]) => ({
     "rate-limited": "told to wait",
     "rejected keys": "fake cards",
     "Results by version": "How the questions went",
+    "Rate limit": "Question limit",
   },
 });
 

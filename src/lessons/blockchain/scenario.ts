@@ -138,6 +138,7 @@ export const scenario = lesson({
     "goods are": "cake is",
     "longest chain": "longest book",
     "Confirmations (k)": "Pages to wait for",
+    "Longest chain": "Longest book",
   },
   board: { figure: "tree", side: "below" },
   validateSettings: validateTimes,

@@ -158,7 +158,7 @@ export const lab: LabGuide = {
     {
       done: "rule invalidate-after-write off",
       text: {
-        five: "Use “Heal all,” and turn off “invalidate after write” so that nobody erases the board. Does it still match the cook?",
+        five: "Use “Heal all,” and turn off “erase the board” under “More tools.” Does the board still match the cook?",
         student:
           "Use “Heal all,” and turn off the rule “invalidate after write.” How long does the cache disagree with the database?",
       },

@@ -84,6 +84,7 @@ function variantOf({ servers, policy }: Choices) {
       "Write-back": "Tell later",
       "web server": "hungry kid",
       "waiting for the database": "running to the kitchen",
+      "invalidate after write": "erase the board",
     },
   };
 }

@@ -91,7 +91,7 @@ export const lab: LabGuide = {
     {
       done: "set mode AP",
       text: {
-        five: "Leave the wall up, and switch to AP to make the animals quick. Does everyone hear the newest plan?",
+        five: "Leave the wall up, and make the animals “quick.” Does everyone hear the newest plan?",
         student: "With the network split, switch to AP and watch the stale reads.",
       },
     },
@@ -105,7 +105,7 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Switch to CP to make the animals careful. Then send them to bed, one at a time. How many have to stay awake?",
+        five: "Make the animals “careful.” Then send them to bed, one at a time. How many have to stay awake?",
         student: "Switch to CP and crash replicas one at a time. How many can the store lose?",
       },
     },

@@ -69,14 +69,14 @@ export const lab: LabGuide = {
     {
       done: "rule hold-back-queue off",
       text: {
-        five: "Turn off the hold-back queue. Does an answer show up before its question?",
+        five: "Turn off the drawer. Does an answer show up before its question?",
         student: "Turn off the hold-back queue. Does an answer appear before its question?",
       },
     },
     {
       done: "crash",
       text: {
-        five: "Turn the queue back on. Send Bob to bed, then wake him up. How does he catch up?",
+        five: "Turn the drawer back on. Send Bob to bed, then wake him up. How does he catch up?",
         student:
           "Turn the queue back on, crash bob, and restart him a little later. How does he catch up?",
       },

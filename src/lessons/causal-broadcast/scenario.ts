@@ -42,6 +42,7 @@ export const scenario = lesson({
     "held back": "in the drawer",
     Chats: "Walls",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
+    "Hold-back queue": "Drawer",
   },
   board: { figure: "spacetime", side: "below" },
   links: () => ({ latency }),

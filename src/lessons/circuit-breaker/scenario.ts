@@ -47,6 +47,7 @@ export const scenario = lesson({
     jitter: "dice rule",
     Load: "Hungry kids",
     "Maximum retries": "Extra airplanes",
+    Breaker: "Break switch",
   },
   // Like TCP, links deliver messages in order.
   links: (from, to) =>

@@ -58,6 +58,7 @@ export const scenario = lesson({
     retry: "second notes",
     Load: "How busy Bear is",
     Timeout: "How long kids wait",
+    Retry: "Second notes",
   },
   parameters,
   lab,

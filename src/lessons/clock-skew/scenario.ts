@@ -130,6 +130,7 @@ export const scenario = lesson({
     "True time and timestamp of each write": "When each note was really written",
     "true time": "real time",
     timestamp: "note says",
+    "Hybrid clock": "Count up from notes",
   },
   ...variantOf({}),
   variant: variantOf,

@@ -95,7 +95,7 @@ export const lab: LabGuide = {
     {
       done: "set store eventual",
       text: {
-        five: "Switch to Eventual and try it all again. Who hears old news?",
+        five: "Switch to “Catch up” and try it all again. Who hears old news?",
         student:
           "Switch to Eventual and repeat both faults. What happens to latency and stale reads?",
       },

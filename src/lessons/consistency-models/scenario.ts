@@ -230,10 +230,20 @@ export const scenario = lesson({
   ...variantOf("strong"),
   variant: ({ store, servers, delay }) => variantOf(store as Store, servers, delay),
   names: namesOf("A B C D E F G H I", "Alice Bob Carol Dave Erin Frank Grace Henry Iris"),
-  childNames: namesOf(
-    "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",
-    "Mia Ben Zoe Leo Ava Sam Lily Max Ruby",
-  ),
+  childNames: {
+    ...namesOf(
+      "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",
+      "Mia Ben Zoe Leo Ava Sam Lily Max Ruby",
+    ),
+    x: "day",
+    y: "food",
+    "Consistency model": "Sign rule",
+    Strong: "Careful",
+    Sequential: "In order",
+    Causal: "Hold notes",
+    Eventual: "Catch up",
+    Weak: "None",
+  },
   parameters: [
     storeParameter,
     workloadParameter,

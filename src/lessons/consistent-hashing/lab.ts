@@ -98,7 +98,7 @@ export const lab: LabGuide = {
     {
       done: "set placement mod",
       text: {
-        five: "Use “Heal all,” then switch to Mod N. How many books move when a friend comes or goes?",
+        five: "Use “Heal all,” then switch to “Rhyme.” How many books move when a friend comes or goes?",
         student:
           "Use “Heal all,” then switch to Mod N. How many keys move each time a server joins or leaves?",
       },
@@ -106,7 +106,7 @@ export const lab: LabGuide = {
     {
       done: "set virtual 1",
       text: {
-        five: "Go back to Hash ring. Under “More tools,” set “Virtual nodes” to 1. Are the piles still fair?",
+        five: "Go back to “Round table.” Under “More tools,” set “Virtual nodes” to 1. Are the piles still fair?",
         student:
           "Go back to Hash ring and set “Virtual nodes” to 1 under “More tools.” How uneven does the load get?",
       },

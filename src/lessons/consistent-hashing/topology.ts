@@ -83,6 +83,12 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       remainder: "seat",
       offline: "stuck",
       partition: "wall",
+      Placement: "Book rule",
+      "Hash ring": "Round table",
+      "Mod N": "Rhyme",
+      "Jump hash": "Hopping",
+      Rendezvous: "Top score",
+      "Bounded loads": "Pile limit",
     },
   };
 }

@@ -84,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "set spread state-based",
       text: {
-        five: "Switch to State-based. What do the animals mail now?",
+        five: "Switch to “Whole pages.” Do the notebooks still end up the same?",
         student:
           "Switch to State-based and partition again. How do the replicas catch up without retransmitting operations?",
       },

@@ -152,6 +152,9 @@ export const scenario = lesson({
     assign: "pick",
     partition: "snow",
     "Latest acknowledged writes": "Party names",
+    Replication: "They mail",
+    "Operation-based": "Just the news",
+    "State-based": "Whole pages",
   },
   dashboard: ["copies"],
   // Operation-based is the default, because its messages are easy to follow and both rules apply.

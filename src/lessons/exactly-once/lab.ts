@@ -107,7 +107,7 @@ export const lab: LabGuide = {
     {
       done: "set mode at-least-once",
       text: {
-        five: "Switch to “At least once” and lose another answer. Fix the line, and look for a red receipt.",
+        five: "Switch to “Keep trying” and lose another answer. Fix the line, and look for a red receipt.",
         student:
           "Switch to “At least once,” cut off the next payment’s response, and heal the link. Watch for duplicate payments.",
       },
@@ -115,7 +115,7 @@ export const lab: LabGuide = {
     {
       done: "set mode at-most-once",
       text: {
-        five: "Switch to “At most once” and cut a line. Does anyone find out if the coins moved?",
+        five: "Switch to “Just one try” and cut a line. Does anyone find out if the coins moved?",
         student:
           "Switch to “At most once” and cut a link. Does the client ever learn whether it paid?",
       },

@@ -90,7 +90,7 @@ export const lab: LabGuide = {
     {
       done: "rule fifo-channels off",
       text: {
-        five: "Under “More tools,” turn off “FIFO channels” so marbles can pass the ball. Are any counted twice?",
+        five: "Under “More tools,” turn off “no passing” so marbles can pass the ball. Are any counted twice?",
         student:
           "Under “More tools,” turn off “FIFO channels” and raise the traffic. Can you catch an inconsistent cut?",
       },

@@ -61,6 +61,8 @@ export const scenario = lesson({
     nextPayment: "roll marbles",
     nextSnapshot: "start counting",
     "record channels": "count the pipes",
+    "Record channels": "Count the pipes",
+    "FIFO channels": "no passing",
   },
   dashboard: ["snapshot", "tally"],
   presets: definePresets(presetTexts, {

@@ -149,7 +149,7 @@ export const lab: LabGuide = {
     {
       done: "set isolation read-committed",
       text: {
-        five: "Switch to “Read committed” and watch for a while. Does the list get mixed up?",
+        five: "Switch to “Only ink” and watch for a while. Does the list get mixed up?",
         student:
           "Switch to “Read committed” and watch for a while. What happens to aborts and anomalies?",
       },
@@ -157,7 +157,7 @@ export const lab: LabGuide = {
     {
       done: "set isolation snapshot-isolation",
       text: {
-        five: "Switch to “Snapshot” and keep watching. Is the dog ever left alone?",
+        five: "Switch to “Photos” and keep watching. Is the dog ever left alone?",
         student: "Switch to “Snapshot” and watch the schedule. Which anomaly is left?",
       },
     },

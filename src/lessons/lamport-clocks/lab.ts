@@ -96,7 +96,7 @@ export const lab: LabGuide = {
     {
       done: "rule merge-on-receive off",
       text: {
-        five: "Turn off “merge on receive” and watch the numbers. Does an answer get a smaller number than its question?",
+        five: "Turn off “Numbers jump” and watch the cards. Does an answer get a smaller number than its question?",
         student:
           "Turn off merge on receive. How long until a message is received at a lower timestamp than it was sent?",
       },

@@ -61,6 +61,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       leader: "captain",
       Leader: "Captain",
       "Split brain": "Two captains!",
+      Algorithm: "How to pick",
     },
     portrait: circleLayout(ids, { y: 0.5, rx: 0.4, ry: 0.4 }),
     layout: circleLayout(ids, { y: 0.48, rx: 0.36, ry: 0.36 }),

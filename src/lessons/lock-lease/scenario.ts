@@ -125,6 +125,7 @@ export const scenario = lesson({
     "someone else has the lock": "it’s someone else’s turn",
     "lease expiry": "time limit",
     "lost the lock": "turn is over",
+    "Lease expiry": "Time limit",
   },
   legend: view.leaseLegend,
   presets,

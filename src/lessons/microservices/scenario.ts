@@ -88,6 +88,7 @@ export const scenario = lesson({
     order: "lunch",
     "page view": "balloon",
     bulkhead: "balloon rule",
+    Bulkhead: "Balloon rule",
   },
   renderers,
   legend,

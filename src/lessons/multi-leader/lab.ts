@@ -108,7 +108,7 @@ export const lab: LabGuide = {
     {
       done: "set resolution lww",
       text: {
-        five: "Switch to “Last write wins” and split the family again. Whose wish disappears?",
+        five: "Switch to “Later card wins” and split the family again. Whose wish disappears?",
         student:
           "Switch to “Last write wins,” then partition and heal again. Which writes disappear?",
       },

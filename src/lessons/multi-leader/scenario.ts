@@ -99,7 +99,16 @@ function namesOf(ids: readonly string[]) {
     Object.fromEntries(ids.map((id, i) => [id, ids.length <= 3 ? names[i]! : `L${i + 1}`]));
   return {
     names: { c1: "Alice", c2: "Bob", c3: "Carol", ...named(["West", "East", "South"]) },
-    childNames: { c1: "Mia", c2: "Ben", c3: "Zoe", ...named(["Farm", "Beach", "Cabin"]) },
+    childNames: {
+      c1: "Mia",
+      c2: "Ben",
+      c3: "Zoe",
+      ...named(["Farm", "Beach", "Cabin"]),
+      "Conflict resolution": "If cards cross",
+      Siblings: "Keep both",
+      Merge: "Mix",
+      "Last write wins": "Later card wins",
+    },
   };
 }
 

@@ -35,6 +35,7 @@ export const scenario = lesson({
     partition: "wall",
     Agreement: "One fruit only",
     "adopt the highest accepted": "go with the slates",
+    "Adopt the highest accepted": "Go with the slates",
   },
   // Links connect acceptors to the other roles, and nothing else.
   links: (from, to) =>

@@ -103,6 +103,7 @@ export const scenario = lesson({
     v1: "2nd",
     "its replies": "the answer",
     "Byzantine node": "Fibber",
+    "Matching replies": "Double-checking",
   },
   legend: [],
   presets: definePresets(presetTexts, {

@@ -105,7 +105,7 @@ export const lab: LabGuide = {
     {
       done: "set rebalancing cooperative",
       text: {
-        five: "Switch to “Cooperative” and wake Fox up. Does the whole team stop reading?",
+        five: "Switch to “Just a few” and wake Fox up. Does the whole team stop reading?",
         student:
           "Switch to “Cooperative” and restart Mailer 1. How many partitions stall during this rebalance?",
       },

@@ -24,6 +24,9 @@ export const childNames = {
   owner: "helper",
   partition: "wall",
   partitions: "books",
+  Rebalancing: "Pass out",
+  Eager: "All the books",
+  Cooperative: "Just a few",
 };
 
 export const presets: readonly Preset[] = [

@@ -84,7 +84,7 @@ export const lab: LabGuide = {
     {
       done: "set random-timeouts off",
       text: {
-        five: "Use “Heal all,” turn off random timeouts, and send the captain to bed. Is it harder to pick a new one?",
+        five: "Use “Heal all,” turn off “Surprise timers,” and send the captain to bed. Is it harder to pick a new one?",
         student:
           "Use “Heal all,” turn off random timeouts, and crash the leader. How many candidates compete?",
       },

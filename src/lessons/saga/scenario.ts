@@ -136,7 +136,14 @@ export const scenario = lesson({
     failed: "no trip",
     refused: "can’t go",
     compensate: "canceling",
-    "Steps (T) and compensations (C)": "Tries (T) and cancels (C)",
+    "Steps (T) and compensations (C)": "Booking and undoing",
+    ...Object.fromEntries(
+      ["seat", "room", ...SERVICES.slice(2)].flatMap((booking, i) => [
+        [`T${i + 1}`, booking],
+        [`C${i + 1}`, "undo"],
+      ]),
+    ),
+    Compensate: "Canceling",
   },
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
   parameters,

@@ -85,6 +85,7 @@ function withServers(count: number) {
       "no hits": "no books",
       "hedged requests": "ask a friend",
       "hedged searches": "times she asked a friend",
+      "Hedged requests": "Ask a friend",
     },
   };
 }

@@ -82,7 +82,7 @@ export const lab: LabGuide = {
     {
       done: "rule fencing off",
       text: {
-        five: "Use “Heal all,” turn off fencing, and cut the scorekeeper off from both animals again. Who stops the old scorekeeper?",
+        five: "Use “Heal all,” turn off “Checking,” and cut the scorekeeper off from both animals again. Who stops the old scorekeeper?",
         student:
           "Use “Heal all,” turn off fencing, and cut the primary off from both standbys again. How many primaries are there?",
       },

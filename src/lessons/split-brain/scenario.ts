@@ -166,6 +166,7 @@ export const scenario = lesson({
     n7: "Dog",
     n8: "Pig",
     n9: "Hen",
+    Fencing: "Checking",
   },
   parameters,
   rules,

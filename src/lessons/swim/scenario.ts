@@ -54,7 +54,7 @@ function variantFor(members: number) {
     layout,
     portrait: members === 8 ? PORTRAIT_OF_EIGHT : layout,
     names: namesFrom(LETTERS),
-    childNames: { ...namesFrom(CAMPERS), ...CHILD_WORDS },
+    childNames: { ...namesFrom(CAMPERS), ...CHILD_WORDS, "Indirect probe": "Ask for help" },
   };
 }
 

@@ -57,7 +57,12 @@ export const scenario = lesson({
   layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   portrait: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   names: { g1: "Alice", g2: "Bob" },
-  childNames: { attack: "go", Attack: "Seesaw", ack: "note" },
+  childNames: {
+    attack: "go",
+    Attack: "Seesaw",
+    ack: "note",
+    "Acknowledgments (k)": "Answer planes",
+  },
   board: { figure: "recent", side: "below" },
   legend: [],
   lab,

@@ -83,6 +83,7 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   Kyiv: "Farm",
   Bern: "Gym",
   "no-op": "Hi!",
+  "Random timeouts": "Surprise timers",
 };
 
 /** Places any number of servers on a ring, and up to two clients in the bottom corners. */

@@ -9,8 +9,8 @@ const PARK = { key: "x", value: "Park" };
 const unchanged = (text: string): string => text;
 
 /** Returns the text of each row that the canvas draws for a node with these rows. */
-function drawn(rows: NonNullable<Parts["rows"]>, quiet: boolean): string[] {
-  const names: Names = { byId: new Map(), nameOf: unchanged, rename: unchanged, reword: unchanged };
+function drawn(rows: NonNullable<Parts["rows"]>, quiet: boolean, reword = unchanged): string[] {
+  const names: Names = { byId: new Map(), nameOf: unchanged, rename: unchanged, reword };
   const scene = sceneOf(
     { title: "", text: "", nodes: [{ id: "n1", body: "database", view: { rows } }] },
     false,
@@ -27,6 +27,14 @@ test("a child sees only the value when a node shows one key", () => {
 
 test("a child sees the keys when a node shows more than one", () => {
   expect(drawn([PARK, { key: "y", value: "Zoo" }], true)).toEqual(["x = Park", "y = Zoo"]);
+});
+
+test("a child sees the story's word for a key", () => {
+  const reword = (text: string) => (text === "x" ? "plan" : text);
+  expect(drawn([PARK, { key: "y", value: "Zoo" }], true, reword)).toEqual([
+    "plan = Park",
+    "y = Zoo",
+  ]);
 });
 
 test("a student always sees the key", () => {

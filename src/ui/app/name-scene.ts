@@ -23,9 +23,13 @@ const copies = new WeakMap<Names, WeakMap<object, unknown>>();
 
 type Rows = NonNullable<Parts["rows"]>;
 
-/** Removes the rows' key if they all have the same one, so that `x = Park` becomes `Park`. */
-function withoutSoleKey(rows: Rows): Rows {
-  if (rows.some(({ key }) => key !== rows[0]!.key)) return rows;
+/**
+ * Removes the rows' key if they all have the same one, so that `x = Park` becomes `Park`. Otherwise, it puts the keys
+ * into the child's words.
+ */
+function withChildKeys(rows: Rows, { reword }: Names): Rows {
+  if (rows.some(({ key }) => key !== rows[0]!.key))
+    return rows.map((row) => (row.key === undefined ? row : { ...row, key: reword(row.key) }));
   return rows.map(({ key: _, ...row }) => row);
 }
 
@@ -50,7 +54,7 @@ export function nameScene(scene: Scene, names: Names): Scene {
     if (typeof value !== "object" || value === null || SKIPPED.has(key)) return value;
     if (!known.has(value)) {
       const simplify = scene.quiet === true && key === "rows";
-      known.set(value, copyOf(simplify ? withoutSoleKey(value as unknown as Rows) : value));
+      known.set(value, copyOf(simplify ? withChildKeys(value as unknown as Rows, names) : value));
     }
     return known.get(value) as T;
   };

@@ -1,5 +1,6 @@
 import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
+import { ChildWords } from "../../components/ChildWords.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import styles from "./RuleList.module.css";
 
@@ -13,15 +14,17 @@ export function RuleList() {
     <ul className={styles.rules}>
       {rules.map((rule) => (
         <li key={rule.id}>
-          <Switch
-            guards
-            on={settings[rule.id] !== false}
-            onChange={(on) =>
-              void lab.interventions.tryIntervene(`rule ${rule.id} ${on ? "on" : "off"}`)
-            }
-          >
-            {rule.label}
-          </Switch>
+          <ChildWords>
+            <Switch
+              guards
+              on={settings[rule.id] !== false}
+              onChange={(on) =>
+                void lab.interventions.tryIntervene(`rule ${rule.id} ${on ? "on" : "off"}`)
+              }
+            >
+              {rule.label}
+            </Switch>
+          </ChildWords>
           <Button
             variant="act"
             small
