@@ -65,9 +65,29 @@ test.each(["bank -60s", "web +60s"])("the clock %s does not hide bank's log line
   expect(lines.map(({ node }) => node)).toContain("bank");
 });
 
-test("the log in scene 5's exercise shows the database's own error", () => {
-  const { lines } = figureOf(play(scenario, "5-case.txt", 15.1), "logs") as Log;
+test("the log shows a failing database's own error", () => {
+  const { lines } = figureOf(played(12, 15.1), "logs") as Log;
   expect(lines).toContainEqual(expect.objectContaining({ node: "db", level: "error" }));
+});
+
+describe("the exercises' solutions show what their tasks ask for", () => {
+  const oneOrderWith = (action: string) =>
+    played(1, 5, "set fault none", "set workload off", action, "at 1.1s client c1 order");
+
+  test("a slow link to the database gives Cart the most self time", () => {
+    const run = oneOrderWith("at 1.05s latency cart>db 1s");
+    const { columns, rows } = figureOf(run, "self-time") as Table;
+    const selfTimes = rows.at(-1)!.cells.map((cell) => Number(cell!.text));
+    expect(columns[selfTimes.indexOf(Math.max(...selfTimes))]).toBe("cart");
+  });
+
+  test("a cut link to the database makes Cart and Web log errors", () => {
+    const { lines } = figureOf(oneOrderWith("at 1.05s cut cart-db"), "logs") as Log;
+    expect(lines).toMatchObject([
+      { node: "cart", text: "db timed out" },
+      { node: "web", text: "call to cart failed" },
+    ]);
+  });
 });
 
 describe("the figures show the numbers that the lesson quotes", () => {
