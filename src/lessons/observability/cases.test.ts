@@ -78,7 +78,7 @@ describe("the exercises' solutions show what their tasks ask for", () => {
     const run = oneOrderWith("at 1.05s latency cart>db 1s");
     const { columns, rows } = figureOf(run, "self-time") as Table;
     const selfTimes = rows.at(-1)!.cells.map((cell) => Number(cell!.text));
-    expect(columns[selfTimes.indexOf(Math.max(...selfTimes))]).toBe("cart");
+    expect(columns?.[selfTimes.indexOf(Math.max(...selfTimes))]).toBe("cart");
   });
 
   test("a cut link to the database makes Cart and Web log errors", () => {
