@@ -305,9 +305,11 @@ test("the browser’s Back button returns from the lesson to the run that was le
   const { hash } = await lab.state();
   await page.getByRole("link", { name: "Lesson", exact: true }).click();
   await expect(lab.button("Lab")).toBeVisible();
+  // Until the lesson has opened its own run, the lab's run is still there, and going back would prove nothing.
+  await expect.poll(async () => (await lab.state()).hash).not.toBe(hash);
   await page.goBack();
   await expect(lab.rightNow).toContainText("C is down");
-  expect((await lab.state()).hash).toBe(hash);
+  await expect.poll(async () => (await lab.state()).hash).toBe(hash);
 });
 
 test("Undo turns chaos mode off before it takes back anything else", async () => {

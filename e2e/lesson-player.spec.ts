@@ -159,18 +159,20 @@ test("the lab lights the line of pseudocode that is executing", async ({ page })
   ).toContainText(["ask every replica"]);
 });
 
-for (const [at, invariant] of [
+for (const [at, ...invariants] of [
   ["cap?scene=2.3", "Linearizability"],
   ["raft-election?scene=6.3", "Election Safety"],
   ["raft-replication?scene=6.5", "Leader Completeness"],
-  ["raft-replication?scene=6.6", "Linearizability"],
+  ["raft-replication?scene=6.6", "Leader Completeness", "Linearizability"],
   ["publish-subscribe?scene=4.3", "No event is skipped"],
   ["caching?scene=3.4", "No stale reads"],
 ])
   test(`${at} flags its violation`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`./#/${at}`);
-    await expect(page.getByText(`Violated: “${invariant}”`, { exact: true })).toBeVisible();
+    await expect(
+      page.getByText(`Violated: “${invariants.join("” and “")}”`, { exact: true }),
+    ).toBeVisible();
   });
 
 test("a scene of a hundred dots has a legend", async ({ page }) => {
