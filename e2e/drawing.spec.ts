@@ -16,7 +16,9 @@ test.use({ serviceWorkers: "block" });
 async function expectLegible(page: Page, where: string): Promise<void> {
   const { texts, overlaps, smallestFont } = await measureDrawing(page);
   // Finding no text would mean that the measurement is broken, unless the nodes are drawn as dots.
-  const dots = (await page.locator("[data-node]").count()) > MAX_BODIES;
+  const dots =
+    (await page.locator("[data-detail=dots]").count()) > 0 &&
+    (await new Lab(page).state()).nodes.length > MAX_BODIES;
   expect.soft(texts.length > 0 || dots, `${where} has text`).toBe(true);
   expect.soft(overlaps, where).toEqual([]);
   expect.soft(smallestFont, where).toBeGreaterThanOrEqual(13);
