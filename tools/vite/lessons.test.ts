@@ -6,20 +6,28 @@ import { readLessonFile } from "./lessons.ts";
 
 const FILE = fileURLToPath(new URL("../template/lessons/my-lesson/lesson.md", import.meta.url));
 const TEXT = readFileSync(FILE, "utf8");
+/** The child's version of the exercise. */
+const CHILD_TASK = /^> ### Your turn.*\n(>.*\n)+/m.exec(TEXT)![0];
 
 test("the child's track has the student's positions, but only its own text", () => {
   const { scenes, child } = readLessonFile(FILE);
   expect(child!.scenes.map(({ parts }) => parts.length)).toEqual(
     scenes.map(({ parts }) => parts.length),
   );
-  expect(child!.scenes[1]).toMatchObject({ title: "Numbered notes", turn: null });
+  expect(child!.scenes[1]).toMatchObject({ title: "Numbered notes" });
+  expect(child!.scenes[1]!.turn?.done).toContain("Note 3 got lost");
   expect(JSON.stringify(child)).not.toMatch(/sequence number|UDP/);
   expect(JSON.stringify(scenes)).not.toContain("Wendy");
 });
 
+test("the child's track can skip an exercise", () => {
+  const { child } = readLessonFile(FILE, TEXT.replace(CHILD_TASK, "> `skip`\n"));
+  expect(child!.scenes[1]!.turn).toBeNull();
+});
+
 test("a missing child's version is reported at its section's heading", () => {
   const line = TEXT.split("\n").findIndex((text) => text.startsWith("### Your turn")) + 1;
-  expect(() => readLessonFile(FILE, TEXT.replace("> `skip`", ""))).toThrow(
+  expect(() => readLessonFile(FILE, TEXT.replace(CHILD_TASK, ""))).toThrow(
     new RegExp(`lesson\\.md: line ${line}: .*has no child’s version`),
   );
 });
@@ -49,7 +57,7 @@ test.each([
   ["> **Watch:** Two messengers", "> Two messengers", "needs a **Watch:** line"],
   ["The same race", "word ".repeat(20), "1 to 20 words"],
   ["**Expert:** UDP", "**Like I’m five:** UDP", "with a blockquote"],
-  ["> `skip`", "> ### Your turn: Snip.\n>\n> **Solved:** Yes.", "needs 2 numbered hints"],
+  [CHILD_TASK, "> ### Your turn: Snip.\n>\n> **Solved:** Yes.\n", "needs 2 numbered hints"],
   ["**Know first:**", "", "**Know first:**"],
   ["`opens 900ms`", "`beside 1-overtaken`", "two runs need all of"],
   ["`opens 900ms`", "`result 5 failed`", "isn’t a result"],
