@@ -15,7 +15,7 @@ export interface PlayerInput {
   reducedMotion(): boolean;
   /** Returns whether to skip this animation frame because other work has priority. */
   waits(): boolean;
-  /** Is called on every animation frame, with its time in wall ms. */
+  /** Receives the time of each animation frame, in wall ms. */
   onFrame(wall: number): void;
   /** Asks the worker to advance to a time in simulated µs. Resolves when the resulting frame arrives. */
   advance(to: number): Promise<void>;
