@@ -93,7 +93,8 @@ export function requestsIn(
   ];
   const lost = lostRequests(run, { from: period.to - stuckAfter, to: period.to }, open);
   const isStuck = (request: OpenRequest): boolean =>
-    period.to - request.began > stuckAfter || lost.has(`${request.client} ${request.began}`);
+    period.to - request.began > stuckAfter ||
+    (lost.size > 0 && lost.has(`${request.client} ${request.began}`));
   return {
     succeeded: finished.filter(({ outcome }) => outcome === "ok"),
     failed: finished.filter(({ outcome }) => outcome !== "ok"),

@@ -3,7 +3,14 @@
  * shows up right away.
  */
 import type { HeadlineMetric, LabGuide } from "../../sdk/teaching/lab-guide.ts";
-import { messagesIn, requestsIn, rowsIn, type Period, type RunSnapshot } from "./activity.ts";
+import {
+  messagesIn,
+  requestsIn,
+  rowsIn,
+  type Period,
+  type RequestActivity,
+  type RunSnapshot,
+} from "./activity.ts";
 
 export interface MetricCard {
   readonly label: string;
@@ -18,6 +25,8 @@ export interface MetricCard {
   readonly history: readonly (number | null)[];
 }
 
+type RequestsOf = (period: Period) => RequestActivity;
+
 /** The number of points in a metric's history. Together they span three times the metric's sliding window. */
 const POINTS = 13;
 const POINTS_PER_WINDOW = 4;
@@ -27,33 +36,47 @@ const POINTS_PER_WINDOW = 4;
  * a lab without requests).
  */
 export function headlineMetrics(run: RunSnapshot, guide: LabGuide): readonly MetricCard[] {
-  const measured = overTime(run, guide, (period) => rateIn(run, guide, period));
+  // All the metrics use the same periods, so each period's requests are sorted only once.
+  const known = new Map<number, RequestActivity>();
+  const requestsOf: RequestsOf = (period) => {
+    if (!known.has(period.to)) known.set(period.to, requestsIn(run, period, guide));
+    return known.get(period.to)!;
+  };
+  const measured = overTime(run, guide, (period) => rateIn(run, guide, period, requestsOf));
   const requests = guide.validRejections ? "valid requests succeeded" : "requests succeeded";
   // “Delivered” would be wrong in a broadcast protocol, which can hold back a message that has arrived.
   const label = guide.requests ? requests : "messages arrived";
   return [
     { label, unit: "%", tone: rateTone(measured.value), ...measured },
-    ...guide.metrics.map((metric) => lessonMetric(run, guide, metric)),
+    ...guide.metrics.map((metric) => lessonMetric(run, guide, metric, requestsOf)),
   ];
 }
 
 /** Returns the percentage of requests that succeeded in a period or, in a lab without requests, of messages delivered. */
-function rateIn(run: RunSnapshot, guide: LabGuide, period: Period): number | null {
+function rateIn(
+  run: RunSnapshot,
+  guide: LabGuide,
+  period: Period,
+  requestsOf: RequestsOf,
+): number | null {
   if (guide.requests) {
-    const { succeeded, failed, stuck } = requestsIn(run, period, guide);
+    const { succeeded, failed, stuck } = requestsOf(period);
     return percentage(succeeded.length, failed.length + stuck.length);
   }
   const { delivered, lost, stalled } = messagesIn(run, period);
   return percentage(delivered, lost + stalled);
 }
 
-function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric): MetricCard {
+function lessonMetric(
+  run: RunSnapshot,
+  guide: LabGuide,
+  metric: HeadlineMetric,
+  requestsOf: RequestsOf,
+): MetricCard {
   switch (metric.type) {
     case "latency": {
       const measured = overTime(run, guide, (period) => {
-        const durations = requestsIn(run, period, guide).succeeded.map(
-          (row) => row.time - row.began!,
-        );
+        const durations = requestsOf(period).succeeded.map((row) => row.time - row.began!);
         const median = durations.toSorted((a, b) => a - b)[durations.length >> 1];
         return median === undefined ? null : Math.round(median / 1_000);
       });
@@ -65,7 +88,7 @@ function lessonMetric(run: RunSnapshot, guide: LabGuide, metric: HeadlineMetric)
           metric.events.includes(name),
         );
         // A system that is down has no stale reads or conflicts, but that isn't a measurement.
-        return length === 0 && rateIn(run, guide, period) === 0 ? null : length;
+        return length === 0 && rateIn(run, guide, period, requestsOf) === 0 ? null : length;
       });
       const tone = metric.bad && (measured.value ?? 0) > 0 ? "warning" : "plain";
       return { label: metric.label, unit: "", tone, ...measured };
