@@ -21,7 +21,7 @@ import type { Zooming } from "./zooming.ts";
 
 /** The minimum interval between updates of the canvas's accessible buttons during playback, in wall-clock ms. */
 const HANDLE_INTERVAL = 130;
-const SLOW_HANDLE_INTERVAL = 500;
+const SLOW_HANDLE_INTERVAL = 1_000;
 /** How long a hint stays visible, in wall-clock ms. */
 const HINT_DURATION = 4_000;
 

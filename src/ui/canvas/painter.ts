@@ -17,6 +17,8 @@ import { pixelRatio } from "./pixel-ratio.ts";
 
 /** How far the animation may run ahead of the last simulation update during playback, in wall-clock ms. */
 const MAX_EXTRAPOLATION = 60;
+/** The same limit while playback is lagging, when the updates are farther apart. */
+const SLOW_MAX_EXTRAPOLATION = 120;
 /**
  * Settings for reduced motion. A message crosses its link in `messages` jumps, and frames are drawn at least `pause`
  * milliseconds apart.
@@ -183,8 +185,9 @@ export class Painter {
    */
   private timeAt(now: number, scene: Scene): number {
     if (!scene.playing) return scene.time;
-    const maxAhead = MAX_EXTRAPOLATION * 1_000 * scene.speed;
-    const time = scene.time + Math.min(now - this.updated, MAX_EXTRAPOLATION) * 1_000 * scene.speed;
+    const limit = scene.lagging ? SLOW_MAX_EXTRAPOLATION : MAX_EXTRAPOLATION;
+    const maxAhead = limit * 1_000 * scene.speed;
+    const time = scene.time + Math.min(now - this.updated, limit) * 1_000 * scene.speed;
     return this.drawnTime > time && this.drawnTime - time <= maxAhead ? this.drawnTime : time;
   }
 

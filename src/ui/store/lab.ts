@@ -130,6 +130,7 @@ export function createLab(environment: Environment): Lab {
     time: () => live.getState().time,
     speed: () => page.getState().speed,
     reducedMotion: () => page.getState().reducedMotion,
+    lagging: () => playbackControls.lagging,
     end: () => playbackControls.end,
     waits: () => taps.answering,
     onFrame: (wall) => simulation.frameRate.count(wall),

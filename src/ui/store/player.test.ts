@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { createPlayer } from "./player.ts";
 
-function setUp(reducedMotion = false) {
+function setUp(reducedMotion = false, lagging = false) {
   let draw: ((wall: number) => void) | null = null;
   const requests: number[] = [];
   let answer = (): void => undefined;
@@ -21,6 +21,7 @@ function setUp(reducedMotion = false) {
     time: () => 0,
     speed: () => 2,
     reducedMotion: () => reducedMotion,
+    lagging: () => lagging,
     advance: (to) => {
       requests.push(to);
       return new Promise((resolve) => {
@@ -67,6 +68,16 @@ describe("the player", () => {
     at(0);
     at(60_000);
     expect(requests).toEqual([100_000]);
+  });
+
+  test("takes fewer and longer steps on a slow device, without losing time", async () => {
+    const { player, requests, at, answer } = setUp(false, true);
+    player.start();
+    for (const wall of [0, 35, 70, 105, 170]) {
+      at(wall);
+      await answer();
+    }
+    expect(requests).toEqual([140_000, 200_000]);
   });
 
   test("schedules nothing after it is stopped", () => {

@@ -13,6 +13,8 @@ export interface PlayerInput {
   /** Returns the time at which playback must stop, in simulated µs, or null if there is no limit. */
   end(): number | null;
   reducedMotion(): boolean;
+  /** Returns whether the device is too slow to show every frame. */
+  lagging(): boolean;
   /** Returns whether to skip this animation frame because other work has priority. */
   waits(): boolean;
   /** Receives the time of each animation frame, in wall ms. */
@@ -26,14 +28,17 @@ export interface Player {
   stop(): void;
 }
 
-/** The maximum wall time that one animation frame can play, in ms. It keeps a late frame from making the run jump. */
-const MAX_STEP_DURATION = 50;
-/** With reduced motion, the run advances in steps of this many wall ms. */
-const REDUCED_MOTION_STEP = 250;
+/** The wall time that one step can play, in ms. The maximum keeps a late frame from making the run jump. */
+const STEPS = {
+  normal: { min: 0, max: 50 },
+  /** A slow device saves round trips to the worker, and the canvas moves the messages between them. */
+  lagging: { min: 60, max: 120 },
+  reducedMotion: { min: 250, max: 250 },
+};
 
 /**
  * Creates the loop that converts wall time to simulated time during playback. Each animation frame calls `advance`,
- * unless the previous call is still pending. A stopped player schedules no work.
+ * unless the previous call is still pending or too recent. A stopped player schedules no work.
  */
 export function createPlayer(input: PlayerInput): Player {
   let handle: number | null = null;
@@ -44,13 +49,14 @@ export function createPlayer(input: PlayerInput): Player {
     handle = input.display.request(draw);
     input.onFrame(wall);
     before ??= wall;
-    const step = input.reducedMotion() ? REDUCED_MOTION_STEP : MAX_STEP_DURATION;
+    const step =
+      STEPS[input.reducedMotion() ? "reducedMotion" : input.lagging() ? "lagging" : "normal"];
     const passed = wall - before;
     if (waiting || input.waits()) return;
-    if (passed <= 0 || (input.reducedMotion() && passed < step)) return;
+    if (passed <= 0 || passed < step.min) return;
     before = wall;
     waiting = true;
-    const on = input.time() + Math.round(Math.min(passed, step) * 1_000 * input.speed());
+    const on = input.time() + Math.round(Math.min(passed, step.max) * 1_000 * input.speed());
     const to = Math.min(on, input.end() ?? Infinity);
     void input.advance(to).finally(() => {
       waiting = false;

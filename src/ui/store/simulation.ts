@@ -38,7 +38,7 @@ type State = ChallengeSlice &
 /** How often the panels are updated during playback, in wall ms. */
 const PANEL_INTERVAL = 200;
 /** The same interval on a device that can't keep up, where the canvas needs the time more than the panels do. */
-const SLOW_PANEL_INTERVAL = 500;
+const SLOW_PANEL_INTERVAL = 1_000;
 
 /** A worker that crashes again within this many wall ms isn't replaced, because the run itself may be the cause. */
 const CRASH_LOOP_WINDOW = 30_000;
