@@ -236,6 +236,8 @@ export function drawFewMessages(
     marks.filter(({ inFlood }) => inFlood),
     size,
   );
+  // Each envelope restores the context's state, so a font that is set beforehand is parsed only once.
+  if (single.some(({ pill }) => pill)) pen.setFont();
   for (const mark of single) drawEnvelope(pen, mark, scale);
   drawWaits(pen.ctx, pen.palette, single, size);
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import type { NodePosition } from "./layout.ts";
 import { NodeLayer } from "./node-layer.ts";
 import type { RenderFrame } from "./renderer.ts";
 
@@ -49,6 +50,35 @@ describe("a change to a node", () => {
       (time) => layer.update(frameAt(time, longer), false).changed.size,
     );
     expect(repaints).toEqual([1, 1, 0]);
+  });
+});
+
+describe("the repainted area of a node with its own crowd", () => {
+  /** Returns the area's left and right edges after the status line changes and the outcomes become `recent`. */
+  function edges(recent: readonly string[], crowdX: number) {
+    const nodesWith = (caption: string, outcomes: object) => ({
+      nodes: new Map([["n1", { id: "n1", view: { cells: [], caption }, outcomes }]]),
+    });
+    const layer = new NodeLayer();
+    layer.update(frameAt(0, {}, nodesWith("idle", { recent: ["served"] })), true);
+    layer.update(frameAt(1, {}, nodesWith("busy", { recent })), false);
+    const { x, width } = layer.changedBox({
+      id: "n1",
+      x: 300,
+      scale: 1,
+      footprint: { x: 50, y: 0, width: 310, height: 150 },
+      anatomy: { body: { x: -60 }, slots: { crowd: { x: crowdX, width: 140 } } },
+    } as unknown as NodePosition);
+    return [x, x + width];
+  }
+
+  it("leaves out the crowd unless its outcomes changed", () => {
+    expect(edges(["served"], -250)).toEqual([190, 366]);
+    expect(edges(["served", "failed"], -250)).toEqual([44, 366]);
+  });
+
+  it("includes a crowd that stands above the body", () => {
+    expect(edges(["served"], -80)).toEqual([44, 366]);
   });
 });
 

@@ -3,13 +3,14 @@ import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Palette } from "./colors.ts";
 import { drawCompactNode } from "./compact-nodes.ts";
 import type { DrawContext } from "./draw-context.ts";
-import type { Box } from "./geometry.ts";
+import { placeBox, type Box } from "./geometry.ts";
 import { dimNodePalette, isNodeHighlighted } from "./highlight.ts";
-import { drawDial, isTurning } from "./kit/dials.ts";
+import { dialBox, drawDial, isTurning } from "./kit/dials.ts";
 import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
 import { ringColor } from "./kit/hash-ring.ts";
 import { Pen, type Sign } from "./kit/pen.ts";
 import { endOf, rangeKey, tapeRangeOf, withFailedReaders, type TapeRange } from "./kit/tapes.ts";
+import { repaintBox, type NodePosition } from "./layout.ts";
 import type { RenderFrame } from "./renderer.ts";
 import { nameOf, type Scene } from "./scene.ts";
 
@@ -30,6 +31,8 @@ export class NodeLayer {
   private readonly seen = new Map<string, { frame: NodeFrame; look: string }>();
   private readonly drawn = new Map<string, DrawnNode>();
   private readonly transitions = new Map<string, Transition>();
+  /** The nodes that changed in this frame while their own crowd didn't. */
+  private readonly sameCrowds = new Set<string>();
   private range: TapeRange = { first: 0, end: 0 };
   /** The simulated time of the previous frame, in µs. */
   private time = 0;
@@ -53,6 +56,7 @@ export class NodeLayer {
     this.time = time;
     const changed = new Set<string>();
     const fading: string[] = [];
+    this.sameCrowds.clear();
     if (everything) for (const known of [this.seen, this.drawn]) known.clear();
     for (const [id, transition] of this.transitions) {
       if (transition.ends) changed.add(id);
@@ -70,6 +74,7 @@ export class NodeLayer {
       this.seen.set(id, { frame, look });
       if (before?.look === look) continue;
       changed.add(id);
+      if (before && sameCrowd(before.frame, frame)) this.sameCrowds.add(id);
       // A node that changes again during a transition finishes that one, so that a busy node never lags behind.
       if (!animated || !starts || !before || this.transitions.has(id)) continue;
       const ends = before.frame.view.tapes?.map(endOf);
@@ -91,6 +96,17 @@ export class NodeLayer {
     this.highlighted = scene.highlighted;
     this.range = range;
     return { changed, fading };
+  }
+
+  /** Returns the area in which a changed node looks different. It omits an unchanged crowd, which is slow to draw. */
+  changedBox(position: NodePosition): Box {
+    const box = repaintBox(position);
+    const { crowd, ...others } = position.anatomy?.slots ?? {};
+    if (!crowd || !this.sameCrowds.has(position.id)) return box;
+    const edge = crowd.x + crowd.width;
+    if ([position.anatomy!.body, ...Object.values(others)].some(({ x }) => x < edge)) return box;
+    const x = position.x + edge * position.scale;
+    return { ...box, x, width: box.x + box.width - x };
   }
 
   paint(ctx: DrawContext, id: string, { scene, plan, palette, time }: RenderFrame): void {
@@ -116,7 +132,9 @@ export class NodeLayer {
     this.drawn.set(id, drawn);
   }
 
-  drawDials(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): void {
+  /** Draws the countdown rings and clock hands. Returns boxes that contain them, in canvas coordinates. */
+  drawDials(ctx: DrawContext, { scene, plan, palette, time, steps }: RenderFrame): Box[] {
+    const areas: Box[] = [];
     for (const [id, { dials }] of this.drawn) {
       const position = plan.layout.positions.get(id);
       const frame = scene.nodes.get(id);
@@ -126,7 +144,9 @@ export class NodeLayer {
         for (const dial of dials)
           drawDial(pen, dial, frame, time, steps === null ? null : RING_STEPS);
       });
+      for (const dial of dials) areas.push(placeBox(dialBox(dial), position, position.scale));
     }
+    return areas;
   }
 
   /** Returns the nodes whose new look is fading in, with their progress from 0 to 1. */
@@ -162,6 +182,11 @@ function paletteOf({ highlight }: Scene, palette: Palette, id: string): Palette 
 /** Returns how far a transition has come at a simulated time, from 0 to 1. It starts fast and ends slowly. */
 function progressOf({ began, duration }: Transition, time: number): number {
   return 1 - (1 - Math.max(0, Math.min(1, (time - began) / duration))) ** 2;
+}
+
+/** Returns whether two frames of a node show the same mood and outcomes for its crowd. */
+function sameCrowd(a: NodeFrame, b: NodeFrame): boolean {
+  return a.overdue === b.overdue && a.outcomes?.recent.join() === b.outcomes?.recent.join();
 }
 
 /** The number of cells, counted from the end, that can affect how a node looks. */

@@ -1,7 +1,8 @@
 /**
  * Renders the canvas in three layers. The backdrop layer has the background dots, links, and partition boundary. The
  * ground layer adds the static parts of the nodes. The top layer has everything that moves. The first two layers are
- * cached offscreen, and a change to a node repaints only that node's area.
+ * cached offscreen, and a change to a node repaints only that node's area. A frame erases the previous one's top layer
+ * by copying the ground layer over it.
  */
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
@@ -35,6 +36,7 @@ import { Pen } from "./kit/pen.ts";
 import { carriersOf, drawCarriedKeys } from "./kit/ring-keys.ts";
 import { drawStreams, placePills } from "./kit/pills.ts";
 import { MANY_LINKS, pointOn, type LinkPath } from "./link-paths.ts";
+import { movingAreas } from "./moving-areas.ts";
 import { NodeLayer } from "./node-layer.ts";
 import { boundaryLabelBox, drawBoundary } from "./partition.ts";
 import type { CutTarget } from "./cut-target.ts";
@@ -100,6 +102,9 @@ type PillContext = Pick<RenderFrame, "scene" | "plan" | "palette" | "time" | "gh
 /** A message shows its label during playback only if it's on screen for at least this long, in wall-clock µs. */
 const READING_TIME = 280_000;
 
+/** With more areas to erase than this, one copy of the whole ground layer is faster. */
+const MAX_DAMAGED_AREAS = 32;
+
 export class Renderer {
   readonly nodes = new NodeLayer();
   /** The text and tooltips of the hash ring, as it was last drawn. */
@@ -117,10 +122,14 @@ export class Renderer {
   private drawn: Pick<RenderFrame, "scene" | "plan" | "palette"> | null = null;
   /** The labels and switches on links, which messages avoid. */
   private labels: readonly Box[] = [];
+  /** The pixels in which the screen differs from the ground layer, or null if that could be anywhere. */
+  private damage: Box[] | null = null;
   private draws = 0;
 
   constructor(private readonly canvas: HTMLCanvasElement) {
     this.screen = drawContextOf(canvas);
+    // The canvas is black until its first draw. A CSS rule on `data-draws` would restyle it on every frame.
+    canvas.style.visibility = "hidden";
   }
 
   resize(width: number, height: number, scale: number): void {
@@ -151,14 +160,22 @@ export class Renderer {
     const renderFrame = { ...bare, marks: this.withPills(bare.marks, bare) };
     const { screen } = this;
     screen.setTransform(1, 0, 0, 1, 0, 0);
-    screen.drawImage(this.ground.canvas, 0, 0);
-    for (const { id, progress } of this.nodes.fades(bare.time)) {
+    if (this.damage && this.damage.length <= MAX_DAMAGED_AREAS)
+      for (const area of this.damage) copy(this.ground.canvas, screen, area);
+    else screen.drawImage(this.ground.canvas, 0, 0);
+    const fades = this.nodes.fades(bare.time);
+    for (const { id, progress } of fades) {
       screen.globalAlpha = 1 - progress;
       copy(this.before.canvas, screen, this.pixelsOf(id, bare.plan));
     }
     screen.globalAlpha = 1;
     this.toWorld(screen);
-    drawDynamicLayer(screen, renderFrame, this.nodes, this.occupied(bare));
+    const areas = drawDynamicLayer(screen, renderFrame, this.nodes, this.occupied(bare));
+    this.damage = areas && [
+      ...areas.map((area) => this.toPixels(area)),
+      ...fades.map(({ id }) => this.pixelsOf(id, bare.plan)),
+    ];
+    if (this.draws === 0) this.canvas.style.visibility = "";
     this.draws += 1;
     // Tests read this count to check that an idle canvas doesn't redraw.
     this.canvas.dataset["draws"] = String(this.draws);
@@ -238,6 +255,7 @@ export class Renderer {
       drawn.plan.shown !== plan.shown;
     const { changed, fading } = this.nodes.update(renderFrame, everything);
     if (everything) {
+      this.damage = null;
       this.paintBackdrop(renderFrame);
       this.ground.ctx.setTransform(1, 0, 0, 1, 0, 0);
       this.ground.ctx.drawImage(this.backdrop.canvas, 0, 0);
@@ -295,9 +313,13 @@ export class Renderer {
 
   /** Returns a node's area in the pixels of the cached layers. */
   private pixelsOf(id: string, { layout }: Plan): Box {
-    const { scale, zoom, canvas } = this;
     const own = layout.positions.get(id);
-    const box = own ? repaintBox(own) : { x: 0, y: 0, width: 0, height: 0 };
+    return this.toPixels(own ? repaintBox(own) : { x: 0, y: 0, width: 0, height: 0 });
+  }
+
+  /** Returns the whole pixels of the cached layers that a box in canvas coordinates touches. */
+  private toPixels(box: Box): Box {
+    const { scale, zoom, canvas } = this;
     const x = Math.max(0, Math.floor((box.x * zoom.k + zoom.x) * scale));
     const y = Math.max(0, Math.floor((box.y * zoom.k + zoom.y) * scale));
     const right = Math.min(
@@ -316,7 +338,8 @@ export class Renderer {
     const { layout } = renderFrame.plan;
     const own = layout.positions.get(id);
     if (!own) return;
-    const pixels = this.pixelsOf(id, renderFrame.plan);
+    const pixels = this.toPixels(this.nodes.changedBox(own));
+    this.damage?.push(pixels);
     const { ctx } = this.ground;
     ctx.save();
     ctx.setTransform(1, 0, 0, 1, 0, 0);
@@ -372,17 +395,21 @@ function drawDots(ctx: DrawContext, palette: Palette, width: number, height: num
     for (let x = DOTS / 2; x < width; x += DOTS) ctx.fillRect(x - 0.6, y - 0.6, 1.2, 1.2);
 }
 
+/**
+ * Draws everything that moves. Returns boxes that contain all of it, or null if it could be anywhere. The next frame
+ * erases only those boxes, so anything that is added here must be accounted for in `movingAreas`.
+ */
 function drawDynamicLayer(
   ctx: DrawContext,
   renderFrame: RenderFrame,
   nodes: NodeLayer,
   occupied: readonly Box[],
-): void {
+): Box[] | null {
   const { scene, plan, palette, marks } = renderFrame;
   const { layout } = plan;
   const size = glyphSize(layout.r, marks.length);
   const pen = new Pen(ctx, palette);
-  drawWokenLinks(ctx, renderFrame, occupied);
+  const woken = drawWokenLinks(ctx, renderFrame, occupied);
   for (const target of [scene.pointed, scene.selected])
     drawLinkHighlight(ctx, renderFrame, target, occupied);
   if (!layout.dots)
@@ -392,8 +419,9 @@ function drawDynamicLayer(
       plan,
       occupied,
     );
-  for (const { path, box, state } of breakersOf(scene, plan)) drawBreaker(pen, path, box, state);
-  nodes.drawDials(ctx, renderFrame);
+  const breakers = breakersOf(scene, plan);
+  for (const { path, box, state } of breakers) drawBreaker(pen, path, box, state);
+  const dials = nodes.drawDials(ctx, renderFrame);
   // A pulse sweeps across its node's badge, so a paused run, which shows the settled state, has none.
   if (scene.playing) drawPulses(ctx, palette, layout, renderFrame.pulses, renderFrame.now);
   drawNodeHighlight(ctx, renderFrame, scene.pointed, false);
@@ -438,6 +466,8 @@ function drawDynamicLayer(
       size,
     );
   if (renderFrame.stroke) drawStroke(ctx, palette, layout, renderFrame.stroke);
+  if (woken || breakers.length > 0 || tags.length > 0) return null;
+  return movingAreas(renderFrame, dials);
 }
 
 function breakersOf(scene: Scene, plan: Plan) {
@@ -506,28 +536,32 @@ function drawLinkHighlight(
 /** With more messages than this, the faded links that carry them stay faded. */
 const MAX_WAKING = 12;
 
-/** Brings back the faded or hidden links of the hovered node, and the faded links that carry a message. */
+/**
+ * Brings back the faded or hidden links of the hovered node and, unless playback is lagging, the faded links that carry
+ * a message. Returns whether it drew any.
+ */
 function drawWokenLinks(
   ctx: DrawContext,
   { scene, plan, palette, marks }: RenderFrame,
   occupied: readonly Box[],
-): void {
+): boolean {
   const hidden = plan.paths.listed.length > MANY_LINKS;
   const id = scene.pointed?.type === "node" ? scene.pointed.id : null;
   const hovered =
     id === null ? [] : plan.paths.listed.filter(({ pair }) => pair.a === id || pair.b === id);
-  const used = (hidden || marks.length > MAX_WAKING ? [] : marks)
+  const used = (hidden || scene.lagging || marks.length > MAX_WAKING ? [] : marks)
     .filter(({ from, to }) => isDirectionHighlighted(scene.highlight, from, to))
     .flatMap(({ from, to }) => pathBetween(plan, from, to) ?? []);
   const woken = [...new Set([...hovered, ...used])].filter(
     ({ faint, pair }) => hidden || (faint === true && !plan.states.has(pair.key)),
   );
-  if (woken.length === 0) return;
+  if (woken.length === 0) return false;
   ctx.beginPath();
   for (const path of woken) traceAround(ctx, path, occupied);
   ctx.strokeStyle = palette.hairline;
   ctx.lineWidth = hidden ? 1 : 1.6;
   ctx.stroke();
+  return true;
 }
 
 function drawNodeHighlight(

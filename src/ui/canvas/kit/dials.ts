@@ -1,5 +1,6 @@
 /** Draws the parts of a node that move with time: countdown rings and the hands of its clock. */
 import type { Countdown, NodeFrame } from "../../../worker/messages/frame.ts";
+import { boxAround, type Box } from "../geometry.ts";
 import type { Dial, Pen } from "./pen.ts";
 import { localTime } from "./props.ts";
 
@@ -19,6 +20,12 @@ function remaining(countdown: Countdown, frame: NodeFrame, time: number, whole =
 /** Returns whether a dial will look different after more time has passed. */
 export function isTurning({ shows }: Dial, frame: NodeFrame, time: number): boolean {
   return shows === "clock" || remaining(shows.countdown, frame, time) > 0;
+}
+
+/** Returns a box that contains whatever a dial draws, including the skew below a clock, in its node's coordinates. */
+export function dialBox(dial: Dial): Box {
+  const [wider, taller] = dial.shows === "clock" ? [100, 50] : [8, 8];
+  return boxAround(dial, 2 * dial.r + wider, 2 * dial.r + taller);
 }
 
 /** Draws a dial in its node's coordinates. If `steps` is set, a ring empties in that many jumps. */

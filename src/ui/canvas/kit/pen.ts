@@ -7,6 +7,8 @@ import type { Box, Point } from "../geometry.ts";
 
 /** The smallest font size on the canvas, in px. */
 export const MIN_FONT_SIZE = 13;
+/** The default font weight. */
+const WEIGHT = 680;
 export const DASHED = [4, 3];
 
 export interface Paint {
@@ -155,7 +157,7 @@ export class Pen {
     this.paint({ stroke, width });
   }
 
-  measure(text: string, { size = MIN_FONT_SIZE, weight = 680 }: TextStyle = {}): number {
+  measure(text: string, { size = MIN_FONT_SIZE, weight = WEIGHT }: TextStyle = {}): number {
     const key = `${weight} ${size} ${text}`;
     const known = widths.get(key);
     if (known !== undefined) return known;
@@ -190,7 +192,7 @@ export class Pen {
   /** Writes one line of text whose vertical center is at `y`. */
   text(text: string, x: number, y: number, style: TextStyle = {}): void {
     const { ctx, palette } = this;
-    const { size = MIN_FONT_SIZE, weight = 680, color = palette.ink, align = "center" } = style;
+    const { size = MIN_FONT_SIZE, weight = WEIGHT, color = palette.ink, align = "center" } = style;
     const shown = this.shorten(text, style);
     if (shown === "") return;
     const width = this.measure(shown, style);
@@ -235,7 +237,8 @@ export class Pen {
     });
   }
 
-  private setFont(size: number, weight: number): void {
+  /** Selects a font, unless this pen has already selected it. */
+  setFont(size = MIN_FONT_SIZE, weight = WEIGHT): void {
     const font = `${weight} ${size}px ${this.palette.text}`;
     if (font !== this.font) this.ctx.font = this.font = font;
   }
