@@ -3,7 +3,8 @@
  */
 import { MAX_CAPTIONS } from "./presentation.ts";
 import type { Queries } from "./queries.ts";
-import { getLessonPlayer, type LessonPlayerDependencies } from "./lesson-player.ts";
+import { getLessonPlayer } from "./lesson-player.ts";
+import type { LessonPlayerDependencies } from "./lesson-session.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
 import type { Captions } from "./slices/presenter.ts";
 

@@ -209,7 +209,7 @@ test("opening another lesson in the lab clears the link back to the scenes", asy
 test("an exercise plays slowly while there is something to do, and then speeds up", async () => {
   const { lab } = worker;
   await enter("2.1");
-  await getLessonPlayer(lab).startExercise();
+  await getLessonPlayer(lab).exercise.start();
   const speeds: number[] = [];
   for (const at of [2, 3.5, 4.5]) {
     await lab.playbackControls.seek(at * S);
@@ -221,7 +221,7 @@ test("an exercise plays slowly while there is something to do, and then speeds u
 test("a dragged slider simulates its first value immediately, and then only its latest", async () => {
   await enter("3.1");
   const player = getLessonPlayer(worker.lab);
-  await Promise.all(["1s", "2s", "3s"].map((value) => player.setSlider("delay", value)));
+  await Promise.all(["1s", "2s", "3s"].map((value) => player.toy.setSlider("delay", value)));
   expect(worker.changed).toEqual([{ delay: "1s" }, { delay: "3s" }]);
   player.leave();
 });

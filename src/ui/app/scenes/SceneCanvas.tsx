@@ -85,7 +85,7 @@ export function SceneCanvas() {
  * action on that item, or opens a menu if several are allowed.
  */
 function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
-  const tools = getLessonPlayer(lab).tools;
+  const tools = getLessonPlayer(lab).exercise.tools;
   const { manifest } = lab.page.getState();
   if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
   // Leave out the “reset” action, so that clicking a link doesn't undo a setting that the learner made beside the

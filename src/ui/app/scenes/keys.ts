@@ -31,8 +31,8 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
       const actions: Readonly<Record<string, () => void>> = {
         a: () => void player.again(),
         f: () => lab.page.setState({ presenter: true, selected: null }),
-        ...(settled && { t: () => void player.startExercise() }),
-        ...(trying && { " ": () => void player.toggleExercise() }),
+        ...(settled && { t: () => void player.exercise.start() }),
+        ...(trying && { " ": () => void player.exercise.toggle() }),
       };
       const action = Object.hasOwn(actions, key) ? actions[key] : undefined;
       if (action) action();

@@ -82,7 +82,7 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
             className={styles.try}
             disabled={loading}
             aria-keyshortcuts="T"
-            onClick={() => void player.startExercise()}
+            onClick={() => void player.exercise.start()}
           >
             Try it <kbd aria-hidden="true">T</kbd>
           </button>

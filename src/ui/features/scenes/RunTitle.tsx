@@ -1,7 +1,7 @@
 import { useStore } from "zustand";
 import { ChildWords } from "../../components/ChildWords.tsx";
 import { usePage, useRun } from "../../components/lab-context.ts";
-import type { LessonPlayerState } from "../../store/lesson-player.ts";
+import type { LessonPlayerState } from "../../store/lesson-session.ts";
 import { flaggedVerdicts } from "../overlays/highlighted.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../overlays/wrong-answers.ts";
 import { measure } from "./results.ts";

@@ -61,7 +61,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           Back
         </button>
         {toy && (
-          <button type="button" className={styles.again} onClick={() => player.toggleToy()}>
+          <button type="button" className={styles.again} onClick={() => player.toy.toggle()}>
             {toy.paused ? "Play" : "Pause"}
           </button>
         )}
@@ -149,14 +149,18 @@ function ExerciseControls() {
           Back to lesson
         </button>
         {failed ? (
-          <button type="button" className={styles.again} onClick={() => void player.showSolution()}>
+          <button
+            type="button"
+            className={styles.again}
+            onClick={() => void player.exercise.showSolution()}
+          >
             Show solution
           </button>
         ) : (
           <button
             type="button"
             className={styles.again}
-            onClick={() => void player.startExercise()}
+            onClick={() => void player.exercise.start()}
           >
             <RotateCcw aria-hidden="true" />
             Try again
@@ -167,7 +171,11 @@ function ExerciseControls() {
             Next
           </button>
         ) : failed ? (
-          <button type="button" className={styles.next} onClick={() => void player.goBack()}>
+          <button
+            type="button"
+            className={styles.next}
+            onClick={() => void player.exercise.goBack()}
+          >
             <RotateCcw aria-hidden="true" />
             {acted ? "Rewind" : "Try again"}
           </button>

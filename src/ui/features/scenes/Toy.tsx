@@ -45,7 +45,7 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
         max={last}
         value={positionOf(value)}
         disabled={toy === null}
-        onChange={(event) => void player.setSlider(id, write(Number(event.target.value)))}
+        onChange={(event) => void player.toy.setSlider(id, write(Number(event.target.value)))}
       />
     </label>
   );

@@ -1,0 +1,101 @@
+/** Plays one step (beat) of a scene on the canvas. */
+import type { LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
+import { wait, type LessonSession } from "./lesson-session.ts";
+import type { OpenRun, SceneRuns } from "./scene-runs.ts";
+
+/** How long playback pauses when a lesson step contains a `halt` instruction, in wall ms. */
+const HALT_DURATION = 900;
+/** How long the Watch line is on the screen before the motion starts, in wall ms. */
+const WATCH_LEAD = 1_500;
+const SLOWER = 0.5;
+
+/** How a beat is reached: by playing its motion, by playing it at half speed, or by jumping to its end. */
+export type Approach = "play" | "slower" | "end";
+
+export class BeatPlayer {
+  constructor(
+    private readonly session: LessonSession,
+    private readonly runs: SceneRuns,
+  ) {}
+
+  /** Shows the first scene before anything has happened, as the picture for the opening card. */
+  async showCast(scene: LessonScene): Promise<void> {
+    const isCurrent = this.session.watch();
+    const { beside: _beside, ...single } = scene;
+    const run = await this.runs.open(single, 0);
+    if (run === null || !isCurrent()) return;
+    this.session.lab.playbackControls.pause();
+    this.#show(
+      { ...scene, parts: [], figures: [], shows: null, flags: [] },
+      0,
+      run,
+      run.segment.opens,
+    );
+    await this.session.lab.playbackControls.seek(run.segment.opens);
+  }
+
+  /** Shows the scene's part at `index`. Resolves when its motion has ended or the learner has moved on. */
+  async play(scene: LessonScene, index: number, how: Approach): Promise<void> {
+    const isCurrent = this.session.watch();
+    const run = await this.runs.open(scene, index);
+    if (run === null || !isCurrent()) return;
+    const { stops, segment } = run;
+    const part = scene.parts[index]!;
+    const offset = index - segment.first;
+    const before = stops.slice(0, offset).flat().at(-1) ?? segment.opens;
+    const own = stops[offset]!;
+    const played = stops.findLastIndex((ends, i) => i <= offset && ends.length > 0);
+    const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? segment.opens;
+    this.#show(scene, index, run, since);
+    const plays =
+      how !== "end" && own.length > 0 && !this.session.lab.page.getState().reducedMotion;
+    // The previous step may still be playing if the learner skipped the rest of it.
+    this.session.lab.playbackControls.pause();
+    await this.session.lab.playbackControls.seek(plays ? before : (own.at(-1) ?? before));
+    if (!plays || part.type !== "beat" || !isCurrent()) return;
+    this.session.state.setState({ moving: true });
+    await wait(WATCH_LEAD);
+    // A toy starts its loop once this step has settled.
+    if (part.sliders || !isCurrent()) return;
+    let at = 0;
+    for (const move of part.moves) {
+      if ("halt" in move) await wait(HALT_DURATION);
+      else {
+        const pace = (move.pace ?? scene.pace) * (how === "slower" ? SLOWER : 1);
+        const arrived = await this.session.lab.playbackControls.playTo(own[at++]!, pace);
+        // The user interrupted playback. Jump to the end of the step, because the caption describes that state.
+        if (!arrived && isCurrent()) return this.play(scene, index, "end");
+      }
+      if (!isCurrent()) return;
+    }
+  }
+
+  /**
+   * Sets up the canvas and its highlights for one step or question of a scene. A question keeps the highlights of the
+   * step before it.
+   */
+  #show(
+    { stage, phoneStage, parts, figures, shows, board, flags, rings }: LessonScene,
+    part: number,
+    run: OpenRun,
+    since: number,
+  ): void {
+    const { opens } = run.segment;
+    const beat = parts.slice(0, part + 1).findLast((entry) => entry.type === "beat");
+    this.session.lab.page.setState({
+      staged: {
+        places: stage,
+        phonePlaces: phoneStage,
+        ways: run.ways,
+        span: { from: opens, to: run.stops.flat().at(-1) ?? opens + 1 },
+        since,
+        rings,
+        light: beat?.light ?? null,
+        figures: beat?.figures ?? figures,
+        shows: beat?.shows === undefined ? shows : beat.shows,
+        board: beat?.board === undefined ? board : beat.board,
+        flags: beat?.flags ?? flags,
+      },
+    });
+  }
+}

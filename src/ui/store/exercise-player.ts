@@ -1,0 +1,166 @@
+/** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
+import { ExerciseStarter } from "./exercise-starter.ts";
+import type { LessonSession } from "./lesson-session.ts";
+import { progress } from "./progress.ts";
+import { formatRejection } from "./rejection.ts";
+import type { SceneRuns } from "./scene-runs.ts";
+import type { ToyPlayer } from "./toy-player.ts";
+
+/** “Rewind” goes back to this many simulated µs before the learner's last action. It is about one message delay. */
+const REWIND_MARGIN = 100_000;
+
+/** An exercise's speed while the learner may need to act, in simulated seconds per wall second. */
+const EXERCISE_PACE = 0.25;
+/** An exercise's speed while the learner is only waiting for the outcome. */
+const WAITING_PACE = 1;
+/** How long playback stays slow after an action so that the learner can see its effect, in simulated µs. */
+const WATCH_DURATION = 1_000_000;
+
+/** The exercise tools whose controls are next to the lesson's text. The other tools work by clicking the canvas. */
+const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
+
+export class ExercisePlayer {
+  readonly #starter: ExerciseStarter;
+
+  constructor(
+    private readonly session: LessonSession,
+    private readonly runs: SceneRuns,
+    private readonly toy: ToyPlayer,
+  ) {
+    const { lab, state } = session;
+    this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
+    lab.playback.store.subscribe(({ phase }) => {
+      if (phase !== "playing" || !state.getState().startsItself) return;
+      this.#starter.cancel();
+      state.setState({ startsItself: false });
+    });
+    lab.page.subscribe((page, before) => {
+      if (page.selected !== before.selected) this.#starter.postpone();
+    });
+    lab.attempts.onFollowed((status) => {
+      const { exercise: own } = state.getState();
+      if (status.type === "task" && status.actions > (own?.status?.actions ?? 0))
+        this.#starter.moved();
+      if (status.type === "task" && status.rejected) this.#starter.cancel();
+      if (status.type === "task" && own) state.setState({ exercise: { ...own, status } });
+      const { id, scene, exercise } = state.getState();
+      if (id !== null && exercise?.status?.met)
+        progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
+    });
+    lab.live.subscribe(({ time }) => this.#setPace(time));
+  }
+
+  /** The tools that the current exercise allows, or null outside an exercise. */
+  get tools(): readonly string[] | null {
+    const { lesson, scene, exercise } = this.session.state.getState();
+    return (exercise && lesson?.scenes[scene]?.turn?.tools) ?? null;
+  }
+
+  /** Opens the scene's exercise. Its run then starts by itself, as {@link ExerciseStarter} describes. */
+  async start(): Promise<void> {
+    const { lab } = this.session;
+    const { lesson, scene } = this.session.state.getState();
+    const task = lesson?.scenes[scene]?.turn;
+    const { staged } = lab.page.getState();
+    if (!task || !staged) return;
+    this.session.interrupt();
+    this.runs.forget();
+    this.#starter.cancel();
+    this.runs.closeSecond();
+    this.toy.cancel();
+    this.session.state.setState({ toy: null });
+    lab.playbackControls.pause();
+    lab.page.setState({ selected: null });
+    const rejection = await lab.loader.open({ script: task.script, quiet: true });
+    if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
+    await lab.attempts.follow({ type: "task", task });
+    const { shows, board, flags } = lesson!.scenes[scene]!;
+    // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
+    // to the side.
+    const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
+    lab.page.setState({
+      staged: {
+        ...staged,
+        since: null,
+        light: null,
+        shows: beside ? null : shows,
+        board,
+        flags,
+        figures: task.figures ?? (beside && shows !== null ? [shows] : []),
+      },
+      speed: task.pace ?? EXERCISE_PACE,
+      tool: task.tools.some((tool) => tool === "partition" || tool === "stall |")
+        ? "partition"
+        : "point",
+      overTcp: task.tools.includes("stall |"),
+    });
+    const attempt = (this.session.state.getState().exercise?.attempt ?? 0) + 1;
+    const began = lab.live.getState().time;
+    this.session.state.setState({ exercise: { status: null, attempt, began }, moving: false });
+    this.#armStarter();
+  }
+
+  #armStarter(): void {
+    const { lesson, scene, exercise } = this.session.state.getState();
+    const task = exercise && lesson?.scenes[scene]?.turn;
+    const startsItself = !this.session.lab.page.getState().reducedMotion;
+    if (task && startsItself) this.#starter.arm(task, this.session.lab.live.getState().time);
+    this.session.state.setState({ startsItself });
+  }
+
+  /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
+  #setPace(time: number): void {
+    const { lesson, scene, exercise } = this.session.state.getState();
+    const task = exercise && lesson?.scenes[scene]?.turn;
+    if (!task || task.pace !== null) return;
+    const busy = Math.max(task.acts, this.#lastIntervention ?? 0) + WATCH_DURATION;
+    const speed = time < busy ? EXERCISE_PACE : WAITING_PACE;
+    if (this.session.lab.page.getState().speed !== speed) this.session.lab.page.setState({ speed });
+  }
+
+  /** The time of the last intervention by the learner or the exercise's script, in simulated µs, or null if none. */
+  get #lastIntervention(): number | null {
+    const { exercise } = this.session.state.getState();
+    const { rows, event } = this.session.lab.live.getState();
+    const done = rows.all.findLast(({ id, type }) => type === "intervention" && id <= event);
+    return exercise && done && done.time >= exercise.began ? done.time : null;
+  }
+
+  /**
+   * Takes back the learner's last action and rewinds to just before it, so that they can act earlier or later, or try
+   * something else. Starts over if they haven't acted.
+   */
+  async goBack(): Promise<void> {
+    const { lab } = this.session;
+    const { exercise } = this.session.state.getState();
+    if (!exercise || lab.live.getState().undo.undo === null) return this.start();
+    const isCurrent = this.session.watch();
+    lab.playbackControls.pause();
+    lab.page.setState({ selected: null });
+    await lab.attempts.takeBack(REWIND_MARGIN, exercise.began);
+    if (isCurrent()) this.#armStarter();
+  }
+
+  /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */
+  async toggle(): Promise<void> {
+    const { lesson, scene, exercise } = this.session.state.getState();
+    const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
+    if (this.session.lab.live.getState().time > ends || exercise?.status?.rejected)
+      await this.goBack();
+    else this.session.lab.playbackControls.toggle();
+  }
+
+  /** Restarts the exercise and plays its solution. */
+  async showSolution(): Promise<void> {
+    const { lesson, scene } = this.session.state.getState();
+    const { solution = [] } = lesson?.scenes[scene]?.turn ?? {};
+    await this.start();
+    if (await this.session.lab.interventions.tryIntervene(solution.join("; ")))
+      this.session.lab.playbackControls.play();
+  }
+
+  /** Keeps the exercise's run from starting by itself. */
+  cancelStart(): void {
+    this.#starter.cancel();
+  }
+}

@@ -1,0 +1,123 @@
+/** The state that the parts of the lesson player share. */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import type { SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
+import type { AttemptStatus } from "../../worker/messages/frame.ts";
+import type { Attempts } from "./attempts.ts";
+import type { ComparisonRun } from "./comparison-run.ts";
+import type { WorkerLike } from "./port.ts";
+import type { Interventions } from "./interventions.ts";
+import type { RunLoader } from "./load-run.ts";
+import type { Run } from "./run.ts";
+import type { Position } from "./scene-positions.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
+import type { NavigationSlice } from "./slices/navigation.ts";
+import type { NotificationsSlice } from "./slices/notifications.ts";
+import type { Captions, PresenterSlice } from "./slices/presenter.ts";
+import type { SceneSlice } from "./slices/scene.ts";
+import type { SelectionSlice } from "./slices/selection.ts";
+import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
+import type { PlaybackSlice } from "./slices/playback.ts";
+import type { Playback } from "./playback.ts";
+import type { PlaybackControls } from "./playback-controls.ts";
+
+export interface LessonPlayerState extends Position {
+  readonly id: string | null;
+  /** The lesson as it's told at the learner's level. */
+  readonly lesson: SceneLesson | null;
+  /** The run that plays below the main run, or null if the scene shows only one. */
+  readonly second: { readonly run: ComparisonRun; readonly opens: number } | null;
+  /** The toy on the screen, with the slider values that the learner has chosen by parameter ID. */
+  readonly toy: {
+    readonly values: Readonly<Record<string, string>>;
+    readonly paused: boolean;
+  } | null;
+  /** Whether the simulation is playing the current step (beat) of the lesson. */
+  readonly moving: boolean;
+  /** Whether the run has reached the state that the caption describes. */
+  readonly settled: boolean;
+  /** The answer to the current question. `shown` is true if the learner revealed the answer instead of choosing it. */
+  readonly answer: { readonly option: number; readonly shown: boolean } | null;
+  /** Whether presenter mode shows only the steps on the lesson's playlist, a shortened version for lectures. */
+  readonly playList: boolean;
+  /** The lecturer's captions, which replace the lesson's during a presentation. */
+  readonly captions: Captions;
+  /** Whether the exercise's run will start without the learner pressing Play. */
+  readonly startsItself: boolean;
+  /** The exercise in progress, or null if there is none. */
+  readonly exercise: {
+    readonly status: AttemptStatus | null;
+    /** How many times the exercise has been started. */
+    readonly attempt: number;
+    /** The time at which the exercise's run opens, in simulated µs. */
+    readonly began: number;
+  } | null;
+}
+
+/** The slices of the page's state that the lesson player reads or updates. */
+type State = AppearanceSlice &
+  NavigationSlice &
+  NotificationsSlice &
+  PresenterSlice &
+  SceneSlice &
+  SelectionSlice &
+  ToolsSlice &
+  PlaybackSlice;
+
+/** The parts of the lab that a lesson's scenes use. */
+export interface LessonPlayerDependencies {
+  readonly page: StoreApi<State>;
+  readonly live: StoreApi<Run>;
+  readonly attempts: Attempts;
+  readonly playback: Playback;
+  makeWorker(): WorkerLike;
+  readonly interventions: Pick<Interventions, "tryIntervene">;
+  readonly loader: Pick<RunLoader, "open" | "address">;
+  readonly tools: Pick<ToolActions, "setTool">;
+  readonly playbackControls: Pick<
+    PlaybackControls,
+    "play" | "playTo" | "pause" | "seek" | "toggle"
+  >;
+}
+
+export class LessonSession {
+  readonly state: StoreApi<LessonPlayerState> = createStore<LessonPlayerState>(() => ({
+    id: null,
+    lesson: null,
+    second: null,
+    toy: null,
+    startsItself: false,
+    scene: 0,
+    part: 0,
+    moving: false,
+    settled: false,
+    answer: null,
+    exercise: null,
+    playList: false,
+    captions: {},
+  }));
+  /** A counter that increases with each interruption. */
+  #generation = 0;
+
+  constructor(readonly lab: LessonPlayerDependencies) {}
+
+  get part(): ScenePart | null {
+    const { lesson, scene, part } = this.state.getState();
+    return lesson?.scenes[scene]?.parts[part] ?? null;
+  }
+
+  /** Returns a function that is true until the next interruption. Asynchronous playback checks it after each wait. */
+  watch(): () => boolean {
+    const generation = this.#generation;
+    return () => generation === this.#generation;
+  }
+
+  /** Stops any asynchronous playback, as when the learner navigates. Returns {@link watch}'s function for what follows. */
+  interrupt(): () => boolean {
+    this.#generation++;
+    return this.watch();
+  }
+}
+
+/** Resolves after this many wall ms. */
+export const wait = (ms: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,0 +1,92 @@
+/** Opens the run that a scene plays, and the second run that it may show beside that one. */
+import type { LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
+import {
+  findStopTimes,
+  splitIntoSegments,
+  type SceneSegment,
+} from "../../worker/messages/stops.ts";
+import { ComparisonRun } from "./comparison-run.ts";
+import type { LessonSession } from "./lesson-session.ts";
+import { formatRejection } from "./rejection.ts";
+import type { Run } from "./run.ts";
+
+/** A scene's run, which has already been simulated to its end. */
+export interface OpenRun {
+  readonly scene: LessonScene;
+  readonly segment: SceneSegment;
+  /** One list per lesson step in `segment`. Each holds the end times of that step's instructions, in simulated µs. */
+  readonly stops: readonly (readonly number[])[];
+  readonly ways: ReadonlySet<string>;
+}
+
+export class SceneRuns {
+  #open: OpenRun | null = null;
+
+  constructor(private readonly session: LessonSession) {}
+
+  /** Whether the lab has a scene's run open, as its script defines it. */
+  get isOpen(): boolean {
+    return this.#open !== null;
+  }
+
+  /** Makes the next call of {@link open} load its run again, because something else is replacing that run. */
+  forget(): void {
+    this.#open = null;
+  }
+
+  /**
+   * Opens the simulation run for the scene's step at index `part`, and computes the times at which playback pauses.
+   * Reuses the open run if the user hasn't changed it.
+   */
+  async open(scene: LessonScene, part: number): Promise<OpenRun | null> {
+    const { lab } = this.session;
+    const segment = splitIntoSegments(scene).findLast(({ first }) => first <= part)!;
+    const open = this.#open;
+    const isOpen = open?.scene === scene && open.segment.first === segment.first;
+    if (isOpen && lab.live.getState().undo.undo === null) return open;
+    lab.page.setState({ staged: null });
+    const isCurrent = this.session.watch();
+    this.#open = null;
+    const rejection = await lab.loader.open({ script: segment.script, quiet: true });
+    // Give up if the learner navigated while the run was loading, because the run may be incomplete.
+    if (!isCurrent()) return null;
+    if (rejection) {
+      lab.page.setState({ missing: formatRejection(rejection) });
+      return null;
+    }
+    const rows = lab.live.getState().rows.all;
+    const stops = findStopTimes(segment, rows);
+    const otherRows = await this.#openSecond(segment, stops.flat().at(-1) ?? segment.opens);
+    if (!isCurrent()) return null;
+    const sent = [...rows, ...otherRows].filter(({ type }) => type === "send");
+    return (this.#open = {
+      scene,
+      segment,
+      stops,
+      ways: new Set(sent.map(({ node, peer }) => `${node}>${peer}`)),
+    });
+  }
+
+  /** Opens a segment's second run, if it has one, and returns that run's events up to `end`, in simulated µs. */
+  async #openSecond({ beside, opens }: SceneSegment, end: number): Promise<Run["rows"]["all"]> {
+    if (!beside) {
+      this.closeSecond();
+      return [];
+    }
+    const fail = (why: string): void =>
+      this.session.lab.page.setState({ notice: `Couldn’t show the second run: ${why}` });
+    const run =
+      this.session.state.getState().second?.run ??
+      new ComparisonRun(this.session.lab.makeWorker(), () => performance.now(), fail);
+    this.session.state.setState({ second: { run, opens } });
+    const why = await run.open(beside.script, {}, end);
+    if (why !== null && this.session.state.getState().second?.run === run) fail(why);
+    return run.live.getState().rows.all;
+  }
+
+  /** Closes the second run, if there is one. */
+  closeSecond(): void {
+    this.session.state.getState().second?.run.close();
+    this.session.state.setState({ second: null });
+  }
+}

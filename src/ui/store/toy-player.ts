@@ -1,0 +1,114 @@
+/** Plays a toy, which is a beat that repeats while the learner changes its parameters with sliders. */
+import type { Slider } from "../../lessons/catalog/lesson-scenes.ts";
+import { wait, type LessonSession } from "./lesson-session.ts";
+import { formatRejection } from "./rejection.ts";
+import type { SceneRuns } from "./scene-runs.ts";
+
+/** How long a toy shows its result before it starts over, in wall ms. */
+const TOY_REST = 3_000;
+/** The least time between two simulations of a toy while its slider is dragged, in wall ms. */
+const SLIDER_INTERVAL = 120;
+
+export class ToyPlayer {
+  /** The time to return to while a slider's change is being simulated, in simulated µs. */
+  #resumeAt: number | null = null;
+
+  constructor(
+    private readonly session: LessonSession,
+    private readonly runs: SceneRuns,
+  ) {}
+
+  /** Whether a slider's change is being simulated. */
+  get isSimulating(): boolean {
+    return this.#resumeAt !== null;
+  }
+
+  /** Starts the toy once its beat has settled. */
+  start(): void {
+    void this.#loop();
+  }
+
+  /** Forgets a simulation in progress, after the session has been interrupted. */
+  cancel(): void {
+    this.#resumeAt = null;
+  }
+
+  /**
+   * Sets one of the toy's sliders. The runs are simulated again from the start with the new value, so this also works
+   * for a parameter that can't change during a run. Playback continues from the same time. Of the values that arrive
+   * during a simulation, as they do while a slider is dragged, only the latest is simulated next.
+   */
+  async setSlider(parameter: string, value: string): Promise<void> {
+    const { toy } = this.session.state.getState();
+    const { part, lab } = this.session;
+    if (!toy || part?.type !== "beat" || !part.run) return;
+    this.session.state.setState({ toy: { ...toy, values: { ...toy.values, [parameter]: value } } });
+    // A simulation is in progress, and the loop below picks up the new value after it.
+    if (this.#resumeAt !== null) return;
+    const isCurrent = this.session.interrupt();
+    const time = (this.#resumeAt = lab.live.getState().time);
+    const { script, beside } = part.run;
+    this.runs.forget();
+    let values: Readonly<Record<string, string>> = toy.values;
+    const changesFor = (other: Slider["runs"]) => ({
+      parameters: Object.fromEntries(
+        Object.entries(values).filter(([id]) =>
+          part.sliders?.some((slider) => slider.parameter === id && slider.runs !== other),
+        ),
+      ),
+    });
+    while (values !== this.session.state.getState().toy!.values) {
+      values = this.session.state.getState().toy!.values;
+      const [rejection, failure] = await Promise.all([
+        lab.loader.open({ script, quiet: true, changes: changesFor("bottom") }),
+        beside &&
+          this.session.state.getState().second?.run.open(beside.script, changesFor("top"), time),
+      ]);
+      if (!isCurrent()) return;
+      const notice = rejection ? formatRejection(rejection) : failure;
+      if (notice) lab.page.setState({ notice });
+      await lab.playbackControls.seek(time);
+      // Leave each result on the screen for a moment while the slider is still moving.
+      await wait(SLIDER_INTERVAL);
+      if (!isCurrent()) return;
+    }
+    this.#resumeAt = null;
+    void this.#loop();
+  }
+
+  /** Pauses or resumes the toy. */
+  toggle(): void {
+    const { toy } = this.session.state.getState();
+    if (!toy) return;
+    this.session.state.setState({ toy: { ...toy, paused: !toy.paused } });
+    if (this.#resumeAt !== null) return;
+    this.session.interrupt();
+    if (toy.paused) void this.#loop(0);
+    else this.session.lab.playbackControls.pause();
+  }
+
+  /** Plays the toy over and over. `firstRest` is how long to wait if it's already at its end, in wall ms. */
+  async #loop(firstRest = TOY_REST): Promise<void> {
+    const isCurrent = this.session.watch();
+    const { lesson, scene } = this.session.state.getState();
+    const { part, lab } = this.session;
+    if (part?.type !== "beat" || !part.run) return;
+    const [move] = part.moves;
+    if (!move || !("to" in move && "at" in move.to)) return;
+    const isPlaying = (): boolean =>
+      isCurrent() && this.session.state.getState().toy?.paused === false;
+    for (let rest = firstRest; isPlaying(); rest = TOY_REST) {
+      if (lab.live.getState().time >= move.to.at) {
+        await wait(rest);
+        if (isPlaying()) await lab.playbackControls.seek(part.run.opens);
+      }
+      if (!isPlaying()) return;
+      const arrived = await lab.playbackControls.playTo(
+        move.to.at,
+        move.pace ?? lesson!.scenes[scene]!.pace,
+      );
+      // Something else paused the run, such as a press on the canvas.
+      if (!arrived && isPlaying()) return this.toggle();
+    }
+  }
+}
