@@ -23,6 +23,11 @@ const copies = new WeakMap<Names, WeakMap<object, unknown>>();
 
 type Rows = NonNullable<Parts["rows"]>;
 
+/** Returns whether the value of a view's property `key` is a node's rows. */
+function isRows(value: object, key: string): value is Rows {
+  return key === "rows" && Array.isArray(value);
+}
+
 /**
  * Removes the rows' key if they all have the same one, so that `x = Park` becomes `Park`. Otherwise, it puts the keys
  * into the child's words.
@@ -53,8 +58,8 @@ export function nameScene(scene: Scene, names: Names): Scene {
     }
     if (typeof value !== "object" || value === null || SKIPPED.has(key)) return value;
     if (!known.has(value)) {
-      const simplify = scene.quiet === true && key === "rows";
-      known.set(value, copyOf(simplify ? withChildKeys(value as unknown as Rows, names) : value));
+      const simplify = scene.quiet === true && isRows(value, key);
+      known.set(value, copyOf(simplify ? withChildKeys(value, names) : value));
     }
     return known.get(value) as T;
   };

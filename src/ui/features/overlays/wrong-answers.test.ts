@@ -4,14 +4,22 @@ import { emptyRun, type Run } from "../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "./wrong-answers.ts";
 
 const lost = (op: number, client = "c1") => ({ client, op, note: "lost" });
-const alice = {
+const alice: NodeFrame = {
   id: "c1",
+  status: "up",
+  stateName: "idle",
+  view: { role: "client", tone: "plain", shape: "circle", fields: [], cells: [] },
+  timers: [],
+  annotation: null,
+  slow: 0,
+  traitor: null,
+  clock: { local: 0, since: 0, rate: 1_000_000 },
   outcomes: {
     latest: { service: "served", text: "Saved: Oslo" },
     recent: ["served", "degraded", "served"],
     ops: [1, 2, 3],
   },
-} as unknown as NodeFrame;
+};
 const marked = (...wrong: ReturnType<typeof lost>[]) =>
   withWrongAnswers(new Map([["c1", alice]]), wrong).get("c1")!;
 
