@@ -85,6 +85,14 @@ test("the child's track has its own text, scene count, tasks, and prompts", asyn
   await expect(reader.text).toContainText("Click a line to snip it.");
 });
 
+test("“Show answer” explains the answer without crediting it to the learner", async ({ page }) => {
+  const reader = await openStill(page, "?scene=1.2q");
+  await reader.button("Show answer").click();
+  await expect(reader.text.getByRole("status")).toHaveText(/^Answer: Consistency\.Park was/);
+  await expect(reader.text.getByRole("button", { pressed: true })).toHaveCount(0);
+  await expect(reader.text.locator("[data-right]")).toHaveCount(0);
+});
+
 test("two runs are stacked at the same scale, with measured results", async ({ page }) => {
   const reader = await openStill(page, "?scene=3.4");
   await reader.waitForBeat(beat(cap, 3, 4).caption);

@@ -16,6 +16,7 @@ import { countScenes } from "../../store/scene-positions.ts";
 import { BeatText, EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
 import { Toy } from "./Toy.tsx";
+import { withoutPraise } from "./without-praise.ts";
 import { usePage } from "../../components/lab-context.ts";
 
 interface ScenePaneProps {
@@ -152,14 +153,16 @@ function QuestionCard({ question }: { readonly question: Question }) {
       <h2>{question.ask}</h2>
       <ol className={styles.answers}>
         {question.answers.map(({ text, right }, i) => {
-          const mine = answer?.option === i;
+          const marked = answer?.option === i;
+          const mine = marked && !answer.shown;
           return (
             <li key={text}>
               <button
                 type="button"
                 aria-pressed={mine}
-                disabled={settled && !mine}
+                disabled={settled && !marked}
                 data-right={mine ? right : undefined}
+                data-shown={(marked && !mine) || undefined}
                 onClick={() => player.choose(i)}
               >
                 <kbd aria-hidden="true">{i + 1}</kbd>
@@ -176,7 +179,8 @@ function QuestionCard({ question }: { readonly question: Question }) {
             {chosen.right ? "Correct" : "Wrong answer. Try another."}
           </p>
         )}
-        {chosen && <Text html={chosen.reply} />}
+        {chosen && answer.shown && <p className={styles.revealed}>Answer: {chosen.text}</p>}
+        {chosen && <Text html={answer.shown ? withoutPraise(chosen.reply) : chosen.reply} />}
       </div>
     </>
   );
