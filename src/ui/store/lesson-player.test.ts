@@ -226,6 +226,28 @@ test("a dragged slider simulates its first value immediately, and then only its 
   player.leave();
 });
 
+test.each(["waits", "presses Next"])(
+  "a slider that is moved during the Watch line takes effect if the learner %s",
+  async (action) => {
+    await enter("2.1");
+    worker.lab.page.setState({ reducedMotion: false });
+    const player = getLessonPlayer(worker.lab);
+    const arriving = player.goTo(2);
+    await vi.waitUntil(() => player.state.getState().moving);
+    await player.toy.setSlider("delay", "2s");
+    player.toy.toggle();
+    expect(player.state.getState()).toMatchObject({
+      moving: true,
+      toy: { values: { delay: "2s" } },
+    });
+    await (action === "waits" ? arriving : player.next());
+    await vi.waitUntil(() => !player.toy.isSimulating);
+    expect(worker.changed).toEqual([{ delay: "2s" }]);
+    expect(player.state.getState()).toMatchObject({ settled: true, toy: { paused: true } });
+    player.leave();
+  },
+);
+
 test("a run that is interrupted by opening another doesn't report that it stopped early", async () => {
   const { lab } = worker;
   await enter("1.1");

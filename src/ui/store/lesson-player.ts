@@ -237,10 +237,15 @@ export class LessonPlayer {
 
   async #moveTo(wanted: Position, how: Approach): Promise<void> {
     const isCurrent = this.#session.interrupt();
-    const { lesson, toy } = this.state.getState();
+    const { lesson, toy, moving } = this.state.getState();
     if (!lesson) return;
     const position = nearestPosition(lesson, wanted);
     const scene = lesson.scenes[position.scene];
+    const part = scene?.parts[position.part];
+    const isToy = part?.type === "beat" && part.sliders !== undefined;
+    // Skipping a toy's Watch line keeps what the learner has already set.
+    const kept = moving && part === this.#session.part ? toy : null;
+    const paused = this.lab.page.getState().reducedMotion;
     this.exercise.cancelStart();
     this.toy.cancel();
     if (toy) this.lab.playbackControls.pause();
@@ -250,7 +255,7 @@ export class LessonPlayer {
       ...position,
       answer: null,
       exercise: null,
-      toy: null,
+      toy: isToy ? (kept ?? { values: {}, paused }) : null,
       moving: false,
       settled: false,
     });
@@ -261,15 +266,8 @@ export class LessonPlayer {
     // If a link led straight to the end of the lesson, no run is open yet. Show the end of the last scene.
     else if (last && !this.#runs.isOpen) await this.#beats.play(last, last.parts.length - 1, "end");
     if (!isCurrent()) return;
-    const { part } = this.#session;
-    const paused = this.lab.page.getState().reducedMotion;
-    const isToy = part?.type === "beat" && part.sliders !== undefined;
-    this.state.setState({
-      moving: false,
-      settled: true,
-      toy: isToy ? { values: {}, paused } : null,
-    });
-    if (isToy) this.toy.start();
+    this.state.setState({ moving: false, settled: true });
+    this.toy.start();
   }
 }
 

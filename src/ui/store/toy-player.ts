@@ -23,9 +23,10 @@ export class ToyPlayer {
     return this.#resumeAt !== null;
   }
 
-  /** Starts the toy once its beat has settled. */
+  /** Starts the toy once its beat has settled, with any values that the learner chose in the meantime. */
   start(): void {
-    void this.#loop();
+    const { toy } = this.session.state.getState();
+    if (toy) void (Object.keys(toy.values).length > 0 ? this.#simulate() : this.#loop());
   }
 
   /** Forgets a simulation in progress, after the session has been interrupted. */
@@ -39,17 +40,22 @@ export class ToyPlayer {
    * during a simulation, as they do while a slider is dragged, only the latest is simulated next.
    */
   async setSlider(parameter: string, value: string): Promise<void> {
-    const { toy } = this.session.state.getState();
-    const { part, lab } = this.session;
-    if (!toy || part?.type !== "beat" || !part.run) return;
+    const { toy, settled } = this.session.state.getState();
+    if (!toy) return;
     this.session.state.setState({ toy: { ...toy, values: { ...toy.values, [parameter]: value } } });
-    // A simulation is in progress, and the loop below picks up the new value after it.
-    if (this.#resumeAt !== null) return;
+    // Otherwise, `start` or the simulation in progress picks up the new value.
+    if (settled && !this.isSimulating) await this.#simulate();
+  }
+
+  /** Simulates the runs until they have the sliders' latest values, and then resumes the loop. */
+  async #simulate(): Promise<void> {
+    const { part, lab } = this.session;
+    if (part?.type !== "beat" || !part.run) return;
     const isCurrent = this.session.interrupt();
     const time = (this.#resumeAt = lab.live.getState().time);
     const { script, beside } = part.run;
     this.runs.forget();
-    let values: Readonly<Record<string, string>> = toy.values;
+    let values: Readonly<Record<string, string>> = {};
     const changesFor = (other: Slider["runs"]) => ({
       parameters: Object.fromEntries(
         Object.entries(values).filter(([id]) =>
@@ -78,10 +84,10 @@ export class ToyPlayer {
 
   /** Pauses or resumes the toy. */
   toggle(): void {
-    const { toy } = this.session.state.getState();
+    const { toy, settled } = this.session.state.getState();
     if (!toy) return;
     this.session.state.setState({ toy: { ...toy, paused: !toy.paused } });
-    if (this.#resumeAt !== null) return;
+    if (!settled || this.isSimulating) return;
     this.session.interrupt();
     if (toy.paused) void this.#loop(0);
     else this.session.lab.playbackControls.pause();

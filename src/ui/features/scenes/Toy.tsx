@@ -44,7 +44,6 @@ function ToySlider({ slider }: { readonly slider: Slider }) {
         min={first}
         max={last}
         value={positionOf(value)}
-        disabled={toy === null}
         onChange={(event) => void player.toy.setSlider(id, write(Number(event.target.value)))}
       />
     </label>
