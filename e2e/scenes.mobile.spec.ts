@@ -1,8 +1,14 @@
 /** Tests lessons on a phone. The canvas, caption, and Next button stay visible, and exercises work by touch. */
-import { expect, test } from "@playwright/test";
+import { expect, test, type Locator } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
+
+/** Returns the vertical distance from one element down to another, in px. It's negative if they overlap. */
+async function gapBetween(upper: Locator, lower: Locator): Promise<number> {
+  const { y, height } = (await upper.boundingBox())!;
+  return (await lower.boundingBox())!.y - y - height;
+}
 
 for (const size of [
   { width: 390, height: 844 },
@@ -76,4 +82,32 @@ test("a phone in landscape doesn't suggest the space bar", async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await page.goto("./#/cap");
   await expect(new Reader(page).button("Start")).toHaveText("Start", { useInnerText: true });
+});
+
+test("the violation, the caption, and the exercise's offer cover nothing", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/byzantine-generals?scene=1.3");
+  await reader.waitForBeat("Adam attacks while Beth retreats. The army is split.");
+  const flag = page.locator("#stage p", { hasText: "Violated" });
+  expect(await gapBetween(page.getByRole("list", { name: "Scenes" }), flag)).toBeGreaterThanOrEqual(
+    0,
+  );
+  expect(await gapBetween(page.locator("#stage"), reader.caption)).toBeGreaterThanOrEqual(8);
+  const narration = reader.text.locator("[aria-busy]");
+  expect(await gapBetween(narration, reader.button("Try it"))).toBeGreaterThan(0);
+  for (const name of ["Back", "Your turn", "Next"])
+    await expect(reader.button(name)).toBeInViewport({ ratio: 1 });
+  await reader.button("Your turn").tap();
+  await expect(reader.text.getByRole("timer")).toBeVisible();
+});
+
+test("in landscape, the results of two runs stay clear of the nodes", async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/microservices?scene=4.4");
+  const title = page.locator("[data-run=top]");
+  await expect(title).toContainText("orders failed");
+  expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-2);
 });

@@ -1,4 +1,6 @@
 import { useEffect, useState } from "react";
+import { useStore } from "zustand";
+import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Toaster } from "../../features/overlays/Toaster.tsx";
@@ -32,6 +34,9 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   const presenter = usePage((page) => page.presenter);
   const stacked = useMedia(STACKED);
   const title = usePage((page) => page.lessonMeta?.title);
+  const flags = useStore(getLessonPlayer(lab).state, ({ lesson, scene }) =>
+    flagsViolations(lesson, scene),
+  );
   const lecture = useLecture({
     pagedown: { down: () => void getLessonPlayer(lab).next() },
     pageup: { down: () => void getLessonPlayer(lab).back() },
@@ -72,7 +77,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
         <SceneHeader onPresent={() => lab.page.setState({ presenter: true, selected: null })} />
       )}
       <div className={styles.body}>
-        <main className={styles.main}>
+        <main className={styles.main} data-flags={flags}>
           {presenter && <h1 className="hidden">{title}</h1>}
           <Notice />
           <div id="stage" tabIndex={-1} className={styles.stage}>
@@ -88,5 +93,15 @@ export function SceneLayout({ route }: SceneLayoutProps) {
       </div>
       {lecture.layers}
     </div>
+  );
+}
+
+/** Returns whether any beat of a scene can flag a violation. The summary keeps showing the last scene. */
+function flagsViolations(lesson: SceneLesson | null, index: number): boolean {
+  if (!lesson || index < 0) return false;
+  const { flags, parts } =
+    lesson.scenes[index] ?? lesson.scenes.findLast(({ skipped }) => !skipped)!;
+  return [flags, ...parts.map((part) => (part.type === "beat" ? part.flags : []))].some(
+    (ids) => ids?.length,
   );
 }

@@ -1,7 +1,7 @@
 import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
-import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
+import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
 import { CARD } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -18,6 +18,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const { taps } = useLab();
   const player = useLessonPlayer();
   const { lesson, scene, part, settled, answer, exercise, toy } = useStore(player.state);
+  const loading = usePage((page) => page.staged === null);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
   if (exercise) return <ExerciseControls />;
@@ -25,6 +26,8 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const awaitsAnswer = here?.type === "question" && answer === null;
   const finished = scene >= lesson.scenes.length;
   const watch = !settled && here?.type === "beat" ? here.watch : undefined;
+  const offersExercise =
+    lecture === null && !awaitsAnswer && player.atEndOfScene && lesson.scenes[scene]?.turn;
   const step = (way: "next" | "back") => (): void => {
     const { hash } = location;
     // Let the browser paint the pressed button before moving through the lesson. Don't move if the learner has
@@ -67,7 +70,19 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
         )}
         {parts && !toy && (
           <button type="button" className={styles.again} onClick={() => void player.again()}>
-            Replay slowly
+            <span>
+              Replay <span className={styles.slowly}>slowly</span>
+            </span>
+          </button>
+        )}
+        {offersExercise && (
+          <button
+            type="button"
+            className={styles.turn}
+            disabled={loading}
+            onClick={() => void player.exercise.start()}
+          >
+            Your turn
           </button>
         )}
         {finished ? (
