@@ -1,8 +1,10 @@
 import { use, useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
+import { centerOf } from "../../../canvas/geometry.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
+import { placeLabels } from "./spacetime-labels.ts";
 import { layOutSpacetime } from "./spacetime-layout.ts";
 import styles from "./Spacetime.module.css";
 
@@ -30,10 +32,11 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
     return () => watch.disconnect();
   }, []);
   const { processes, events, messages } = figure;
-  const { height, ...layout } = layOutSpacetime(figure, now, width, em, { maxHeight, nameOf });
+  const layout = layOutSpacetime(figure, now, width, em, { maxHeight, nameOf });
+  const labels = placeLabels(figure, layout, width, em);
   return (
     <div ref={box} className={styles.spacetime}>
-      <svg width={width} height={height} aria-hidden>
+      <svg width={width} height={layout.height} aria-hidden>
         <path className={styles.cut} d={layout.cut} />
         {layout.lines.map(({ y, left, right, downs }, i) => (
           <g key={processes[i]!.id} className={styles.process}>
@@ -48,7 +51,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
           </g>
         ))}
         {layout.messages.map(({ start, end }, i) => {
-          const { lit, lost, control, crosses, label, sending, arrives } = messages[i]!;
+          const { lit, lost, control, crosses, sending, arrives } = messages[i]!;
           const sent = events[sending]!.at;
           const { progress = Math.max(0, now - sent) / Math.max(1, arrives - sent) } = messages[i]!;
           const [dx, dy] = [end.x - start.x, end.y - start.y];
@@ -84,19 +87,27 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
                   transform: `translate(${head.x}px, ${head.y}px) rotate(${angle}deg) scale(${em})`,
                 }}
               />
-              {(crosses !== undefined || events[sending]!.mark === undefined) && (
-                <text x={start.x + dx / 2} y={start.y + dy / 2} dy="-0.4em">
-                  {label}
-                </text>
-              )}
             </g>
           );
         })}
-        {layout.events.map(({ x, y, above, labeled }, i) => (
-          <g key={i} className={styles.event} data-lit={events[i]!.lit}>
-            <circle cx={x} cy={y} r={0.32 * em} />
-            <text x={x} y={y} dy={above ? "-0.7em" : "1.4em"}>
-              {labeled && events[i]!.mark}
+        {/* A label that has no free place interrupts the arrows behind it. */}
+        {labels.map(({ box: plate }, i) => (
+          <rect key={i} className={styles.plate} rx={em / 4} {...plate} />
+        ))}
+        {layout.events.map(({ x, y }, i) => (
+          <circle
+            key={i}
+            className={styles.event}
+            data-lit={events[i]!.lit}
+            cx={x}
+            cy={y}
+            r={0.32 * em}
+          />
+        ))}
+        {labels.map(({ type, text, box: plate, of: { lit, crosses } }, i) => (
+          <g key={i} className={styles[type]} data-lit={lit} data-crosses={crosses}>
+            <text {...centerOf(plate)} dy="0.35em">
+              {text}
             </text>
           </g>
         ))}

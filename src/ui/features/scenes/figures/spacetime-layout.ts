@@ -35,6 +35,11 @@ const ROW = { twoSides: 3.1, oneSide: 1.8, least: 1.15 };
 /** How far an event may move from its true time to make room for its label, in ems. */
 const MAX_SHIFT = 7;
 
+/** Estimates the width of a text whose font size is `em`. */
+export function textWidth(text: string, em: number): number {
+  return text.length * CHARACTER * em;
+}
+
 interface LayoutOptions {
   /** The height available, in pixels. The rows move closer together to fit in it. */
   readonly maxHeight?: number;
@@ -51,7 +56,7 @@ export function layOutSpacetime(
   { maxHeight = Infinity, nameOf = (id) => id }: LayoutOptions = {},
 ): SpacetimeLayout {
   const { processes, events, messages, from, to } = figure;
-  const wide = (text = ""): number => text.length * CHARACTER * em;
+  const wide = (text = ""): number => textWidth(text, em);
   const usualRow = (processes.length > 4 ? 3.6 : 5.6) * em;
   const row = Math.max(ROW.least * em, Math.min(usualRow, maxHeight / processes.length));
   const twoSides = row >= ROW.twoSides * em;

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { emptyRun } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
+import { distanceToBox } from "../../../canvas/geometry.ts";
+import { placeLabels } from "./spacetime-labels.ts";
 import { layOutSpacetime } from "./spacetime-layout.ts";
 import { spacetime } from "./spacetime.ts";
 
@@ -76,4 +78,23 @@ test("markers leave from the recording event, and the cut joins the processes th
   expect(snapshot.messages).toMatchObject([{ sending: 0, receipt: 1, control: true }]);
   expect(layOutSpacetime(snapshot, 250, 800, 20).cut.replaceAll(/[^MLv]/g, "")).toBe("MLLv");
   expect(layOutSpacetime(figure, 250, 800, 20).cut).toBe("");
+});
+
+test("labels move out of the way of arrows", () => {
+  const rows: readonly Partial<TraceRow>[] = [
+    { type: "send", time: 0, node: "p", peer: "r", message: 1, label: "slow" },
+    { type: "log", time: 160, node: "q", mark: "(0,1,0)" },
+    { type: "deliver", time: 400, node: "r", peer: "p", message: 1 },
+  ];
+  const crossed = spacetime(runOf(rows), manifest, staged);
+  const layout = layOutSpacetime(crossed, 400, 800, 20);
+  const labels = placeLabels(crossed, layout, 800, 20);
+  expect(labels.map(({ text }) => text)).toEqual(["(0,1,0)", "slow"]);
+  const { start, end } = layout.messages[0]!;
+  const arrow = Array.from({ length: 400 }, (_, i) => ({
+    x: start.x + ((end.x - start.x) * i) / 400,
+    y: start.y + ((end.y - start.y) * i) / 400,
+  }));
+  for (const { box, text } of labels)
+    expect(Math.min(...arrow.map((point) => distanceToBox(point, box))), text).toBeGreaterThan(2);
 });

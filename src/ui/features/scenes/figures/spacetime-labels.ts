@@ -1,0 +1,82 @@
+/** Places the labels of a space-time figure where no arrow crosses them, if there is such a place. Lengths are in px. */
+import type { Spacetime } from "../../../../worker/messages/frame.ts";
+import { boxAround, boxesOverlap, crossings, type Box } from "../../../canvas/geometry.ts";
+import { textWidth, type SpacetimeLayout } from "./spacetime-layout.ts";
+
+export interface Label {
+  readonly text: string;
+  readonly box: Box;
+  /** The event or message that the label belongs to. */
+  readonly of: Pick<Spacetime["messages"][number], "lit" | "crosses">;
+  readonly type: "event" | "message";
+}
+
+/** The distance from an event's dot to the middle of its label, in ems. */
+const RISE = 1.05;
+/** The places along its arrow that a message's label tries, as fractions of the arrow's length. */
+const ALONG = [0.5, 0.35, 0.65];
+
+/** Returns the labels of the events and messages. `em` is the font size. */
+export function placeLabels(
+  figure: Spacetime,
+  layout: SpacetimeLayout,
+  width: number,
+  em: number,
+): Label[] {
+  const labels: Label[] = [];
+  const boxAt = (text: string, x: number, y: number): Box =>
+    boxAround({ x, y }, textWidth(text, em), 0.9 * em);
+  const isCrossed = ({ x, y, width: across, height }: Box): boolean => {
+    const [right, bottom] = [x + across, y + height];
+    const outline = [
+      { x, y },
+      { x: right, y },
+      { x: right, y: bottom },
+      { x, y: bottom },
+      { x, y },
+    ];
+    return layout.messages.some(({ start, end }) => crossings(start, end, outline) > 0);
+  };
+  const isFree = (box: Box): boolean =>
+    box.x >= layout.lines[0]!.left - em / 2 &&
+    box.x + box.width <= width &&
+    box.y >= 0 &&
+    box.y + box.height <= layout.height &&
+    !layout.lines.some(({ y }) => box.y - em / 3 < y && y < box.y + box.height + em / 3) &&
+    !labels.some((other) => boxesOverlap(other.box, box)) &&
+    !isCrossed(box);
+
+  // Every event's label first takes its usual side, so that a label that switches sides can't take another's place.
+  const events = layout.events.flatMap(({ x, y, above, labeled }, i) => {
+    const event = figure.events[i]!;
+    if (!labeled || !event.mark) return [];
+    const rise = (above ? RISE : -RISE) * em;
+    labels.push({
+      type: "event",
+      text: event.mark,
+      of: event,
+      box: boxAt(event.mark, x, y - rise),
+    });
+    return [{ opposite: boxAt(event.mark, x, y + rise) }];
+  });
+  for (const [i, { opposite }] of events.entries())
+    if (isCrossed(labels[i]!.box) && isFree(opposite)) labels[i] = { ...labels[i]!, box: opposite };
+
+  for (const [i, { start, end }] of layout.messages.entries()) {
+    const message = figure.messages[i]!;
+    const { label: text, sending, crosses } = message;
+    if (!text || (crosses === undefined && figure.events[sending]!.mark !== undefined)) continue;
+    const [dx, dy] = [end.x - start.x, end.y - start.y];
+    const length = Math.hypot(dx, dy) || 1;
+    const normal = { x: dy / length, y: -dx / length };
+    const reach = (Math.abs(normal.x) * textWidth(text, em) + Math.abs(normal.y) * em) / 2 + em / 4;
+    const beside = ALONG.flatMap((along) =>
+      [reach, -reach].map((away) =>
+        boxAt(text, start.x + along * dx + away * normal.x, start.y + along * dy + away * normal.y),
+      ),
+    );
+    const box = beside.find(isFree) ?? boxAt(text, start.x + dx / 2, start.y + dy / 2);
+    labels.push({ type: "message", text, of: message, box });
+  }
+  return labels;
+}
