@@ -102,14 +102,18 @@ function drawBadge(
   if (!badge) return;
   const right = corner.x + (ring === null ? 10 : -13);
   const max = Math.max(30, right - (crowned ? 17 : body.x + 15));
-  const width = Math.min(max, pen.measure(badge.text) + 12);
+  const room = kind === "user" ? Math.min(max, 48) : max;
+  const text = pen.shorten(badge.text, { max: room - 3 });
+  // A badge's rounded ends need this much room, or the corners of its text stick out.
+  const least = pen.measure(text) + 8;
+  const width = Math.max(least, Math.min(room, pen.measure(badge.text) + 12));
   const box = round
-    ? boxAround(corner, 22, 22)
+    ? boxAround(corner, Math.max(22, least), 22)
     : kind === "user"
       ? {
           x: corner.x - 13,
           y: corner.y - (displaced ? 10 : 15),
-          width: Math.min(width, 48),
+          width,
           height: 19,
         }
       : { x: right - width, y: body.y - 16, width, height: 19 };
@@ -119,7 +123,7 @@ function drawBadge(
   pen.sign(box, badge.title);
   pen.text(badge.text, box.x + box.width / 2, box.y + box.height / 2, {
     color: down ? palette.ink2 : color.ink,
-    max: box.width - 3,
+    max: room - 3,
   });
   pen.plates.push(box);
 }
