@@ -111,3 +111,16 @@ test("in landscape, the results of two runs stay clear of the nodes", async ({ p
   await expect(title).toContainText("orders failed");
   expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-2);
 });
+
+for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.2"])
+  test(`the stage of ${at} grows to keep the nodes' rows`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`./#/${at}`);
+    await expect(new Reader(page).caption).toHaveAttribute("aria-busy", "false");
+    await expect(page.locator("[data-detail]").first()).toHaveAttribute(
+      "data-detail",
+      /brief|tight/,
+    );
+    await expect(new Reader(page).button("Next")).toBeInViewport({ ratio: 1 });
+  });

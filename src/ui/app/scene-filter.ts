@@ -18,8 +18,8 @@ export class SceneFilter {
   #filtered: FilteredScene | null = null;
 
   of(view: SceneView, manifest: Manifest, { nodes, network }: Run): FilteredScene {
-    const { phonePlaces, ways } = view;
-    const places = phonePlaces && window.matchMedia(PHONE).matches ? phonePlaces : view.places;
+    const { ways } = view;
+    const places = placesOf(view);
     const before = this.#from;
     const same = this.#ways === ways && this.#places === places && before?.manifest === manifest;
     if (same && before.run.nodes === nodes && before.run.network === network)
@@ -30,7 +30,7 @@ export class SceneFilter {
     this.#from = { manifest, run: { nodes, network } };
     const shown = new Set((places ?? manifest.nodes).map(({ id }) => id));
     return (this.#filtered = {
-      manifest: old?.manifest ?? filterManifest(manifest, places, ways, places === phonePlaces),
+      manifest: old?.manifest ?? stagedManifest(manifest, view),
       nodes: new Map([...nodes].filter(([id]) => shown.has(id))),
       // Hide link conditions such as latency. A scene sets them only to control its timing, so showing them would be a
       // distraction.
@@ -40,12 +40,14 @@ export class SceneFilter {
   }
 }
 
-function filterManifest(
-  manifest: Manifest,
-  places: SceneView["places"],
-  ways: SceneView["ways"],
-  forPhone: boolean,
-): Manifest {
+function placesOf({ places, phonePlaces }: SceneView): SceneView["places"] {
+  return phonePlaces && window.matchMedia(PHONE).matches ? phonePlaces : places;
+}
+
+/** Returns the manifest with only the scene's nodes and links, at the scene's positions for this screen. */
+export function stagedManifest(manifest: Manifest, view: SceneView): Manifest {
+  const { ways, phonePlaces } = view;
+  const places = placesOf(view);
   if (places === null) return manifest;
   const users = manifest.nodes.filter(({ kind, body }) =>
     body ? body === "user" : kind === "client",
@@ -54,7 +56,7 @@ function filterManifest(
     const card = manifest.nodes.find((node) => node.id === id);
     if (!card) return [];
     // Without portrait positions, a phone's layout may turn the scene on its side.
-    const portrait = forPhone ? { x, y } : undefined;
+    const portrait = places === phonePlaces ? { x, y } : undefined;
     return [{ ...card, place: { x, y }, portrait, look: Math.max(0, users.indexOf(card)) }];
   });
   const shown = new Set(nodes.map(({ id }) => id));

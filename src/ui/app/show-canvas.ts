@@ -145,7 +145,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
 }
 
 /** The canvas's margins in a lesson. The top margin leaves room for labeled outlines around the topmost nodes. */
-const SCENE_INSETS = { top: 44, bottom: 0 };
+export const SCENE_INSETS = { top: 44, bottom: 0 };
 const PROJECTED_INSETS = { top: 16, bottom: 0 };
 
 const NONE: readonly never[] = [];

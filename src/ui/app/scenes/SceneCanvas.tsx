@@ -63,7 +63,7 @@ export function SceneCanvas() {
       <div className={twoRuns.run} data-round={(round && second && !hidden) || undefined}>
         {second && <RunTitle second={second} which="top" />}
         <RunStage store={null} paired={second !== null}>
-          <div ref={container} className={styles.canvas} inert={hidden} />
+          <div ref={container} className={styles.canvas} inert={hidden} data-canvas />
         </RunStage>
       </div>
       {second && (

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
@@ -17,6 +17,7 @@ import { useMedia } from "../use-media.ts";
 import { CanvasNotes } from "./CanvasNotes.tsx";
 import { listenToSceneKeys } from "./keys.ts";
 import { SceneCanvas } from "./SceneCanvas.tsx";
+import { useStageGrowth } from "./use-stage-growth.ts";
 
 /** The media query for the layout that puts the text below the canvas. */
 const STACKED = "(max-width: 760px) and (max-aspect-ratio: 4 / 3)";
@@ -33,6 +34,8 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   const lab = useLab();
   const presenter = usePage((page) => page.presenter);
   const stacked = useMedia(STACKED);
+  const main = useRef<HTMLElement>(null);
+  useStageGrowth(main, stacked && !presenter);
   const title = usePage((page) => page.lessonMeta?.title);
   const flags = useStore(getLessonPlayer(lab).state, ({ lesson, scene }) =>
     flagsViolations(lesson, scene),
@@ -77,7 +80,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
         <SceneHeader onPresent={() => lab.page.setState({ presenter: true, selected: null })} />
       )}
       <div className={styles.body}>
-        <main className={styles.main} data-flags={flags}>
+        <main ref={main} className={styles.main} data-flags={flags}>
           {presenter && <h1 className="hidden">{title}</h1>}
           <Notice />
           <div id="stage" tabIndex={-1} className={styles.stage}>
