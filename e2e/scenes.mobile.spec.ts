@@ -110,6 +110,8 @@ test("in landscape, the results of two runs stay clear of the nodes", async ({ p
   const title = page.locator("[data-run=top]");
   await expect(title).toContainText("orders failed");
   expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-2);
+  await page.setViewportSize({ width: 915, height: 412 });
+  await expect(page.getByText(/^Violated: /)).toBeHidden();
 });
 
 for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.2"])
