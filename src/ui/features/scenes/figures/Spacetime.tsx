@@ -1,6 +1,5 @@
 import { use, useLayoutEffect, useRef, useState } from "react";
 import type { Spacetime as Diagram } from "../../../../worker/messages/frame.ts";
-import { centerOf } from "../../../canvas/geometry.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
@@ -106,7 +105,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
         ))}
         {labels.map(({ type, text, box: plate, of: { lit, crosses } }, i) => (
           <g key={i} className={styles[type]} data-lit={lit} data-crosses={crosses}>
-            <text {...centerOf(plate)} dy="0.35em">
+            <text x={plate.x + plate.width / 2} y={plate.y + plate.height / 2} dy="0.35em">
               {text}
             </text>
           </g>

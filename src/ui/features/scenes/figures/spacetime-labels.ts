@@ -1,9 +1,15 @@
 /** Places the labels of a space-time figure where no arrow crosses them, if there is such a place. Lengths are in px. */
 import type { Spacetime } from "../../../../worker/messages/frame.ts";
-import { boxAround, boxesOverlap, crossings, type Box } from "../../../canvas/geometry.ts";
 import { textWidth, type SpacetimeLayout } from "./spacetime-layout.ts";
 
-export interface Label {
+interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+interface Label {
   readonly text: string;
   readonly box: Box;
   /** The event or message that the label belongs to. */
@@ -24,26 +30,19 @@ export function placeLabels(
   em: number,
 ): Label[] {
   const labels: Label[] = [];
-  const boxAt = (text: string, x: number, y: number): Box =>
-    boxAround({ x, y }, textWidth(text, em), 0.9 * em);
-  const isCrossed = ({ x, y, width: across, height }: Box): boolean => {
-    const [right, bottom] = [x + across, y + height];
-    const outline = [
-      { x, y },
-      { x: right, y },
-      { x: right, y: bottom },
-      { x, y: bottom },
-      { x, y },
-    ];
-    return layout.messages.some(({ start, end }) => crossings(start, end, outline) > 0);
+  const boxAt = (text: string, x: number, y: number): Box => {
+    const size = { width: textWidth(text, em), height: 0.9 * em };
+    return { x: x - size.width / 2, y: y - size.height / 2, ...size };
   };
+  const isCrossed = (box: Box): boolean =>
+    layout.messages.some((arrow) => passesThrough(arrow, box));
   const isFree = (box: Box): boolean =>
     box.x >= layout.lines[0]!.left - em / 2 &&
     box.x + box.width <= width &&
     box.y >= 0 &&
     box.y + box.height <= layout.height &&
     !layout.lines.some(({ y }) => box.y - em / 3 < y && y < box.y + box.height + em / 3) &&
-    !labels.some((other) => boxesOverlap(other.box, box)) &&
+    !labels.some((other) => overlap(other.box, box)) &&
     !isCrossed(box);
 
   // Every event's label first takes its usual side, so that a label that switches sides can't take another's place.
@@ -79,4 +78,23 @@ export function placeLabels(
     labels.push({ type: "message", text, of: message, box });
   }
   return labels;
+}
+
+function overlap(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}
+
+/** Returns whether an arrow reaches a box and has corners of the box on both of its sides. */
+function passesThrough({ start, end }: SpacetimeLayout["messages"][number], box: Box): boolean {
+  const [dx, dy] = [end.x - start.x, end.y - start.y];
+  const bounds = {
+    x: Math.min(start.x, end.x),
+    y: Math.min(start.y, end.y),
+    width: Math.abs(dx),
+    height: Math.abs(dy),
+  };
+  const sides = [box.x, box.x + box.width].flatMap((x) =>
+    [box.y, box.y + box.height].map((y) => dx * (y - start.y) - dy * (x - start.x)),
+  );
+  return overlap(bounds, box) && Math.min(...sides) < 0 && Math.max(...sides) > 0;
 }
