@@ -109,7 +109,8 @@ test("in landscape, the results of two runs stay clear of the nodes", async ({ p
   await page.goto("./#/microservices?scene=4.4");
   const title = page.locator("[data-run=top]");
   await expect(title).toContainText("orders failed");
-  expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-2);
+  // The canvas keeps its nodes 4 px from its edge.
+  expect(await gapBetween(title, page.locator("#stage canvas").first())).toBeGreaterThanOrEqual(-4);
   await page.setViewportSize({ width: 915, height: 412 });
   await expect(page.getByText(/^Violated: /)).toBeHidden();
 });

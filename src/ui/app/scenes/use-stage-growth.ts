@@ -8,7 +8,7 @@ import { SCENE_INSETS } from "../show-canvas.ts";
 import { extraHeight } from "./extra-height.ts";
 
 /** The height that the pane below the stage keeps, in px. Answers and an exercise's tools need more than narration. */
-const MIN_PANE_HEIGHT = { reading: 96, acting: 160 };
+const MIN_PANE_HEIGHT = { reading: 88, acting: 160 };
 /** With more nodes than this, a scene is about the crowd, and no phone has room for their insides. */
 const MAX_NODES = 12;
 
