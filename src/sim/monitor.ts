@@ -154,7 +154,7 @@ export interface Metric<M = unknown> {
  */
 export interface Annotation {
   readonly node: NodeId;
-  /** One word to show under the node, such as `stale`. */
+  /** One word to show under the node, such as `stale`. A response that is `wrong` doesn't count as a success in the lab. */
   readonly word: string;
   readonly eli5: string;
   readonly expert: string;

@@ -63,6 +63,8 @@ describe.each(labIds)("the %s lab", (id) => {
     for (const metric of metrics)
       if (metric.type === "gauge")
         expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric.metric);
+    for (const { metric } of guide.alarms ?? [])
+      expect(run.metricValues.map((metricValue) => metricValue.id)).toContain(metric);
     for (const { settings = {}, down } of explanations) {
       for (const [name, value] of Object.entries(settings)) expect(valuesOf(name)).toContain(value);
       if (down !== undefined) expect(manifest.nodes.map(({ kind }) => kind)).toContain(down);

@@ -34,6 +34,8 @@ type RowDescription = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
       | "of"
       | "stateName"
       | "outcome"
+      | "op"
+      | "service"
       | "began"
       | "name"
       | "reason"
@@ -240,9 +242,10 @@ export class Rows {
         };
       }
       case "return": {
-        const { outcome, began, data: { reason } = {} } = event.data;
+        const { op, outcome, began, data: { reason } = {} } = event.data;
         return {
           ...this.describeReturn(event),
+          op,
           outcome,
           began,
           ...(typeof reason === "string" && { reason }),
@@ -359,6 +362,19 @@ export class Rows {
     switch (outcome) {
       case "ok": {
         const shown = formatValue(value);
+        const answer = this.kinds.get(node)?.answer?.(event.data) ?? {};
+        if (answer.service === "degraded" || answer.service === "failed") {
+          const { service, text = shown, note } = answer;
+          const quality = service === "failed" ? "useless" : "degraded";
+          const detail = note === undefined || note === operationText ? "" : ` (${note})`;
+          return {
+            label: `${operationText} ${quality}`,
+            eli5: `${node} got an answer, but it wasn’t ${service === "failed" ? "any good" : "as good as usual"}.`,
+            expert: `${request} got a ${quality} answer after ${after}: ${text}${detail}.`,
+            weight: "event",
+            service,
+          };
+        }
         const description =
           operation.f === "read"
             ? {

@@ -33,7 +33,7 @@ export const lab: LabGuide = {
       text: {
         five: "The cheapest baker gets Mia’s order. Baking takes lots of steps, and one little mistake can ruin a cake that looks fine.",
         student:
-          "The manager awards each job to the lowest bid that arrives before the deadline. A completed task counts as a success here, even if one of its steps was wrong.",
+          "The manager awards each job to the lowest bid that arrives before the deadline. A task can complete even though one of its steps was wrong, and the manager can’t tell.",
         expert:
           "The protocol guarantees a terminal state, not a correct result. Without checks, a job is correct only if all of its independent steps are.",
       },

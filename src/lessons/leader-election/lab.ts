@@ -10,7 +10,18 @@ export const lab: LabGuide = {
   window: 4 * SECOND,
   metrics: [
     { type: "count", events: ["called"], label: "elections started" },
-    { type: "count", events: ["won"], label: "leaders elected" },
+    { type: "gauge", metric: "leaders", label: "acting leaders" },
+  ],
+  alarms: [
+    {
+      metric: "leaders",
+      atLeast: 2,
+      outcome: "failing",
+      headline: {
+        five: "There’s more than one captain!",
+        student: "Split brain: more than one leader",
+      },
+    },
   ],
   explanations: [
     {
@@ -28,7 +39,7 @@ export const lab: LabGuide = {
       text: {
         five: "A friend who can’t hear anyone taller says, “I’m the captain!” With a wall in between, each side gets its own captain.",
         student:
-          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. The lab checks each side separately, so its guarantees can still hold.",
+          "A node that gets no response from any higher node declares itself the leader. It doesn’t need a majority, so each side of a [partition](term:partition) elects its own. That’s split brain. The guarantees can still hold, because they cover each side separately.",
         expert:
           "A partition breaks the synchronous model, so a timeout no longer proves a crash. The lab checks for one leader per connected group; one leader overall would take a majority.",
       },
@@ -79,7 +90,7 @@ export const lab: LabGuide = {
     {
       done: "set algorithm ring",
       text: {
-        five: "Pick “Ring,” let two friends nap, and wake one up. Can a card still go all the way around?",
+        five: "Pick “Pass a card,” let two friends nap, and wake one up. Can a card still go all the way around?",
         student:
           "Switch to the ring, crash two nodes, and restart one of them. Can its election finish?",
       },

@@ -16,6 +16,17 @@ export const lab: LabGuide = {
     { type: "count", events: ["done"], label: "writes completed" },
     { type: "count", events: ["expired"], label: "leases expired" },
   ],
+  alarms: [
+    {
+      metric: "believers",
+      atLeast: 2,
+      outcome: "degraded",
+      headline: {
+        five: "They both think it’s their turn!",
+        student: "More than one client thinks it holds the lock",
+      },
+    },
+  ],
   explanations: [
     {
       down: "lock",

@@ -17,6 +17,14 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "depth", label: "jobs in the queue" },
     { type: "count", events: ["done"], label: "jobs completed" },
   ],
+  alarms: [
+    {
+      metric: "depth",
+      atLeast: 8,
+      outcome: "degraded",
+      headline: { five: "The orders are piling up", student: "Jobs are piling up in the queue" },
+    },
+  ],
   explanations: [
     {
       down: "broker",

@@ -20,6 +20,20 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "lag", label: "events behind" },
     { type: "gauge", metric: "standing", label: "partitions stalled" },
   ],
+  alarms: [
+    {
+      metric: "standing",
+      atLeast: 100,
+      outcome: "failing",
+      headline: { five: "Nobody is sending cards", student: "Every partition is stalled" },
+    },
+    {
+      metric: "standing",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: { five: "Some cards have to wait", student: "Some partitions are stalled" },
+    },
+  ],
   explanations: [
     {
       down: "broker",

@@ -28,9 +28,9 @@ export const lab: LabGuide = {
       text: {
         five: "If a helper takes too long, the librarian asks another one who knows the same shelf. When time’s up, Alice gets whatever they’ve found.",
         student:
-          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result), which counts as a success here even if it’s empty.",
+          "When a shard is late, the root sends a [hedged request](term:hedged-request) to its second replica. If neither responds by the deadline, it returns a [partial result](term:partial-result).",
         expert:
-          "With independent delays, hedging cuts the probability of a slow shard from p to p². A crashed first replica adds the hedge delay to every search, because the root has no failure detector. The success rate includes partial and empty results.",
+          "With independent delays, hedging cuts the probability of a slow shard from p to p². A crashed first replica adds the hedge delay to every search, because the root has no failure detector. The success rate includes partial results, but not empty ones.",
       },
     },
     {
@@ -38,9 +38,9 @@ export const lab: LabGuide = {
       text: {
         five: "The librarian asks only one helper per shelf. If that helper doesn’t come back, she waits until time’s up and leaves that shelf out.",
         student:
-          "Without hedging, the root asks only one replica of each shard. If that leaf is silent, the root waits until the deadline and returns a [partial result](term:partial-result), which counts as a success here even if it’s empty.",
+          "Without hedging, the root asks only one replica of each shard. If that leaf is silent, the root waits until the deadline and returns a [partial result](term:partial-result).",
         expert:
-          "A search with fan-out n hits a straggler with probability 1 − (1 − p)ⁿ, and one unreachable leaf makes every search last until the deadline. The success rate includes partial and empty results.",
+          "A search with fan-out n hits a straggler with probability 1 − (1 − p)ⁿ, and one unreachable leaf makes every search last until the deadline. The success rate includes partial results, but not empty ones.",
       },
     },
     {

@@ -20,6 +20,17 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "believers", label: "acting primaries" },
     { type: "count", events: ["refused"], label: "fenced requests" },
   ],
+  alarms: [
+    {
+      metric: "believers",
+      atLeast: 2,
+      outcome: "degraded",
+      headline: {
+        five: "There’s more than one scorekeeper!",
+        student: "More than one node is acting as the primary",
+      },
+    },
+  ],
   explanations: [
     {
       down: "disk",

@@ -53,6 +53,11 @@ export interface LabGuide {
    */
   readonly metrics: readonly HeadlineMetric[];
   /**
+   * Problems that the outcomes of requests don't reveal, such as two leaders or a stalled consumer. The first one that
+   * applies becomes the headline of the explanation pane, unless a guarantee is violated or a client isn't being served.
+   */
+  readonly alarms?: readonly Alarm[];
+  /**
    * Explanations of how the system deals with faults. The lab shows the first one whose conditions match the current
    * state, so the last one should have no conditions.
    */
@@ -95,6 +100,16 @@ export type HeadlineMetric =
    * run.
    */
   | { readonly type: "gauge"; readonly metric: string; readonly label: string };
+
+/** A headline that applies while one of the lesson's metric values is too high. */
+interface Alarm {
+  /** The ID of a metric value that describes the current state. */
+  readonly metric: string;
+  /** The lowest value that raises the alarm. */
+  readonly atLeast: number;
+  readonly outcome: "degraded" | "failing";
+  readonly headline: LeveledText;
+}
 
 /**
  * Text that explains how the protocol handles a fault, and the conditions for showing that text. It appears next to

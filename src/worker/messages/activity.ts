@@ -42,7 +42,7 @@ interface OpenRequest {
 
 export interface RequestActivity {
   readonly succeeded: readonly TraceRow[];
-  /** Requests that were refused, failed, or timed out. */
+  /** Requests that were refused, failed, timed out, or got a wrong answer. Each row's sentences say what went wrong. */
   readonly failed: readonly TraceRow[];
   /** Unanswered requests that, by the end of the period, had waited too long or had lost their message. */
   readonly stuck: readonly OpenRequest[];
@@ -81,10 +81,15 @@ export function requestsIn(
   period: Period,
   { stuckAfter = Infinity, validRejections = [] }: LabGuide,
 ): RequestActivity {
-  const returns = rowsIn(run, "notable", { from: period.from, to: run.time }).filter(
+  const rows = rowsIn(run, "notable", { from: period.from, to: run.time });
+  const returns = rows.filter(
     ({ type, reason = "" }) => type === "return" && !validRejections.includes(reason),
   );
-  const finished = returns.filter(({ time }) => time <= period.to);
+  const finished = withWrongAnswers(
+    returns.filter(({ time }) => time <= period.to),
+    rows,
+    run,
+  );
   const open = [
     ...returns.slice(finished.length).map((row) => ({ client: row.node!, began: row.began! })),
     ...[...run.nodes.values()].flatMap(({ id, waitingSince = [] }) =>
@@ -96,10 +101,37 @@ export function requestsIn(
     period.to - request.began > stuckAfter ||
     (lost.size > 0 && lost.has(`${request.client} ${request.began}`));
   return {
-    succeeded: finished.filter(({ outcome }) => outcome === "ok"),
-    failed: finished.filter(({ outcome }) => outcome !== "ok"),
+    succeeded: finished.filter(isSuccess),
+    failed: finished.filter((row) => !isSuccess(row)),
     stuck: open.filter(isStuck),
   };
+}
+
+function isSuccess({ outcome, service }: TraceRow): boolean {
+  return outcome === "ok" && service !== "failed";
+}
+
+/** Marks the answers that a remark among `rows` calls `wrong`, or that a metric value lists as wrong, as failed. */
+function withWrongAnswers(
+  returns: readonly TraceRow[],
+  rows: readonly TraceRow[],
+  { metricValues }: RunSnapshot,
+): readonly TraceRow[] {
+  const remarks = rows.filter(({ type, name }) => type === "remark" && name === "wrong");
+  const listed = metricValues.flatMap(({ wrongAnswers = [] }) => wrongAnswers);
+  return returns.map((row) => {
+    if (!isSuccess(row)) return row;
+    const remark = remarks.find(({ cause }) => cause === row.id);
+    if (remark) return { ...row, service: "failed", eli5: remark.eli5, expert: remark.expert };
+    const wrong = listed.find(({ client, op }) => client === row.node && op === row.op);
+    if (!wrong) return row;
+    return {
+      ...row,
+      service: "failed",
+      eli5: `${row.node} was told that it worked, but it didn’t.`,
+      expert: `${row.node} was told that a request succeeded, but that turned out to be wrong (${wrong.note}).`,
+    };
+  });
 }
 
 /**

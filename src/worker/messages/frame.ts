@@ -281,6 +281,10 @@ export interface TraceRow {
   /** For events that end a client request: whether it succeeded, failed, or has an unknown outcome. */
   readonly outcome?: Outcome;
   /** For events that end a client request: when the request began. */
+  /** For events that end a client request: its number at that client. */
+  readonly op?: number;
+  /** For requests whose outcome is `ok`: whether the answer was partial or useless to the user. */
+  readonly service?: "degraded" | "failed";
   readonly began?: Micros;
   /** For events that end a client request: why it didn't succeed, if the client knows. */
   readonly reason?: string;

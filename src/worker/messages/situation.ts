@@ -51,6 +51,13 @@ const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver
  */
 const QUIET_AFTER = 2_000_000;
 
+const INCORRECT = {
+  eli5: "It answers, but it’s mixed up",
+  expert: "Answering, but not always correctly",
+};
+const USELESS = { eli5: "The answers are no good", expert: "Answering, but not correctly" };
+const DEGRADED = { eli5: "It works, but not as well", expert: "Working, but degraded" };
+
 /** Describes the run at the playhead for a reader at this level. */
 export function describeSituation(
   run: RunSnapshot,
@@ -62,10 +69,11 @@ export function describeSituation(
   const faults = activeFaults(run, wording);
   const scope = scopeOf(run, guide);
   const violation = anomaly(run, scope, wording);
-  const effect =
+  const measured =
     violation ??
     effectOnRequests(run, guide, scope, faults, wording) ??
     effectOnMessages(run, guide, scope);
+  const effect = measured.outcome === "failing" ? measured : withAlarm(measured, run, guide, level);
   const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
   const conditions = faults.flatMap(
     ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
@@ -133,6 +141,15 @@ function anomaly(run: RunSnapshot, scope: Scope, wording: Wording): Effect | nul
   };
 }
 
+/** Gives an effect the outcome and headline of the first alarm that applies, if any does. */
+function withAlarm(effect: Effect, run: RunSnapshot, guide: LabGuide, level: Level): Effect {
+  const alarm = guide.alarms?.find(({ metric, atLeast }) =>
+    run.metricValues.some(({ id, value }) => id === metric && value !== null && value >= atLeast),
+  );
+  if (!alarm) return effect;
+  return { ...effect, outcome: alarm.outcome, headline: textFor(level, alarm.headline) };
+}
+
 /** Reports how clients are doing, or returns null if no request has finished or gotten stuck. */
 function effectOnRequests(
   run: RunSnapshot,
@@ -153,10 +170,23 @@ function effectOnRequests(
     total > 1
       ? `${scope.intro}, ${succeeded.length} of ${total} requests ${verb}.`
       : `${scope.intro}, ${succeeded.length === 1 ? "one" : "no"} request has ${verb}.`;
-  if (succeeded.length === total) return allSucceeded(run, guide, scope, faults, wording, count);
+  if (succeeded.length === total) {
+    const flaw = flawIn(succeeded, run, guide, scope, wording);
+    if (flaw) return { ...flaw, facts: [count, ...flaw.facts] };
+    return {
+      outcome: "working",
+      ...(faults.length > 0 && { headline: "Still working" }),
+      facts: [count],
+    };
+  }
 
   const evidence = failed.at(-1)?.[wording] ?? longestWait(run, guide, stuck);
   const facts = [count, evidence];
+  const isAnswering = stuck.length === 0 && failed.every(({ outcome }) => outcome === "ok");
+  if (isAnswering)
+    return succeeded.length > 0 || faults.length === 0
+      ? { outcome: "degraded", headline: INCORRECT[wording], facts }
+      : { outcome: "failing", headline: USELESS[wording], facts };
   // Some systems turn down a request now and then without any fault: a transaction aborts, or a rate limit applies.
   if (faults.length === 0 && total - succeeded.length <= Math.max(1, total / 2))
     return { outcome: "degraded", facts };
@@ -200,30 +230,27 @@ function unservedClients(
     .toSorted();
 }
 
-function allSucceeded(
+/** Reports what is wrong although every request succeeded, such as a stale read or a partial result. */
+function flawIn(
+  succeeded: RequestActivity["succeeded"],
   run: RunSnapshot,
   guide: LabGuide,
   scope: Scope,
-  faults: readonly ActiveFault[],
   wording: Wording,
-  count: string,
-): Effect {
+): Effect | null {
   const badEvents = guide.metrics.flatMap((metric) =>
     metric.type === "count" && metric.bad ? metric.events : [],
   );
+  const answers = new Set(succeeded.map(({ id }) => id));
   const remark = rowsIn(run, "notable", scope).findLast(
-    ({ type, name = "" }) => type === "remark" && badEvents.includes(name),
+    ({ type, name = "", cause }) =>
+      type === "remark" && (badEvents.includes(name) || answers.has(cause)),
   );
-  if (remark) {
-    const headline =
-      wording === "eli5" ? "It answers, but it’s mixed up" : "Answering, but not always correctly";
-    return { outcome: "degraded", headline, facts: [count, remark[wording]] };
-  }
-  return {
-    outcome: "working",
-    ...(faults.length > 0 && { headline: "Still working" }),
-    facts: [count],
-  };
+  if (remark)
+    return { outcome: "degraded", headline: INCORRECT[wording], facts: [remark[wording]] };
+  const partial = succeeded.findLast(({ service }) => service === "degraded");
+  if (!partial) return null;
+  return { outcome: "degraded", headline: DEGRADED[wording], facts: [partial[wording]] };
 }
 
 /**
