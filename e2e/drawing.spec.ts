@@ -8,7 +8,7 @@ import { Reader, scenesOf } from "./pages/reader.ts";
 const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 /** A system with more nodes than this is drawn as dots. */
 const MAX_BODIES = 24;
-const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems"];
+const SECTIONS = ["Bodies", "Insides", "States", "Messages", "Systems", "Characters"];
 
 // Caching the whole site for offline use would take longer than most of these tests do.
 test.use({ serviceWorkers: "block" });

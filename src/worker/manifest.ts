@@ -26,6 +26,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     })),
     ...(scenario.names && { names: scenario.names }),
     ...(scenario.childNames && { childNames: scenario.childNames }),
+    ...(scenario.childFaces && { childFaces: scenario.childFaces }),
     links: isLargeCluster(scenario.nodes) ? "all" : linksOf(scenario),
     parameters: scenario.parameters,
     rules: scenario.rules,

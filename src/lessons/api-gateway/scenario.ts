@@ -104,6 +104,7 @@ export const scenario = lesson({
       ? null
       : { latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } },
   parameters,
+  childFaces: { girl: ["Gail", "Gina", "Gwen"], boy: ["Gus", "Greg", "Glen"] },
   lab,
   rules,
   presets,

@@ -154,6 +154,10 @@ export const scenario = lesson({
   presets,
   pace: 0.3,
   recovery: 6 * SECOND,
+  childFaces: {
+    girl: ["Ava", "Dot", "Fay", "Ivy", "Jo", "Baker"],
+    boy: ["Ben", "Cal", "Eli", "Gus", "Hal", "Kit", "Leo"],
+  },
   lab,
   counterexamples,
 });

@@ -99,6 +99,7 @@ export const scenario = lesson({
   ...variantOf({ servers: "3", policy: "cache-aside" }),
   variant: variantOf,
   parameters,
+  childFaces: { girl: ["Lily", "Zoe", "Cook"], boy: ["Max"] },
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],

@@ -123,5 +123,6 @@ export const scenario = lesson({
   }),
   recovery: 15 * SECOND,
   counterexamples,
+  childFaces: { girl: ["Teacher"] },
   lab,
 });

@@ -53,6 +53,7 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === to.kind ? null : { latency: uniformMs(80, 120), order: "fifo" },
   parameters,
+  childFaces: { boy: ["Chef Sam"] },
   lab,
   rules,
   monitors: [

@@ -42,5 +42,6 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 12 * SECOND,
   counterexamples,
+  childFaces: { girl: ["Teacher"] },
   lab,
 });

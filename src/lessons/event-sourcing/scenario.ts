@@ -152,6 +152,7 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   parameters,
+  childFaces: { girl: ["Mom"], boy: ["Dad"] },
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },

@@ -67,6 +67,10 @@ export const scenario = lesson({
   metrics: [alarms, timeline, forecast],
   presets,
   renderers: { [MEMBER]: renderer },
+  childFaces: {
+    girl: ["Amy", "Di", "Flo", "Ivy", "Jo", "Kim", "Pam", "Quy"],
+    boy: ["Bo", "Cy", "Ed", "Gus", "Hal", "Lou", "Max", "Ned", "Oz", "Ray", "Sam", "Ty"],
+  },
   board: { figure: "timeline", side: "below" },
   legend,
   pace: 1,

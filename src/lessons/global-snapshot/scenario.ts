@@ -74,5 +74,9 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 25 * SECOND,
   counterexamples,
+  childFaces: {
+    girl: ["Quinn", "Rosa", "Tess", "Uma", "Xena"],
+    boy: ["Pete", "Sam", "Vic", "Wes"],
+  },
   lab,
 });

@@ -47,4 +47,8 @@ export const scenario = lesson({
   recovery: 40 * SECOND,
   counterexamples,
   lab,
+  childFaces: {
+    girl: ["Ava", "Fay", "Jo", "Kim", "Mia", "Pia", "Quinn", "Uma", "Val"],
+    boy: ["Ben", "Cal", "Dev", "Eli", "Gus", "Hal", "Leo", "Ray", "Sam", "Tom", "Wes"],
+  },
 });

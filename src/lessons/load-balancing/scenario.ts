@@ -95,6 +95,7 @@ export const scenario = lesson({
       ? { latency: uniformMs(80, 120), order: "fifo" }
       : null,
   parameters,
+  childFaces: { girl: ["Ann", "Cora", "Eva"], boy: ["Ben", "Dan", "Waiter"] },
   lab,
   rules,
   monitors: [...balancingInvariants, requestsServed(TIMES)],

@@ -132,6 +132,7 @@ export const scenario = lesson({
   pace: 0.4,
   recovery: 14 * SECOND,
   board: { figure: "turns", side: "below" },
+  childFaces: { girl: ["Mom"], boy: ["Grandpa"] },
   lab,
   counterexamples,
 });

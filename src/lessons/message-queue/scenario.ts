@@ -117,6 +117,10 @@ export const scenario = lesson({
   links: (from, to) =>
     from.kind === BROKER || to.kind === BROKER ? { latency: uniformMs(150, 200) } : null,
   parameters,
+  childFaces: {
+    girl: ["Wanda", "Rosa", "Lulu", "Nina", "Ruby", "Cleo"],
+    boy: ["Wally", "Max", "Otis", "Theo", "Hugo", "Finn"],
+  },
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],

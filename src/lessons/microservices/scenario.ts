@@ -70,6 +70,7 @@ export const scenario = lesson({
   ...variant({}),
   variant,
   parameters,
+  childFaces: { girl: ["Cashier"], boy: ["Runner"] },
   lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],

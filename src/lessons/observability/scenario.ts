@@ -119,6 +119,7 @@ export const scenario = lesson({
   },
   childNames,
   parameters,
+  childFaces: { girl: ["Carla", "Dot", "Bea", "Boss"], boy: ["Wally", "Pete"] },
   lab,
   rules,
   monitors: [oneTrace, wholeTraces, ordersServed],

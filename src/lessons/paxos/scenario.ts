@@ -52,4 +52,5 @@ export const scenario = lesson({
   recovery: 16 * SECOND,
   lab,
   counterexamples,
+  childFaces: { girl: ["Mia", "Zoe", "Ava", "Grandma"], boy: ["Ben", "Leo", "Grandpa"] },
 });

@@ -34,6 +34,7 @@ export const scenario = lesson({
   },
   board: { figure: "chunks", side: "below" },
   parameters,
+  childFaces: { girl: ["Teacher"] },
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },

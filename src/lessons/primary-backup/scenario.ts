@@ -193,5 +193,6 @@ export const scenario = lesson({
   presets,
   recovery: 8 * SECOND,
   counterexamples,
+  childFaces: { boy: ["Coach"] },
   lab,
 });

@@ -148,6 +148,7 @@ export const scenario = lesson({
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
   parameters,
   board: { figure: "sequence", side: "below" },
+  childFaces: { girl: ["Tess"], boy: ["Theo"] },
   lab,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },

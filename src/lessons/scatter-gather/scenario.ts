@@ -98,6 +98,7 @@ export const scenario = lesson({
     from.id === ROOT || to.id === ROOT ? { latency: uniformMs(...HOP_MS) } : null,
   parameters,
   validateSettings,
+  childFaces: { girl: ["Librarian", "Zoe", "Ivy"], boy: ["Max", "Sam"] },
   lab,
   rules,
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],

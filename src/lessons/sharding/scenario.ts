@@ -124,5 +124,6 @@ export const scenario = lesson({
   presets,
   recovery: 6 * SECOND,
   counterexamples,
+  childFaces: { girl: ["Ann", "Cora", "Manager"], boy: ["Ben", "Dan"] },
   lab,
 });

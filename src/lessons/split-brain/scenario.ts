@@ -179,6 +179,7 @@ export const scenario = lesson({
   presets,
   pace: 0.4,
   recovery: 8 * SECOND,
+  childFaces: { boy: ["Coach", "Grandpa"] },
   lab,
   counterexamples,
 });

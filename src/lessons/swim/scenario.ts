@@ -66,6 +66,10 @@ export const scenario = lesson({
   links: () => ({ latency: swimLatency }),
   parameters,
   board: { figure: "opinions", side: "right" },
+  childFaces: {
+    girl: ["Amy", "Di", "Flo", "Ivy", "Jo", "Kim"],
+    boy: ["Bo", "Cy", "Ed", "Gus", "Hal", "Lou"],
+  },
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],

@@ -171,6 +171,7 @@ export const scenario = lesson({
     ],
   }),
   recovery: 8 * SECOND,
+  childFaces: { girl: ["Penny"] },
   lab,
   counterexamples,
 });

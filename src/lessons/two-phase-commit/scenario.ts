@@ -176,6 +176,7 @@ export const scenario = lesson({
   legend: commitLegend,
   presets,
   recovery: 8 * SECOND,
+  childFaces: { girl: ["Penny"] },
   lab,
   counterexamples,
 });

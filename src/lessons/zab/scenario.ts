@@ -134,6 +134,10 @@ export const scenario = lesson({
   legend,
   presets,
   recovery: 15 * SECOND,
+  childFaces: {
+    girl: ["Rosa", "Lily", "Tess", "Ivy", "June"],
+    boy: ["Sam", "Omar", "Hugo", "Finn"],
+  },
   lab,
   counterexamples,
 });

@@ -1,4 +1,5 @@
 import type { NodeId } from "../../sim/behavior.ts";
+import type { Faces } from "./faces.ts";
 import type { LegendEntry, NodeRenderer } from "./view.ts";
 import type { VisualMetric } from "./visual-metric.ts";
 
@@ -35,6 +36,11 @@ export interface ScenarioView {
    * or phrase on the canvas, in figures, and on controls, as in `{ n1: "Owl", partition: "wall" }`.
    */
   readonly childNames?: Readonly<Record<string, string>>;
+  /**
+   * The faces of the child's characters, by their names in `childNames` or `names`, as in `{ girl: ["Rosa"] }`. A
+   * character that's named after one of the kit's animals, such as `Owl`, has that face without being listed.
+   */
+  readonly childFaces?: Faces;
   /** The ID of a metric whose figure is a hash ring. The canvas draws that ring and arranges its nodes around it. */
   readonly hashRing?: string;
   /** The key figure in the lab. Outlines and arrows are drawn on the nodes themselves. */

@@ -74,5 +74,6 @@ export function nameScene(scene: Scene, names: Names): Scene {
     nameOf: names.nameOf,
     rename: names.rename,
     reword: names.reword,
+    faceOf: names.faceOf,
   };
 }

@@ -24,6 +24,10 @@ export interface Palette {
   readonly skin: readonly string[];
   readonly hair: readonly string[];
   readonly face: string;
+  /** The colors of animals. */
+  readonly coats: Readonly<
+    Record<"brown" | "tan" | "cream" | "gray" | "orange" | "yellow" | "green" | "pink", string>
+  >;
   readonly surface: string;
   readonly raised: string;
   readonly line: string;
@@ -116,6 +120,16 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644"],
     hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d"],
     face: "#222222",
+    coats: {
+      brown: "#a9744f",
+      tan: "#cfa36b",
+      cream: "#fbf3e4",
+      gray: "#aab0b8",
+      orange: "#ee9440",
+      yellow: "#f7d95c",
+      green: "#7cc36a",
+      pink: "#f4b3bd",
+    },
     surface,
     raised: read("--raised"),
     line,

@@ -123,6 +123,7 @@ export class NodeLayer {
       quiet: scene.quiet === true,
       nameOf: (other) => nameOf(scene, other),
       reword: scene.reword,
+      face: scene.faceOf?.(id),
       range: this.range,
       slide: transition?.ends
         ? { ends: transition.ends, progress: progressOf(transition, time) }

@@ -1,6 +1,6 @@
 import type { Caption, PacketFrame, NetworkFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import type { Arrow, Outline, Ring } from "../../worker/messages/frame.ts";
+import type { Arrow, Face, Outline, Ring } from "../../worker/messages/frame.ts";
 import type { Point } from "./geometry.ts";
 import type { Highlight } from "./highlight.ts";
 
@@ -90,6 +90,8 @@ export interface Scene {
   readonly rename?: (text: string) => string;
   /** Replaces the canvas's own words, such as `partition`. It changes only when `nameOf` does. */
   readonly reword?: (text: string) => string;
+  /** Returns the face of a node that's drawn as a character. It changes only when `nameOf` does. */
+  readonly faceOf?: ((id: string) => Face | undefined) | undefined;
   /** Whether to hide message labels and status lines, as a young child's level does. */
   readonly quiet?: boolean;
   /** Whether to use the node positions exactly as given, instead of spreading the nodes out to fill the canvas. */

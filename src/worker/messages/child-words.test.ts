@@ -23,3 +23,15 @@ test.each([
   expect(namesAt(manifest, "five")!.reword(text)).toBe(plain);
   expect(namesAt(manifest, "student")!.reword(text)).toBe(text);
 });
+
+test("only a child sees faces, which come from the cast or from an animal’s name", () => {
+  const story = {
+    ...manifest,
+    nodes: ["n1", "n2", "n3"].map((id) => ({ ...manifest.nodes[0]!, id })),
+    childNames: { n1: "Owl", n2: "Rosa", n3: "Fridge" },
+    childFaces: { girl: ["Rosa"] },
+  };
+  const { faceOf } = namesAt(story, "five")!;
+  expect(story.nodes.map(({ id }) => faceOf!(id))).toEqual(["owl", "girl", undefined]);
+  expect(namesAt(story, "student")!.faceOf).toBeUndefined();
+});

@@ -25,6 +25,7 @@ export type {
   Ring,
   Waterfall,
 } from "../../sdk/view/figure.ts";
+export type { Animal, Face } from "../../sdk/view/faces.ts";
 export type {
   Body,
   Countdown,
@@ -280,11 +281,11 @@ export interface TraceRow {
   readonly stateName?: { readonly from: string; readonly to: string };
   /** For events that end a client request: whether it succeeded, failed, or has an unknown outcome. */
   readonly outcome?: Outcome;
-  /** For events that end a client request: when the request began. */
   /** For events that end a client request: its number at that client. */
   readonly op?: number;
   /** For requests whose outcome is `ok`: whether the answer was partial or useless to the user. */
   readonly service?: "degraded" | "failed";
+  /** For events that end a client request: when the request began. */
   readonly began?: Micros;
   /** For events that end a client request: why it didn't succeed, if the client knows. */
   readonly reason?: string;

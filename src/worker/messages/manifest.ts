@@ -1,6 +1,7 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TopicInfo } from "../../sim/byzantine.ts";
 import type { RecordingFacts } from "../../sdk/recorded.ts";
+import type { Faces } from "../../sdk/view/faces.ts";
 import type { Body, Room } from "../../sdk/view/parts.ts";
 import type { Board, Position } from "../../sdk/view/scenario-view.ts";
 import type { OperationSpec } from "../../sim/scenario.ts";
@@ -21,6 +22,7 @@ export { isLargeCluster } from "../../sim/large-cluster.ts";
 
 /** The facts that don't change while a run is open. The worker sends them once, when the run opens. */
 export interface Manifest extends DisplayNames {
+  readonly childFaces?: Faces;
   readonly scenario: string;
   readonly version: number;
   readonly nodes: readonly NodeInfo[];

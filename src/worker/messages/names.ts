@@ -1,8 +1,11 @@
 /** Chooses the nodes' display names for a reading level. */
+import { ANIMALS, type Face } from "../../sdk/view/faces.ts";
 import { createRename, type Rename } from "../../sim/text/rename.ts";
 import { createReword } from "./child-words.ts";
 import type { Level } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
+
+export { ANIMALS };
 
 export interface Names {
   /** Maps the ID of each named node to its name. */
@@ -12,7 +15,11 @@ export interface Names {
   readonly rename: Rename;
   /** Puts a label on the canvas or on a control into a child's words. At the other levels, it changes nothing. */
   readonly reword: Rename;
+  /** Returns a node's face, if it's a person or an animal. Only the child's level has faces. */
+  readonly faceOf?: (id: string) => Face | undefined;
 }
+
+const FACES: readonly Face[] = ["girl", "boy", ...ANIMALS];
 
 const cache = new WeakMap<Manifest, { child: Names | null; other: Names | null }>();
 
@@ -32,12 +39,23 @@ export function namesAt(manifest: Manifest | null, level: Level): Names | null {
   return level === "five" ? known.child : known.other;
 }
 
-function createNames({ nodes, names = {} }: Manifest, childNames?: Manifest["childNames"]): Names {
+function createNames(
+  { nodes, names = {}, childFaces = {} }: Manifest,
+  childNames?: Manifest["childNames"],
+): Names {
   const ids = new Set(nodes.map(({ id }) => id));
   const entries = Object.entries({ ...names, ...childNames });
   const byId = new Map(entries.filter(([key]) => ids.has(key)));
   const words = new Map(entries.filter(([key]) => !ids.has(key) && !Object.hasOwn(names, key)));
+  const faceOf = (id: string): Face | undefined => {
+    const name = byId.get(id) ?? "";
+    return (
+      FACES.find((face) => childFaces[face]?.includes(name)) ??
+      ANIMALS.find((animal) => animal === name.toLowerCase())
+    );
+  };
   return {
+    ...(childNames && { faceOf }),
     byId,
     nameOf: (id) => byId.get(id) ?? id,
     rename: createRename(byId),

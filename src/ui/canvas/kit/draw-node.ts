@@ -1,5 +1,5 @@
 /** Draws a node from the kit's parts. Everything here is static; `dials.ts` draws what moves with time. */
-import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import type { Face, NodeFrame } from "../../../worker/messages/frame.ts";
 import { roleOf, toneOf, type Palette } from "../colors.ts";
 import type { DrawContext } from "../draw-context.ts";
 import { centerOf, placeBox, type Box } from "../geometry.ts";
@@ -16,6 +16,7 @@ import {
   drawServer,
   type Finish,
 } from "./bodies.ts";
+import { drawCharacter, lookOf } from "./characters.ts";
 import { drawCells, drawQueue, drawRows, drawThreads } from "./insides.ts";
 import { drawBackMarks, drawMarks } from "./marks.ts";
 import { Pen, type Dial, type Sign } from "./pen.ts";
@@ -39,6 +40,8 @@ export interface NodeOptions {
   readonly nameOf: (id: string) => string;
   /** Puts one of the room's labels into the reading level's words. */
   readonly reword?: ((text: string) => string) | undefined;
+  /** Draws the node as a character with this face, in the space of its usual body. */
+  readonly face?: Face | undefined;
   readonly range: TapeRange;
   readonly slide?: Slide | undefined;
   /** A color that replaces the tint of the node's role, such as its color on a hash ring. */
@@ -71,7 +74,7 @@ export function drawNode(
     drawOwnCrowd(pen, anatomy, frame, options);
     drawBackMarks(pen, anatomy, frame, options.inViolation);
     drawOutsides(pen, anatomy, frame, options);
-    drawBody(pen, position, frame, finish);
+    drawBody(pen, position, frame, finish, options.face);
     drawInsides(pen, anatomy, frame, options);
     drawMarks(pen, anatomy, frame, { ...options, color: finish.color });
     drawWords(pen, position, frame, options);
@@ -128,15 +131,28 @@ export function lightOf({ status, slow, overdue, view }: NodeFrame): "good" | "w
     : "good";
 }
 
-function drawBody(pen: Pen, position: NodePosition, frame: NodeFrame, finish: Finish): void {
+function drawBody(
+  pen: Pen,
+  position: NodePosition,
+  frame: NodeFrame,
+  finish: Finish,
+  face?: Face,
+): void {
   const anatomy = position.anatomy!;
   const { kind, detail, slots, name } = anatomy;
+  const down = frame.status === "crashed";
+  // Only a container has its name inside.
+  if (face && !slots.name) return drawCharacter(pen, anatomy, finish, face, down);
   if (kind === "server") return drawServer(pen, anatomy, finish);
   if (kind === "database") return drawDatabase(pen, anatomy, finish);
   if (kind === "cache") return drawCache(pen, anatomy, finish);
   if (kind === "broker") return drawBroker(pen, anatomy, finish);
-  const down = frame.status === "crashed";
+  const look = face === "girl" || face === "boy" ? lookOf(face, name) : null;
   pen.at({ x: 0, y: 0 }, figureScale(detail), () => {
+    if (look !== null && kind !== "user")
+      return pen.at({ x: 0, y: -2 }, 0.86, () =>
+        drawUser(pen, look, down ? "asleep" : "happy", false, finish.color),
+      );
     if (kind === "balancer") return drawBalancer(pen, finish);
     if (kind === "gateway") return drawGateway(pen, finish);
     if (kind === "edge") return drawEdge(pen, finish);
@@ -145,7 +161,7 @@ function drawBody(pen: Pen, position: NodePosition, frame: NodeFrame, finish: Fi
     else
       drawUser(
         pen,
-        position.look,
+        look ?? position.look,
         moodOf(frame, false),
         position.client,
         position.client && !down ? undefined : finish.color,

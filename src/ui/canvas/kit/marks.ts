@@ -1,5 +1,5 @@
 /** Draws the marks that show a node's state: crown, horns, badge, timer ring, and the signs for faults. */
-import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import type { Face, NodeFrame } from "../../../worker/messages/frame.ts";
 import { termColor } from "../colors.ts";
 import { boxAround, grow, type Point } from "../geometry.ts";
 import type { Anatomy } from "./anatomy.ts";
@@ -30,7 +30,12 @@ export function drawMarks(
   pen: Pen,
   anatomy: Anatomy,
   frame: NodeFrame,
-  { inViolation, ringed, color }: { inViolation: boolean; ringed: boolean; color: string },
+  {
+    inViolation,
+    ringed,
+    color,
+    face,
+  }: { inViolation: boolean; ringed: boolean; color: string; face?: Face | undefined },
 ): void {
   const { palette } = pen;
   const { body, detail } = anatomy;
@@ -45,7 +50,14 @@ export function drawMarks(
     pen.at({ x: 0, y: body.y - 1 }, detail === "full" ? 0.95 : 0.7, () => pen.path(CROWN, paint));
   }
   drawBadge(pen, anatomy, frame, ringed && view.ring !== undefined ? color : null, crowned);
-  const corner = { x: body.x + 2, y: body.y + (anatomy.kind === "user" ? 6 : -4) };
+  // A character's head takes the top left corner, so its sign goes in a free corner at the bottom.
+  const corner =
+    face && !anatomy.slots.name
+      ? {
+          x: inViolation || anatomy.slots.queue ? body.x + body.width + 4 : body.x - 4,
+          y: body.y + body.height - 3,
+        }
+      : { x: body.x + 2, y: body.y + (anatomy.kind === "user" ? 6 : -4) };
   if (status === "crashed") {
     pen.disc(corner.x, corner.y, 11, { fill: palette.broken, stroke: palette.paper, width: 2.5 });
     pen.cross(corner.x, corner.y, 4, palette.surface);

@@ -5,16 +5,19 @@ import { centerOf, type Box } from "../geometry.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
 import type { Pen } from "./pen.ts";
 
-export type Mood = "happy" | "neutral" | "worried" | "sad";
+export type Mood = "happy" | "neutral" | "worried" | "sad" | "asleep";
 
 const MOUTHS: Readonly<Record<Mood, string>> = {
   happy: "M-7 -14 Q0 -7 7 -14",
   neutral: "M-5 -11 L5 -11",
   worried: "M-8 -10 Q-5 -14 -3 -11 Q0 -8 3 -11 Q5 -14 8 -10",
+  asleep: "M-3 -11 L3 -11",
   sad: "M-7 -9 Q0 -16 7 -9",
 };
 const SWEAT = "M27 -41 Q35 -29 27 -28 Q19 -29 27 -41 Z";
 const LONG_HAIR = "M-21 -24 Q-29 0 -27 12 L27 12 Q29 0 21 -24 Z";
+const BOB = "M-21 -26 Q-27 -8 -23 -2 L23 -2 Q27 -8 21 -26 Z";
+const CLOSED_EYES = "M-11 -21 Q-7 -17 -3 -21 M3 -21 Q7 -17 11 -21";
 const SHIRT = "M-29 32 L-29 26 Q-29 7 -8 5 Q0 13 8 5 Q29 7 29 26 L29 32 Z";
 const BANGS = "M-21 -22 C-21 -50 21 -50 21 -22 Q6 -24 -3 -35 Q-9 -25 -21 -22 Z";
 const SHORT_HAIR = "M-21 -25 C-20 -51 20 -51 21 -25 Q15 -34 0 -34 Q-15 -34 -21 -25 Z";
@@ -42,15 +45,28 @@ function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean)
 }
 
 function drawBust(pen: Pen, look: number, mood: Mood, shirt?: string): void {
-  const { edge, skin, hair, face, terms } = pen.palette;
+  const { edge, skin, hair, terms } = pen.palette;
   const i = look % skin.length;
   const long = i % 2 === 0;
   if (long) pen.path(LONG_HAIR, { fill: hair[i], stroke: edge });
   pen.rect({ x: -7, y: -6, width: 14, height: 18 }, 0, { fill: skin[i] });
   pen.path(SHIRT, { fill: pen.tint(shirt ?? terms[SHIRTS[i]!]!.fill, 0.7), stroke: edge });
+  drawFace(pen, i, mood);
+}
+
+/** Draws a person's head without shoulders, centered at (0, -22). */
+export function drawHead(pen: Pen, look: number, mood: Mood): void {
+  const { edge, hair } = pen.palette;
+  if (look % 2 === 0) pen.path(BOB, { fill: hair[look], stroke: edge });
+  drawFace(pen, look, mood);
+}
+
+function drawFace(pen: Pen, i: number, mood: Mood): void {
+  const { edge, skin, hair, face, terms } = pen.palette;
   pen.disc(0, -22, 21, { fill: skin[i], stroke: edge });
-  pen.path(long ? BANGS : SHORT_HAIR, { fill: hair[i], stroke: edge });
-  for (const x of [-7, 7]) pen.disc(x, -21, 2.2, { fill: face });
+  pen.path(i % 2 === 0 ? BANGS : SHORT_HAIR, { fill: hair[i], stroke: edge });
+  if (mood === "asleep") pen.path(CLOSED_EYES, { stroke: face });
+  else for (const x of [-7, 7]) pen.disc(x, -21, 2.2, { fill: face });
   pen.path(MOUTHS[mood], { stroke: face });
   if (mood === "worried") pen.path(SWEAT, { fill: terms[0]!.fill });
 }
