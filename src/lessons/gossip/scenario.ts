@@ -27,6 +27,7 @@ const variantFor = (count: number) => ({
   nodes: members(count),
   ...positionsFor(count),
   pace: count < 1_000 ? 0.5 : 0.25,
+  board: { figure: "groups-over-time", side: "below" } as const,
   ...(count <= LETTERS.length && SMALL_CLUSTER),
 });
 
@@ -46,9 +47,9 @@ export const scenario = lesson({
   presets: faultPresets,
   recovery: 40 * SECOND,
   counterexamples,
-  lab,
   childFaces: {
     girl: ["Ava", "Fay", "Jo", "Kim", "Mia", "Pia", "Quinn", "Uma", "Val"],
     boy: ["Ben", "Cal", "Dev", "Eli", "Gus", "Hal", "Leo", "Ray", "Sam", "Tom", "Wes"],
   },
+  lab,
 });

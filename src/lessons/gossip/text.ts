@@ -153,6 +153,7 @@ export const childWords = {
   removed: "playing",
   partition: "storm",
   "have the update": "know the news",
+  "Who has the update, round by round": "Who knows the news, call by call",
   "newly informed": "just heard",
   Mode: "How kids share",
   "Push-pull": "Both",

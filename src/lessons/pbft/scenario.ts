@@ -13,7 +13,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { conflicts, phases, replies } from "../../protocols/pbft/figures.ts";
+import { conflicts, latestPhases, phases, replies } from "../../protocols/pbft/figures.ts";
 import {
   agreement,
   assumptionsFor,
@@ -80,7 +80,8 @@ export const scenario = lesson({
       : null,
   parameters,
   rules,
-  metrics: [phases, replies, throughput, conflicts],
+  metrics: [phases, latestPhases, replies, throughput, conflicts],
+  board: { figure: "latest-phases", side: "right" },
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,
   topics,
@@ -97,6 +98,11 @@ export const scenario = lesson({
     c1: "Mia",
     c2: "Ben",
     cert: "OK",
+    "Sequence number": "Line",
+    "pre-prepare": "the wish",
+    prepares: "first check",
+    commits: "second check",
+    faulty: "fibber",
     "another order": "a fib",
     "matching replies": "double-checking",
     v0: "1st",

@@ -89,7 +89,27 @@ function expected(made: Micros | null, world: World): Series["points"] {
   );
 }
 
-/** Plots how many members lack the newest update, are spreading it, and have stopped. */
+/** The number of rounds that fit in the table on a phone. */
+const SHOWN_ROUNDS = 7;
+
+/** Returns how many running members had the newest update after each round, from round 0 to the latest change. */
+function informedByRound({ made, last }: Groups, world: World): number[] {
+  if (made === null) return [];
+  const { round } = configIn(world);
+  const roundOf = ({ at }: Count): number => Math.floor(at / round) - Math.floor(made / round);
+  const informed: number[] = [];
+  for (let count: Count | null = last; count && count.at >= made; count = count.before)
+    informed[roundOf(count)] ??= count.telling + count.silent;
+  // A round without a change keeps the count of the round before it.
+  for (let i = 1; i < informed.length; i++) informed[i] ??= informed[i - 1]!;
+  while (informed.length > 1 && informed.at(-1) === informed.at(-2)) informed.pop();
+  return informed;
+}
+
+/**
+ * Plots how many members lack the newest update, are spreading it, and have stopped. Its figure is a table of the latest
+ * rounds.
+ */
 export const groups: VisualMetric<Groups> = {
   id: "groups-over-time",
   start(world) {
@@ -106,6 +126,26 @@ export const groups: VisualMetric<Groups> = {
     return { census, made, last: countOf(census, world, state.last), fit };
   },
   read: () => [],
+  figure(state, world) {
+    const informed = informedByRound(state, world);
+    const rounds = [...informed.keys()].slice(-SHOWN_ROUNDS);
+    const gained = (i: number): string => {
+      const change = informed[i]! - (informed[i - 1] ?? 0);
+      return change < 0 ? `−${-change}` : `+${change}`;
+    };
+    return {
+      type: "table",
+      title: "Who has the update, round by round",
+      columns: rounds.map(String),
+      rows: [
+        {
+          label: "total",
+          cells: rounds.map((i) => ({ text: String(informed[i]), tone: "candidate" })),
+        },
+        { label: "new", cells: rounds.map((i) => ({ text: gained(i) })) },
+      ],
+    };
+  },
   plots({ made, last, fit }, world) {
     const isSimple = limitIn(world.settings) === null;
     const fault = isSimple && made !== null ? fit.fault : null;

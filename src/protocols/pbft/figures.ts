@@ -8,12 +8,16 @@ import {
   figureMetric,
   type TableCell,
   type TableRow,
+  type Figure,
+  type World,
 } from "#sdk";
 import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import type { Replica, Slot } from "./state.ts";
 import { replicas } from "./selectors.ts";
+
+const PHASES = ["pre-prepare", "prepares", "commits"];
 
 function tally(replica: Replica, type: Vote["type"], slot: Slot): TableCell {
   const [has, needs] = [matching(replica, type, slot).length, needed(replica, type)];
@@ -43,21 +47,49 @@ function rowOf(replica: Replica, seq: number): Omit<TableRow, "label"> {
 }
 
 /** The three phases of the first request after the latest stable checkpoint. */
-export const phases = figureMetric("phases", (world) => {
-  const all = replicas.all(world);
-  const seq = 1 + Math.max(...all.map((node) => replicas.contextOrDisk(node).stable?.seq ?? 0));
+export const phases = figureMetric("phases", (world) => phasesOf(world, firstUnstable(world)));
+
+/**
+ * The three phases of the newest request that a correct replica has in its log. It has a row for each phase, which is
+ * short enough to share a phone's stage with the nodes.
+ */
+export const latestPhases = figureMetric("latest-phases", (world) => {
+  const numbers = replicas
+    .all(world)
+    .filter(({ traitor }) => traitor === null)
+    .flatMap((node) => Object.keys(replicas.getContext(node)?.log ?? {}).map(Number));
+  const table = phasesOf(world, Math.max(firstUnstable(world), ...numbers));
+  const rows = PHASES.map((label, i) => ({
+    label,
+    cells: table.rows.map(
+      ({ cells, note }): TableCell =>
+        cells[i] ?? {
+          text: i === 0 && !note?.startsWith("executed") ? (note ?? "–") : "–",
+          state: "open",
+        },
+    ),
+  }));
+  return { ...table, columns: table.rows.map(({ label }) => label), rows };
+});
+
+function firstUnstable(world: World): number {
+  const stable = replicas.all(world).map((node) => replicas.contextOrDisk(node).stable?.seq ?? 0);
+  return 1 + Math.max(...stable);
+}
+
+function phasesOf(world: World, seq: number): Extract<Figure, { type: "table" }> {
   return {
     type: "table",
     title: `Sequence number ${seq}`,
-    columns: ["pre-prepare", "prepares", "commits"],
-    rows: all.map((node) => {
+    columns: PHASES,
+    rows: replicas.all(world).map((node) => {
       const replica = replicas.getContext(node);
       const label = node.spec.id;
       if (replica && node.traitor === null) return { label, ...rowOf(replica, seq) };
       return { label, cells: [null, null, null], note: replica ? "faulty" : "down" };
     }),
   };
-});
+}
 
 /** Counts the sequence numbers at which the logs of correct replicas hold different executed requests. */
 export const conflicts = defineChecks().defineMetric<null>({
