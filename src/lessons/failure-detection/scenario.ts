@@ -32,6 +32,12 @@ const FRIENDS = "Amy Bo Cy Di Ed Flo Gus Hal Ivy Jo Kim Lou Max Ned Oz Pam Quy R
 
 const CHILD_WORDS = {
   Timeout: "How long to count",
+  Growing: "Longer after a mistake",
+  "Phi 1": "Guess very soon",
+  "Phi 3": "Guess soon",
+  "Phi 8": "Guess late",
+  "Phi 20": "Guess very late",
+  "Custom phi": "Guess my way",
   down: "asleep",
   peers: "friends",
   running: "awake",
@@ -61,16 +67,16 @@ export const scenario = lesson({
   variant: (choices) => cluster(numberOf(choices["nodes"])),
   links: () => ({ latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } }),
   parameters,
+  childFaces: {
+    girl: ["Amy", "Di", "Flo", "Ivy", "Jo", "Kim", "Pam", "Quy"],
+    boy: ["Bo", "Cy", "Ed", "Gus", "Hal", "Lou", "Max", "Ned", "Oz", "Ray", "Sam", "Ty"],
+  },
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
   metrics: [alarms, timeline, forecast],
   presets,
   renderers: { [MEMBER]: renderer },
-  childFaces: {
-    girl: ["Amy", "Di", "Flo", "Ivy", "Jo", "Kim", "Pam", "Quy"],
-    boy: ["Bo", "Cy", "Ed", "Gus", "Hal", "Lou", "Max", "Ned", "Oz", "Ray", "Sam", "Ty"],
-  },
   board: { figure: "timeline", side: "below" },
   legend,
   pace: 1,

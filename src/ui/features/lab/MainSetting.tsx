@@ -36,7 +36,8 @@ export function MainSetting({ narrow = false }: { readonly narrow?: boolean }) {
     return settings.rules[main.rule] === false ? "off" : "on";
   });
   const reword = usePage((page) => namesAt(page.manifest, page.level)?.reword);
-  const setting = manifest && settingOf(manifest, value);
+  const isChild = usePage((page) => page.level === "five");
+  const setting = manifest && settingOf(manifest, value, isChild);
   if (!setting) return null;
   const { label, help, choices, captions, command } = reword ? reworded(setting, reword) : setting;
   const change = (next: string): void => void lab.interventions.tryIntervene(`${command} ${next}`);
@@ -89,15 +90,19 @@ function reworded(setting: Setting, reword: (text: string) => string): Setting {
   };
 }
 
-function settingOf({ lab, parameters, rules }: Manifest, value: string): Setting | null {
+function settingOf(
+  { lab, parameters, rules }: Manifest,
+  value: string,
+  isChild: boolean,
+): Setting | null {
   const main = lab?.mainSetting;
   if (!main) return null;
   if ("rule" in main) {
-    const { label, expert } = rules.find(({ id }) => id === main.rule)!;
+    const { label, eli5, expert } = rules.find(({ id }) => id === main.rule)!;
     const name = label[0]!.toUpperCase() + label.slice(1);
     return {
       label: name,
-      help: expert,
+      help: isChild ? eli5 : expert,
       choices: ON_OFF,
       captions: {},
       command: `rule ${main.rule}`,
