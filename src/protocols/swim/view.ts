@@ -153,16 +153,33 @@ const MAX_NAMED = 3;
 
 const lifeField = (life: number) => onDisk({ life });
 
-/** Summarizes the membership list in two rows. Bad news takes priority over the count of live members. */
-function rowsOf({ members }: MemberContext): StoredRow[] {
+/** The most members whose initials fit in a row. */
+const MAX_LISTED = 8;
+
+const SEVERITIES = { alive: "good", suspect: "warning", confirm: "bad" } as const;
+
+/** Returns what a member believes about everyone in a small group, itself included, or null in a larger group. */
+function rosterOf({ id, members }: MemberContext): StoredRow["roster"] | null {
+  const ids = [id, ...Object.keys(members)];
+  if (ids.length > MAX_LISTED) return null;
+  return ids
+    .toSorted()
+    .map((name) => ({ name, severity: SEVERITIES[members[name]?.status ?? "alive"] }));
+}
+
+/** Summarizes the membership list in two rows. In a large group, bad news replaces the count of live members. */
+function rowsOf(member: MemberContext): StoredRow[] {
+  const roster = rosterOf(member);
   const withStatus = (status: Status) =>
-    Object.entries(members).filter(([, entry]) => entry.status === status);
+    Object.entries(member.members).filter(([, entry]) => entry.status === status);
   const [alive, suspects, failed] = [
     withStatus("alive"),
     withStatus("suspect"),
     withStatus("confirm"),
   ];
-  const rows: StoredRow[] = [{ value: "trusted", text: `${alive.length + 1} alive` }];
+  const rows: StoredRow[] = [
+    { value: "trusted", text: `${alive.length + 1} alive`, ...(roster && { roster }) },
+  ];
   if (suspects.length > 0) {
     const ids = suspects.map(([id]) => id);
     const only = `${ids[0]}? i${suspects[0]![1].incarnation}`;
@@ -184,7 +201,7 @@ function rowsOf({ members }: MemberContext): StoredRow[] {
   const refuted = alive.findLast(([, { incarnation }]) => incarnation > 0);
   if (refuted && rows.length === 1)
     rows.push({ value: "trusted", text: `${refuted[0]} ✓ i${refuted[1].incarnation}` });
-  return rows.slice(-2);
+  return roster ? rows.slice(0, 2) : rows.slice(-2);
 }
 
 function captionOf({ probe }: MemberContext): string {

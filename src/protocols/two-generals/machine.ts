@@ -39,6 +39,8 @@ export interface General extends Settings, Known {
   readonly plans: boolean;
   /** What the general last wrote to disk. It may be about an earlier night. */
   readonly saved: Known | null;
+  /** What the general knew at the latest dawn. Only the drawing uses it. */
+  readonly lastNight: Known | null;
 }
 
 export const GENERAL = "general";
@@ -54,6 +56,7 @@ function initialContext({ peers, members, id, settings, disk, monotonic }: Boot)
     last: null,
     received: -1,
     saved: written,
+    lastNight: null,
     ...(written?.night === night && written),
   };
 }
@@ -136,6 +139,7 @@ const decide = (decision: "attacked" | "stayed") =>
   action((node) => {
     const { context } = node;
     node.log(decision, known(context));
+    node.assign({ lastNight: known(context) });
     const night = Math.max(context.night + 1, nightAt(node.monotonic, context));
     remember(node, { night, last: null, received: -1 });
   });

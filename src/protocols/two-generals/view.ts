@@ -1,13 +1,13 @@
-/** Draws each general with the messages that it has received tonight, and what it intends to do. */
+/** Draws each general with what it has received, what it can’t be sure of, and what it intends to do. */
 import {
   createMessageRenderer,
   onDisk,
   createRenderer,
   type MessageStyles,
-  type NodeView,
+  type StoredRow,
   type StateStyle,
 } from "#sdk";
-import { help, logEvents, messageName } from "./text.ts";
+import { help, logEvents, messageName, type Known } from "./text.ts";
 import { awaited, type General, type Letter } from "./machine.ts";
 import { nightLength } from "./schedule.ts";
 
@@ -32,28 +32,37 @@ function speechOf({ last, received }: General, stateName: string): string {
   return `I need ${messageName(last === null ? 0 : received + 2)}`;
 }
 
-/** Returns a ticket for each message received tonight. A general receives every other message of the chain. */
-function ticketsOf({ received }: General): NonNullable<NodeView["tickets"]> {
-  return Array.from({ length: received + 1 }, (_, number) => number)
-    .filter((number) => number % 2 === received % 2)
-    .map((number) => ({ text: number === 0 ? "plan" : messageName(number) }));
+const nameOf = (number: number): string => (number === 0 ? "plan" : messageName(number));
+
+/** Returns a row for the last message received, and one for the last message sent unless a reply proves that it arrived. */
+function rowsOf({ last, received }: Known, plans: boolean): StoredRow[] {
+  const rows: StoredRow[] = [
+    received < 0
+      ? { value: "nothing", text: "no news", pending: true }
+      : { value: "received", text: `got ${nameOf(received)}` },
+  ];
+  if (last === null || received >= last || (received < 0 && !plans)) return rows;
+  const sent = nameOf(received + 1);
+  const title = `Sent ${sent}, but can’t tell if it arrived`;
+  return [...rows, { value: "unsure", text: `${sent} lost?`, pending: true, title }];
 }
 
 export const renderer = createRenderer<General, Pick<General, "saved">>({
   body: "user",
-  room: { tickets: true },
+  room: { rows: 2 },
   stateStyles,
   logEvents,
   help,
   message: createMessageRenderer(messages),
   view: (general, stateName) => {
     const { night, last, received } = general;
+    const known = stateName === "waiting" || stateName === "ready" ? general : general.lastNight;
     const nameOrNothing = (number: number) => (number < 0 ? "nothing" : messageName(number));
     return {
       ringSpan: nightLength(general),
       caption: speechOf(general, stateName),
       ...(stateName === "attacking" && { severity: "warning" }),
-      tickets: ticketsOf(general),
+      rows: known ? rowsOf(known, general.plans) : [],
       fields: onDisk({
         night,
         "has received": nameOrNothing(received),

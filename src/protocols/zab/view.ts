@@ -83,8 +83,7 @@ function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
       // An entry is too narrow for the key and three digits.
       text: value < 100 ? `x = ${value}` : String(value),
       ink: zxid.epoch,
-      // With a two-digit position, neighboring labels would run together.
-      ...(value < 10 && { tag: formatZxid(zxid) }),
+      id: formatZxid(zxid),
       title: `${formatZxid(zxid)} sets x to ${value} (${delivered ? "delivered" : "stored"})`,
       ...(!delivered && { state: "pending" }),
     });

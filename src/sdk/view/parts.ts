@@ -68,6 +68,8 @@ export interface StoredRow {
   readonly value: string;
   /** Replaces `key = value`. Unlike `value`, it gets display names. */
   readonly text?: string;
+  /** Draws the row as a strip of up to eight initials, such as a membership list. `text` then only describes it. */
+  readonly roster?: readonly { readonly name: string; readonly severity: Severity }[];
   /** Marks a value that isn't confirmed or committed yet. */
   readonly pending?: boolean;
   readonly conflict?: boolean;
@@ -96,6 +98,8 @@ interface TapeEntry {
   readonly ink: Ink;
   /** Two or three characters to write after the entry's index, such as `t2` for its term. */
   readonly tag?: string;
+  /** Replaces the index above the entry, if the protocol has its own way to number entries. */
+  readonly id?: string;
   /** A `pending` entry could still be lost, a `consumed` one is done with, and a `conflict` will be overwritten. */
   readonly state?: "pending" | "consumed" | "conflict";
   readonly title?: string;

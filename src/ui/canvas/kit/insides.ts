@@ -30,7 +30,10 @@ export function drawRows(
     const row = shown[i];
     const y = slot.y + ((outside ? 0 : (count - lines) / 2) + i) * step + 1;
     const box = { x: slot.x, y, width: slot.width - (row?.expires === undefined ? 0 : 24), height };
-    if (row) {
+    if (row?.roster) {
+      drawRoster(pen, box, row.roster);
+      pen.sign(box, row.title ?? rowText(row));
+    } else if (row) {
       const text = rowText(row);
       const size = height > 22 && pen.measure(text, { size: 15 }) < box.width - 8 ? 15 : 13;
       pen.chip(box, text, down ? undefined : row.value, { pending: row.pending === true, size });
@@ -111,6 +114,27 @@ export function drawCells(
       if (cell.conflict) drawConflict(pen, box);
     }
   });
+}
+
+/** Draws a strip of initials. A member with a warning is pale, and a bad one is replaced by a cross. */
+function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): void {
+  const { surface, ink } = pen.palette;
+  // The strip reaches into the body's padding, so that each initial has room.
+  const step = (box.width + 6) / roster.length;
+  const cells = roster.map((member, i) => ({ ...member, x: box.x - 3 + (i + 0.5) * step }));
+  for (const { severity, x } of cells) {
+    const color = pen.colorOf(severity);
+    const fill = severity === "warning" ? pen.tint(color, 0.3) : color;
+    pen.rect({ ...box, x: x - step / 2 + 0.3, width: step - 0.6 }, 2, { fill });
+  }
+  const y = box.y + box.height / 2;
+  for (const { name, severity, x } of cells)
+    if (severity === "bad") pen.cross(x, y, 3, surface, 1.8);
+    else
+      pen.text(name.charAt(0), x, y, {
+        weight: 600,
+        color: severity === "warning" ? ink : surface,
+      });
 }
 
 const BULKHEAD = 12;

@@ -120,7 +120,7 @@ export function drawTapes(
       }
       if (!inside && row === 0) {
         const dot = index < 10 ? " · " : "·";
-        const tagged = entry.tag && `${index}${dot}${entry.tag}`;
+        const tagged = entry.id ?? (entry.tag && `${index}${dot}${entry.tag}`);
         const label = tagged && !plain && pen.measure(tagged, quiet) <= quiet.max ? tagged : index;
         pen.text(String(label), box.x + box.width / 2, y - 9, quiet);
       }

@@ -1,11 +1,13 @@
 /** The gallery's samples: every part of the drawing kit in every state. */
 import type {
+  Face,
   NodeFrame,
   Outcomes,
   Ring,
   Service,
   Tape,
 } from "../../../../worker/messages/frame.ts";
+import { ANIMALS } from "../../../../worker/messages/names.ts";
 import { NOW, type Sample, type SampleNode } from "./sample-scene.ts";
 
 type View = Partial<NodeFrame["view"]>;
@@ -175,6 +177,27 @@ const insides: Sample[] = [
     title: "Conflict",
     text: "two values for one key",
     nodes: [database("A", { rows: [{ value: "Park | Zoo", conflict: true }] })],
+  },
+  {
+    title: "Roster",
+    text: "alive, suspected, or failed",
+    nodes: [
+      holder(
+        "A",
+        { rows: 1 },
+        {
+          rows: [
+            {
+              value: "3 alive",
+              roster: (["good", "good", "warning", "good", "bad"] as const).map((severity, i) => ({
+                name: "ABCDE".charAt(i),
+                severity,
+              })),
+            },
+          ],
+        },
+      ),
+    ],
   },
   breaker("closed"),
   breaker("half-open"),
@@ -501,10 +524,59 @@ const systems: Sample[] = [
   },
 ];
 
+const character = (face: Face, node: SampleNode, title: string, text: string): Sample => ({
+  title,
+  text,
+  nodes: [node],
+  scene: { faceOf: () => face, quiet: true },
+});
+
+const animalNamed = (name: string) => ANIMALS.find((animal) => animal === name.toLowerCase());
+
+/** Returns every other animal, in rows of five. All of them together would be drawn as dots. */
+const animals = (parity: number): SampleNode[] =>
+  ANIMALS.filter((_, i) => i % 2 === parity).map((animal, i) => ({
+    id: animal[0]!.toUpperCase() + animal.slice(1),
+    body: "server",
+    room: { status: 0 },
+    at: [0.1 + (i % 5) * 0.2, 0.15 + Math.floor(i / 5) * 0.35],
+  }));
+
+const characters: Sample[] = [
+  character(
+    "girl",
+    database("Rosa", { tone: "leader", isLeader: true }),
+    "Girl",
+    "in place of a database",
+  ),
+  character(
+    "boy",
+    database("Sam", {}, { status: "crashed" }),
+    "Boy",
+    "asleep, which means crashed",
+  ),
+  character("boy", { id: "Gus", body: "gateway" }, "Boy", "in place of a gateway"),
+  {
+    title: "Animals",
+    text: "are chosen by name",
+    span: [6, 2],
+    nodes: animals(0),
+    scene: { faceOf: animalNamed, quiet: true },
+  },
+  {
+    title: "More animals",
+    text: "for larger casts",
+    span: [6, 2],
+    nodes: animals(1),
+    scene: { faceOf: animalNamed, quiet: true },
+  },
+];
+
 export const SECTIONS: Readonly<Record<string, readonly Sample[]>> = {
   Bodies: bodies,
   Insides: insides,
   States: marks,
   Messages: messages,
   Systems: systems,
+  Characters: characters,
 };
