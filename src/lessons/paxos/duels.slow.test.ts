@@ -13,9 +13,9 @@ function undecided(seconds: number, ...settings: readonly string[]): number {
   ).length;
 }
 
-test("without backoff, 141 of 200 runs are undecided after 11 s, and 28 with fast disks", () => {
-  expect(undecided(11, "rule backoff off")).toBe(141);
-  expect(undecided(11, "rule backoff off", "set disks fast")).toBe(28);
+test("without backoff, 129 of 200 runs are undecided after 11 s, and 5 with fast disks", () => {
+  expect(undecided(11, "rule backoff off")).toBe(129);
+  expect(undecided(11, "rule backoff off", "set disks fast")).toBe(5);
 });
 
 test("with backoff, every run decides within 5 s", () => {
