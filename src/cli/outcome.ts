@@ -60,11 +60,9 @@ export interface MetricJson {
 /** Summarizes a run at its current time. */
 export function outcomeToJson(run: Run<LessonScenario>): OutcomeJson {
   const { world, scenario } = run;
-  const errors: { node: string | null; time: number; message: string }[] = [];
-  for (const event of run.events(1, world.lastEvent)) {
-    if (event.type === "error")
-      errors.push({ node: event.node, time: event.time, message: event.data.error });
-  }
+  const errors = run.trace.errors
+    .filter(({ id }) => id <= world.lastEvent)
+    .map(({ node, time, data }) => ({ node, time, message: data.error }));
   return {
     scenario: scenario.id,
     seed: run.script.seed,

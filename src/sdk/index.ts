@@ -16,6 +16,7 @@ export {
 export type { Action } from "./protocol/chart.ts";
 export {
   contextOf,
+  withMutableContext,
   type BootEvent,
   type CommonEvent,
   type ManualRequest,
@@ -43,6 +44,7 @@ export {
   drawAt,
   exponential,
   fingerprint,
+  fraction,
   happens,
   mix,
   pick,
@@ -277,6 +279,9 @@ export { numeral, plural } from "../sim/text/plural.ts";
 // Data structures
 export * as replicatedLog from "./structures/log.ts";
 export * as siblings from "./structures/siblings.ts";
+export * as persistentMap from "./structures/persistent-map.ts";
+export type { PersistentMap } from "./structures/persistent-map.ts";
+export { Mutable } from "../sim/mutable.ts";
 export { nextBallot } from "./structures/ballots.ts";
 export { boundedOwners, boundedCapacity } from "./structures/bounded-loads.ts";
 export {

@@ -1,6 +1,7 @@
 import type { RandomValue } from "./random.ts";
 import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
+import type { Copier } from "./mutable.ts";
 import type { Chart } from "./chart.ts";
 
 /** A node's ID, as written in scripts: `n1`, `c2`. */
@@ -19,8 +20,9 @@ export interface Message {
 }
 
 /**
- * An input to a node, as a flat object that a state machine can use as its event. There are four kinds: a message (with
- * `from` added), a timer's event, a client command (`type: "command"`), and a settings change (`type: "settings"`).
+ * An input to a node, as a flat object that a state machine can use as its event. There are five kinds: a message (with
+ * `from` added), a timer's event, a client command (`type: "command"`), a settings change (`type: "settings"`), and a new
+ * `config` after an edit (`type: "configure"`).
  */
 export interface NodeEvent {
   readonly type: string;
@@ -129,7 +131,7 @@ export interface Step<S> {
 /**
  * A node's logic, as two pure functions, `boot` and `react`. The simulator controls time, randomness, and the network;
  * a behavior only returns its next state and its effects. States must be immutable, because checkpoints keep them by
- * reference.
+ * reference, unless the behavior has a `copy` method.
  */
 export interface Behavior<S = unknown> {
   boot(input: Boot): Step<S>;
@@ -145,6 +147,11 @@ export interface Behavior<S = unknown> {
    * read x via n2` chooses n2. If this method is omitted, the client always chooses the server.
    */
   servers?(f: string, node: Pick<Boot, "config" | "members">): readonly NodeId[];
+  /**
+   * Returns an independent copy of a state. Define it only if `react` updates the state in place (`mutable.ts`). The
+   * values on the node's disk are then copied too, with the same copier.
+   */
+  copy?(state: S, copier: Copier): S;
   /** Returns the statechart, if the behavior is defined by one. */
   chart?(): Chart;
 }

@@ -2,6 +2,7 @@ import { resolveMessageRef, withMessageRef } from "./message-ref.ts";
 import type { Behavior, Boot, Effect, Message, NodeId, Step, NodeEvent } from "./behavior.ts";
 import { drawAt, fingerprint, streamOf, type Seed } from "./random.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
+import { isPlacement, scenarioAfter, type Edit } from "./edit.ts";
 import type { Intervention } from "./intervention.ts";
 import { Journal, type BreakReason, type Emit, type JournalOptions } from "./journal.ts";
 import { MANUAL, applyLies, withLie } from "./byzantine.ts";
@@ -19,6 +20,7 @@ import {
   type Entry,
   type InFlightMessage,
   type NodeState,
+  type OpenCall,
   type Timer,
 } from "./world.ts";
 
@@ -86,6 +88,7 @@ export class Engine {
     this.world.past = { ...this.world.past, initially };
     for (const what of initially) {
       if (what.type === "crash") this.world.node(what.node).status = "crashed";
+      else if (what.type === "edit") this.replaceScenario(what, false);
       else this.intervene(what, 0);
     }
     this.world.network = this.world.network.asBaseline();
@@ -94,6 +97,7 @@ export class Engine {
         this.boot(node, this.emit("boot", node.spec.id, null, 0, 0, { disk: false }));
     // Report the initial conditions to monitors and metrics in the same way as later interventions.
     for (const what of initially) {
+      if (isPlacement(what)) continue;
       const event = this.emit("intervention", null, null, 0, 0, { what, initially: true });
       if (what.type === "crash") this.emit("crash", what.node, null, 0, event, null);
       this.conclude(what.type === "crash" ? this.world.node(what.node) : null, undefined);
@@ -385,7 +389,7 @@ export class Engine {
     result: Extract<Effect, { type: "return" }>["params"],
     cause: EventId,
   ): void {
-    const index = node.calls.findIndex((open) => open.op === result.op);
+    const index = indexOfCall(node.calls, result.op);
     const open = node.calls[index];
     if (!open)
       throw new Error(
@@ -446,7 +450,7 @@ export class Engine {
     world.past = { ...past, steps: [...past.steps, withMessageRef(world, { at: time, what })] };
     this.idle(time);
     world.steps++;
-    const event = this.emit("intervention", null, null, 0, 0, { what });
+    const event = isPlacement(what) ? 0 : this.emit("intervention", null, null, 0, 0, { what });
     this.intervene(what, event);
     this.conclude(null, undefined);
   }
@@ -486,7 +490,8 @@ export class Engine {
         const crash = this.emit("crash", node.spec.id, null, 0, event, null);
         this.down(node, crash);
         const { closes } = node.spec;
-        if (closes) this.transport.send(node, closes.to, closes.message, crash);
+        if (closes)
+          for (const to of [closes.to].flat()) this.transport.send(node, to, closes.message, crash);
         this.conclude(node, before);
         return;
       }
@@ -597,6 +602,38 @@ export class Engine {
         this.react(node, this.event(node, { type: "command", operation: what.operation }), event);
         return;
       }
+      case "edit":
+        this.edit(what, event);
+        return;
+    }
+  }
+
+  /** Switches to the scenario that an edit produces, and appends its new nodes without booting them. */
+  private replaceScenario(what: Edit, running: boolean): void {
+    const { world } = this;
+    const scenario = scenarioAfter(world.network.scenario, what, running);
+    world.network = world.network.withScenario(scenario);
+    for (const [i, spec] of scenario.nodes.entries()) {
+      const node = world.nodes[i];
+      if (node) node.spec = spec;
+      else world.nodes.push(freshNode(spec, i, streamOf(this.seed, spec.id)));
+    }
+  }
+
+  /** Applies an edit to a running system. New nodes boot, and existing nodes receive their new configuration. */
+  private edit(what: Edit, event: EventId): void {
+    const before = this.world.network.scenario.nodes;
+    this.replaceScenario(what, true);
+    for (const node of this.world.nodes) {
+      const { id, config, generation } = node.spec;
+      const old = before[node.index];
+      if (old === undefined || old.generation !== generation) {
+        if (old !== undefined) this.down(node, event);
+        node.status = "up";
+        node.disk = NO_DISK;
+        this.boot(node, this.emit("boot", id, null, 0, event, { disk: false }));
+      } else if (old.config !== config && node.status !== "crashed")
+        this.react(node, this.event(node, { type: "configure", config }), event);
     }
   }
 
@@ -696,6 +733,17 @@ export class Engine {
     if (salt === undefined) this.salts.set(type, (salt = fingerprint(type)));
     return salt;
   }
+}
+
+/** Finds an open call, or returns -1. Clients usually number their calls in order, so it tries a binary search first. */
+function indexOfCall(calls: readonly OpenCall[], op: number): number {
+  let low = 0;
+  for (let high = calls.length - 1; low < high;) {
+    const middle = (low + high) >> 1;
+    if (calls[middle]!.op < op) low = middle + 1;
+    else high = middle;
+  }
+  return calls[low]?.op === op ? low : calls.findIndex((open) => open.op === op);
 }
 
 function replace(timers: Timer[], old: Timer, next: Timer): void {

@@ -82,7 +82,9 @@ export type Intervention =
     }
   | { readonly type: "set"; readonly parameter: string; readonly value: string }
   | { readonly type: "rule"; readonly rule: string; readonly on: boolean }
-  | { readonly type: "client"; readonly client: NodeId; readonly operation: Command };
+  | { readonly type: "client"; readonly client: NodeId; readonly operation: Command }
+  /** Changes the scenario itself (`edit.ts`). `line` is the script line, such as `add hot cache size=2000`. */
+  | { readonly type: "edit"; readonly line: string };
 
 export interface TimedIntervention {
   readonly at: Micros;

@@ -1,6 +1,7 @@
 import type { NodeId } from "./behavior.ts";
 import type { MessageId } from "./intervention.ts";
 import { isGuaranteed, isUnviolated, type Replay } from "./monitor.ts";
+import type { Network } from "./network.ts";
 import type { Scenario } from "./scenario.ts";
 import {
   EVENT_TYPE_CODE,
@@ -55,10 +56,11 @@ export class Journal {
   private readonly metrics: Scenario["metrics"];
   private readonly observed: boolean;
   private readonly replay: Replay | null;
-  private readonly index: ReadonlyMap<NodeId, number>;
   /** Caches the last event's node and its index, because consecutive events usually happen on the same node. */
   private node: NodeId | null = null;
   private nodeIndex = -1;
+  /** The network that `nodeIndex` came from. After an edit, a node can have another index on another branch. */
+  private network: Network | null = null;
 
   constructor(
     private readonly host: { readonly world: World; breakReason: BreakReason | null },
@@ -72,7 +74,6 @@ export class Journal {
       (options.monitored ?? true) && scenario.monitors.length + scenario.metrics.length > 0;
     this.metrics = options.metered === false ? [] : scenario.metrics;
     this.observed = this.sink !== null || this.monitored;
-    this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
   }
 
   /** Initializes the monitors and metrics. Call it before the first event. */
@@ -96,9 +97,10 @@ export class Journal {
   ): EventId => {
     const world = this.host.world;
     const id = ++world.lastEvent;
-    if (node !== this.node) {
+    if (node !== this.node || world.network !== this.network) {
+      this.network = world.network;
       this.node = node;
-      this.nodeIndex = node === null ? -1 : this.index.get(node)!;
+      this.nodeIndex = node === null ? -1 : world.network.indexOf(node)!;
     }
     const number = kind === "send" ? SEND : kind === "deliver" ? DELIVER : EVENT_TYPE_CODE[kind];
     const a = Math.imul(world.hashA ^ (number + (this.nodeIndex << 8)), 0x01000193);

@@ -39,7 +39,6 @@ export interface TransportHost {
  */
 export class MessageTransport {
   readonly stalls: Stalls;
-  private readonly index: ReadonlyMap<NodeId, number>;
   /** Counts the messages sent to each receiver during the current step. */
   private readonly ordinals: Int32Array;
   private readonly ordinalStep: Float64Array;
@@ -50,16 +49,15 @@ export class MessageTransport {
     private readonly host: TransportHost,
     private readonly scenario: Scenario,
   ) {
-    this.index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
     this.stalls = new Stalls(host, (packet, reason, cause) => this.drop(packet, reason, cause));
-    this.ordinals = new Int32Array(scenario.nodes.length);
-    this.ordinalStep = new Float64Array(scenario.nodes.length);
+    this.ordinals = new Int32Array(host.world.network.size);
+    this.ordinalStep = new Float64Array(host.world.network.size);
   }
 
   /** Sends a message. Immediately decides how long it will take and whether it will be lost or duplicated. */
   send(node: NodeState, to: NodeId, message: Message, cause: EventId): void {
     const world = this.host.world;
-    const target = this.index.get(to);
+    const target = world.network.indexOf(to);
     const link = target === undefined ? null : world.network.link(node.index, target);
     if (target === undefined || link === null)
       throw new Error(`${node.spec.id} sent ${message.type} to ${to}, but they have no link`);
@@ -68,7 +66,7 @@ export class MessageTransport {
     hashMessage(world, salt, target);
     const id = ++world.lastMessage;
     world.counters.sent++;
-    world.counters.bytes += this.measure(message);
+    if (this.scenario.retention === undefined) world.counters.bytes += this.measure(message);
     const arrives = this.arrival(link, node.index, target, random);
     const event = this.host.emit("send", node.spec.id, to, id, cause, { message, arrives });
     this.launch(link, id, node.index, target, message, event, arrives, random);
@@ -236,6 +234,8 @@ export class MessageTransport {
     }
     if (node.status === "crashed") {
       this.drop(packet, "crashed", cause);
+      const refusal = node.spec.refuses?.(packet.message);
+      if (refusal) this.send(node, this.name(packet.from), refusal, world.lastEvent);
       this.host.conclude(null, undefined);
       return;
     }
@@ -383,7 +383,7 @@ export class MessageTransport {
   }
 
   private name(index: number): NodeId {
-    return this.scenario.nodes[index]!.id;
+    return this.host.world.nodes[index]!.spec.id;
   }
 }
 

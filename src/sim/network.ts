@@ -2,6 +2,7 @@ import { streamOf, type Seed } from "./random.ts";
 import { NEUTRAL, type LinkConditions } from "./conditions.ts";
 import type { NodeId } from "./behavior.ts";
 import type { Intervention, LinkRef } from "./intervention.ts";
+import { LARGE_CLUSTER } from "./large-cluster.ts";
 import type { Scenario } from "./scenario.ts";
 import { MILLISECOND, type Micros } from "./time.ts";
 
@@ -38,6 +39,7 @@ const NONE: Overrides = { all: {}, links: new Map() };
  * stored under the key `from * size + to`.
  */
 export class Network {
+  /** The number of nodes. If edits can add nodes, it's the most that there can be, so that link keys never change. */
   readonly size: number;
   /**
    * Whether any link is stalled. A stalled link is cut, but its messages wait for TCP retransmission instead of being
@@ -51,7 +53,8 @@ export class Network {
   private readonly cache = new Map<number, Link | null>();
 
   private constructor(
-    private readonly scenario: Scenario,
+    /** The scenario, including any edits so far. */
+    readonly scenario: Scenario,
     private readonly seed: Seed,
     private readonly index: ReadonlyMap<NodeId, number>,
     private readonly overrides: Overrides,
@@ -73,16 +76,15 @@ export class Network {
     readonly partitionStall: Micros | null,
     private readonly bridges: ReadonlySet<number>,
   ) {
-    this.size = scenario.nodes.length;
+    this.size = scenario.edit ? LARGE_CLUSTER : scenario.nodes.length;
     this.stalls = partitionStall !== null || [...cuts.values()].some((stall) => stall !== null);
   }
 
   static of(scenario: Scenario, seed: Seed): Network {
-    const index = new Map(scenario.nodes.map((node, i) => [node.id, i]));
     return new Network(
       scenario,
       seed,
-      index,
+      indexesOf(scenario),
       NONE,
       NONE,
       new Map(),
@@ -97,6 +99,16 @@ export class Network {
   /** Returns this network with its current link conditions saved as the starting conditions (`Link.usual`). */
   asBaseline(): Network {
     return this.overrides === this.usual ? this : this.with({ usual: this.overrides });
+  }
+
+  /** Returns this network for an edited scenario. Cuts, partitions, and changed conditions stay in effect. */
+  withScenario(scenario: Scenario): Network {
+    return this.with({ scenario });
+  }
+
+  /** Returns a node's index, or undefined if there is no such node. */
+  indexOf(id: NodeId): number | undefined {
+    return this.index.get(id);
   }
 
   /** Returns the one-way link from node index `from` to node index `to`, or null if the scenario has no such link. */
@@ -140,8 +152,9 @@ export class Network {
 
   /** Yields the sender and receiver indexes of every one-way link in the network. */
   *directions(): Generator<readonly [number, number]> {
-    for (let from = 0; from < this.size; from++) {
-      for (let to = 0; to < this.size; to++) if (this.link(from, to)) yield [from, to];
+    const count = this.scenario.nodes.length;
+    for (let from = 0; from < count; from++) {
+      for (let to = 0; to < count; to++) if (this.link(from, to)) yield [from, to];
     }
   }
 
@@ -229,6 +242,7 @@ export class Network {
   }
 
   private with(change: {
+    scenario?: Scenario;
     overrides?: Overrides;
     usual?: Overrides;
     cuts?: ReadonlyMap<number, Micros | null>;
@@ -239,9 +253,9 @@ export class Network {
     bridges?: ReadonlySet<number>;
   }): Network {
     return new Network(
-      this.scenario,
+      change.scenario ?? this.scenario,
       this.seed,
-      this.index,
+      change.scenario ? indexesOf(change.scenario) : this.index,
       change.overrides ?? this.overrides,
       change.usual ?? this.usual,
       change.cuts ?? this.cuts,
@@ -252,6 +266,10 @@ export class Network {
       change.bridges ?? this.bridges,
     );
   }
+}
+
+function indexesOf({ nodes }: Scenario): ReadonlyMap<NodeId, number> {
+  return new Map(nodes.map((node, i) => [node.id, i]));
 }
 
 function added(set: ReadonlySet<number>, items: readonly number[]): ReadonlySet<number> {

@@ -4,7 +4,10 @@ import type { BreakReason, JournalOptions } from "./journal.ts";
 import type { Intervention, Script, TimedIntervention } from "./intervention.ts";
 import { UNCHANGEABLE, type Driver } from "./driver.ts";
 import { rejectionReason } from "./rejection.ts";
-import { formatIntervention } from "./script-text.ts";
+import { scenarioAfter } from "./edit.ts";
+import { parseActions, ScriptError } from "./script.ts";
+import { scriptSchemaOf } from "./script-schema.ts";
+import { formatIntervention, formatStep } from "./script-text.ts";
 import type { Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
@@ -92,9 +95,9 @@ function stepOnce(
 export class Run<S extends Scenario = Scenario> {
   /**
    * The scenario with the script's initial settings and seed applied. They can change which nodes exist (see
-   * `variant.ts`).
+   * `variant.ts`). It doesn't include the script's edits.
    */
-  readonly scenario: S;
+  readonly origin: S;
   readonly branches: Branch[];
   branch: Branch;
   private readonly engine: Driver;
@@ -112,11 +115,11 @@ export class Run<S extends Scenario = Scenario> {
   constructor(
     scenario: S,
     readonly script: Script,
-    traceBudget = TRACE_BUDGET,
+    traceBudget = scenario.retention?.trace ?? TRACE_BUDGET,
   ) {
-    this.scenario = scenarioAt(scenario, script.parameters, script.seed);
+    this.origin = scenarioAt(scenario, script.parameters, script.seed);
     this.initial = startingSettings(scenario, script);
-    let trace = TraceLog.empty(traceBudget);
+    let trace = TraceLog.empty(traceBudget, scenario.retention?.history);
     this.engine = this.newEngine({
       sink: (event) => {
         if (!this.muted) trace.append(event);
@@ -124,12 +127,16 @@ export class Run<S extends Scenario = Scenario> {
     });
     this.follow = (branch) => (trace = branch.trace);
     this.engine.start(script.initially);
-    const checkpoints = Checkpoints.starting({
-      step: 0,
-      time: 0,
-      world: this.engine.world.copy(),
-      applied: 0,
-    });
+    const checkpoints = Checkpoints.starting(
+      {
+        step: 0,
+        time: 0,
+        world: this.engine.world.copy(),
+        applied: 0,
+      },
+      scenario.retention?.checkpointSpacing,
+      scenario.retention?.checkpoints,
+    );
     this.branch = {
       id: 1,
       parent: null,
@@ -149,12 +156,17 @@ export class Run<S extends Scenario = Scenario> {
   }
 
   private newEngine(options: JournalOptions = {}): Driver {
-    const { scenario, script, initial } = this;
+    const { origin: scenario, script, initial } = this;
     return scenario.player?.(options) ?? new Engine(scenario, script.seed, initial, options);
   }
 
   /** Directs new trace events to a branch's log. */
   private readonly follow: (branch: Branch) => void;
+
+  /** The scenario at the playhead. It's `origin` with any edits so far. */
+  get scenario(): S {
+    return this.origin.edit ? (this.world.network.scenario as S) : this.origin;
+  }
 
   /** The simulation state at the playhead. Don't modify it. */
   get world(): World {
@@ -292,6 +304,7 @@ export class Run<S extends Scenario = Scenario> {
     }
     if (action.at < this.time) this.seek(action.at);
     while (this.settleInstant()) continue;
+    this.checkAgainstEdits(action, this.applied, this.isPlayedAhead());
     const why = rejectionReason(this.world, action.what, this.scenario);
     if (why !== null) throw new ActionError(why);
     this.forkIfPlayed(action.what);
@@ -323,6 +336,8 @@ export class Run<S extends Scenario = Scenario> {
 
   private schedule(action: TimedIntervention): void {
     const back = this.time;
+    const earlier = this.branch.steps.filter((step) => step.at <= action.at).length;
+    this.checkAgainstEdits(action, earlier, action.at < this.branch.end);
     if (action.at < this.branch.end) {
       this.seek(action.at);
       this.forkIfPlayed(action.what);
@@ -335,11 +350,42 @@ export class Run<S extends Scenario = Scenario> {
     if (this.time !== back) this.seek(back);
   }
 
+  /**
+   * Checks that an intervention fits the scenario as it will be at that point, and that later ones still fit too.
+   *
+   * @param index - The intervention's position among the branch's steps.
+   * @param forks - Whether it starts a new branch, which has none of the later steps.
+   * @throws ActionError
+   */
+  private checkAgainstEdits(action: TimedIntervention, index: number, forks: boolean): void {
+    if (!this.origin.edit) return;
+    const { steps } = this.branch;
+    let scenario = this.scenario;
+    for (const { what } of steps.slice(this.applied, index))
+      scenario = scenarioAfter(scenario, what, true);
+    for (const step of [action, ...(forks ? [] : steps.slice(index))]) {
+      try {
+        parseActions(formatStep(step), scriptSchemaOf(scenario), 0);
+      } catch (error) {
+        if (!(error instanceof ScriptError)) throw error;
+        throw new ActionError(
+          step === action
+            ? error.what
+            : `that would break the later line “${formatStep(step)}”: ${error.what}`,
+        );
+      }
+      scenario = scenarioAfter(scenario, step.what, true);
+    }
+  }
+
+  /** Returns whether the current branch has been played beyond the playhead. */
+  private isPlayedAhead(): boolean {
+    return this.branch.end > this.world.time || this.branch.endStep > this.world.steps;
+  }
+
   private forkIfPlayed(what: Intervention): void {
-    const old = this.branch;
-    const world = this.world;
-    if (old.end <= world.time && old.endStep <= world.steps) return;
-    this.fork(formatIntervention(what), old.steps.slice(0, this.applied));
+    if (this.isPlayedAhead())
+      this.fork(formatIntervention(what), this.branch.steps.slice(0, this.applied));
   }
 
   /** Starts a new branch at the playhead. `because` names the user action that caused the fork, such as `crash n1`. */

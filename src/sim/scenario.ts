@@ -21,7 +21,25 @@ export interface NodeSpec {
   /** How far the node's wall clock is ahead of true time when the run starts, in simulated µs. Defaults to 0. */
   readonly clockOffset?: Micros;
   /** A message that is sent when this node crashes. It models the operating system closing the node's connections. */
-  readonly closes?: { readonly to: NodeId; readonly message: Message };
+  readonly closes?: { readonly to: NodeId | readonly NodeId[]; readonly message: Message };
+  /**
+   * Returns the answer to a message that arrives while the node is crashed, or null for no answer. It models the
+   * operating system refusing a connection.
+   */
+  readonly refuses?: (message: Message) => Message | null;
+  /** An edit that changes this number replaces the node with a new one that has the same ID and an empty disk. */
+  readonly generation?: number;
+}
+
+/** How much of its past a run keeps in memory. Anything older is regenerated on demand. */
+export interface Retention {
+  /** The number of trace events. */
+  readonly trace: number;
+  /** The number of client `call` and `return` events. */
+  readonly history: number;
+  /** The initial number of steps between checkpoints. */
+  readonly checkpointSpacing: number;
+  readonly checkpoints: number;
 }
 
 /** Groups node IDs by kind, in order, for the `members` field of {@link Boot}. */
@@ -162,6 +180,19 @@ export interface Scenario {
   readonly receivers?: Readonly<Record<string, readonly string[]>>;
   /** How long the system has to recover after the last fault, in simulated µs. */
   readonly recovery: Micros;
+  /**
+   * Returns the scenario after an edit (`edit.ts`). The result keeps every node at its index, can append nodes up to
+   * `LARGE_CLUSTER`, and has the same monitors and metrics. A node whose `config` is a different object receives a
+   * `configure` event. It must be pure.
+   *
+   * @param running - False for a line in a script's header.
+   * @throws EditError
+   */
+  edit?(line: string, running: boolean): Scenario;
+  /** Names for sets of nodes. A partition can use any of them, and a set with one node can stand for that node. */
+  readonly groups?: ReadonlyMap<string, readonly NodeId[]>;
+  /** Lower limits for a scenario with heavy traffic. Such a scenario also doesn't count the bytes that it sends. */
+  readonly retention?: Retention;
   /**
    * Creates a replacement for the simulation engine that plays back a recording. The user can't intervene in such a
    * run.

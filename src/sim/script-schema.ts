@@ -1,5 +1,7 @@
 import type { NodeId } from "./behavior.ts";
 import { topicInfos, type TopicInfo } from "./byzantine.ts";
+import { scenarioAfter } from "./edit.ts";
+import type { Intervention } from "./intervention.ts";
 import type { ParameterDomain } from "./parameter-range.ts";
 import { membersOf, type Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
@@ -11,6 +13,12 @@ export interface ScriptSchema {
   readonly nodes: readonly NodeId[];
   /** The display names that a script can use in place of node IDs. */
   readonly names: readonly TypedName[];
+  /** Names for sets of nodes. */
+  readonly groups: ReadonlyMap<string, readonly NodeId[]>;
+  /** Whether the scenario accepts edits. */
+  readonly editable: boolean;
+  /** Returns the schema after an intervention, which only an edit changes. @throws EditError */
+  after(what: Intervention, running: boolean): ScriptSchema;
   readonly clients: readonly NodeId[];
   readonly parameters: Readonly<Record<string, ParameterDomain>>;
   /** The IDs of the parameters that can be set only before the run starts. */
@@ -53,6 +61,10 @@ export function scriptSchemaOf(scenario: Scenario & DisplayNames): ScriptSchema 
   const schema: ScriptSchema = {
     nodes: scenario.nodes.map((node) => node.id),
     names: typedNamesOf([...specs.keys()], scenario),
+    groups: scenario.groups ?? new Map(),
+    editable: scenario.edit !== undefined,
+    after: (what, running) =>
+      what.type === "edit" ? scriptSchemaOf(scenarioAfter(scenario, what, running)) : schema,
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
     parameters: Object.fromEntries(
       scenario.parameters.map((parameter) => [parameter.id, parameter]),

@@ -82,6 +82,8 @@ export function formatIntervention(what: Intervention): string {
       return `set ${what.parameter} ${what.value}`;
     case "rule":
       return `rule ${what.rule} ${what.on ? "on" : "off"}`;
+    case "edit":
+      return what.line;
     case "client": {
       const { via } = what.operation;
       return `client ${what.client} ${describeOperation(what.operation)}${via === undefined ? "" : ` via ${via}`}`;

@@ -1,5 +1,6 @@
 import { parseParameterValue } from "./parameter-range.ts";
 import { parseLatency } from "./conditions.ts";
+import { EDIT_VERBS, EditError, isEdit } from "./edit.ts";
 import type { Intervention, LinkRef, Script, TimedIntervention } from "./intervention.ts";
 import { validateLie } from "./byzantine.ts";
 import { RUN_HASH_PREFIX } from "./run-hash.ts";
@@ -70,10 +71,25 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
       chosen = schema.under(parameters, head.seed);
     }
     for (const { words, line } of conditions.splice(0))
-      atLine(line, () => initially.push(readIntervention(words, chosen)));
+      atLine(line, () => {
+        const what = readIntervention(words, chosen);
+        chosen = chosen?.after(what, false);
+        initially.push(what);
+      });
   };
   eachLine(text, (words, line) => {
     const [verb, ...rest] = words;
+    if (
+      isEdit(words) ||
+      (verb === "set" && schema?.editable) ||
+      INITIAL.some((item) => item === verb)
+    ) {
+      if (steps.length > 0) throw new LineError(tooLate(verb!));
+      conditions.push({ words, line });
+      if (conditions.length > MAX_STEPS)
+        throw new LineError(`more than ${MAX_STEPS} initial conditions`);
+      return;
+    }
     switch (verb) {
       case "scenario":
         head.scenario = one(rest, "scenario raft-election");
@@ -109,21 +125,17 @@ export function parseScript(text: string, schema?: ScriptSchema): Script {
           const why = schema!.validateSettings(settings);
           if (why !== null) throw new LineError(why);
         }
+        chosen = chosen?.after(step.what, true);
         steps.push(step);
         if (steps.length > MAX_STEPS) throw new LineError(`more than ${MAX_STEPS} interventions`);
         return;
       }
       default: {
-        if (INITIAL.some((item) => item === verb)) {
-          if (steps.length > 0) throw new LineError(tooLate(verb!));
-          conditions.push({ words, line });
-          if (conditions.length > MAX_STEPS)
-            throw new LineError(`more than ${MAX_STEPS} initial conditions`);
-          return;
-        }
         if (verb !== undefined && Object.hasOwn(USAGE, verb))
           throw new LineError(`“${verb}” needs a time, like “at 2s ${words.join(" ")}”`);
-        throw new LineError(unknownWord("keyword", verb ?? "", [...HEAD, ...INITIAL]));
+        throw new LineError(
+          unknownWord("keyword", verb ?? "", [...HEAD, ...INITIAL, ...editVerbs(schema)]),
+        );
       }
     }
   });
@@ -185,13 +197,15 @@ export function parseActions(
       `the script has ${text.length} characters; the limit is ${MAX_SCRIPT_LENGTH}`,
     );
   const steps: TimedIntervention[] = [];
+  let current = schema;
   eachLine(text.replaceAll(";", "\n"), (words) => {
-    if (words[0] === "at") steps.push(readStep(words.slice(1), schema, steps.at(-1)?.at ?? 0));
-    else
-      steps.push({
-        at: Math.max(now, steps.at(-1)?.at ?? 0),
-        what: readAction(words, schema),
-      });
+    const previous = steps.at(-1)?.at ?? 0;
+    const step =
+      words[0] === "at"
+        ? readStep(words.slice(1), current, previous)
+        : { at: Math.max(now, previous), what: readAction(words, current) };
+    current = current?.after(step.what, true);
+    steps.push(step);
     if (steps.length > MAX_STEPS) throw new LineError(`more than ${MAX_STEPS} interventions`);
   });
   if (steps.length === 0)
@@ -215,7 +229,8 @@ function atLine(line: number, read: () => void): void {
   try {
     read();
   } catch (error) {
-    if (error instanceof LineError) throw new ScriptError(line, error.message);
+    if (error instanceof LineError || error instanceof EditError)
+      throw new ScriptError(line, error.message);
     throw error;
   }
 }
@@ -248,8 +263,15 @@ function readAction(words: readonly string[], schema: ScriptSchema | undefined):
   return what;
 }
 
+/** The first word of each intervention other than an edit. */
+type Verb = Exclude<Intervention["type"], "edit">;
+
+function editVerbs(schema: ScriptSchema | undefined): readonly string[] {
+  return schema?.editable ? EDIT_VERBS : [];
+}
+
 /** Usage examples for each intervention. Error messages quote them. */
-export const USAGE: Readonly<Record<Intervention["type"], string>> = {
+export const USAGE: Readonly<Record<Verb, string>> = {
   crash: "crash n1",
   restart: "restart n1, or restart n1 wiped",
   pause: "pause n1",
@@ -281,7 +303,7 @@ export const USAGE: Readonly<Record<Intervention["type"], string>> = {
 };
 
 /** Says how to write an intervention. With a schema, the example for `set` is the first parameter and its default. */
-function usageHint(what: Intervention["type"], schema: ScriptSchema | undefined): string {
+function usageHint(what: Verb, schema: ScriptSchema | undefined): string {
   if (what !== "set" || !schema) return `write ${USAGE[what]}`;
   const [first] = Object.entries(schema.start({}).parameters);
   return first ? `write set ${first.join(" ")}` : "this scenario has no parameters";
@@ -292,9 +314,14 @@ function readIntervention(
   schema: ScriptSchema | undefined,
 ): Intervention {
   const [verb, ...rest] = words;
+  // An editable scenario has no parameters of its own, so it also gets to explain a malformed `set`.
+  if (isEdit(words) || (verb === "set" && schema?.editable))
+    return { type: "edit", line: words.join(" ") };
   if (verb === undefined || !Object.hasOwn(USAGE, verb))
-    throw new LineError(unknownWord("action", verb ?? "", Object.keys(USAGE)));
-  const what = verb as Intervention["type"];
+    throw new LineError(
+      unknownWord("action", verb ?? "", [...Object.keys(USAGE), ...editVerbs(schema)]),
+    );
+  const what = verb as Verb;
   const invalid = () => new LineError(`invalid “${what}”; ${usageHint(what, schema)}`);
   const exactly = (count: number): void => {
     if (rest.length !== count) throw invalid();
@@ -597,6 +624,13 @@ function resolveNode(
   schema: ScriptSchema,
 ): string {
   if (known.includes(word)) return word;
+  const [first, ...others] = schema.groups.get(word) ?? [];
+  if (first !== undefined && known.includes(first)) {
+    if (others.length === 0) return first;
+    throw new LineError(
+      `${word} has ${others.length + 1} nodes; name one of them, such as ${first}`,
+    );
+  }
   const names = schema.names.filter(({ id }) => known.includes(id));
   const named = names.find((name) => name.word.toLowerCase() === word.toLowerCase());
   if (named) return named.id;
@@ -625,7 +659,7 @@ function groups(words: readonly string[], schema: ScriptSchema | undefined): str
   const found: string[][] = [[]];
   for (const word of words.join(" ").replaceAll("|", " | ").split(" ").filter(Boolean)) {
     if (word === "|") found.push([]);
-    else found.at(-1)!.push(node(word, schema));
+    else found.at(-1)!.push(...(schema?.groups.get(word) ?? [node(word, schema)]));
   }
   const names = found.flat();
   const twice = names.find((name, i) => names.indexOf(name) !== i);

@@ -1,5 +1,5 @@
 import { CHUNK, TraceChunk } from "./trace-chunk.ts";
-import type { EventId, TraceEvent } from "./trace.ts";
+import type { EventId, TraceEvent, TraceEventOf } from "./trace.ts";
 
 /**
  * The maximum number of client `call` and `return` events to keep: about a day's worth at two operations per second.
@@ -21,6 +21,8 @@ export class TraceLog {
     private tail: TraceChunk,
     /** The maximum number of events to keep, rounded up to whole chunks. */
     private readonly budget: number,
+    /** The maximum length of `history`. */
+    private readonly maxHistory: number,
     /**
      * The clients' `call` and `return` events since the run began. They aren't evicted, because consistency checkers
      * need the whole history. Read only.
@@ -28,10 +30,12 @@ export class TraceLog {
     readonly history: TraceEvent[] = [],
     /** The IDs of the trace events that record the script's interventions, in order. Read only. */
     readonly interventions: EventId[] = [],
+    /** The events in which a node's code threw, in order. They aren't evicted. Read only. */
+    readonly errors: TraceEventOf<"error">[] = [],
   ) {}
 
-  static empty(budget: number): TraceLog {
-    return new TraceLog([], new TraceChunk(1), budget);
+  static empty(budget: number, maxHistory = MAX_HISTORY): TraceLog {
+    return new TraceLog([], new TraceChunk(1), budget, maxHistory);
   }
 
   /** The ID of the last event. */
@@ -45,8 +49,9 @@ export class TraceLog {
     if (event.id !== this.last + 1)
       throw new RangeError(`trace event ${event.id} follows ${this.last}`);
     this.tail.push(event);
-    if (isClientEvent(event) && this.history.length < MAX_HISTORY) this.history.push(event);
+    if (isClientEvent(event) && this.history.length < this.maxHistory) this.history.push(event);
     if (event.type === "intervention" && !event.data.initially) this.interventions.push(event.id);
+    if (event.type === "error") this.errors.push(event);
     if (this.tail.length < CHUNK) return;
     this.chunks.push(this.tail);
     this.tail = new TraceChunk(event.id + 1);
@@ -56,7 +61,7 @@ export class TraceLog {
 
   /** Returns whether `history` contains every client `call` and `return` event up to the event with ID `upTo`. */
   hasHistory(upTo: EventId): boolean {
-    return this.history.length < MAX_HISTORY || upTo <= this.history.at(-1)!.id;
+    return this.history.length < this.maxHistory || upTo <= this.history.at(-1)!.id;
   }
 
   /** Returns an event, or null if it was evicted or hasn't happened. */
@@ -91,8 +96,10 @@ export class TraceLog {
       this.chunks.slice(0, full),
       tail,
       this.budget,
+      this.maxHistory,
       this.history.filter(({ id }) => id <= last),
       this.interventions.filter((id) => id <= last),
+      this.errors.filter(({ id }) => id <= last),
     );
   }
 }

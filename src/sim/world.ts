@@ -5,6 +5,7 @@ import type { Step } from "./message-ref.ts";
 import type { Intervention, MessageId } from "./intervention.ts";
 import type { Lie } from "./byzantine.ts";
 import type { CheckResult } from "./monitor.ts";
+import { createCopier, Mutable } from "./mutable.ts";
 import type { Network } from "./network.ts";
 import type { NodeSpec } from "./scenario.ts";
 import type { Settings } from "./settings.ts";
@@ -101,7 +102,8 @@ export interface OpenCall {
 
 /** The current state of a node. */
 export interface NodeState {
-  readonly spec: NodeSpec;
+  /** An edit can replace the spec, but the ID stays the same. */
+  spec: NodeSpec;
   readonly index: number;
   status: "up" | "paused" | "crashed";
   /** The behavior's volatile state, or undefined while the node is crashed. Immutable. */
@@ -248,6 +250,7 @@ export class World {
       this.network,
       this.settings,
     );
+    for (const node of copy.nodes) copyMutableState(node);
     copy.time = this.time;
     copy.steps = this.steps;
     copy.sequence = this.sequence;
@@ -264,12 +267,28 @@ export class World {
     copy.connections = this.connections;
     copy.monitorStates = this.monitorStates.slice();
     copy.results = this.results.slice();
-    copy.metrics = this.metrics.slice();
+    copy.metrics = this.metrics.map((state) =>
+      state instanceof Mutable ? createCopier()(state) : state,
+    );
     copy.metricsChangedAt = this.metricsChangedAt.slice();
     copy.activity = { ...this.activity };
     copy.past = this.past;
     return copy;
   }
+}
+
+/** Gives a node its own copy of its state and disk, if its behavior updates them in place. */
+function copyMutableState(node: NodeState): void {
+  const { behavior } = node.spec;
+  if (behavior.copy === undefined) return;
+  const copier = createCopier();
+  if (node.state !== undefined) node.state = behavior.copy(node.state, copier);
+  node.disk = Object.fromEntries(
+    Object.entries(node.disk).map(([name, value]) => [
+      name,
+      value instanceof Mutable ? copier(value) : value,
+    ]),
+  );
 }
 
 /** Returns the state of a node before its first boot. */

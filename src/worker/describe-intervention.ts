@@ -148,6 +148,8 @@ export function describeIntervention(
           ? `${what.node}’s clock is now ${formatSpan(-what.offset)} behind.`
           : `${what.node}’s clock is now ${formatSpan(what.offset)} ahead.`,
       );
+    case "edit":
+      return atLevels("You change the machine.", `The design changes: ${what.line}.`);
     case "drift":
       return what.rate === 1_000_000
         ? inBothWordings(`${what.node}’s clock runs at the normal rate again.`)

@@ -11,7 +11,7 @@ import type { NodeState } from "../../sim/world.ts";
 import { chartOf } from "../../sim/statechart/chart.ts";
 import { compile } from "../../sim/statechart/compile.ts";
 import { interpret } from "../../sim/statechart/interpret.ts";
-import type { Snapshot } from "../../sim/statechart/stepper.ts";
+import type { Snapshot, Stepper } from "../../sim/statechart/stepper.ts";
 
 export { stateNameOf, type Snapshot } from "../../sim/statechart/stepper.ts";
 
@@ -64,7 +64,7 @@ export function nowOf(event: EventObject): Micros {
 }
 
 /** A node's behavior, together with the XState machine that it was built from. */
-export interface MachineBehavior extends Behavior<Snapshot> {
+export interface MachineBehavior extends Behavior<Snapshot>, Pick<Stepper, "withContext"> {
   readonly machine: AnyStateMachine;
 }
 
@@ -81,4 +81,21 @@ export function defineNode(machine: AnyStateMachine): MachineBehavior {
 /** Returns a node's context for checks and views to read, or null while the node is down. */
 export function contextOf<C>(node: Pick<NodeState, "state"> | null): C | null {
   return (node?.state as { readonly context: C } | undefined)?.context ?? null;
+}
+
+/**
+ * Lets a machine keep {@link Mutable} objects in its context, by telling the simulator how to copy them.
+ * @throws If the machine's chart can't be compiled.
+ */
+export function withMutableContext(behavior: Behavior): Behavior {
+  const { withContext } = behavior as MachineBehavior;
+  if (!withContext) throw new Error("Only a compiled statechart can have a mutable context.");
+  return {
+    ...behavior,
+    copy(state, copier) {
+      const snapshot = state as Snapshot<object>;
+      const fields = Object.entries(snapshot.context).map(([name, value]) => [name, copier(value)]);
+      return withContext(snapshot, Object.fromEntries(fields));
+    },
+  };
 }

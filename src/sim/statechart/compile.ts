@@ -107,6 +107,8 @@ export function compile(machine: AnyStateMachine): Stepper | null {
       return settle(frame, state);
     },
     stateName: (state: Compiled) => state.leaf.stateName,
+    withContext: ({ leaf }: Compiled, context) =>
+      new Compiled(frameOf(context, { type: "" }, leaf, new Draft())),
   };
 }
 

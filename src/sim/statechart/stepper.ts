@@ -21,7 +21,10 @@ export interface ActionFrame<C = object> {
 }
 
 /** Runs a statechart one step at a time. A step that changes nothing returns the same snapshot object. */
-export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "stateName">;
+export type Stepper = Pick<Behavior<Snapshot>, "boot" | "react" | "stateName"> & {
+  /** Returns a snapshot in the same state with another context. Only compiled charts have this method. */
+  withContext?(snapshot: Snapshot, context: object): Snapshot;
+};
 
 /** The simulator's effects as XState actions, such as `{ type: "send", params: { to, message } }`. */
 export const effects = {

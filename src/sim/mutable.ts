@@ -1,0 +1,40 @@
+/**
+ * State that is updated in place and copied for each checkpoint. Protocols keep their state immutable. The Sandbox's
+ * components and metrics use this instead, because they handle thousands of requests between two checkpoints, and one
+ * copy per checkpoint costs far less than one per step.
+ */
+
+/**
+ * The base class of an object that is updated in place. Its fields can hold other `Mutable` objects, arrays, maps, and
+ * sets, all of which are copied. Anything else, such as a plain object or a typed array, is shared between the copies
+ * and must never change. A subclass can't have `#private` fields or functions that close over the instance.
+ */
+export abstract class Mutable {
+  /** Makes the type nominal. It doesn't exist at run time. */
+  declare private readonly isMutable: true;
+}
+
+/** Returns a deep copy of a value, following the rules of {@link Mutable}. */
+export type Copier = <T>(value: T) => T;
+
+/** Creates a copier. If it meets the same {@link Mutable} twice, it returns the same copy, so references stay intact. */
+export function createCopier(): Copier {
+  const copies = new Map<Mutable, unknown>();
+  function copy(value: unknown): unknown {
+    if (typeof value !== "object" || value === null) return value;
+    if (value instanceof Mutable) return copies.get(value) ?? copyInstance(value);
+    if (Array.isArray(value)) return value.map(copy);
+    if (value instanceof Set) return new Set([...value].map(copy));
+    if (!(value instanceof Map)) return value;
+    const map = new Map<unknown, unknown>();
+    value.forEach((item, key) => map.set(key, copy(item)));
+    return map;
+  }
+  function copyInstance(original: Mutable): unknown {
+    const made: Record<string, unknown> = Object.create(Object.getPrototypeOf(original));
+    copies.set(original, made);
+    for (const field of Object.keys(original)) made[field] = copy(Reflect.get(original, field));
+    return made;
+  }
+  return copy as Copier;
+}
