@@ -1,4 +1,5 @@
 import { findLesson, lessons } from "../lessons/catalog/lessons.ts";
+import { SANDBOX } from "../sandbox/design/design.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { UsageError } from "./usage.ts";
@@ -18,6 +19,7 @@ export const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{json
 
 /** Loads a lesson's scenario. @throws UsageError if the ID is unknown. The message suggests the most similar ID. */
 export async function scenarioNamed(id: string): Promise<LessonScenario> {
+  if (id === SANDBOX) return (await import("../sandbox/scenario.ts")).scenario;
   const load = found[`/src/lessons/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(

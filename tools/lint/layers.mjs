@@ -73,16 +73,33 @@ export const LAYERS = [
     imports: ["#sdk", "protocol", "lesson content"],
     inTests: [...FRAMEWORK, "lesson tests"],
   },
+  // The page loads a design without the simulator, so a design imports only the script language's helpers.
+  {
+    name: "design",
+    files: /^sandbox\/(?:design|content|mermaid)\//,
+    imports: ["sim"],
+    inTests: [...FRAMEWORK, "sandbox", "catalog"],
+  },
+  { name: "sandbox", files: /^sandbox\//, imports: [...FRAMEWORK, "protocol", "design"] },
   {
     name: "messages",
     files: /^worker\/messages\//,
     imports: ["sim", "sdk"],
-    types: ["checker", "search"],
+    types: ["checker", "search", "design", "sandbox"],
   },
   {
     name: "worker",
     files: /^worker\//,
-    imports: [...FRAMEWORK, "search", "recordings", "lesson", "lesson content", "messages"],
+    imports: [
+      ...FRAMEWORK,
+      "search",
+      "recordings",
+      "lesson",
+      "lesson content",
+      "design",
+      "sandbox",
+      "messages",
+    ],
     packages: "any",
   },
   {
@@ -95,6 +112,8 @@ export const LAYERS = [
       "lesson",
       "lesson content",
       "catalog",
+      "design",
+      "sandbox",
       "messages",
     ],
     packages: ["node:", "commander"],
@@ -102,7 +121,7 @@ export const LAYERS = [
   {
     name: "store",
     files: /^ui\/store\//,
-    imports: ["messages", "catalog", "recordings"],
+    imports: ["messages", "catalog", "recordings", "design"],
     packages: "any",
     except: REACT,
   },
@@ -110,6 +129,7 @@ export const LAYERS = [
     name: "canvas",
     files: /^ui\/canvas\//,
     imports: ["messages"],
+    types: ["design"],
     packages: "any",
     except: [...REACT, "zustand", "xstate"],
   },
@@ -123,13 +143,13 @@ export const LAYERS = [
   {
     name: "features",
     files: /^ui\/features\//,
-    imports: ["messages", "catalog", "playground", "store", "components"],
+    imports: ["messages", "catalog", "design", "playground", "store", "components"],
     packages: "any",
   },
   {
     name: "app",
     files: /^ui\/app\//,
-    imports: ["messages", "catalog", "store", "canvas", "components", "features"],
+    imports: ["messages", "catalog", "design", "store", "canvas", "components", "features"],
     packages: "any",
   },
 ];

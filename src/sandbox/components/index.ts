@@ -1,0 +1,38 @@
+/** The state machine and the renderer of each kind of node. */
+import type { Behavior, NodeRenderer } from "#sdk";
+import { autoscaler } from "./autoscaler.ts";
+import { balancer } from "./balancer.ts";
+import { cache } from "./cache.ts";
+import { cdn } from "./cdn.ts";
+import { external } from "./external.ts";
+import { gateway } from "./gateway.ts";
+import { registry } from "./registry.ts";
+import { service } from "./service.ts";
+import { users } from "./users.ts";
+import {
+  autoscalerRenderer,
+  balancerRenderer,
+  cacheRenderer,
+  cdnRenderer,
+  externalRenderer,
+  gatewayRenderer,
+  registryRenderer,
+  serviceRenderer,
+  usersRenderer,
+} from "./views.ts";
+
+/** The keys are the kinds of component that have nodes, plus the helper nodes that some of them have. */
+export const NODE_KINDS: Readonly<
+  Record<string, { readonly behavior: Behavior; readonly renderer: NodeRenderer }>
+> = {
+  users: { behavior: users, renderer: usersRenderer },
+  cdn: { behavior: cdn, renderer: cdnRenderer },
+  gateway: { behavior: gateway, renderer: gatewayRenderer },
+  balancer: { behavior: balancer, renderer: balancerRenderer },
+  service: { behavior: service, renderer: serviceRenderer },
+  worker: { behavior: service, renderer: serviceRenderer },
+  autoscaler: { behavior: autoscaler, renderer: autoscalerRenderer },
+  cache: { behavior: cache, renderer: cacheRenderer },
+  registry: { behavior: registry, renderer: registryRenderer },
+  external: { behavior: external, renderer: externalRenderer },
+};

@@ -1,0 +1,110 @@
+/** Checks the answers that users get, in constant time per request. */
+import { formatSpan, Mutable, type Micros, type TraceEvent } from "#sdk";
+import type { RequestData } from "../components/users.ts";
+import { CREATED, NO_VERSION, SOLD_OUT, type Operation } from "../parts/contract.ts";
+import { RecentMap } from "../parts/recent-map.ts";
+import type { Anomalies } from "./anomalies.ts";
+
+export type Returned = Extract<TraceEvent, { readonly type: "return" }>;
+
+/** A write that was confirmed to a user. */
+interface Confirmed {
+  readonly version: number;
+  readonly value: unknown;
+  readonly at: Micros;
+}
+
+/** A key's history keeps this many of its newest writes, and every other one of those before them. */
+const EXACT = 16;
+const REMEMBERED_KEYS = 100_000;
+
+export class AnswerChecker extends Mutable {
+  /** The most by which a read was out of date, in simulated µs. */
+  maxStaleness = 0;
+  /** The stale reads in which an author didn't see their own write. */
+  ownWritesMissed = 0;
+  /** The stale reads that said that a newly created key doesn't exist. */
+  notFound = 0;
+  /** The number of confirmed sales. */
+  sold = 0;
+  private readonly sales = new Map<string, number>();
+  /** The confirmed writes of each key, in increasing order of version. */
+  private readonly histories = new RecentMap<string, { readonly writes: readonly Confirmed[] }>(
+    REMEMBERED_KEYS,
+  );
+
+  constructor(private readonly anomalies: Anomalies) {
+    super();
+  }
+
+  /** Checks a request that succeeded. Returns whether its answer was wrong. */
+  check(event: Returned): boolean {
+    const { value, data } = event.data;
+    const operation = event.data.operation as Operation;
+    const { version } = data as RequestData;
+    if (operation.f === "take" && value === SOLD_OUT) return false;
+    const isOversold = operation.f === "take" && this.checkSale(event, operation);
+    if (version === NO_VERSION || operation.f === "append") return isOversold;
+    return operation.f === "read"
+      ? this.checkRead(event, operation.key, version)
+      : this.checkWrite(event, operation, version) || isOversold;
+  }
+
+  /** A read is stale if a newer version had been confirmed to some user before the read began. */
+  private checkRead(event: Returned, key: string, version: number): boolean {
+    const writes = this.histories.get(key)?.writes;
+    if (writes === undefined || version >= writes.at(-1)!.version) return false;
+    const { op, value, began, data } = event.data;
+    // Two stores give the same write different versions, so a known value decides which write was read.
+    const seen = Math.max(version, writes.findLast((write) => write.value === value)?.version ?? 0);
+    const missed = writes.find((write) => write.version > seen);
+    if (missed === undefined || missed.at >= began) return false;
+    this.maxStaleness = Math.max(this.maxStaleness, began - missed.at);
+    if ((data as RequestData).isReread) this.ownWritesMissed++;
+    if (version === 0 && key.startsWith(CREATED)) this.notFound++;
+    this.anomalies.add(
+      "stale-reads",
+      op,
+      event,
+      () =>
+        `A read of ${key} missed a write that had been confirmed ${formatSpan(began - missed.at)} earlier.`,
+    );
+    return true;
+  }
+
+  /** A write is lost if it gets a lower version than one that was confirmed before it began, as with a slow clock. */
+  private checkWrite(event: Returned, { f, key, value }: Operation, version: number): boolean {
+    const writes = this.histories.get(key)?.writes ?? [];
+    const { op, began } = event.data;
+    if (version > (writes.at(-1)?.version ?? 0)) {
+      const kept =
+        writes.length < 2 * EXACT ? writes : writes.filter((_, i) => i >= EXACT || i % 2 === 0);
+      const written = { version, value: f === "take" ? event.data.value : value, at: event.time };
+      this.histories.set(key, { writes: [...kept, written] });
+      return false;
+    }
+    if (f !== "write" || !writes.some((write) => write.version > version && write.at < began))
+      return false;
+    this.anomalies.add(
+      "lost-writes",
+      op,
+      event,
+      () => `A write to ${key} was confirmed, but an earlier write had a later timestamp and won.`,
+    );
+    return true;
+  }
+
+  private checkSale(event: Returned, { key, value: stock }: Operation): boolean {
+    const sales = (this.sales.get(key) ?? 0) + 1;
+    this.sales.set(key, sales);
+    this.sold++;
+    if (sales <= stock) return false;
+    this.anomalies.add(
+      "oversold",
+      event.data.op,
+      event,
+      () => `Sale number ${sales} of ${key} was confirmed, but the stock was only ${stock}.`,
+    );
+    return true;
+  }
+}

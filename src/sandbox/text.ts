@@ -1,0 +1,71 @@
+/** The text of the components' log events, and of the reasons why a request can fail. */
+import type { LogEvents, NodeId } from "#sdk";
+import type { Reason } from "./parts/contract.ts";
+
+/** For each reason, a short label and the end of a sentence that starts with the name of the node that failed. */
+export const REASONS: Readonly<Record<Reason, { readonly label: string; readonly text: string }>> =
+  {
+    overloaded: { label: "Queue full", text: "had no free thread and no room in its queue" },
+    "rate-limited": { label: "Try later", text: "was over its rate limit" },
+    error: { label: "Error", text: "returned an error" },
+    expired: {
+      label: "Past its deadline",
+      text: "dropped the request because its deadline had passed",
+    },
+    timeout: { label: "Timed out", text: "didn’t answer before the timeout" },
+    refused: { label: "Connection refused", text: "was down" },
+    reset: { label: "Connection reset", text: "crashed before it answered" },
+    "not-ready": { label: "Not ready", text: "was booting or shutting down" },
+    "breaker-open": {
+      label: "Breaker open",
+      text: "wasn’t called, because the circuit breaker in front of it was open",
+    },
+    "no-route": { label: "Nowhere to go", text: "had no wire for this request" },
+    "not-leader": {
+      label: "No leader",
+      text: "wasn’t the leader, and the caller couldn’t find one in time",
+    },
+    "no-quorum": { label: "No quorum", text: "couldn’t reach enough replicas" },
+  };
+
+export const LOGS = {
+  "breaker-opened": (node, { to }: { readonly to: string }) => ({
+    eli5: `${node} stops asking ${to} for a little while, because it keeps going wrong.`,
+    expert: `${node} opens its circuit breaker for ${to}.`,
+    weight: "turn",
+  }),
+  "breaker-closed": (node, { to }: { readonly to: string }) => ({
+    eli5: `${to} seems better, so ${node} starts asking it again.`,
+    expert: `A trial call succeeded, so ${node} closes its circuit breaker for ${to}.`,
+    weight: "turn",
+  }),
+  "out-of-rotation": (node, { instance }: { readonly instance: NodeId }) => ({
+    eli5: `${instance} doesn’t answer, so ${node} stops giving it work.`,
+    expert: `${instance} failed two health checks, so ${node} takes it out of rotation.`,
+    weight: "turn",
+  }),
+  "back-in-rotation": (node, { instance }: { readonly instance: NodeId }) => ({
+    eli5: `${instance} is answering again, so ${node} gives it work.`,
+    expert: `${instance} passed two health checks, so ${node} puts it back in rotation.`,
+    weight: "turn",
+  }),
+  scaled: (
+    _node,
+    {
+      component,
+      from,
+      to,
+    }: { readonly component: string; readonly from: number; readonly to: number },
+  ) => ({
+    eli5:
+      to > from
+        ? `${component} is busy, so more helpers are on their way.`
+        : `It’s quiet, so ${component} sends a helper home.`,
+    expert: `Autoscaling takes ${component} from ${from} to ${to} instances.`,
+    weight: "turn",
+  }),
+  "charged-again": (node, _data: { readonly request: number }) => ({
+    eli5: "Someone pays twice for the same thing.",
+    expert: `${node} charges a request that it has already charged.`,
+  }),
+} as const satisfies LogEvents;
