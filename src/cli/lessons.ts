@@ -19,7 +19,8 @@ export const shelf = import.meta.glob<string>("/src/lessons/*/recordings/*.{json
 
 /** Loads a lesson's scenario. @throws UsageError if the ID is unknown. The message suggests the most similar ID. */
 export async function scenarioNamed(id: string): Promise<LessonScenario> {
-  if (id === SANDBOX) return (await import("../sandbox/scenario.ts")).scenario;
+  if (id === SANDBOX)
+    throw new UsageError("this command needs a lesson; use “run --script” for a Sandbox design");
   const load = found[`/src/lessons/${id}/scenario.ts`];
   if (!load)
     throw new UsageError(
@@ -30,6 +31,11 @@ export async function scenarioNamed(id: string): Promise<LessonScenario> {
       ),
     );
   return await load();
+}
+
+/** Loads the scenario of a lesson or of the Sandbox. @throws UsageError if the ID is unknown. */
+export async function runnableScenario(id: string): Promise<LessonScenario> {
+  return id === SANDBOX ? (await import("../sandbox/scenario.ts")).scenario : scenarioNamed(id);
 }
 
 /** One element of the JSON output of `list`. */

@@ -1,4 +1,5 @@
-import type { Script } from "../sim/intervention.ts";
+import { EditError, type Edit } from "../sim/edit.ts";
+import type { Intervention, Script } from "../sim/intervention.ts";
 import { UNCHANGEABLE } from "../sim/driver.ts";
 import { Run } from "../sim/run.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../sim/script.ts";
@@ -14,7 +15,9 @@ import { recordingOfTrace } from "../recordings/traces.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { EXIT, type CommandResult } from "./command.ts";
 import type { RunOptions } from "./commands/run.ts";
-import { scenarioNamed, shelf } from "./lessons.ts";
+import type { SandboxScenario } from "../sandbox/scenario.ts";
+import { designToJson, formatDesign, type DesignJson } from "./design-report.ts";
+import { runnableScenario, shelf } from "./lessons.ts";
 import type { DetailOptions, SetupOptions } from "./options.ts";
 import { formatOutcome, hasFailed, outcomeToJson, type OutcomeJson } from "./outcome.ts";
 import { detailsToJson, formatDetails, type DetailsJson } from "./run-details.ts";
@@ -25,7 +28,7 @@ import { writeHistory } from "./write-history.ts";
 const DEFAULT_DURATION = 30 * SECOND;
 
 /** The JSON output of `run`. */
-export type RunJson = OutcomeJson & DetailsJson;
+export type RunJson = OutcomeJson & DetailsJson & { readonly design?: DesignJson };
 
 /** The JSON output of `replay`. */
 export interface ReplayJson extends RunJson {
@@ -46,7 +49,7 @@ export async function runCommand(
     throw new UsageError(`${UNCHANGEABLE}; use “replay” to play it`);
   const id = lesson ?? (text === null ? null : scenarioOf(text));
   if (id === null) throw new UsageError("run needs a lesson or --script, as in “run cap”");
-  const scenario = await scenarioNamed(id);
+  const scenario = await runnableScenario(id);
   const schema = scriptSchemaOf(scenario);
   const base: Script =
     text === null
@@ -54,7 +57,7 @@ export async function runCommand(
       : parseScript(text, schema);
   if (base.scenario !== id)
     throw new UsageError(`${file} is a script for ${base.scenario}, not ${id}`);
-  const script = applyOptions(base, options, schema);
+  const script = (schema.editable ? applyDesignOptions : applyOptions)(base, options, schema);
   const run = new Run(scenario, script);
   run.seek(options.for ?? script.until ?? DEFAULT_DURATION);
   return report(run, options);
@@ -76,7 +79,7 @@ export async function replayCommand(
       0,
       "the script has no “scenario” line; start it with one, such as “scenario cap”",
     );
-  const scenario = await scenarioNamed(id);
+  const scenario = await runnableScenario(id);
   const script = parseScript(text, scriptSchemaOf(scenario));
   const run = new Run(scenario, script);
   run.seek(script.until ?? DEFAULT_DURATION);
@@ -114,10 +117,11 @@ function report(
   heading?: string,
 ): CommandResult<RunJson> {
   const piped = writeHistory(options.history, run);
-  const json = { ...outcomeToJson(run), ...detailsToJson(run, options) };
+  const design = "design" in run.scenario ? designToJson(run as Run<SandboxScenario>) : null;
+  const json = { ...outcomeToJson(run), ...(design && { design }), ...detailsToJson(run, options) };
   return {
     json,
-    text: formatDetails(json) + formatOutcome(json, heading),
+    text: formatDetails(json) + formatOutcome(json, heading) + (design ? formatDesign(design) : ""),
     code: hasFailed(json) ? EXIT.violation : EXIT.ok,
     piped,
   };
@@ -151,6 +155,43 @@ export function applyOptions(
   const actions = lines.length === 0 ? [] : parseActions(lines.join("\n"), variant, 0);
   const steps = [...base.steps, ...actions].sort((a, b) => a.at - b.at);
   return { ...base, parameters, rules, steps, seed };
+}
+
+/** Like {@link applyOptions} for a Sandbox design, where `--set` names a component's setting, as in `web.rate=500`. */
+function applyDesignOptions(base: Script, options: RunOptions, schema: ScriptSchema): Script {
+  const [rule] = options.ruleOff ?? [];
+  if (rule !== undefined) throw new UsageError(`there is no rule “${rule}”; the Sandbox has none`);
+  const header = (options.set ?? []).map(([name, value]): Edit => ({
+    type: "edit",
+    line: `set ${name} ${value}`,
+  }));
+  const initially = [...(base.initially ?? []), ...header];
+  const added = options.do?.length ? parseActions(options.do.join("\n"), undefined, 0) : [];
+  // Each line can change which nodes exist, so check it against the design at its own time.
+  let current = schema;
+  const advance = (what: Intervention, running: boolean): void => {
+    try {
+      current = current.after(what, running);
+    } catch (error) {
+      throw error instanceof EditError ? new UsageError(error.message) : error;
+    }
+  };
+  for (const what of initially) advance(what, false);
+  const steps = [...base.steps, ...added]
+    .sort((a, b) => a.at - b.at)
+    .map(formatStep)
+    .flatMap((line) => {
+      try {
+        const parsed = parseActions(line, current, 0);
+        advance(parsed[0]!.what, true);
+        return parsed;
+      } catch (error) {
+        throw error instanceof ScriptError
+          ? new UsageError(`“${line.slice(0, 80)}”: ${error.what}`)
+          : error;
+      }
+    });
+  return { ...base, initially, steps, seed: options.seed ?? base.seed };
 }
 
 /**

@@ -183,7 +183,7 @@ const CASES: readonly (readonly [
 ];
 
 /** Checks a result. The test's annotation puts the figure in the report of `vitest --reporter=verbose`. */
-async function check(
+async function expectWithin(
   annotate: (note: string) => Promise<unknown>,
   measured: number,
   expected: number,
@@ -197,8 +197,8 @@ async function check(
 
 describe("known answers", () => {
   for (const [id, expected, tolerance, rate, design, read] of CASES)
-    test(id, ({ annotate }) =>
-      check(annotate, measure(rate, design, read), expected, tolerance * SLACK),
+    test(`${id}`, ({ annotate }) =>
+      expectWithin(annotate, measure(rate, design, read), expected, tolerance * SLACK),
     );
 
   test("retry-amplification", async ({ annotate }) => {
@@ -206,7 +206,7 @@ describe("known answers", () => {
     const seconds = MEASURED / 100 / 10;
     const run = open(ideal(`add web users rate=100; ${layers}; at ${seconds}s set web.rate 0`));
     const { components } = playTo(run, seconds + 1).total;
-    await check(annotate, components["s2"]!.calls / components["web"]!.calls, 27, 0);
+    await expectWithin(annotate, components["s2"]!.calls / components["web"]!.calls, 27, 0);
   });
 
   test("littles-law", async ({ annotate }) => {
@@ -220,7 +220,7 @@ describe("known answers", () => {
       run.seek(Math.round(time));
       counts.push(run.world.counters.calls - run.world.counters.returns);
     }
-    await check(annotate, counts.reduce((a, b) => a + b) / counts.length, 30.166, 0.52 * SLACK);
+    await expectWithin(annotate, counts.reduce((a, b) => a + b) / counts.length, 30.166, 0.52 * SLACK);
   });
 
   test("an idempotency key prevents every double charge", () => {

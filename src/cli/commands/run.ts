@@ -46,6 +46,7 @@ export const defineRun: DefineCommand = (command, { print }) =>
       examples(
         'run cap --seed 7 --do "at 5s partition n1 n2 c1 | n3 n4 n5 c2"',
         "run cap --set mode=AP --history history.json",
+        "run --script design.txt --set web.rate=5000 --json",
         "run raft-election --for 2s --events --at 1.4s",
       ),
     )

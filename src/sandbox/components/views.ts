@@ -4,6 +4,7 @@ import {
   createRenderer,
   describeOperation,
   inMemory,
+  numeral,
   type MessageStyles,
   type NodeRenderer,
   type NodeView,
@@ -97,7 +98,7 @@ export function serverParts(self: Server<ServerSettings>): Partial<NodeView> {
 function newestRow({ newest, size }: Entries): Partial<NodeView> {
   return {
     rows: newest ? [{ value: newest.key, text: newest.key }] : [],
-    caption: `${size.toLocaleString("en-US")} ${size === 1 ? "key" : "keys"}`,
+    caption: `${numeral(size)} ${size === 1 ? "key" : "keys"}`,
   };
 }
 
@@ -132,7 +133,7 @@ export const gatewayRenderer = componentRenderer<Gateway>(
     caption:
       settings.limit === Infinity
         ? "no limit"
-        : `up to ${settings.limit.toLocaleString("en-US")}/s`,
+        : `up to ${numeral(settings.limit)}/s`,
   }),
 );
 
@@ -168,7 +169,7 @@ export const externalRenderer = componentRenderer<External>(
   { body: "server", room: { threads: 16 } },
   (self) => ({
     ...serverParts(self),
-    caption: `${self.data.charges.toLocaleString("en-US")} charged`,
+    caption: `${numeral(self.data.charges)} charged`,
   }),
 );
 

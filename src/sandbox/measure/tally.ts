@@ -80,6 +80,8 @@ export class Tally extends Mutable {
   readonly samples: Sample[] = [START];
   /** The IDs of the latest requests that got a wrong answer. */
   readonly wrongAnswers: { readonly client: NodeId; readonly op: number }[] = [];
+  /** What had been spent when the cost per hour last changed. */
+  private cost = { spent: 0, rate: 0, since: 0 };
   private nextSampleAt = INTERVAL;
   private readonly latencies = emptyHistogram();
   private readonly failures = new Map<string, FailureCount>();
@@ -100,6 +102,7 @@ export class Tally extends Mutable {
           );
       }
     }
+    if (node === null || changesState(events)) this.updateCost(world);
     if (world.time < this.nextSampleAt) return;
     this.nextSampleAt = (Math.floor(world.time / INTERVAL) + 1) * INTERVAL;
     this.samples.push(this.sample(world));
@@ -109,17 +112,27 @@ export class Tally extends Mutable {
   /** Returns the totals at the present moment. */
   sample(world: World): Sample {
     const { time, counters, nodes } = world;
-    const last = this.samples.at(-1)!;
     return {
       time,
       served: counters.ok,
       failed: counters.failed + counters.unknown,
       latency: counters.latency,
       latencies: Uint32Array.from(this.latencies),
-      spent: last.spent + costNow(world) * (time - last.time),
+      spent: this.spentBy(time),
       failures: new Map(this.failures),
       nodes: nodes.map((node) => sampleNode(node, time)),
     };
+  }
+
+  private spentBy(time: Micros): number {
+    const { spent, rate, since } = this.cost;
+    return spent + rate * (time - since);
+  }
+
+  private updateCost(world: World): void {
+    const rate = costNow(world);
+    if (rate !== this.cost.rate)
+      this.cost = { spent: this.spentBy(world.time), rate, since: world.time };
   }
 
   private count(event: Returned): void {
@@ -144,6 +157,11 @@ export class Tally extends Mutable {
       latest: { request: op, time: event.time, event: event.id, node: event.node },
     });
   }
+}
+
+/** A change of state follows right after the event that started the step. */
+function changesState(events: StepView["events"]): boolean {
+  return events[1]?.type === "stateName";
 }
 
 /** Returns whether a node is one of its component's instances or replicas, and is running, booting, or crashed. */
