@@ -394,3 +394,4 @@ export { Network, type Link } from "../sim/network.ts";
 export type { EventId, TraceEvent, TraceEventType } from "../sim/trace.ts";
 export type { Choices } from "../sim/variant.ts";
 export { World, type InFlightMessage, type NodeState } from "../sim/world.ts";
+export type { Application } from "./protocol/application.ts";

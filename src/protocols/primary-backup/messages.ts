@@ -27,6 +27,8 @@ export interface Update {
   readonly epoch: Epoch;
   readonly previous: number;
   readonly entries: readonly Entry[];
+  /** The application's state after the first `previous` entries. It's sent if the primary has compacted them. */
+  readonly snapshot?: unknown;
 }
 
 /** Reports how many entries a backup holds. A `length` of -1 asks for the whole log. */

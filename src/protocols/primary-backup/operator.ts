@@ -15,10 +15,11 @@ import {
   type NodeId,
   type Received,
   type Settings,
+  type StepInput,
 } from "#sdk";
 import type { Epoch, Pong, Sealed, LogPosition, ReplicationMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
-import { failoverQuorum, LONGEST_LOG } from "./state.ts";
+import { backupsRequested, failoverQuorum, LONGEST_LOG } from "./state.ts";
 
 /** Times are local µs. */
 export interface OperatorConfig {
@@ -27,6 +28,11 @@ export interface OperatorConfig {
   readonly ping: Micros;
   /** How long the primary can be silent before the operator suspects it. */
   readonly suspicion: Micros;
+  /**
+   * How long a failover waits for every backup. After that, it settles for the fewest servers that the replication mode
+   * allows, which can be a minority. By default, a failover always needs {@link failoverQuorum}.
+   */
+  readonly patience?: Micros;
 }
 
 /** A client that requested a failover. */
@@ -47,6 +53,8 @@ export interface OperatorContext extends Settings {
   readonly former: NodeId | null;
   /** The servers that are sealed for this epoch, in the order that they replied. */
   readonly sealed: Readonly<Record<NodeId, LogPosition>>;
+  /** When the latest epoch started, on the monotonic clock. */
+  readonly sealingSince: Micros;
   readonly callers: readonly Caller[];
   /** Each client's last completed failover request, for recognizing retries. */
   readonly served: Readonly<Record<NodeId, number>>;
@@ -70,6 +78,19 @@ export function choose({
   return rest.reduce((best, id) => (isMoreComplete(sealed[id]!, sealed[best]!) ? id : best), first);
 }
 
+/** Whether enough servers are sealed for the operator to choose a primary. */
+function hasQuorum(operator: OperatorContext, { monotonic }: StepInput): boolean {
+  const { sealed, servers, parameters, former, config, sealingSince } = operator;
+  const answered = Object.keys(sealed);
+  if (config.patience === undefined)
+    return answered.length >= failoverQuorum(parameters, servers.length);
+  if (monotonic - sealingSince < config.patience)
+    return answered.filter((id) => id !== former).length >= servers.length - 1;
+  // An asynchronous primary guarantees nothing. Otherwise, one of the sealed servers must have every acknowledged write.
+  const copies = backupsRequested(parameters, servers.length - 1);
+  return answered.length >= (copies === 0 ? 1 : servers.length - copies);
+}
+
 const { machine, action, restartTimer } = protocol<
   ReplicationMessage,
   typeof logEvents,
@@ -85,6 +106,7 @@ const { machine, action, restartTimer } = protocol<
     primary: (config as OperatorConfig).first,
     former: null,
     sealed: {},
+    sealingSince: 0,
     callers: [],
     served: {},
   }),
@@ -96,8 +118,7 @@ const { machine, action, restartTimer } = protocol<
       primary && from === operator.primary && epoch === operator.epoch,
     "is a new reply for this epoch": (operator, { from, epoch }: Received<Sealed>) =>
       epoch === operator.epoch && !(from in operator.sealed),
-    "a quorum is sealed": ({ sealed, servers, parameters }) =>
-      Object.keys(sealed).length >= failoverQuorum(parameters, servers.length),
+    "a quorum is sealed": hasQuorum,
     "is a read or write": (_, { operation }: ClientRequest) => operation.f !== "failover",
     "is already done": ({ served }, { from, op }: Received<ClientRequest>) =>
       served[from] !== undefined && served[from] >= op,
@@ -135,7 +156,13 @@ const promote = action((node) =>
 const beginEpoch = action((node) => {
   const { primary, former, servers } = node.context;
   const epoch = node.context.epoch + 1;
-  node.assign({ epoch, former: primary ?? former, primary: null, sealed: {} });
+  node.assign({
+    epoch,
+    former: primary ?? former,
+    primary: null,
+    sealed: {},
+    sealingSince: node.monotonic,
+  });
   node.log("epoch-begun", { epoch, servers });
 });
 

@@ -8,6 +8,7 @@
  * holds a prefix of that log. Updates ship in batches, unless a client is waiting for them.
  */
 import { protocol, type ClientRequest, type ProtocolNode, type Received } from "#sdk";
+import { lengthOf } from "./log.ts";
 import type {
   Ping,
   Promote,
@@ -33,7 +34,7 @@ const { machine, action, applySettings, restartTimer } = protocol<
   ServerContext
 >()({
   initialContext: state.startServer,
-  durable: ["epoch", "primary", "synced", "log"],
+  durable: ["epoch", "primary", "synced", "log", "applied"],
   guards: {
     "is primary": isPrimary,
     "is primary of this epoch": (server, { epoch }: Update) =>
@@ -55,13 +56,14 @@ const { machine, action, applySettings, restartTimer } = protocol<
       epoch > server.epoch || (epoch === server.epoch && server.primary === null),
     "is a repeated seal": (server, { epoch }: Seal) =>
       epoch === server.epoch && server.primary === null,
-    "joins an epoch": ({ synced }, { epoch, previous }: Update) => synced < epoch && previous === 0,
+    "joins an epoch": ({ synced }, { epoch, previous, snapshot }: Update) =>
+      synced < epoch && (previous === 0 || snapshot !== undefined),
     "acknowledges this epoch": (server, { epoch }: UpdateAck) =>
       epoch === server.epoch && isPrimary(server),
     "can continue alone": ({ parameters }) => parameters["silence"] === "carry-on",
   },
   delays: {
-    shipInterval: ({ config }) => config.ship,
+    shipInterval: ({ config, parameters }) => Number(parameters["ship"] ?? config.ship),
     fallback: ({ config }) => config.fallback,
   },
 });
@@ -85,9 +87,9 @@ function logDeposed(node: Server, newer: number, by: string): void {
 }
 
 const takeOver = action((node) => {
-  const { epoch, log, restarted } = node.context;
-  if (epoch > 1 || log.length > 0 || restarted)
-    node.log("took-over", { epoch, length: log.length });
+  const { epoch, restarted } = node.context;
+  const length = lengthOf(node.context);
+  if (epoch > 1 || length > 0 || restarted) node.log("took-over", { epoch, length });
   ship(node, state.wholeLog(node.context));
 });
 
@@ -116,6 +118,10 @@ const redirect = action((node, { op, operation }: ClientRequest) => {
 });
 
 const recordAck = action((node, { from, length }: Received<UpdateAck>) => {
+  const { config, epoch } = node.context;
+  // A backup can be ahead only if this server lost its disk. Leaving the epoch makes the operator run a failover.
+  if (config.application && length > lengthOf(node.context))
+    return node.assign(state.sealedAt(epoch + 1));
   node.assign(state.acknowledged(node.context, from, length));
   const clients = answerable(node.context).map(({ client }) => client);
   if (clients.length > 0)
@@ -156,8 +162,8 @@ const storeUpdate = action((node, update: Received<Update>) => {
 });
 
 const logJoined = action((node) => {
-  const { primary, epoch, log, dropped } = node.context;
-  node.log("joined", { primary: primary ?? "", epoch, length: log.length, dropped });
+  const { primary, epoch, dropped } = node.context;
+  node.log("joined", { primary: primary ?? "", epoch, length: lengthOf(node.context), dropped });
 });
 
 const seal = action((node, { epoch }: Seal) => {
@@ -188,7 +194,7 @@ export const server = machine({
   id: "server",
   initial: "starting",
   on: {
-    settings: { actions: [...applySettings(), action(answerClients)] },
+    settings: { actions: [...applySettings({ ship: ["shipInterval"] }), action(answerClients)] },
     ClientRequest: { actions: redirect },
     Update: [
       { guard: "is from an older epoch", actions: rejectUpdate },
@@ -206,7 +212,7 @@ export const server = machine({
   },
   states: {
     starting: {
-      entry: action((node) => node.persist()),
+      entry: action((node) => node.persist("epoch", "primary", "synced", "log")),
       always: [{ guard: "is primary", target: "primary" }, { target: "backup" }],
     },
     primary: {

@@ -2,6 +2,7 @@
 import {
   majority,
   numberOf,
+  type Application,
   type Boot,
   type ClientReply,
   type ClientRequest,
@@ -9,6 +10,7 @@ import {
   type NodeId,
   type Settings,
 } from "#sdk";
+import { append, compactedOf, lengthOf, type StoredLog } from "./log.ts";
 import type { Epoch, Entry, LogPosition, Update } from "./messages.ts";
 
 /** With this rule off, the primary acknowledges a write before any backup has it. */
@@ -20,10 +22,12 @@ export const LONGEST_LOG = "longest-log";
 export interface ServerConfig {
   /** The initial primary. */
   readonly first: NodeId;
-  /** How often the primary ships a batch of updates and resends lost ones. */
+  /** How often the primary ships a batch of updates and resends lost ones. The `ship` parameter overrides it. */
   readonly ship: Micros;
   /** How long the primary waits for backups before it continues alone, if `silence` allows that. */
   readonly fallback: Micros;
+  /** The state machine that the log drives. Without one, the log is never compacted, and reads search it. */
+  readonly application?: Application;
 }
 
 /** What the primary knows about one backup. Each field is a log length. */
@@ -43,9 +47,11 @@ export interface Waiting {
   readonly length: number;
   /** The key of a read; null for a write. */
   readonly reads: string | null;
+  /** The application's answer, if there is an application. */
+  readonly answer?: unknown;
 }
 
-export interface ServerContext extends Settings {
+export interface ServerContext extends Settings, StoredLog {
   readonly id: NodeId;
   readonly peers: readonly NodeId[];
   readonly operator: NodeId;
@@ -57,7 +63,6 @@ export interface ServerContext extends Settings {
   /** The latest epoch in which this log was a prefix of the primary's. */
   readonly synced: Epoch;
 
-  readonly log: readonly Entry[];
   /** Each backup's progress. Only a primary tracks it. */
   readonly progress: Readonly<Record<NodeId, Progress>>;
   readonly waiting: readonly Waiting[];
@@ -73,11 +78,10 @@ export interface ServerContext extends Settings {
 type Change = Partial<ServerContext>;
 
 /** What a server's disk holds. */
-export interface ServerDisk {
+export interface ServerDisk extends Partial<StoredLog> {
   readonly epoch?: Epoch;
   readonly primary?: NodeId | null;
   readonly synced?: Epoch;
-  readonly log?: readonly Entry[];
 }
 
 /** Returns a server's context at boot. */
@@ -95,6 +99,7 @@ export function startServer(boot: Boot): ServerContext {
     primary: disk.primary === undefined ? config.first : disk.primary,
     synced: disk.synced ?? 1,
     log: disk.log ?? [],
+    applied: disk.applied,
     progress: {},
     waiting: [],
     alone: false,
@@ -109,8 +114,8 @@ export function isPrimary({ id, primary }: ServerContext): boolean {
   return primary === id;
 }
 
-export function logPosition({ synced, log }: Pick<ServerContext, "synced" | "log">): LogPosition {
-  return { synced, length: log.length };
+export function logPosition(context: ServerContext): LogPosition {
+  return { synced: context.synced, length: lengthOf(context) };
 }
 
 // ── Waiting for backups ───────────────────────────────────────────────────────────────────────────────────────
@@ -148,8 +153,9 @@ export function backupsWaitedFor({ parameters, rules, peers, alone }: ServerCont
 }
 
 /** Returns the length of the prefix that `count` backups have acknowledged. */
-function heldBy({ progress, peers, log }: ServerContext, count: number): number {
-  if (count === 0) return log.length;
+function heldBy(context: ServerContext, count: number): number {
+  if (count === 0) return lengthOf(context);
+  const { progress, peers } = context;
   const acked = peers.map((peer) => progress[peer]?.acked ?? -1).toSorted((a, b) => b - a);
   return acked[count - 1] ?? -1;
 }
@@ -173,8 +179,11 @@ export function withoutAnswered(context: ServerContext): Change {
 }
 
 /** Returns the reply to a waiting request. A read sees the log as it was when the read arrived. */
-export function answerFor(context: ServerContext, { op, length, reads }: Waiting): ClientReply {
-  const value = reads === null ? null : valueOf(context.log.slice(0, length), reads);
+export function answerFor(
+  context: ServerContext,
+  { op, length, reads, answer }: Waiting,
+): ClientReply {
+  const value = answer ?? (reads === null ? null : valueOf(context.log.slice(0, length), reads));
   return { type: "ClientReply", op, ok: true, value, leader: context.id };
 }
 
@@ -186,14 +195,15 @@ export function valueOf(log: readonly Entry[], key: string): unknown {
 /** Whether enough backups hold the whole log for the primary to start waiting for them again. */
 export function backupsHaveCaughtUp(context: ServerContext): boolean {
   const requested = backupsRequested(context.parameters, context.peers.length);
-  return heldBy(context, requested) >= context.log.length;
+  return heldBy(context, requested) >= lengthOf(context);
 }
 
 // ── The primary ───────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Returns the state of a new primary, which doesn't know yet what its backups hold. */
-export function lead({ peers, log, epoch }: ServerContext): Change {
-  const begun: Progress = { acked: -1, sent: log.length, mark: -1 };
+export function lead(context: ServerContext): Change {
+  const { peers, epoch } = context;
+  const begun: Progress = { acked: -1, sent: lengthOf(context), mark: -1 };
   return {
     synced: epoch,
     progress: Object.fromEntries(peers.map((peer) => [peer, begun])),
@@ -208,29 +218,39 @@ export function accept(
   client: NodeId,
   { op, operation }: ClientRequest,
 ): Change {
-  const { waiting, log, epoch } = context;
+  const { waiting, epoch, applied } = context;
+  const { application } = context.config;
+  const length = lengthOf(context);
   if (waiting.some((entry) => entry.client === client && entry.op === op)) return {};
   const key = operation.key ?? "";
-  if (operation.f === "read")
-    return { waiting: [...waiting, { client, op, length: log.length, reads: key }] };
-  const index = log.findIndex((entry) => entry.client === client && entry.op === op);
+  if (operation.f === "read") {
+    const answer = application?.apply(applied?.state ?? application.initial, operation).value;
+    return { waiting: [...waiting, { client, op, length, reads: key, answer }] };
+  }
+  const index = indexOfRequest(context, client, op);
   if (index >= 0) return { waiting: [...waiting, { client, op, length: index + 1, reads: null }] };
   const entry: Entry = { epoch, client, op, key, value: operation.value };
+  const { stored, answer } = append(context, [entry], application);
   return {
-    log: [...log, entry],
-    waiting: [...waiting, { client, op, length: log.length + 1, reads: null }],
+    waiting: [...waiting, { client, op, length: length + 1, reads: null, answer }],
+    ...stored,
   };
+}
+
+/** Returns the index of a retried write in the log, or -1. The clients of an application never retry. */
+function indexOfRequest({ log, config }: ServerContext, client: NodeId, op: number): number {
+  return config.application
+    ? -1
+    : log.findIndex((entry) => entry.client === client && entry.op === op);
 }
 
 /** Whether a write would be new to its log. */
 export function isNewWrite(
-  { log }: ServerContext,
+  context: ServerContext,
   client: NodeId,
   { op, operation }: ClientRequest,
 ): boolean {
-  return (
-    operation.f === "write" && !log.some((entry) => entry.client === client && entry.op === op)
-  );
+  return operation.f === "write" && indexOfRequest(context, client, op) < 0;
 }
 
 /** Returns where a backup's next batch starts. Entries that went unacknowledged for an interval are resent. */
@@ -243,8 +263,20 @@ export interface Shipment {
   readonly update: Update;
 }
 
-function shipment({ epoch, log }: ServerContext, to: NodeId, previous: number): Shipment {
-  return { to, update: { type: "Update", epoch, previous, entries: log.slice(previous) } };
+function shipment(context: ServerContext, to: NodeId, previous: number): Shipment {
+  const { epoch, log, applied } = context;
+  const start = previous - compactedOf(context);
+  const update: Update =
+    start >= 0
+      ? { type: "Update", epoch, previous, entries: log.slice(start) }
+      : {
+          type: "Update",
+          epoch,
+          previous: lengthOf(context),
+          entries: [],
+          snapshot: applied!.state,
+        };
+  return { to, update };
 }
 
 /** Returns the next batch: new entries and any that seem to be lost. */
@@ -252,7 +284,7 @@ export function shipments(context: ServerContext): readonly Shipment[] {
   return context.peers.flatMap((to) => {
     const progress = context.progress[to]!;
     const from = shipFrom(progress);
-    return progress.acked >= 0 && from >= context.log.length ? [] : [shipment(context, to, from)];
+    return progress.acked >= 0 && from >= lengthOf(context) ? [] : [shipment(context, to, from)];
   });
 }
 
@@ -260,7 +292,7 @@ export function shipments(context: ServerContext): readonly Shipment[] {
 export function freshShipments(context: ServerContext): readonly Shipment[] {
   return context.peers.flatMap((to) => {
     const { sent } = context.progress[to]!;
-    return sent >= context.log.length ? [] : [shipment(context, to, sent)];
+    return sent >= lengthOf(context) ? [] : [shipment(context, to, sent)];
   });
 }
 
@@ -271,7 +303,7 @@ export function wholeLog(context: ServerContext): readonly Shipment[] {
 
 /** Records that the log was sent. `tick` is true for a periodic batch. */
 export function shipped(context: ServerContext, tick: boolean): Change {
-  const { length } = context.log;
+  const length = lengthOf(context);
   return {
     progress: Object.fromEntries(
       Object.entries(context.progress).map(([peer, progress]) => [
@@ -309,16 +341,35 @@ export function follow(context: ServerContext, epoch: Epoch, primary: NodeId): C
  * Applies an update to a backup. Joining an epoch takes the whole log. After that, each index is written only once,
  * so duplicate and late updates change nothing.
  */
-export function write(context: ServerContext, { epoch, previous, entries }: Update): Change {
-  const { log, synced } = context;
+export function write(
+  context: ServerContext,
+  { epoch, previous, entries, snapshot }: Update,
+): Change {
+  const { log, synced, config } = context;
+  const length = lengthOf(context);
+  if (snapshot !== undefined) {
+    if (synced === epoch && previous <= length) return {};
+    return {
+      log: [],
+      applied: { state: snapshot, compacted: previous },
+      synced: epoch,
+      dropped: 0,
+    };
+  }
   if (synced !== epoch) {
     if (previous !== 0) return {};
-    const kept = commonLength(log, entries);
-    return { log: entries, synced: epoch, dropped: log.length - kept };
+    // A compacted log can't be compared with the new one.
+    const dropped = compactedOf(context) > 0 ? 0 : length - commonLength(log, entries);
+    const stored = config.application
+      ? append({ log: [] }, entries, config.application).stored
+      : { log: entries };
+    return { ...stored, synced: epoch, dropped };
   }
-  const end = previous + entries.length;
-  if (previous > log.length || end <= log.length) return {};
-  return { log: [...log.slice(0, previous), ...entries], dropped: 0 };
+  if (previous > length || previous + entries.length <= length) return {};
+  return {
+    dropped: 0,
+    ...append(context, entries.slice(length - previous), config.application).stored,
+  };
 }
 
 /** Returns the length of the prefix that two logs share. */
@@ -330,6 +381,6 @@ function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
 }
 
 /** Returns how much of its primary's log a backup holds, or -1 if it hasn't joined the epoch. */
-export function heldOf({ epoch, synced, log }: ServerContext): number {
-  return synced === epoch ? log.length : -1;
+export function heldOf(context: ServerContext): number {
+  return context.synced === context.epoch ? lengthOf(context) : -1;
 }

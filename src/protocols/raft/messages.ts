@@ -120,6 +120,8 @@ export interface Snapshot {
 export interface StateMachine {
   readonly store: Readonly<Record<string, unknown>>;
   readonly sessions: Readonly<Record<NodeId, Session>>;
+  /** The state of the configured application, if there is one. The other fields then stay empty. */
+  readonly state?: unknown;
 }
 
 /** A client's latest applied request and its answer. */

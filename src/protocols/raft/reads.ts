@@ -7,6 +7,7 @@
 import { jointCommitted, ruleOn, type Micros, type Received, type Settings } from "#sdk";
 import type { ClientRequest, ProgressReply } from "./messages.ts";
 import { ownTermCommitted } from "./replication.ts";
+import { readFrom } from "./state-machine.ts";
 import {
   numbersRounds,
   readsOf,
@@ -39,7 +40,7 @@ export function queueRead(context: RaftContext, request: Received<ClientRequest>
   const { from: client, op, operation } = request;
   const began = beginRound(context, request.monotonic);
   const readIndex = ownTermCommitted(context) ? context.commitIndex : null;
-  const read = { client, op, key: operation.key ?? "", readIndex, round: began.round };
+  const read = { client, op, operation, readIndex, round: began.round };
   const next = { ...context, ...began, reads: [...context.reads, read] };
   return { ...began, ...confirmRounds(next) };
 }
@@ -83,8 +84,14 @@ function confirmRounds(context: RaftContext): Patch {
   for (const read of context.reads) {
     const readIndex = read.readIndex ?? (known ? context.commitIndex : null);
     const ready = readIndex !== null && read.round <= round && context.lastApplied >= readIndex;
-    const { client, op, key } = read;
-    if (ready) served.push({ client, op, value: context.machine.store[key] ?? null, readIndex });
+    const { client, op, operation } = read;
+    if (ready)
+      served.push({
+        client,
+        op,
+        value: readFrom(context.machine, operation, context.config.application),
+        readIndex,
+      });
     else reads.push(readIndex === read.readIndex ? read : { ...read, readIndex });
   }
   return { rounds, confirmed, reads, served };

@@ -261,7 +261,14 @@ function commitTo(context: RaftContext, commitIndex: number): Patch {
     const entry = replicatedLog.entryAt(context.log, index);
     // A committed entry can be missing only if a rule is off.
     if (entry === undefined) continue;
-    const result = applyCommand(machine, index, entry.term, entry.command, sessions);
+    const result = applyCommand(
+      machine,
+      index,
+      entry.term,
+      entry.command,
+      sessions,
+      context.config.application,
+    );
     machine = result.machine;
     applied.push(result.applied);
   }

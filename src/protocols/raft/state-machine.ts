@@ -1,5 +1,5 @@
 /** The deterministic state machine that the log drives: a key-value store with client sessions (§8). */
-import { isJoint, type NodeId } from "#sdk";
+import { isJoint, type Application, type NodeId, type Operation } from "#sdk";
 import type { Answer, Command, Request, StateMachine } from "./messages.ts";
 
 export const EMPTY_MACHINE: StateMachine = { store: {}, sessions: {} };
@@ -57,10 +57,18 @@ export function applyCommand(
   term: number,
   command: Command,
   sessions: boolean,
+  application?: Application,
 ): { readonly machine: StateMachine; readonly applied: Applied } {
   const done = (answer: Answer): Applied => ({ index, term, command, ...answer, how: "done" });
   const request = requestOf(command);
   if (request === null) return { machine, applied: done({ value: null }) };
+  if (application && command.is === "operation") {
+    const { state, value } = application.apply(
+      machine.state ?? application.initial,
+      command.operation,
+    );
+    return { machine: { ...EMPTY_MACHINE, state }, applied: done({ value }) };
+  }
   const { client, op } = request;
   const before = sessions ? previousResult(machine, client, op) : null;
   if (before) return { machine, applied: { index, term, command, ...before } };
@@ -72,6 +80,16 @@ export function applyCommand(
     },
     applied: done(answer),
   };
+}
+
+/** Answers a read without a log entry. */
+export function readFrom(
+  machine: StateMachine,
+  read: Operation,
+  application?: Application,
+): unknown {
+  if (application) return application.apply(machine.state ?? application.initial, read).value;
+  return machine.store[read.key ?? ""] ?? null;
 }
 
 function answerTo({ store }: StateMachine, command: Command): Answer {

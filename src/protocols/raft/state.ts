@@ -2,11 +2,13 @@
 import {
   EMPTY_LOG,
   votersOnly,
+  type Application,
   type Boot,
   type Configuration,
   type Log,
   type Micros,
   type NodeId,
+  type Operation,
   type Settings,
 } from "#sdk";
 import { configurationIn, type IndexedConfiguration } from "./configurations.ts";
@@ -30,6 +32,8 @@ export interface RaftConfig {
    * election timeout divided by this ratio. Defaults to 1, which means no drift.
    */
   readonly driftBound?: number;
+  /** The state machine that the log drives. Defaults to a key-value store with client sessions. */
+  readonly application?: Application;
 }
 
 /**
@@ -40,7 +44,7 @@ export type Reads = "log" | "read-index" | "lease" | "follower";
 
 /** A read that is waiting for a majority to confirm that this server is still the leader (Ongaro 2014, §6.4). */
 export interface PendingRead extends Request {
-  readonly key: string;
+  readonly operation: Operation;
   /** The commit index when the read arrived. It's null until the leader has committed an entry from its own term. */
   readonly readIndex: number | null;
   /** The heartbeat round that a majority must reply to before the read is answered. */

@@ -4,7 +4,7 @@ import type { ClientRequest } from "../messages.ts";
 import { leaseEnd, queueRead } from "../reads.ts";
 import { appendCommand, clientReply } from "../replication.ts";
 import { action, type RaftNode } from "../setup.ts";
-import { previousResult } from "../state-machine.ts";
+import { previousResult, readFrom } from "../state-machine.ts";
 import { answerClients, answerReads, replicate, sendToFollowers } from "./leader.ts";
 
 type Request = Received<ClientRequest>;
@@ -54,7 +54,7 @@ export const readAsFollower = action((node, request: Request) => {
 
 /** Answers a read from this server's own state machine, which may be stale. */
 function readLocally(node: RaftNode, { op, operation }: Request): void {
-  const { machine, leader } = node.context;
-  const value = machine.store[operation.key ?? ""] ?? null;
+  const { machine, leader, config } = node.context;
+  const value = readFrom(machine, operation, config.application);
   node.reply({ type: "ClientReply", op, ok: true, value, leader });
 }
