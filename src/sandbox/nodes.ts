@@ -51,7 +51,8 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
     const kinds = [...members.map((id) => ({ id, kind: component.kind })), ...helpersOf(component)];
     for (const [i, { id, kind }] of kinds.entries()) {
       const index = indexes.get(id) ?? nodes.length;
-      const region = regionOf(component, i);
+      // The operator runs beside the first replica, so that it outlives the primary's region.
+      const region = regionOf(component, kind === "operator" ? 1 : i);
       if (!wiresByRegion.has(region)) wiresByRegion.set(region, wiresOf(design, component, region));
       const config: NodeConfig = {
         id,
@@ -87,6 +88,8 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
 function helpersOf(
   component: Component,
 ): readonly { readonly id: NodeId; readonly kind: string }[] {
+  if (component.kind === "sql" && sizeOf(component) > 1)
+    return [{ id: `${component.name}.operator`, kind: "operator" }];
   return isAutoscaled(component) ? [{ id: `${component.name}.scaler`, kind: "autoscaler" }] : [];
 }
 

@@ -1,6 +1,7 @@
 /** The text of the components' log events, and of the reasons why a request can fail. */
 import type { LogEvents, NodeId } from "#sdk";
 import type { Reason } from "./parts/contract.ts";
+import type { ConfirmedWrite } from "./stores/operations.ts";
 
 /** For each reason, a short label and the end of a sentence that starts with the name of the node that failed. */
 export const REASONS: Readonly<Record<Reason, { readonly label: string; readonly text: string }>> =
@@ -67,5 +68,10 @@ export const LOGS = {
   "charged-again": (node, _data: { readonly request: number }) => ({
     eli5: "Someone pays twice for the same thing.",
     expert: `${node} charges a request that it has already charged.`,
+  }),
+  confirmed: (node, { writes }: { readonly writes: readonly ConfirmedWrite[] }) => ({
+    eli5: `${node} says, “Got it!”`,
+    expert: `${node} confirms ${writes.length === 1 ? `a write to ${writes[0]!.key}` : `${writes.length} writes`}.`,
+    weight: "detail",
   }),
 } as const satisfies LogEvents;

@@ -1,5 +1,8 @@
 /** The state machine and the renderer of each kind of node. */
 import type { Behavior, NodeRenderer } from "#sdk";
+import { raft } from "../stores/raft.ts";
+import { operator, sql } from "../stores/sql.ts";
+import { operatorRenderer, raftRenderer, sqlRenderer } from "../stores/views.ts";
 import { autoscaler } from "./autoscaler.ts";
 import { balancer } from "./balancer.ts";
 import { cache } from "./cache.ts";
@@ -34,5 +37,8 @@ export const NODE_KINDS: Readonly<
   autoscaler: { behavior: autoscaler, renderer: autoscalerRenderer },
   cache: { behavior: cache, renderer: cacheRenderer },
   registry: { behavior: registry, renderer: registryRenderer },
+  sql: { behavior: sql, renderer: sqlRenderer },
+  operator: { behavior: operator, renderer: operatorRenderer },
+  raft: { behavior: raft, renderer: raftRenderer },
   external: { behavior: external, renderer: externalRenderer },
 };

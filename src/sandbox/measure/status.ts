@@ -65,6 +65,8 @@ export interface Status {
   /** The name of the component that limits the system right now, or null if none is near its capacity. */
   readonly bottleneck: string | null;
   readonly anomalies: Readonly<Record<Anomaly, AnomalyCount>>;
+  /** The number of confirmed writes that each store has lost, by name. Stores that have lost none are left out. */
+  readonly lostWrites: Readonly<Record<string, number>>;
 }
 
 /** A component counts as saturated from this utilization on. */
@@ -82,6 +84,7 @@ export function statusOf(world: World): Status {
     open: world.counters.calls - world.counters.returns,
     bottleneck: bottleneckOf(recent, world),
     anomalies: tally.anomalies.counts,
+    lostWrites: tally.lostWrites.counts,
   };
 }
 

@@ -11,7 +11,7 @@ import {
   type World,
 } from "#sdk";
 import type { RequestData } from "../components/users.ts";
-import { KINDS } from "../design/kinds.ts";
+import { isStore, KINDS, type Kind } from "../design/kinds.ts";
 import type { Caller } from "../parts/caller.ts";
 import { memoryOf, statsOf } from "../parts/component.ts";
 import type { NodeConfig } from "../parts/config.ts";
@@ -20,6 +20,7 @@ import { REASONS, type LOGS } from "../text.ts";
 import { Anomalies, type Example } from "./anomalies.ts";
 import { AnswerChecker, type Returned } from "./answers.ts";
 import { bucketOf, emptyHistogram } from "./histogram.ts";
+import { LostWriteChecker } from "./lost-writes.ts";
 
 /** The time between samples, in simulated µs. */
 const INTERVAL = 250 * MILLISECOND;
@@ -76,6 +77,7 @@ const logged = logEventMatcher<typeof LOGS>();
 export class Tally extends Mutable {
   readonly anomalies = new Anomalies();
   readonly answers = new AnswerChecker(this.anomalies);
+  readonly lostWrites = new LostWriteChecker(this.anomalies);
   /** The samples in the recent window, oldest first. */
   readonly samples: Sample[] = [START];
   /** The IDs of the latest requests that got a wrong answer. */
@@ -101,7 +103,7 @@ export class Tally extends Mutable {
             () => `${charge.node} charged the same request a second time.`,
           );
       }
-    }
+    } else if (node && isStore(kind as Kind)) this.lostWrites.observe(node, events, world);
     if (node === null || changesState(events)) this.updateCost(world);
     if (world.time < this.nextSampleAt) return;
     this.nextSampleAt = (Math.floor(world.time / INTERVAL) + 1) * INTERVAL;

@@ -7,7 +7,7 @@ export interface Alarm extends Mutable {
 }
 
 /** The names of alarms, which the trace and the statechart show as timers. */
-export const ALARMS = ["workDone", "timeout", "retry"] as const;
+export const ALARMS = ["workDone", "timeout", "retry", "batchDue"] as const;
 type AlarmName = (typeof ALARMS)[number];
 
 const TIMER = { id: "agenda" };

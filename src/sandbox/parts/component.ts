@@ -38,7 +38,16 @@ export class Stats extends Mutable {
 
 export type Node = Pick<
   ProtocolNode<SandboxMessage, typeof LOGS, unknown>,
-  "now" | "monotonic" | "random" | "send" | "log" | "setTimer" | "cancelTimer" | "call" | "return"
+  | "now"
+  | "monotonic"
+  | "random"
+  | "send"
+  | "log"
+  | "setTimer"
+  | "restartTimer"
+  | "cancelTimer"
+  | "call"
+  | "return"
 >;
 
 /** How busy a node is right now. */
