@@ -63,8 +63,9 @@ export function scriptSchemaOf(scenario: Scenario & DisplayNames): ScriptSchema 
     names: typedNamesOf([...specs.keys()], scenario),
     groups: scenario.groups ?? new Map(),
     editable: scenario.edit !== undefined,
-    after: (what, running) =>
-      what.type === "edit" ? scriptSchemaOf(scenarioAfter(scenario, what, running)) : schema,
+    after(what, running) {
+      return what.type === "edit" ? scriptSchemaOf(scenarioAfter(scenario, what, running)) : this;
+    },
     clients: scenario.nodes.filter((node) => node.kind === "client").map((node) => node.id),
     parameters: Object.fromEntries(
       scenario.parameters.map((parameter) => [parameter.id, parameter]),
