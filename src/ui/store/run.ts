@@ -6,7 +6,6 @@ import type {
   BranchFrame,
   NetworkFrame,
   NodeFrame,
-  Status,
   VerdictFrame,
 } from "../../worker/messages/frame.ts";
 import { Rows } from "./rows.ts";
@@ -46,8 +45,6 @@ export interface Run {
   readonly undo: Frame["undo"];
   readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
-  /** The Sandbox's measurements, or null in a lesson. */
-  readonly status: Status | null;
 }
 
 /** How long a dropped message stays visible, in wall ms. */
@@ -84,7 +81,6 @@ export function emptyRun(): Run {
     undo: { undo: null, redo: null },
     breakReason: null,
     counters: {},
-    status: null,
   };
 }
 
@@ -115,7 +111,6 @@ export function applyFrame(run: Run, frame: Frame, wall: number): Run {
     undo: frame.undo,
     breakReason: frame.breakReason,
     counters: frame.counters,
-    status: frame.status ?? run.status,
   };
 }
 

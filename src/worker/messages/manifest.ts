@@ -1,4 +1,3 @@
-import type { Design } from "../../sandbox/design/design.ts";
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TopicInfo } from "../../sim/byzantine.ts";
 import type { RecordingFacts } from "../../sdk/recorded.ts";
@@ -21,7 +20,7 @@ export type { RecordingFacts } from "../../sdk/recorded.ts";
 
 export { isLargeCluster } from "../../sim/large-cluster.ts";
 
-/** The facts about a scenario. The worker sends them when a run opens, and again if an edit changes them. */
+/** The facts that don't change while a run is open. The worker sends them once, when the run opens. */
 export interface Manifest extends DisplayNames {
   readonly childFaces?: Faces;
   readonly scenario: string;
@@ -71,8 +70,6 @@ export interface Manifest extends DisplayNames {
   readonly records: readonly SearchRecord[];
   /** Set if the run is a recording of a real system instead of a simulation. */
   readonly recording?: RecordingFacts;
-  /** In the Sandbox, the design at the playhead. */
-  readonly design?: Design;
 }
 
 /** Returns whether there is a directed link from `from` to `to`. */
