@@ -198,8 +198,7 @@ async function expectWithin(
 describe("known answers", () => {
   for (const [id, expected, tolerance, rate, design, read] of CASES)
     test(`${id}`, ({ annotate }) =>
-      expectWithin(annotate, measure(rate, design, read), expected, tolerance * SLACK),
-    );
+      expectWithin(annotate, measure(rate, design, read), expected, tolerance * SLACK));
 
   test("retry-amplification", async ({ annotate }) => {
     const layers = chain(["work=0s", "work=0s", "work=0s failures=100%"], "retries=2");
@@ -220,7 +219,12 @@ describe("known answers", () => {
       run.seek(Math.round(time));
       counts.push(run.world.counters.calls - run.world.counters.returns);
     }
-    await expectWithin(annotate, counts.reduce((a, b) => a + b) / counts.length, 30.166, 0.52 * SLACK);
+    await expectWithin(
+      annotate,
+      counts.reduce((a, b) => a + b) / counts.length,
+      30.166,
+      0.52 * SLACK,
+    );
   });
 
   test("an idempotency key prevents every double charge", () => {

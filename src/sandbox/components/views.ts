@@ -130,10 +130,7 @@ export const gatewayRenderer = componentRenderer<Gateway>(
   "gateway",
   { body: "gateway", room: {} },
   ({ config: { settings } }) => ({
-    caption:
-      settings.limit === Infinity
-        ? "no limit"
-        : `up to ${numeral(settings.limit)}/s`,
+    caption: settings.limit === Infinity ? "no limit" : `up to ${numeral(settings.limit)}/s`,
   }),
 );
 
