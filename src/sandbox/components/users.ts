@@ -10,15 +10,13 @@ type Settings = SettingsOf<"users">;
 
 /** What the trace records about the end of a request, in the `data` of its `return` event. */
 export type RequestData = Pick<Result, "version" | "reason" | "failedAt"> & {
-  /** Whether an author was reading their own write. */
-  readonly isReread: boolean;
+  /** If an author was reading their own write, this is that write's version. Otherwise, it's 0. */
+  readonly ownVersion: number;
 };
 
 const KEY_PREFIX = { write: "item", create: "link", take: "ticket", append: "topic" };
 /** The highest rate of each traffic shape, as a multiple of the `rate` setting. */
 const PEAK = { steady: 1, even: 1, wave: 1.5, spikes: 4 };
-/** The `id` of a reread. Users receive no calls, so the field is free for this. */
-const REREAD = 1;
 
 /** An open-loop source of requests: a Poisson process whose varying rate is applied by thinning (Lewis and Shedler 1979). */
 export class Users extends Forwarder<Settings> {
@@ -109,13 +107,14 @@ export class Users extends Forwarder<Settings> {
     return { f: action, key, value: action === "take" ? stock : value };
   }
 
-  private request(node: Node, operation: Operation, id: number, minVersion: number): void {
+  private request(node: Node, operation: Operation, ownVersion: number, minVersion: number): void {
     const request = ++this.lastRequest;
     this.stats.calls++;
     node.call(request, operation);
     this.onCall(node, {
       from: "",
-      id,
+      // Users receive no calls, so this field is free to carry the version to `onResult`.
+      id: ownVersion,
       request,
       operation,
       deadline: Infinity,
@@ -126,7 +125,7 @@ export class Users extends Forwarder<Settings> {
 
   override onResult(node: Node, { id, request, operation }: Incoming, result: Result): void {
     const { outcome, value, version, reason, failedAt } = result;
-    const data: RequestData = { version, reason, failedAt, isReread: id === REREAD };
+    const data: RequestData = { version, reason, failedAt, ownVersion: id };
     node.return({ op: request, outcome, value, data });
     if (outcome !== "ok") this.stats.failed++;
     if (outcome !== "ok" || operation.f !== "write") return;
@@ -135,7 +134,8 @@ export class Users extends Forwarder<Settings> {
     const { settings, wires } = this.config;
     if (!this.serving || !happens(this.draw(node), settings.reread)) return;
     const hasSession = wires.some((wire) => wire.settings.session === "on");
-    this.request(node, { f: "read", key, value: 0 }, REREAD, hasSession ? Math.max(0, version) : 0);
+    const written = Math.max(0, version);
+    this.request(node, { f: "read", key, value: 0 }, written, hasSession ? written : 0);
   }
 }
 

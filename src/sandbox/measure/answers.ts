@@ -1,5 +1,5 @@
 /** Checks the answers that users get, in constant time per request. */
-import { formatSpan, Mutable, type Micros, type TraceEvent } from "#sdk";
+import { formatSpan, Mutable, type EventId, type Micros, type TraceEvent } from "#sdk";
 import type { RequestData } from "../components/users.ts";
 import { CREATED, NO_VERSION, SOLD_OUT, type Operation } from "../parts/contract.ts";
 import { RecentMap } from "../parts/recent-map.ts";
@@ -12,6 +12,8 @@ interface Confirmed {
   readonly version: number;
   readonly value: unknown;
   readonly at: Micros;
+  /** The trace event of the confirmation. A reread begins in the same microsecond, so times can't order the two. */
+  readonly event: EventId;
 }
 
 /** A key's history keeps this many of its newest writes, and every other one of those before them. */
@@ -54,20 +56,19 @@ export class AnswerChecker extends Mutable {
   private checkRead(event: Returned, key: string, version: number): boolean {
     const writes = this.histories.get(key)?.writes;
     if (writes === undefined || version >= writes.at(-1)!.version) return false;
-    const { op, value, began, data } = event.data;
+    const { op, value, began, call, data } = event.data;
     // Two stores give the same write different versions, so a known value decides which write was read.
     const seen = Math.max(version, writes.findLast((write) => write.value === value)?.version ?? 0);
     const missed = writes.find((write) => write.version > seen);
-    if (missed === undefined || missed.at >= began) return false;
+    if (missed === undefined || missed.event > call) return false;
     this.maxStaleness = Math.max(this.maxStaleness, began - missed.at);
-    if ((data as RequestData).isReread) this.ownWritesMissed++;
+    const missedOwn = seen < (data as RequestData).ownVersion;
+    if (missedOwn) this.ownWritesMissed++;
     if (version === 0 && key.startsWith(CREATED)) this.notFound++;
-    this.anomalies.add(
-      "stale-reads",
-      op,
-      event,
-      () =>
-        `A read of ${key} missed a write that had been confirmed ${formatSpan(began - missed.at)} earlier.`,
+    this.anomalies.add("stale-reads", op, event, () =>
+      missedOwn
+        ? `A user wrote ${key} and read it right back, but didn’t see their own write.`
+        : `A read of ${key} missed a write that had been confirmed ${formatSpan(began - missed.at)} earlier.`,
     );
     return true;
   }
@@ -79,7 +80,12 @@ export class AnswerChecker extends Mutable {
     if (version > (writes.at(-1)?.version ?? 0)) {
       const kept =
         writes.length < 2 * EXACT ? writes : writes.filter((_, i) => i >= EXACT || i % 2 === 0);
-      const written = { version, value: f === "take" ? event.data.value : value, at: event.time };
+      const written = {
+        version,
+        value: f === "take" ? event.data.value : value,
+        at: event.time,
+        event: event.id,
+      };
       this.histories.set(key, { writes: [...kept, written] });
       return false;
     }
