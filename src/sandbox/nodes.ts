@@ -47,6 +47,7 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
     const settings = resolve<SettingTable>(KINDS[component.kind].settings, component.values);
     const closes = { to: callers.flatMap(nodesOf), message: { type: "Reset" } };
     const size = sizeOf(component);
+    const generation = nextGeneration(before.find(({ id }) => id === members[0]));
     const wiresByRegion = new Map<string | null, readonly WireConfig[]>();
     const kinds = [...members.map((id) => ({ id, kind: component.kind })), ...helpersOf(component)];
     for (const [i, { id, kind }] of kinds.entries()) {
@@ -60,6 +61,7 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
         kind: component.kind,
         settings,
         members,
+        generation,
         idBase: index * ID_RANGE,
         wires: wiresByRegion.get(region)!,
         watchers: isService(component.kind) ? watchers : [],
@@ -72,7 +74,7 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
         kind,
         behavior: NODE_KINDS[kind]!.behavior,
         config: old && isEqual(old.config, config) ? old.config : config,
-        generation: (old?.generation ?? 0) + (old?.config.removed ? 1 : 0),
+        generation: nextGeneration(old),
         region,
         ...(i < members.length && {
           closes,
@@ -82,6 +84,11 @@ export function nodesFor(design: Design, before: readonly SandboxNode[]): readon
     }
   }
   return nodes;
+}
+
+/** Returns a node's generation after an edit that keeps it or adds it. */
+function nextGeneration(old: SandboxNode | undefined): number {
+  return (old?.generation ?? 0) + (old?.config.removed ? 1 : 0);
 }
 
 /** Returns the nodes that manage a component without being among its instances. */

@@ -31,6 +31,8 @@ class Ledger extends Mutable {
   authority: Authority | null = null;
   /** The index of that node, and the creation time of its drive, which changes if it's wiped. */
   holder = { index: -1, created: -1 };
+  /** The term of each node's latest claim, and the creation time of its drive then, by node index. */
+  readonly claims = new Map<number, { readonly term: number; readonly created: Micros }>();
 
   /** @param generation - Distinguishes this store from a removed one with the same name. */
   constructor(readonly generation: number) {
@@ -53,9 +55,8 @@ export class LostWriteChecker extends Mutable {
 
   /** Follows one step of a store's node. */
   observe(node: NodeState, events: readonly TraceEvent[], world: World): void {
-    const { component, members, removed } = node.spec.config as NodeConfig;
+    const { component, generation, removed } = node.spec.config as NodeConfig;
     if (removed) return;
-    const generation = world.node(members[0]!).spec.generation ?? 0;
     let ledger = this.ledgers.get(component);
     if (ledger?.generation !== generation)
       this.ledgers.set(component, (ledger = new Ledger(generation)));
@@ -82,12 +83,17 @@ export class LostWriteChecker extends Mutable {
 
   /** Records a node's claim, unless a newer one outranks it. Returns whether the authority has changed. */
   private accept(ledger: Ledger, claim: Authority, node: NodeState, { nodes }: World): boolean {
-    const { authority, holder } = ledger;
+    const { authority, holder, claims } = ledger;
+    const created = driveCreated(node);
+    const previous = claims.get(node.index);
+    const tookOver = previous?.term !== claim.term || previous.created !== created;
+    if (tookOver) claims.set(node.index, { term: claim.term, created });
+    // Terms can start over after a wipe, but a leader that was replaced before the wipe is still out of date.
     const isNew =
       authority === null ||
       claim.term > authority.term ||
-      driveCreated(nodes[holder.index]) !== holder.created;
-    if (isNew) ledger.holder = { index: node.index, created: driveCreated(node) };
+      (tookOver && driveCreated(nodes[holder.index]) !== holder.created);
+    if (isNew) ledger.holder = { index: node.index, created };
     if (ledger.holder.index === node.index) ledger.authority = claim;
     return isNew;
   }

@@ -28,6 +28,8 @@ export interface NodeConfig<S = unknown> {
   readonly settings: S;
   /** All of the component's instances or replicas, including this node. */
   readonly members: readonly NodeId[];
+  /** Distinguishes the component from removed ones whose nodes had the same IDs. */
+  readonly generation: number;
   /** The start of a range of numbers that only this node uses, for request IDs and idempotency keys. */
   readonly idBase: number;
   readonly wires: readonly WireConfig[];

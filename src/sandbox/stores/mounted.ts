@@ -80,6 +80,14 @@ export class Mounted<S> extends Mutable {
     this.take(node, protocol.behavior.boot({ ...boot, ...protocol.cluster(config) }));
   }
 
+  /** Boots the protocol again, after changing some fields on its disk. */
+  reboot(node: Node, changes: Disk): void {
+    const { data } = this.host;
+    data.disk = Object.assign({}, data.disk, changes);
+    this.state = null;
+    this.configure(node);
+  }
+
   /** Gives the protocol an event that comes from the host itself. */
   raise<E extends { readonly type: string }>(node: Node, event: E): void {
     const { now, monotonic } = node;
@@ -125,18 +133,28 @@ export class Mounted<S> extends Mutable {
     }
   }
 
-  private send(node: Node, to: NodeId, message: Message): void {
-    if (message.type === "ClientReply") this.host.onClientReply?.(node, to, message as ClientReply);
-    else node.send(to, message as never);
+  /** Sends a message for the protocol. A store that has replaced another one marks its messages with its generation. */
+  send<M extends Message>(node: Node, to: NodeId, message: M): void {
+    const { generation } = this.host.config;
+    if (message.type === "ClientReply")
+      this.host.onClientReply?.(node, to, message as Message as ClientReply);
+    else
+      node.send(to, (generation === 0 ? message : Object.assign({ generation }, message)) as never);
   }
 }
 
 /**
  * Returns the handlers that pass a protocol's messages and timers to its host. A removed node ignores its timers, so it
- * helps to finish the open calls and then goes quiet.
+ * helps to finish the open calls and then goes quiet. A node ignores messages from a removed store with the same name.
  */
 export function protocolHandlers<S>({ messages }: Protocol<S>): Handlers<Host<S>> {
-  const receive = (self: Host<S>, node: Node, event: NodeEvent) => self.receive(node, event);
+  const receive = (
+    self: Host<S>,
+    node: Node,
+    event: NodeEvent & { readonly generation?: number },
+  ) => {
+    if ((event.generation ?? 0) === self.config.generation) self.receive(node, event);
+  };
   return {
     ...Object.fromEntries(messages.map((type) => [type, receive])),
     [TIMER](

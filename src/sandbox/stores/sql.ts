@@ -1,5 +1,6 @@
 /** The SQL database: the primary-backup lesson's servers and failover operator. */
-import { MILLISECOND, SECOND, type Boot, type NodeEvent, type NodeId } from "#sdk";
+import { MILLISECOND, SECOND, type Boot, type NodeEvent, type NodeId, type Received } from "#sdk";
+import type { Refused, Seal } from "../../protocols/primary-backup/messages.ts";
 import {
   operator as failoverOperator,
   type OperatorConfig,
@@ -73,6 +74,14 @@ export class SqlNode extends LogStore<Settings> {
   override receive(node: Node, event: NodeEvent): void {
     if (event.type === "Update" || event.type === "UpdateAck") this.isUnverified = false;
     super.receive(node, event);
+    if (event.type === "Seal") this.refuseIfUsed(node, event as Received<Seal>);
+  }
+
+  /** Tells an operator that has lost its disk that its new epoch was already used. The protocol just ignores it. */
+  private refuseIfUsed(node: Node, seal: Received<Seal>): void {
+    const { epoch, primary } = this.server;
+    if (seal.epoch < epoch || primary !== null)
+      this.inner.send<Refused>(node, seal.from, { type: "Refused", epoch });
   }
 
   protected leadingTerm(): number | null {
@@ -102,7 +111,7 @@ export const sql = componentMachine<SqlNode>(
 
 const OPERATOR: Protocol<Settings> = {
   behavior: failoverOperator,
-  messages: ["Pong", "Sealed"],
+  messages: ["Pong", "Sealed", "Refused"],
   routine: new Set(),
   cluster: ({ members }) => ({
     members: { server: members },
@@ -139,7 +148,11 @@ export class Operator extends Component<Settings> implements Host<Settings> {
   }
 
   receive(node: Node, event: NodeEvent): void {
-    this.inner.react(node, event);
+    if (event.type !== "Refused") return this.inner.react(node, event);
+    // An operator that boots without a primary starts a failover in the epoch after the one on its disk.
+    const { epoch } = event as Received<Refused>;
+    if (this.operator.primary === null && epoch >= this.operator.epoch)
+      this.inner.reboot(node, { epoch });
   }
 
   onCall(node: Node, call: Incoming): void {
