@@ -3,20 +3,15 @@ import { SECOND } from "#sdk";
 import { seedCount } from "../../tools/vite/test-tiers.ts";
 import { between, drawAgain, pick } from "../sim/random.ts";
 import { ActionError, Run } from "../sim/run.ts";
-import { parseActions, parseScript, ScriptError } from "../sim/script.ts";
+import { parseScript } from "../sim/script.ts";
 import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { formatScript } from "../sim/script-text.ts";
 import { UndoHistory } from "../sim/undo-history.ts";
 import { scenario } from "./scenario.ts";
-import { open, play, playTo } from "./testing/play.ts";
+import { act, actIfPossible, open, play, playTo } from "./testing/play.ts";
 
 const SHOP =
   "add web users rate=200; add lb balancer; add api service instances=2; wire web lb; wire lb api";
-
-function act(run: Run, text: string): void {
-  for (const step of parseActions(text, scriptSchemaOf(run.scenario), run.time))
-    run.intervene(step);
-}
 
 describe("editing a running design", () => {
   test("adding and removing instances fails no request", () => {
@@ -108,6 +103,12 @@ const LINES = [
   "add db sql replicas=2 reads=replicas; wire api db retries=1",
   "add db raft; wire api db",
   "remove db",
+  "remove db; add db sql replication=semi-sync; wire api db idempotency=on",
+  "set db.replication sync",
+  "set db.reads followers",
+  "set db.work 0s",
+  "crash db.1; restart db.1 wiped",
+  "partition db.1 | db.2 db.3",
   "unwire lb api",
   "wire lb api retries=1",
   "set api.instances 1",
@@ -142,11 +143,7 @@ test.each(Array.from({ length: seedCount(100) }, (_, i) => i + 1))(
     );
     for (let i = 0; i < 60; i++) {
       playTo(run, (run.time + between(drawAgain(seed, 2 * i), 0, 200_000)) / SECOND);
-      try {
-        act(run, pick(drawAgain(seed, 2 * i + 1), LINES));
-      } catch (error) {
-        if (!(error instanceof ScriptError || error instanceof ActionError)) throw error;
-      }
+      actIfPossible(run, pick(drawAgain(seed, 2 * i + 1), LINES));
     }
     const end = run.time / SECOND + 1;
     const status = playTo(run, end);

@@ -173,6 +173,16 @@ const CASES: readonly (readonly [
     p99,
   ],
   [
+    "stale-replica",
+    0.31166,
+    0.0096,
+    1000,
+    `set web.writes 20%; set web.keys 50; set web.skew 0; ${one("threads=unlimited work=0s")}; add db sql reads=replicas ship=200ms work=0s; wire api db`,
+    // Only reads reach the replica.
+    ({ stale, flows, served, goodput }) =>
+      stale / ((flows.find(({ to }) => to === "db.2")!.rate * served) / goodput),
+  ],
+  [
     "double-charges",
     0.11,
     0.0047,
