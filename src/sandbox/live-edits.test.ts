@@ -109,6 +109,13 @@ const LINES = [
   "set db.work 0s",
   "crash db.1; restart db.1 wiped",
   "partition db.1 | db.2 db.3",
+  "add jobs queue capacity=50 deliveries=2; wire api jobs; add mail worker instances=2 boot=100ms; wire jobs mail timeout=100ms",
+  "add jobs log retention=5; wire api jobs; add mail worker instances=2 dedupe=disk; wire jobs mail timeout=100ms",
+  "add audit worker ack=before failures=20%; wire jobs audit",
+  "remove jobs; remove mail",
+  "remove audit",
+  "set mail.ack before",
+  "set mail.autoscale 30%",
   "unwire lb api",
   "wire lb api retries=1",
   "set api.instances 1",
@@ -124,7 +131,7 @@ const LINES = [
   "partition web lb api.1 | api.2",
   "heal",
   "duplication all 10%",
-  ...["web", "lb", "api.1", "api.2", "hot.1", "db.1"].flatMap((node) => [
+  ...["web", "lb", "api.1", "api.2", "hot.1", "db.1", "jobs", "mail.1"].flatMap((node) => [
     `crash ${node}`,
     `restart ${node}`,
     `pause ${node}`,

@@ -14,7 +14,7 @@ import {
 } from "./design/design.ts";
 import { isService, KINDS } from "./design/kinds.ts";
 import { resolve, type SettingTable } from "./design/settings.ts";
-import { wireDefaults } from "./design/wires.ts";
+import { MAX_PREFETCH, wireDefaults } from "./design/wires.ts";
 import type { NodeConfig, WireConfig } from "./parts/config.ts";
 import { failure, replyTo, type SandboxMessage } from "./parts/contract.ts";
 
@@ -131,7 +131,11 @@ function wireConfig(
     near: region === null || (regionOf(callee, i) ?? region) === region,
     pooled: i >= size,
   }));
-  const settings = resolve(wireDefaults(caller.kind, kind), wire.values);
+  const given = resolve(wireDefaults(caller.kind, kind), wire.values);
+  const settings =
+    caller.kind === "queue" && given.prefetch === Infinity
+      ? { ...given, prefetch: Math.min(settingsOf(callee, "service").threads, MAX_PREFETCH) }
+      : given;
   const writes = kind === "sql" || kind === "raft" ? "leader" : "any";
   return { to: wire.to, kind, settings, nodes, reads: readsOf(callee), writes };
 }

@@ -7,6 +7,7 @@ import { exponential, drawAt, SECOND, streamOf } from "#sdk";
 import { IS_SLOW_TIER } from "../../tools/vite/test-tiers.ts";
 import { figuresBetween, type Figures } from "./measure/status.ts";
 import { tallyOf } from "./measure/tally.ts";
+import { memoryOf } from "./parts/component.ts";
 import { open, playTo } from "./testing/play.ts";
 
 const WARM_UP = 10_000;
@@ -235,6 +236,21 @@ describe("known answers", () => {
       30.166,
       0.52 * SLACK,
     );
+  });
+
+  test("backlog-drain", async ({ annotate }) => {
+    // A burst that is a tenth as long drains in a tenth of the time, with 1/√10 of the standard deviation.
+    const scale = MEASURED / 100_000;
+    const burst = 20 * scale;
+    const run = open(
+      ideal(
+        `add web users rate=3000; add jobs queue capacity=unlimited; add mail worker instances=10 threads=1 work=10ms; wire web jobs; wire jobs mail; at ${burst}s set web.rate 400`,
+      ),
+    );
+    playTo(run, burst);
+    while (run.time < 10 * burst * SECOND && memoryOf(run.world.node("jobs"))!.load(0).waiting > 0)
+      run.seek(run.time + 10_000);
+    await expectWithin(annotate, run.time / SECOND - burst, 66.667 * scale, 3.9 * scale * SLACK);
   });
 
   test("an idempotency key prevents every double charge", () => {

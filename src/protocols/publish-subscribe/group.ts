@@ -44,7 +44,13 @@ export function join(group: Group, id: NodeId, { seq, keeps }: Msg<"JoinGroup">)
 }
 
 /** Chooses each partition's owner so that the members' counts differ by at most one and as few partitions as possible move. */
-function balanced({ members, owners }: Group): NodeId[] {
+export function balanced({
+  members,
+  owners,
+}: {
+  readonly members: readonly { readonly id: NodeId }[];
+  readonly owners: readonly ({ readonly id: NodeId } | null)[];
+}): NodeId[] {
   const counts = new Map(members.map(({ id }) => [id, 0]));
   const give = (id: NodeId): NodeId => {
     counts.set(id, counts.get(id)! + 1);

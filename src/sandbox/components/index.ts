@@ -5,12 +5,15 @@ import { operator, sql } from "../stores/sql.ts";
 import { operatorRenderer, raftRenderer, sqlRenderer } from "../stores/views.ts";
 import { autoscaler } from "./autoscaler.ts";
 import { balancer } from "./balancer.ts";
+import { logRenderer, queueRenderer } from "./broker-views.ts";
 import { cache } from "./cache.ts";
 import { cdn } from "./cdn.ts";
+import { service } from "./consumer.ts";
 import { external } from "./external.ts";
 import { gateway } from "./gateway.ts";
+import { log } from "./log.ts";
+import { queue } from "./queue.ts";
 import { registry } from "./registry.ts";
-import { service } from "./service.ts";
 import { users } from "./users.ts";
 import {
   autoscalerRenderer,
@@ -36,6 +39,8 @@ export const NODE_KINDS: Readonly<
   worker: { behavior: service, renderer: serviceRenderer },
   autoscaler: { behavior: autoscaler, renderer: autoscalerRenderer },
   cache: { behavior: cache, renderer: cacheRenderer },
+  queue: { behavior: queue, renderer: queueRenderer },
+  log: { behavior: log, renderer: logRenderer },
   registry: { behavior: registry, renderer: registryRenderer },
   sql: { behavior: sql, renderer: sqlRenderer },
   operator: { behavior: operator, renderer: operatorRenderer },

@@ -1,8 +1,8 @@
 import { SECOND, type Boot, type Micros } from "#sdk";
 import type { SettingsOf } from "../design/kinds.ts";
 import { stepsFor } from "../design/steps.ts";
-import { Caller, CALLER_HANDLERS } from "../parts/caller.ts";
-import { componentMachine, type Node } from "../parts/component.ts";
+import { Caller } from "../parts/caller.ts";
+import type { Node } from "../parts/component.ts";
 import type { Incoming, Result } from "../parts/contract.ts";
 import { Server } from "../parts/server.ts";
 import { Job, Plan } from "./job.ts";
@@ -71,10 +71,3 @@ export class Service extends Server<SettingsOf<"service">> {
     return ++this.lastKey;
   }
 }
-
-export const service = componentMachine<Service>("service", (boot) => new Service(boot), {
-  ...CALLER_HANDLERS,
-  heartbeat(self, node) {
-    if (self.serving) self.activate(node);
-  },
-});

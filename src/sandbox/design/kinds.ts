@@ -123,6 +123,13 @@ const cached = {
   ),
 };
 
+const redelivery = amount(
+  "Redelivery delay",
+  "How long a message waits after a worker reports a failure. After a timeout or a crash, it's delivered again immediately.",
+  "100ms",
+  { min: "1ms", max: "60s" },
+);
+
 const store = server("8", "10ms");
 const STORE_SIZE = { ...BASIC, atStart: true } as const;
 
@@ -297,7 +304,21 @@ export const KINDS = {
     name: "worker",
     cost: 1,
     lesson: "message-queue",
-    settings: service,
+    settings: {
+      ...service,
+      ack: choice(
+        "Acknowledge",
+        "Acknowledging when a thread starts on a message loses it if the worker then crashes or fails. Acknowledging afterward can repeat it.",
+        { after: "After processing", before: "Before processing" },
+        BASIC,
+      ),
+      dedupe: choice(
+        "Deduplicate",
+        "Where each instance keeps the IDs of the last 10,000 messages that it finished, so that it can skip them. A crash erases memory but not the disk. Neither catches a message that was interrupted or that went to another instance. For those, turn on the idempotency key of the worker's own wires, which sends the message ID.",
+        { off: "Off", memory: "In each instance's memory", disk: "On each instance's disk" },
+        BASIC,
+      ),
+    },
   },
   cache: {
     label: "Cache",
@@ -313,15 +334,31 @@ export const KINDS = {
   },
   queue: {
     label: "Queue",
-    help: "Stores jobs and hands each one to a worker.",
+    help: "Stores jobs on disk and gives each one to one of the workers behind it, which take turns. As in beanstalkd, a job that times out goes before younger jobs, and its late acknowledgment is ignored. It never evicts jobs, whereas a Valkey cache can evict a whole list that you use as a queue.",
     name: "jobs",
     cost: 1,
     lesson: "message-queue",
-    settings: {},
+    settings: {
+      capacity: amount(
+        "Capacity",
+        "How many unacknowledged jobs it can hold. Any more are rejected.",
+        "100000",
+        integerRange(1, 1_000_000),
+        { ...BASIC, infinite: "unlimited" },
+      ),
+      deliveries: amount(
+        "Delivery limit",
+        "After this many failed deliveries, a job is set aside as a dead letter. A delivery that a worker turns away because it's down or full doesn't count.",
+        "unlimited",
+        integerRange(1, 100),
+        { ...BASIC, infinite: "unlimited" },
+      ),
+      redelivery,
+    },
   },
   log: {
     label: "Log",
-    help: "Keeps messages in order within each partition. Every worker behind it is a consumer group that reads them all.",
+    help: "Keeps messages in order within each partition. Every worker behind it is a consumer group that reads them all, one at a time per partition, so a message that keeps failing blocks its partition. It recognizes the last 100,000 idempotency keys, while Redis streams remember only 100 by default.",
     name: "events",
     cost: 1,
     lesson: "publish-subscribe",
@@ -333,6 +370,14 @@ export const KINDS = {
         integerRange(1, 32),
         STORE_SIZE,
       ),
+      retention: amount(
+        "Retention",
+        "How many messages each partition keeps. A group that falls further behind loses the oldest ones. As with a Valkey stream, it gets no error, and its backlog doesn't include them.",
+        "10000",
+        integerRange(1, 100_000),
+        BASIC,
+      ),
+      redelivery,
     },
   },
   registry: {

@@ -5,6 +5,8 @@ import { amount, choice, withDefault, type Resolved, type SettingTable } from ".
 
 const BASIC = { basic: true } as const;
 
+export const MAX_PREFETCH = 1_024;
+
 const WIRE = {
   timeout: amount(
     "Timeout",
@@ -90,6 +92,13 @@ const WIRE = {
     integerRange(1, 100),
   ),
   pick: choice("Instance choice", "How the caller chooses an instance.", ALGORITHMS),
+  prefetch: amount(
+    "Prefetch",
+    "The most unacknowledged jobs that a queue gives to one instance. By default, it's the instance's number of threads, up to 1,024.",
+    "auto",
+    integerRange(1, MAX_PREFETCH),
+    { ...BASIC, infinite: "auto" },
+  ),
   refresh: amount(
     "Refresh",
     "How long the caller keeps the registry's answer. At 0s, it asks before every call.",
@@ -128,7 +137,8 @@ export function wireSettings(from: Kind, to: Kind): SettingTable {
 function idsFor(from: Kind, to: Kind): readonly Id[] {
   if (to === "registry") return ["refresh", "timeout", "latency"];
   if (to === "cache") return ["timeout", "breaker", "cooldown", "on", "latency"];
-  if (isBroker(from)) return ["timeout", "idempotency", "latency"];
+  if (from === "queue") return ["timeout", "prefetch", "latency"];
+  if (from === "log") return ["timeout", "latency"];
   const ids: Id[] = [
     "timeout",
     "retries",

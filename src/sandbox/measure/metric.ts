@@ -29,7 +29,7 @@ export const measurements: VisualMetric<Tally> = {
     return tally;
   },
   read(tally, world) {
-    const { total, anomalies } = statusOf(world);
+    const { total, anomalies, messages } = statusOf(world);
     const wrongAnswers = tally.wrongAnswers.map((answer) => ({ ...answer, note: "wrong" }));
     return [
       { ...value("goodput", "Goodput (per second)", total.goodput), wrongAnswers },
@@ -42,6 +42,15 @@ export const measurements: VisualMetric<Tally> = {
         ...value(id, ANOMALY_LABELS[id], anomalies[id].count),
         tone: anomalies[id].count > 0 ? "bad" : "plain",
       })),
+      ...(messages === null
+        ? []
+        : [
+            value("messages-processed", "Messages processed", messages.processed),
+            value("processed-twice", "Messages processed twice", messages.twice),
+            value("out-of-order", "Messages processed out of order", messages.outOfOrder),
+            value("dead-letters", "Dead letters", messages.deadLetters),
+            value("delivery-p99", "p99 delivery delay", messages.p99Delay, "ms"),
+          ]),
       ...Object.entries(total.components).flatMap(([name, { calls, hitRate, utilization }]) => [
         value(`${name}.calls`, `Calls at ${name}`, calls),
         ...(hitRate === null

@@ -5,6 +5,7 @@ import type { NodeConfig } from "../parts/config.ts";
 import { REASONS } from "../text.ts";
 import type { Anomaly, AnomalyCount } from "./anomalies.ts";
 import { percentileOf } from "./histogram.ts";
+import type { MessageFigures } from "./messages.ts";
 import {
   costNow,
   isProvisioned,
@@ -65,8 +66,10 @@ export interface Status {
   /** The name of the component that limits the system right now, or null if none is near its capacity. */
   readonly bottleneck: string | null;
   readonly anomalies: Readonly<Record<Anomaly, AnomalyCount>>;
-  /** The number of confirmed writes that each store has lost, by name. Stores that have lost none are left out. */
+  /** The number of confirmed writes that each store, queue, or log has lost, by name. Those that have lost none are left out. */
   readonly lostWrites: Readonly<Record<string, number>>;
+  /** What became of the messages in all queues and logs during the whole run. Null if the run has had neither. */
+  readonly messages: MessageFigures | null;
 }
 
 /** A component counts as saturated from this utilization on. */
@@ -84,7 +87,8 @@ export function statusOf(world: World): Status {
     open: world.counters.calls - world.counters.returns,
     bottleneck: bottleneckOf(recent, world),
     anomalies: tally.anomalies.counts,
-    lostWrites: tally.lostWrites.counts,
+    lostWrites: { ...tally.lostWrites.counts, ...tally.messages.lost },
+    messages: tally.messages.figures(),
   };
 }
 

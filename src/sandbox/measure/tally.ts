@@ -11,7 +11,7 @@ import {
   type World,
 } from "#sdk";
 import type { RequestData } from "../components/users.ts";
-import { isStore, KINDS, type Kind } from "../design/kinds.ts";
+import { isBroker, isService, isStore, KINDS, type Kind } from "../design/kinds.ts";
 import type { Caller } from "../parts/caller.ts";
 import { memoryOf, statsOf } from "../parts/component.ts";
 import type { NodeConfig } from "../parts/config.ts";
@@ -21,6 +21,7 @@ import { Anomalies, type Example } from "./anomalies.ts";
 import { AnswerChecker, type Returned } from "./answers.ts";
 import { bucketOf, emptyHistogram } from "./histogram.ts";
 import { LostWriteChecker } from "./lost-writes.ts";
+import { MessageChecker } from "./messages.ts";
 
 /** The time between samples, in simulated µs. */
 const INTERVAL = 250 * MILLISECOND;
@@ -78,6 +79,7 @@ export class Tally extends Mutable {
   readonly anomalies = new Anomalies();
   readonly answers = new AnswerChecker(this.anomalies);
   readonly lostWrites = new LostWriteChecker(this.anomalies);
+  readonly messages = new MessageChecker(this.anomalies);
   /** The samples in the recent window, oldest first. */
   readonly samples: Sample[] = [START];
   /** The IDs of the latest requests that got a wrong answer. */
@@ -104,6 +106,8 @@ export class Tally extends Mutable {
           );
       }
     } else if (node && isStore(kind as Kind)) this.lostWrites.observe(node, events, world);
+    else if (node && isBroker(kind as Kind)) this.messages.observeBroker(node, events);
+    else if (node && isService(kind as Kind)) this.messages.observeConsumer(node, events, world);
     if (node === null || changesState(events)) this.updateCost(world);
     if (world.time < this.nextSampleAt) return;
     this.nextSampleAt = (Math.floor(world.time / INTERVAL) + 1) * INTERVAL;

@@ -2,13 +2,15 @@ import { Mutable, type Micros } from "#sdk";
 import type { Alarm } from "./agenda.ts";
 import type { Caller } from "./caller.ts";
 import type { Node } from "./component.ts";
-import type { Incoming, Operation, Result } from "./contract.ts";
+import type { Envelope, Incoming, Operation, Result } from "./contract.ts";
 import type { Route, Target } from "./route.ts";
 
 /** Something that makes calls on behalf of a request and waits for their results. */
 export interface Requester extends Mutable {
   /** The call that it serves, which supplies the request's ID, deadline, and minimum version. */
   readonly call: Incoming;
+  /** The message that its calls deliver, if it belongs to a queue or a log. */
+  readonly envelope?: Envelope;
   /** Returns the idempotency key to send, or 0 for none. `wanted` says whether the wire's setting asks for one. */
   idempotencyKey(wanted: boolean): number;
   /** Receives the result of a call, after any retries. `target` is the last node that was tried, if there was one. */

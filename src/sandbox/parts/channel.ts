@@ -6,7 +6,7 @@ import { Breaker } from "./breaker.ts";
 import type { Caller } from "./caller.ts";
 import type { Node } from "./component.ts";
 import type { WireConfig } from "./config.ts";
-import { failure, type Result } from "./contract.ts";
+import { failure, type Call, type Result } from "./contract.ts";
 import type { Target } from "./route.ts";
 
 /** The retries that a budget allows before any calls have paid for them. */
@@ -131,7 +131,7 @@ export class Channel extends Mutable implements Alarm {
     attempt.target = target;
     target.open++;
     target.calls++;
-    node.send(target.id, {
+    const call: Call = {
       type: "Call",
       id,
       request,
@@ -139,7 +139,9 @@ export class Channel extends Mutable implements Alarm {
       deadline: Math.min(deadline, node.now + (expires - node.monotonic)),
       idempotencyKey: requester.idempotencyKey(this.config.settings.idempotency === "on"),
       minVersion,
-    });
+    };
+    const { envelope } = requester;
+    node.send(target.id, envelope ? { ...call, envelope } : call);
   }
 
   /** Moves an attempt to another node of a store, as a store's client library does. Returns false if it shouldn't. */

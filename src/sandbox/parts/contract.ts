@@ -23,6 +23,26 @@ export const NO_VERSION = -1;
 /** The start of every key that users create. Other keys exist from the beginning, with version 0. */
 export const CREATED = "new";
 
+/** A call that a queue or a log has stored. */
+export interface StoredMessage {
+  /** The broker assigns increasing IDs. Every delivery carries the ID as its idempotency key. */
+  readonly id: number;
+  readonly request: number;
+  readonly operation: Operation;
+  /** When it was stored, in simulated µs on the broker's monotonic clock. */
+  readonly storedAt: Micros;
+}
+
+/** A stored message, addressed to the consumers that should process it once. */
+export interface Envelope {
+  readonly broker: NodeId;
+  /** The name of a log's consumer group. It's null for a queue, and for a log that has no group. */
+  readonly group: string | null;
+  /** It's null for a queue. */
+  readonly partition: number | null;
+  readonly message: StoredMessage;
+}
+
 export interface Call {
   readonly type: "Call";
   /** Names one attempt on one hop. */
@@ -36,6 +56,8 @@ export interface Call {
   readonly idempotencyKey: number;
   /** The oldest version that a read accepts. */
   readonly minVersion: number;
+  /** Present if the call is a delivery from a queue or a log. The reply is then the acknowledgment. */
+  readonly envelope?: Envelope;
 }
 
 /** A call as its receiver sees it. */
@@ -44,6 +66,7 @@ export type Incoming = Omit<Call, "type"> & { readonly from: NodeId };
 /** Why a call failed. `text.ts` describes each reason. */
 export type Reason =
   | "overloaded"
+  | "backlog-full"
   | "rate-limited"
   | "error"
   | "expired"

@@ -84,7 +84,8 @@ export abstract class Server<S extends ServerSettings> extends Component<S> {
     this.isStarting = false;
   }
 
-  private start(node: Node, call: Incoming): void {
+  /** Gives a call a thread and begins its work time. */
+  protected start(node: Node, call: Incoming): void {
     const { work, timing } = this.config.settings;
     this.occupy(node, 1);
     const time =
