@@ -1,8 +1,9 @@
 /** The state machine and the renderer of each kind of node. */
 import type { Behavior, NodeRenderer } from "#sdk";
+import { quorum } from "../stores/quorum.ts";
 import { raft } from "../stores/raft.ts";
 import { operator, sql } from "../stores/sql.ts";
-import { operatorRenderer, raftRenderer, sqlRenderer } from "../stores/views.ts";
+import { operatorRenderer, quorumRenderer, raftRenderer, sqlRenderer } from "../stores/views.ts";
 import { autoscaler } from "./autoscaler.ts";
 import { balancer } from "./balancer.ts";
 import { logRenderer, queueRenderer } from "./broker-views.ts";
@@ -44,6 +45,7 @@ export const NODE_KINDS: Readonly<
   registry: { behavior: registry, renderer: registryRenderer },
   sql: { behavior: sql, renderer: sqlRenderer },
   operator: { behavior: operator, renderer: operatorRenderer },
+  quorum: { behavior: quorum, renderer: quorumRenderer },
   raft: { behavior: raft, renderer: raftRenderer },
   external: { behavior: external, renderer: externalRenderer },
 };

@@ -450,7 +450,7 @@ export const KINDS = {
   },
   quorum: {
     label: "Quorum store",
-    help: "A leaderless store in the style of Dynamo. Each key lives on N nodes, and the last write wins.",
+    help: "A leaderless store in the style of Dynamo. Each key lives on N nodes, and the write with the latest timestamp wins. It has no atomic update and ignores idempotency keys. Selling an item is always a read and then a write, so it can oversell.",
     name: "store",
     cost: 3,
     lesson: "quorum",
@@ -462,7 +462,13 @@ export const KINDS = {
         { CP: "CP: stay consistent", AP: "AP: stay available" },
         BASIC,
       ),
-      n: amount("N", "How many nodes store each key.", "3", integerRange(1, 9), { atStart: true }),
+      n: amount(
+        "N",
+        "How many nodes store each key. A smaller store keeps every key on all of its nodes.",
+        "3",
+        integerRange(1, 9),
+        { atStart: true },
+      ),
       r: amount("R", "How many nodes must answer a read.", "2", integerRange(1, 9), BASIC),
       w: amount("W", "How many nodes must confirm a write.", "2", integerRange(1, 9), BASIC),
       ...store,

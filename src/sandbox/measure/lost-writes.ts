@@ -1,9 +1,11 @@
-/** Finds the writes that a store confirmed and then lost. A write costs constant time, plus that again per failover. */
+/** Finds the writes that a store confirmed and then lost. A write costs constant time, plus that again per failover or wiped disk. */
 import {
   formatSpan,
   logEventMatcher,
+  MILLISECOND,
   Mutable,
   type Micros,
+  type NodeId,
   type NodeState,
   type TraceEvent,
   type World,
@@ -17,26 +19,46 @@ import type { ConfirmedWrite } from "../stores/operations.ts";
 import type { Authority, Store } from "../stores/store.ts";
 import type { LOGS } from "../text.ts";
 import type { Anomalies } from "./anomalies.ts";
+import { isOnDisk, versionsInFlight } from "./replica-set.ts";
 
-/** How many of a store's latest writes are checked again when its authority changes. */
+/** How many of a store's latest writes are checked again when its authority changes or a disk is wiped. */
 const REMEMBERED = 50_000;
+/** How often the writes that survive only in messages are checked again. */
+const RECHECK = 50 * MILLISECOND;
 
 const logged = logEventMatcher<typeof LOGS>();
+
+interface Remembered {
+  readonly write: ConfirmedWrite;
+  /** When the write was confirmed, in simulated µs. */
+  readonly at: Micros;
+}
 
 /** What the checker knows about one store. */
 class Ledger extends Mutable {
   /** The confirmed writes that haven't been lost, oldest first. */
-  readonly writes = new Fifo<{ readonly write: ConfirmedWrite; readonly at: Micros }>();
+  readonly writes = new Fifo<Remembered>();
   /** The latest claim of the node with the highest term. It still stands while that node is down. */
   authority: Authority | null = null;
   /** The index of that node, and the creation time of its drive, which changes if it's wiped. */
   holder = { index: -1, created: -1 };
   /** The term of each node's latest claim, and the creation time of its drive then, by node index. */
   readonly claims = new Map<number, { readonly term: number; readonly created: Micros }>();
+  /** For a leaderless store, the creation time of each node's drive. */
+  readonly drives = new Map<NodeId, Micros>();
+  /** For a leaderless store, the writes that were on no disk when they were last checked. */
+  readonly missing: Remembered[] = [];
+  /** When `missing` is checked next, in simulated µs. */
+  recheckAt = 0;
 
   /** @param generation - Distinguishes this store from a removed one with the same name. */
   constructor(readonly generation: number) {
     super();
+  }
+
+  remember(remembered: Remembered): void {
+    this.writes.push(remembered);
+    if (this.writes.length > REMEMBERED) this.writes.shift();
   }
 }
 
@@ -60,6 +82,7 @@ export class LostWriteChecker extends Mutable {
     let ledger = this.ledgers.get(component);
     if (ledger?.generation !== generation)
       this.ledgers.set(component, (ledger = new Ledger(generation)));
+    if (node.spec.kind === "quorum") return this.observeReplica(ledger, node, events, world);
     const claim = (memoryOf(node) as Store<ServerSettings> | null)?.authority;
     if (claim && events.length > 0 && this.accept(ledger, claim, node, world))
       this.recheck(component, ledger, events.at(-1)!, node);
@@ -76,9 +99,53 @@ export class LostWriteChecker extends Mutable {
           );
           continue;
         }
-        ledger.writes.push({ write, at: event.time });
-        if (ledger.writes.length > REMEMBERED) ledger.writes.shift();
+        ledger.remember({ write, at: event.time });
       }
+  }
+
+  /**
+   * Follows a node of a leaderless store. A write is lost once no disk has it or a newer version, as a copy or a hint,
+   * and no message can bring it back. Only wiping a disk can cause that.
+   */
+  private observeReplica(
+    ledger: Ledger,
+    node: NodeState,
+    events: readonly TraceEvent[],
+    world: World,
+  ): void {
+    const last = events.at(-1);
+    if (last === undefined) return;
+    const { id, component, members } = node.spec.config as NodeConfig;
+    const { writes, drives, missing } = ledger;
+    const check = (remembered: Remembered): void => {
+      if (isOnDisk(remembered.write, members, world)) ledger.remember(remembered);
+      else missing.push(remembered);
+    };
+    const created = driveCreated(node);
+    if (drives.get(id) !== created) {
+      drives.set(id, created);
+      ledger.recheckAt = 0;
+      for (let left = writes.length; left > 0; left--) check(writes.shift()!);
+    }
+    for (const event of events)
+      for (const write of logged(event, "confirmed")?.data.writes ?? [])
+        check({ write, at: event.time });
+    if (missing.length === 0 || world.time < ledger.recheckAt) return;
+    ledger.recheckAt = world.time + RECHECK;
+    const inFlight = versionsInFlight(members, world);
+    for (const remembered of missing.splice(0)) {
+      const { write, at } = remembered;
+      if (isOnDisk(write, members, world)) ledger.remember(remembered);
+      else if ((inFlight.get(write.key) ?? 0) >= write.version) missing.push(remembered);
+      else
+        this.count(
+          component,
+          write,
+          last,
+          () =>
+            `${write.by} confirmed a write to ${write.key}, but ${formatSpan(last.time - at)} later, every disk that had it had been wiped.`,
+        );
+    }
   }
 
   /** Records a node's claim, unless a newer one outranks it. Returns whether the authority has changed. */

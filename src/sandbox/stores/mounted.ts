@@ -103,7 +103,8 @@ export class Mounted<S> extends Mutable {
     for (const effect of effects) this.perform(node, effect);
   }
 
-  private perform(node: Node, { type, params }: Effect): void {
+  /** Carries out one of the protocol's effects on the host. */
+  perform(node: Node, { type, params }: Effect): void {
     const { data, protocol } = this.host;
     switch (type) {
       case "send":

@@ -24,6 +24,11 @@ export function rowKey({ f, key, value }: Operation): string {
   return f === "append" ? `${key}/${value}` : key;
 }
 
+/** Returns whether a row's key belongs to an appended record. */
+export function isRecord(key: string): boolean {
+  return key.includes("/");
+}
+
 /**
  * Runs an operation on its row. Returns the result, and the new row if the operation changed it.
  *

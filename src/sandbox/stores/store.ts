@@ -1,5 +1,5 @@
 /** The adapter that every store shares: the Call contract outside, threads in front, and a lesson's protocol inside. */
-import type { Boot, ClientReply, NodeEvent, NodeId, Operation } from "#sdk";
+import type { Boot, ClientReply, ClientRequest, NodeEvent, NodeId, Operation } from "#sdk";
 import type { ServerSettings } from "../design/kinds.ts";
 import type { Node } from "../parts/component.ts";
 import type { Incoming } from "../parts/contract.ts";
@@ -78,12 +78,17 @@ export abstract class Store<S extends ServerSettings> extends Server<S> implemen
     const serial = ++this.serial;
     const from = this.idleSessions.pop() ?? `${this.config.id}/${this.sessions.size + 1}`;
     this.sessions.set(from, { serial, calls });
-    this.inner.raise(node, {
+    this.request(node, {
       type: "ClientRequest",
       from,
       op: serial,
       operation: operationFor(serial),
     });
+  }
+
+  /** Delivers a session's request to the protocol. */
+  protected request(node: Node, request: ClientRequest & { readonly from: NodeId }): void {
+    this.inner.raise(node, request);
   }
 
   /** Frees every session, and returns the calls that were waiting. Any later answer to them is ignored. */

@@ -112,6 +112,10 @@ describe("a healthy store", () => {
     "sql replicas=0 replication=sync reads=replicas",
     "sql replicas=2 replication=semi-sync",
     "sql replicas=2 replication=sync",
+    "quorum",
+    "quorum nodes=1 r=1 w=1",
+    "quorum nodes=2",
+    "quorum nodes=5 mode=AP",
     "raft",
     "raft nodes=1",
     "raft nodes=5",
@@ -123,7 +127,7 @@ describe("a healthy store", () => {
     expect([anomalies["lost-writes"].count, anomalies["stale-reads"].count]).toEqual([0, 0]);
   });
 
-  test.each(["sql", "raft"])("%s fails over", (store) => {
+  test.each(["sql", "quorum", "raft"])("%s fails over", (store) => {
     const status = play(`${design(store)}; at 1.05s crash db.1`, 4.5);
     expect(status.recent.failed).toBe(0);
     expect(status.recent.served).toBeGreaterThan(300);

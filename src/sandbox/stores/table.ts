@@ -7,7 +7,8 @@ import {
   type PersistentMap,
 } from "#sdk";
 import type { Incoming, Operation, Result } from "../parts/contract.ts";
-import { execute, rowKey, type ConfirmedWrite, type Row } from "./operations.ts";
+import { add, find, NOTHING, type Aging } from "./aging.ts";
+import { execute, isRecord, rowKey, type ConfirmedWrite, type Row } from "./operations.ts";
 
 /** The calls that share one log entry, or one check that the leader is still the leader. */
 export interface Batch extends Pick<ConfirmedWrite, "by" | "serial"> {
@@ -20,27 +21,6 @@ export interface Batch extends Pick<ConfirmedWrite, "by" | "serial"> {
 export interface Executed {
   readonly result: Result;
   readonly written: Row | null;
-}
-
-/** A map that always has its newest {@link GENERATION} entries, and never more than twice as many. */
-interface Aging<V> {
-  readonly newer: PersistentMap<V>;
-  readonly older: PersistentMap<V>;
-  readonly added: number;
-}
-
-const GENERATION = 25_000;
-const NOTHING: Aging<never> = { newer: null, older: null, added: 0 };
-
-function find<V>({ newer, older }: Aging<V>, key: string): V | undefined {
-  return persistentMap.get(newer, key) ?? persistentMap.get(older, key);
-}
-
-function add<V>({ newer, older, added }: Aging<V>, key: string, value: V): Aging<V> {
-  const map = persistentMap.set(newer, key, value);
-  return added < GENERATION
-    ? { newer: map, older, added: added + 1 }
-    : { newer: null, older: map, added: 0 };
 }
 
 interface Contents {
@@ -74,7 +54,7 @@ export class Table {
   /** Returns a key's row, or undefined if it was never written. */
   row(key: string): Row | undefined {
     const { rows, records } = this.#contents;
-    return key.includes("/") ? find(records, key) : persistentMap.get(rows, key);
+    return isRecord(key) ? find(records, key) : persistentMap.get(rows, key);
   }
 
   /**

@@ -9,6 +9,8 @@ import {
   type NodeView,
   type StoredRow,
 } from "#sdk";
+import { REPLICA } from "../../protocols/dynamo/selectors.ts";
+import { dynamoRenderers } from "../../protocols/dynamo/view.ts";
 import { lengthOf } from "../../protocols/primary-backup/log.ts";
 import type { Update } from "../../protocols/primary-backup/messages.ts";
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
@@ -18,6 +20,8 @@ import { serverRenderer } from "../../protocols/raft/view.ts";
 import { componentRenderer } from "../components/views.ts";
 import type { ServerSettings } from "../design/kinds.ts";
 import type { LogStore, TableDrive } from "./log-store.ts";
+import type { QuorumDrive } from "./quorum-drive.ts";
+import type { QuorumNode } from "./quorum.ts";
 import type { RaftNode } from "./raft.ts";
 import type { Operator, SqlNode } from "./sql.ts";
 import type { Table } from "./table.ts";
@@ -184,3 +188,47 @@ export const raftRenderer = storeRenderer<RaftNode>(serverRenderer, (self) => {
     ],
   };
 });
+
+/** Returns what a quorum store's node has on its disk. */
+function driveView({ keys, latest, hints }: QuorumDrive) {
+  const text = `${count(keys)} ${keys === 1 ? "key" : "keys"}`;
+  const held = [...hints].map(([replica, owed]) => `${count(owed.size)} for ${replica}`);
+  return {
+    rows:
+      latest === null
+        ? []
+        : [{ value: "total", text, title: `The latest write was to ${latest}.` }],
+    fields: onDisk({ keys: count(keys), "latest write": latest, hints: held.join(", ") || null }),
+  };
+}
+
+export const quorumRenderer: NodeRenderer = {
+  ...withProtocol(
+    componentRenderer<QuorumNode>("replica", { body: "database", room: { rows: 1 } }, (self) => {
+      const { rows, fields } = driveView(self.data);
+      const { threads, busy, waiting } = self.load(0);
+      const { n, r, w } = self.idle.context.quorums;
+      const suspects = [...self.suspects];
+      const unreachable = suspects.length === 1 ? suspects[0] : `${suspects.length} nodes`;
+      return {
+        ...FOLLOWER,
+        ...(suspects.length > 0 && { caption: `can’t reach ${unreachable}`, severity: "warning" }),
+        rows,
+        overloaded: waiting > 0 && waiting >= Math.min(self.config.settings.queue, 4 * threads),
+        fields: [
+          ...fields,
+          ...inMemory({
+            "N, R, W": `${n}, ${r}, ${w}`,
+            "busy threads": busy,
+            "queued calls": waiting,
+          }),
+        ],
+      };
+    }),
+    dynamoRenderers[REPLICA],
+  ),
+  down(disk) {
+    const drive = disk["data"] as QuorumDrive | undefined;
+    return { cells: [], rows: [], fields: [], ...(drive && driveView(drive)) };
+  },
+};
