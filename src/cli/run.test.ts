@@ -6,7 +6,7 @@ import { chosenLesson } from "../sdk/testing/chatter-lesson.ts";
 import type { ReplayJson, RunJson } from "./run.ts";
 import { netsplit, netsplitError, netsplitJson } from "./testing/netsplit.ts";
 
-vi.mock("./lessons.ts", () => ({ scenarioNamed: () => Promise.resolve(chosenLesson()) }));
+vi.mock("./lessons.ts", () => ({ runnableScenario: () => Promise.resolve(chosenLesson()) }));
 
 const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
 afterAll(() => rmSync(folder, { recursive: true }));
