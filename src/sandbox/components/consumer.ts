@@ -17,8 +17,8 @@ class Consumer extends Service {
   /** The deliveries that a thread has started on. */
   private readonly runs = new Map<Incoming, { readonly run: number; readonly isAcked: boolean }>();
   private lastRun = 0;
-  /** The deliveries that must run one at a time, by lane. The first in each lane has been admitted. */
-  private readonly lanes = new Map<string, Incoming[]>();
+  /** The deliveries that must run one at a time, by stream. The first in each stream has been admitted. */
+  private readonly streams = new Map<string, Incoming[]>();
 
   constructor(boot: Boot) {
     super(boot);
@@ -38,11 +38,11 @@ class Consumer extends Service {
 
   override onCall(node: Node, call: Incoming): void {
     if (call.envelope === undefined) return super.onCall(node, call);
-    const name = laneOf(call.envelope);
-    const lane = this.lanes.get(name);
-    if (lane) lane.push(call);
+    const name = streamOf(call.envelope);
+    const stream = this.streams.get(name);
+    if (stream) stream.push(call);
     else {
-      this.lanes.set(name, [call]);
+      this.streams.set(name, [call]);
       this.admit(node, call);
     }
   }
@@ -87,19 +87,19 @@ class Consumer extends Service {
     if (!started?.isAcked) super.reply(node, call, result);
     else if (!ok) this.stats.failed++;
 
-    const name = laneOf(envelope);
-    const lane = this.lanes.get(name)!;
-    lane.shift();
-    if (lane.length === 0) this.lanes.delete(name);
-    else this.admit(node, lane[0]!);
+    const name = streamOf(envelope);
+    const stream = this.streams.get(name)!;
+    stream.shift();
+    if (stream.length === 0) this.streams.delete(name);
+    else this.admit(node, stream[0]!);
   }
 }
 
 /**
- * A log's messages share a lane per partition, which keeps them in order even if they're acknowledged early. Copies of
- * a queue's job share a lane, so that a duplicate is checked after the original has finished.
+ * A log's messages share a stream per partition, which keeps them in order even if they're acknowledged early. Copies of
+ * a queue's job share a stream, so that a duplicate is checked after the original has finished.
  */
-function laneOf({ broker, partition, message }: Envelope): string {
+function streamOf({ broker, partition, message }: Envelope): string {
   return partition === null ? `${message.id}` : `${broker} ${partition}`;
 }
 

@@ -19,7 +19,7 @@ function server(threads: string, work: string) {
   return {
     threads: amount(
       "Threads",
-      "How many requests one node can work on at once.",
+      "How many requests one node can work on at the same time.",
       threads,
       integerRange(1, 1_024),
       { ...BASIC, infinite: "unlimited" },
@@ -33,12 +33,12 @@ function server(threads: string, work: string) {
     ),
     timing: choice(
       "Work time varies",
-      "Whether work times follow an exponential distribution or are all the same.",
+      "Whether work times follow an exponential distribution or are constant.",
       { exponential: "Exponential", fixed: "Fixed" },
     ),
     queue: amount(
       "Queue limit",
-      "How many requests can wait for a thread. Any more are rejected.",
+      "How many requests can wait for a thread. Additional ones are rejected.",
       "100",
       integerRange(0, 100_000),
       { infinite: "unlimited" },
@@ -50,7 +50,7 @@ function server(threads: string, work: string) {
     ),
     failures: amount(
       "Failure rate",
-      "The share of requests that fail immediately with an error.",
+      "The fraction of requests that fail immediately with an error.",
       "0%",
       PERCENT,
     ),
@@ -75,7 +75,7 @@ const service = {
   ),
   calls: choice(
     "Other services",
-    "Whether other services are called one after another or all at once.",
+    "Whether other services are called one after another or at the same time.",
     { sequential: "One at a time", parallel: "In parallel" },
   ),
   take: choice(
@@ -163,7 +163,7 @@ export const KINDS = {
       ),
       writes: amount(
         "Writes",
-        "The share of requests that change data. The rest are reads.",
+        "The fraction of requests that change data. The rest are reads.",
         "10%",
         PERCENT,
         BASIC,
@@ -202,7 +202,7 @@ export const KINDS = {
       ),
       hot: amount(
         "Viral key",
-        "The share of requests that go to a single key. If users create keys, it's the newest one when you set this.",
+        "The fraction of requests that go to a single key. If users create keys, it's the newest one when you set this.",
         "0%",
         PERCENT,
       ),
@@ -214,7 +214,7 @@ export const KINDS = {
       ),
       reread: amount(
         "Reread own write",
-        "The share of confirmed writes that their author immediately reads back.",
+        "The fraction of confirmed writes that their author immediately reads back.",
         "0%",
         PERCENT,
       ),
@@ -341,7 +341,7 @@ export const KINDS = {
     settings: {
       capacity: amount(
         "Capacity",
-        "How many unacknowledged jobs it can hold. Any more are rejected.",
+        "How many unacknowledged jobs it can hold. Additional ones are rejected.",
         "100000",
         integerRange(1, 1_000_000),
         { ...BASIC, infinite: "unlimited" },
@@ -406,7 +406,7 @@ export const KINDS = {
       ...server("unlimited", "100ms"),
       lost: amount(
         "Lost replies",
-        "The share of requests that take effect but are never answered.",
+        "The fraction of requests that take effect but are never answered.",
         "0%",
         PERCENT,
         BASIC,

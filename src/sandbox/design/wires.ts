@@ -24,7 +24,7 @@ const WIRE = {
   ),
   backoff: amount(
     "Backoff",
-    "The wait before the first retry. It doubles with each further retry.",
+    "The wait before the first retry. It doubles with each additional retry.",
     "0s",
     { min: "0s", max: "10s" },
     BASIC,
@@ -36,7 +36,7 @@ const WIRE = {
   ),
   budget: amount(
     "Retry budget",
-    "The most retries as a share of first attempts, plus a reserve of ten.",
+    "The most retries as a fraction of first attempts, plus a reserve of ten.",
     "none",
     PERCENT,
     { infinite: "none" },
@@ -48,7 +48,7 @@ const WIRE = {
   ),
   breaker: amount(
     "Circuit breaker",
-    "The breaker opens when this share of recent calls has failed, and calls then fail immediately.",
+    "The breaker opens when this fraction of recent calls has failed, and calls then fail immediately.",
     "off",
     { min: "1%", max: "100%" },
     { ...BASIC, infinite: "off" },
@@ -77,13 +77,13 @@ const WIRE = {
   }),
   share: amount(
     "Share of requests",
-    "The share of the service's requests that make this call.",
+    "The fraction of the service's requests that make this call.",
     "100%",
     PERCENT,
   ),
   optional: choice("If the call fails", "Whether the request can succeed without this call.", {
     no: "Fail the request",
-    yes: "Carry on",
+    yes: "Continue",
   }),
   weight: amount(
     "Weight",

@@ -147,7 +147,7 @@ export function componentMachine<T extends Component>(
     guards: {
       wanted: isWanted,
       "no longer wanted": (context) => !isWanted(context),
-      "ready at once": ({ self }, { monotonic }: { readonly monotonic: Micros }) =>
+      "needs no boot time": ({ self }, { monotonic }: { readonly monotonic: Micros }) =>
         monotonic === 0 || self.bootTime === 0,
       "work finished": ({ self }) => self.isIdle,
     },
@@ -191,7 +191,7 @@ export function componentMachine<T extends Component>(
         new: {
           always: [
             { guard: "no longer wanted", target: "stopped" },
-            { guard: "ready at once", target: "serving" },
+            { guard: "needs no boot time", target: "serving" },
             { target: "booting" },
           ],
         },

@@ -1,5 +1,6 @@
 /** How the stores' nodes are drawn. Their inner messages and log events keep the look and text of the lessons. */
 import {
+  numeral,
   inMemory,
   onDisk,
   plural,
@@ -42,18 +43,16 @@ export function withProtocol(
   };
 }
 
-const count = (n: number) => n.toLocaleString("en-US");
-
 /** Returns the one row of a store's body. It shows a total, so that replicas are easy to compare. */
 function rowsOf({ summary: { writes, sold, latest } }: Table): StoredRow[] {
   if (latest === null) return [];
   const text =
-    sold > 0 ? `sold ${count(sold)}` : `${count(writes)} ${writes === 1 ? "write" : "writes"}`;
+    sold > 0 ? `sold ${numeral(sold)}` : `${numeral(writes)} ${writes === 1 ? "write" : "writes"}`;
   return [{ value: "total", text, title: `The latest write was to ${latest.key}.` }];
 }
 
 function tableFields({ summary: { writes, latest } }: Table) {
-  return onDisk({ writes: count(writes), "latest write": latest?.key ?? null });
+  return onDisk({ writes: numeral(writes), "latest write": latest?.key ?? null });
 }
 
 function storeRenderer<T extends LogStore<ServerSettings>>(
@@ -112,7 +111,7 @@ function primaryStatus({ server }: SqlNode): Partial<NodeView> {
   if (server.epoch > 1) return { caption: "promoted" };
   if (acked.length === 0) return { caption: "no replicas" };
   if (backupsWaitedFor(server) > 0) return {};
-  return { caption: `${count(lengthOf(server) - Math.max(0, ...acked))} not replicated` };
+  return { caption: `${numeral(lengthOf(server) - Math.max(0, ...acked))} not replicated` };
 }
 
 function sqlRole(self: SqlNode): Partial<NodeView> {
@@ -151,7 +150,7 @@ export const sqlRenderer = storeRenderer<SqlNode>({ ...backup, message: sqlMessa
     fields: onDisk({
       epoch,
       primary: primary ?? "unknown",
-      "log length": count(lengthOf(self.server)),
+      "log length": numeral(lengthOf(self.server)),
     }),
   };
 });
@@ -191,14 +190,14 @@ export const raftRenderer = storeRenderer<RaftNode>(serverRenderer, (self) => {
 
 /** Returns what a quorum store's node has on its disk. */
 function driveView({ keys, latest, hints }: QuorumDrive) {
-  const text = `${count(keys)} ${keys === 1 ? "key" : "keys"}`;
-  const held = [...hints].map(([replica, owed]) => `${count(owed.size)} for ${replica}`);
+  const text = `${numeral(keys)} ${keys === 1 ? "key" : "keys"}`;
+  const held = [...hints].map(([replica, owed]) => `${numeral(owed.size)} for ${replica}`);
   return {
     rows:
       latest === null
         ? []
         : [{ value: "total", text, title: `The latest write was to ${latest}.` }],
-    fields: onDisk({ keys: count(keys), "latest write": latest, hints: held.join(", ") || null }),
+    fields: onDisk({ keys: numeral(keys), "latest write": latest, hints: held.join(", ") || null }),
   };
 }
 
