@@ -42,11 +42,11 @@ test("a child gets no student's figure, and controls use the story's words", asy
   await expect(page.getByText("Request timeline")).toBeHidden();
   await expect.poll(async () => (await measureDrawing(page)).texts).toContain("Read: Park");
 
-  await page.goto("./#/client-server?scene=6.3");
+  await page.goto("./#/circuit-breaker?scene=3.3");
   await reader.button("Try it").click();
   const tools = page.getByRole("group", { name: "Tools" });
-  await expect(tools).toContainText("How long kids wait");
-  await expect(tools).not.toContainText(/retry|timeout|load/i);
+  await expect(tools).toContainText("Extra airplanes");
+  await expect(tools).not.toContainText(/retr(y|ies)|load/i);
 
   await page.goto("./#/cap/lab");
   await expect(page.locator("[data-main-setting]")).toContainText("careful");

@@ -46,6 +46,7 @@ export const scenario = lesson({
     "retry budget": "sticker rule",
     jitter: "dice rule",
     Load: "Hungry kids",
+    overload: "too many",
     "Maximum retries": "Extra airplanes",
     Breaker: "Break switch",
   },
