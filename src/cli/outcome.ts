@@ -154,5 +154,7 @@ export function formatOutcome(
 
 function formatMetric({ value, unit, stale, note }: MetricJson): string {
   if (value === null) return note ?? "no data";
-  return `${Number(value.toFixed(2))} ${unit}`.trim() + (stale ? " (stale: no recent data)" : "");
+  // A small rate, such as 0.004, must not look like zero.
+  const rounded = Number(value.toFixed(2)) || Number(value.toPrecision(2));
+  return `${rounded} ${unit}`.trim() + (stale ? " (stale: no recent data)" : "");
 }

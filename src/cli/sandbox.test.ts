@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { RunJson } from "./run.ts";
-import { netsplitError, netsplitJson } from "./testing/netsplit.ts";
+import { netsplit, netsplitError, netsplitJson } from "./testing/netsplit.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "netsplit-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -45,6 +45,11 @@ test("a design reports whole-run metrics", async () => {
   expect(metrics["latency-mean"]).toBeLessThan(metrics["latency-p99"]!);
   expect(json.design?.failures[0]).toMatchObject({ reason: "refused", message: "api.1 was down." });
   expect(json.design?.warnings.map(({ component }) => component)).toEqual(["api", "hot"]);
+});
+
+test("a small error rate isn't printed as zero", async () => {
+  const { stdout } = await netsplit("run", "--script", design("set api.failures 0.2%"));
+  expect(stdout).toMatch(/Error rate \(0 to 1\): 0\.00[1-4]/);
 });
 
 test.each([
