@@ -158,6 +158,8 @@ test.each(Array.from({ length: seedCount(100) }, (_, i) => i + 1))(
     const end = run.time / SECOND + 1;
     const status = playTo(run, end);
     const saved = run.record();
+    // Invalid lines are skipped above, so check that the run really had some interventions.
+    expect(saved.steps.length).toBeGreaterThan(5);
 
     for (const share of [0.7, 0.3, 0.7]) {
       playTo(run, end * share);

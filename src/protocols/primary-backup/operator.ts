@@ -32,7 +32,7 @@ export interface OperatorConfig {
    * How long a failover waits for every backup. After that, it settles for the fewest servers that the replication mode
    * allows, which can be a minority. By default, a failover always needs {@link failoverQuorum}.
    */
-  readonly patience?: Micros;
+  readonly sealTimeout?: Micros;
 }
 
 /** A client that requested a failover. */
@@ -82,9 +82,9 @@ export function choose({
 function hasQuorum(operator: OperatorContext, { monotonic }: StepInput): boolean {
   const { sealed, servers, parameters, former, config, sealingSince } = operator;
   const answered = Object.keys(sealed);
-  if (config.patience === undefined)
+  if (config.sealTimeout === undefined)
     return answered.length >= failoverQuorum(parameters, servers.length);
-  if (monotonic - sealingSince < config.patience)
+  if (monotonic - sealingSince < config.sealTimeout)
     return answered.filter((id) => id !== former).length >= servers.length - 1;
   // An asynchronous primary guarantees nothing. Otherwise, one of the sealed servers must have every acknowledged write.
   const copies = backupsRequested(parameters, servers.length - 1);

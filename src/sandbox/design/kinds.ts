@@ -1,4 +1,4 @@
-/** The kinds of component, with their settings and costs. The parser, palette, inspector, and importer all read this table. */
+/** The kinds of component, with their settings and costs. The parser and the settings reference read this table. */
 import { integerRange } from "../../sim/parameter-range.ts";
 import { amount, choice, PER_SECOND, type Resolved, type SettingTable } from "./settings.ts";
 

@@ -1,4 +1,4 @@
-/** What a service does with a request. It follows from the service's wires, so the simulation and the inspector share it. */
+/** What a service does with a request, which follows from its wires. */
 import { isBroker, isStore, type Kind } from "./kinds.ts";
 
 /** The facts about an outgoing wire that decide its place among the steps. */

@@ -119,7 +119,7 @@ const OPERATOR: Protocol<Settings> = {
       first: members[0]!,
       ping: PING,
       suspicion: SUSPICION,
-      patience: PING,
+      sealTimeout: PING,
     } satisfies OperatorConfig,
   }),
   settings,
