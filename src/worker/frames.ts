@@ -4,6 +4,7 @@
  */
 import { NOTHING } from "../sim/byzantine.ts";
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
+import { isPlacement } from "../sim/edit.ts";
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import type { UndoHistory } from "../sim/undo-history.ts";
 import type { BreakReason } from "../sim/journal.ts";
@@ -12,6 +13,7 @@ import type { Network } from "../sim/network.ts";
 import { formatIntervention } from "../sim/script-text.ts";
 import type { Branch, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import type { SandboxScenario } from "../sandbox/scenario.ts";
 import type { EventId } from "../sim/trace.ts";
 import { readFigures, readMetricValues } from "../sdk/view/read-metrics.ts";
 import type { NodeView } from "../sdk/view/view.ts";
@@ -30,6 +32,7 @@ import type {
   StallsFrame,
   TraceRow,
 } from "./messages/frame.ts";
+import { manifestOf } from "./manifest.ts";
 import { OutcomeTracker } from "./outcomes.ts";
 import { Rows } from "./rows.ts";
 
@@ -65,8 +68,10 @@ interface SentNode {
 
 export class Frames {
   private number = 0;
-  private readonly rows: Rows;
-  private readonly outcomes: OutcomeTracker;
+  /** The scenario that the page's manifest describes. */
+  private scenario: LessonScenario;
+  private rows: Rows;
+  private outcomes: OutcomeTracker;
   private nodes: (SentNode | undefined)[] = [];
   private packets = new Map<number, InFlightMessage>();
   private network: Network | null = null;
@@ -88,6 +93,7 @@ export class Frames {
     private readonly run: Run<LessonScenario>,
     private readonly undoHistory: UndoHistory,
   ) {
+    this.scenario = run.scenario;
     this.rows = new Rows(run.scenario);
     this.outcomes = new OutcomeTracker(run.scenario);
   }
@@ -99,7 +105,13 @@ export class Frames {
   make(whole: boolean, breakReason: BreakReason | null): Frame {
     const { run } = this;
     const { world } = run;
-    if (whole || run.branch !== this.branch) {
+    const isEdited = run.scenario !== this.scenario;
+    if (isEdited) {
+      this.scenario = run.scenario;
+      this.rows = new Rows(run.scenario);
+      this.outcomes = new OutcomeTracker(run.scenario);
+    }
+    if (whole || isEdited || run.branch !== this.branch) {
       whole = true;
       this.nodes = [];
       this.packets = new Map();
@@ -128,6 +140,7 @@ export class Frames {
       undo: this.undoHistory.next,
       breakReason: breakReason && this.describeBreakReason(breakReason),
       counters: { ...world.counters },
+      ...(isEdited && { manifest: manifestOf(run.scenario) }),
     };
     this.lastEvent = world.lastEvent;
     return frame;
@@ -149,7 +162,9 @@ export class Frames {
       const outcomes = this.outcomes.of(node.spec.id);
       let overdue = 0;
       for (const { began } of node.calls) if (began < deadline) overdue++;
+      // A state that is updated in place stays the same object, so it's sent again at regular intervals.
       const same =
+        node.spec.behavior.copy === undefined &&
         sent !== undefined &&
         sent.outcomes === outcomes &&
         sent.overdue === overdue &&
@@ -339,7 +354,10 @@ export class Frames {
     };
   }
 
-  private measured(world: World, whole: boolean): Pick<Frame, "metricValues" | "figures"> {
+  private measured(
+    world: World,
+    whole: boolean,
+  ): Pick<Frame, "metricValues" | "figures" | "status"> {
     const changed = whole || this.metrics.some((state, i) => state !== world.metrics[i]);
     if (!changed && world.time - this.readAt < METRICS_INTERVAL)
       return { metricValues: null, figures: null };
@@ -349,6 +367,7 @@ export class Frames {
     return {
       metricValues: readMetricValues(scenario, world),
       figures: readFigures(scenario, world),
+      ...("status" in scenario && { status: (scenario as SandboxScenario).status(world) }),
     };
   }
 
@@ -457,12 +476,14 @@ export class Frames {
       from: branch.from,
       end: branch.end,
       current: branch === run.branch,
-      interventions: branch.steps.map(({ at, what }, i) => ({
-        at,
-        text: formatIntervention(what),
-        type: what.type,
-        event: branch === run.branch ? (run.trace.interventions[i] ?? null) : null,
-      })),
+      interventions: branch.steps
+        .filter(({ what }) => !isPlacement(what))
+        .map(({ at, what }, i) => ({
+          at,
+          text: formatIntervention(what),
+          type: what.type,
+          event: branch === run.branch ? (run.trace.interventions[i] ?? null) : null,
+        })),
     }));
   }
 }

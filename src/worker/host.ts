@@ -55,7 +55,6 @@ interface Session extends Pick<Read, "print"> {
   readonly run: Run<LessonScenario>;
   readonly undoHistory: UndoHistory;
   readonly frames: Frames;
-  readonly schema: ScriptSchema;
   chaosLevel: ChaosLevel;
   /**
    * The user's attempt at a lesson task, or null if none is being tracked. `lastStatus` is the status that the page
@@ -137,7 +136,6 @@ export class Host {
       run.seek(scenario.recorded.facts.duration);
       run.seekStep(0);
     }
-    const schema = scriptSchemaOf(run.scenario);
     const arrived = script.until === undefined || (await this.seek(run, script.until));
     const stopped = `Stopped at ${formatSeconds(run.time)}, before the end of this run.`;
     const notice =
@@ -156,7 +154,6 @@ export class Host {
       run,
       undoHistory,
       frames,
-      schema,
       print,
       chaosLevel: 0,
       following: null,
@@ -298,7 +295,8 @@ export class Host {
   }
 
   private act(text: string): Reply {
-    const { run, schema, undoHistory } = this.session!;
+    const { run, undoHistory } = this.session!;
+    const schema = scriptSchemaOf(run.scenario);
     const choices = choicesIn(text, schema, run.time);
     if (choices) return { type: "restart", parameters: choices };
     const actions = parseActions(text, schema, run.time);

@@ -1,6 +1,8 @@
 import { isLargeCluster } from "../sim/large-cluster.ts";
 import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
+import type { SandboxScenario } from "../sandbox/scenario.ts";
+import { EDIT_VERBS } from "../sim/edit.ts";
 import { USAGE } from "../sim/script.ts";
 import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
@@ -32,7 +34,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     rules: scenario.rules,
     operations: scenario.operations,
     keys: scenario.keys,
-    verbs: ["at", ...Object.keys(USAGE)],
+    verbs: ["at", ...Object.keys(USAGE), ...(scenario.edit ? EDIT_VERBS : [])],
     timers: scenario.timers,
     ...(scenario.receivers && { receivers: scenario.receivers }),
     ...(scenario.faults.stall && { stalls: true }),
@@ -69,6 +71,7 @@ export function manifestOf(scenario: LessonScenario): Manifest {
     pace: scenario.pace,
     records: searchRecords(scenario),
     ...(scenario.recorded && { recording: scenario.recorded.facts }),
+    ...("design" in scenario && { design: (scenario as SandboxScenario).design }),
   };
 }
 

@@ -79,9 +79,20 @@ export function isAutoscaled(component: Component): boolean {
   return isService(component.kind) && settingsOf(component, "service").autoscale !== Infinity;
 }
 
+/** Returns the name of the component that a node belongs to. */
+export function componentOfNode(id: string): string {
+  const dot = id.indexOf(".");
+  return dot < 0 ? id : id.slice(0, dot);
+}
+
 /** Returns the region of a component's node, or null if it has none. `index` starts at 0. */
 export function regionOf({ regions }: Component, index: number): string | null {
   return regions[index % regions.length] ?? null;
+}
+
+/** Returns the text that the page shows for a component. */
+export function labelOf({ label, name }: Component): string {
+  return label ?? name;
 }
 
 /** Returns a design's cost before any autoscaling, in dollars per hour. */

@@ -1,5 +1,5 @@
 /** Writes designs as script lines, and reads the words of such lines. */
-import type { Component, Design, Wire } from "./design.ts";
+import { SANDBOX, type Component, type Design, type Wire } from "./design.ts";
 import type { Values } from "./settings.ts";
 
 /** Splits a line at spaces, except for spaces between double quotes. */
@@ -30,6 +30,11 @@ export function designLines({ components, wires, network }: Design): string[] {
       place ? `place ${name} ${place.x} ${place.y}` : [],
     ),
   ];
+}
+
+/** Returns a complete script that runs a design from time zero. */
+export function designScript(design: Design, seed = 1): string {
+  return `${[`scenario ${SANDBOX}`, `seed ${seed}`, ...designLines(design)].join("\n")}\n`;
 }
 
 function addLine({ name, kind, label, regions, values }: Component): string {

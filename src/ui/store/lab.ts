@@ -16,6 +16,7 @@ import { createExplanationActions, type ExplanationActions } from "./slices/expl
 import { createNotificationActions, type NotificationActions } from "./slices/notifications.ts";
 import { createOverlayActions, type OverlayActions } from "./slices/overlays.ts";
 import { createPanelActions, type PanelActions } from "./slices/panels.ts";
+import { createSandboxActions, type SandboxActions } from "./slices/sandbox.ts";
 import { createSelectionActions, type SelectionActions } from "./slices/selection.ts";
 import { createToolActions, type ToolActions } from "./slices/tools.ts";
 import { Taps } from "./taps.ts";
@@ -68,6 +69,7 @@ export interface Lab {
   readonly overlays: OverlayActions;
   readonly panels: PanelActions;
   readonly queries: Queries;
+  readonly sandbox: SandboxActions;
   readonly selection: SelectionActions;
   readonly tools: ToolActions;
   readonly playbackControls: PlaybackControls;
@@ -163,6 +165,7 @@ export function createLab(environment: Environment): Lab {
     overlays: createOverlayActions(page),
     panels,
     queries,
+    sandbox: createSandboxActions(page),
     selection,
     tools: createToolActions(page),
     playbackControls,

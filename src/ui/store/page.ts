@@ -13,6 +13,7 @@ import { initialOffline, type OfflineSlice } from "./slices/offline.ts";
 import { initialOverlays, type OverlaysSlice } from "./slices/overlays.ts";
 import { initialPanels, type PanelsSlice } from "./slices/panels.ts";
 import { initialPresenter, type PresenterSlice } from "./slices/presenter.ts";
+import { initialSandbox, type SandboxSlice } from "./slices/sandbox.ts";
 import { initialScene, type SceneSlice } from "./slices/scene.ts";
 import { initialSelection, type SelectionSlice } from "./slices/selection.ts";
 import { initialSession, type SessionSlice } from "./slices/session.ts";
@@ -31,6 +32,7 @@ export type Page = AppearanceSlice &
   OverlaysSlice &
   PanelsSlice &
   PresenterSlice &
+  SandboxSlice &
   SceneSlice &
   SelectionSlice &
   SessionSlice &
@@ -50,6 +52,7 @@ export function firstPage(dark: boolean, reducedMotion: boolean): Page {
     ...initialOverlays(),
     ...initialPanels(),
     ...initialPresenter(),
+    ...initialSandbox(),
     ...initialScene(),
     ...initialSelection(),
     ...initialSession(),

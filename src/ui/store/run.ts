@@ -6,6 +6,7 @@ import type {
   BranchFrame,
   NetworkFrame,
   NodeFrame,
+  Status,
   VerdictFrame,
 } from "../../worker/messages/frame.ts";
 import { Rows } from "./rows.ts";
@@ -45,6 +46,8 @@ export interface Run {
   readonly undo: Frame["undo"];
   readonly breakReason: BreakReasonFrame | null;
   readonly counters: Readonly<Record<string, number>>;
+  /** The Sandbox's measurements, or null in a lesson. */
+  readonly status: Status | null;
 }
 
 /** How long a dropped message stays visible, in wall ms. */
@@ -81,6 +84,7 @@ export function emptyRun(): Run {
     undo: { undo: null, redo: null },
     breakReason: null,
     counters: {},
+    status: null,
   };
 }
 
@@ -111,6 +115,7 @@ export function applyFrame(run: Run, frame: Frame, wall: number): Run {
     undo: frame.undo,
     breakReason: frame.breakReason,
     counters: frame.counters,
+    status: frame.status ?? run.status,
   };
 }
 

@@ -146,6 +146,8 @@ export class Simulation {
       this.#checkBreakReason(reply.frame);
       this.#updatePanels();
     } else if (reply.type === "frame") {
+      const { manifest } = reply.frame;
+      if (manifest) this.page.setState({ manifest });
       this.live.setState(applyFrame(this.live.getState(), reply.frame, this.now()), true);
       this.#checkBreakReason(reply.frame);
       if (reply.frame.followed)

@@ -1,4 +1,6 @@
 import type { AttemptStatus } from "../../sdk/teaching/attempt.ts";
+import type { Status } from "../../sandbox/measure/status.ts";
+import type { Manifest } from "./manifest.ts";
 import type { NodeId, Outcome } from "../../sim/behavior.ts";
 import type { MessageId } from "../../sim/intervention.ts";
 import type { Figure } from "../../sdk/view/figure.ts";
@@ -36,6 +38,7 @@ export type {
   Severity,
   Tape,
 } from "../../sdk/view/parts.ts";
+export type { Status } from "../../sandbox/measure/status.ts";
 export { valueColor } from "../../sdk/view/value-color.ts";
 export type { AttemptStatus } from "../../sdk/teaching/attempt.ts";
 
@@ -84,6 +87,10 @@ export interface Frame {
    * unchanged.
    */
   readonly followed?: AttemptStatus;
+  /** The new manifest, if an edit or a jump in time has changed the scenario. */
+  readonly manifest?: Manifest;
+  /** The Sandbox's measurements. They come whenever `metricValues` does. */
+  readonly status?: Status;
 }
 
 /** How a node's requests have turned out. */

@@ -1,3 +1,4 @@
+import type { Design } from "../../sandbox/design/design.ts";
 import type { NodeId } from "../../sim/behavior.ts";
 import type { TopicInfo } from "../../sim/byzantine.ts";
 import type { RecordingFacts } from "../../sdk/recorded.ts";
@@ -20,7 +21,7 @@ export type { RecordingFacts } from "../../sdk/recorded.ts";
 
 export { isLargeCluster } from "../../sim/large-cluster.ts";
 
-/** The facts that don't change while a run is open. The worker sends them once, when the run opens. */
+/** The facts about a scenario. The worker sends them when a run opens, and again if an edit changes them. */
 export interface Manifest extends DisplayNames {
   readonly childFaces?: Faces;
   readonly scenario: string;
@@ -70,6 +71,8 @@ export interface Manifest extends DisplayNames {
   readonly records: readonly SearchRecord[];
   /** Set if the run is a recording of a real system instead of a simulation. */
   readonly recording?: RecordingFacts;
+  /** In the Sandbox, the design at the playhead. */
+  readonly design?: Design;
 }
 
 /** Returns whether there is a directed link from `from` to `to`. */

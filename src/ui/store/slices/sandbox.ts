@@ -1,0 +1,45 @@
+import type { StoreApi } from "zustand/vanilla";
+import type { Place } from "../../../sandbox/design/design.ts";
+
+/** What a gesture on the canvas means. In Build, it edits the design. In Break, it injects faults, as in a lab. */
+export type SandboxMode = "build" | "break";
+
+/** A component or a wire of the open design. */
+export type DesignPart =
+  | { readonly type: "component"; readonly name: string }
+  | { readonly type: "wire"; readonly from: string; readonly to: string };
+
+/** The challenge or example that the open design started from. */
+export interface DesignSource {
+  readonly type: "challenge" | "example";
+  readonly id: string;
+}
+
+/** The Sandbox's state on the page. The design itself is `manifest.design`. */
+export interface SandboxSlice {
+  readonly sandboxMode: SandboxMode;
+  /** The part whose settings are open. */
+  readonly selectedPart: DesignPart | null;
+  /** Null for the user's own design. */
+  readonly designSource: DesignSource | null;
+  /** Converts client coordinates to a place in the design, or to null outside the canvas. The canvas supplies it. */
+  readonly placeAt: ((x: number, y: number) => Place | null) | null;
+}
+
+export function initialSandbox(): SandboxSlice {
+  return { sandboxMode: "build", selectedPart: null, designSource: null, placeAt: null };
+}
+
+export type SandboxActions = ReturnType<typeof createSandboxActions>;
+
+export function createSandboxActions(page: StoreApi<SandboxSlice>) {
+  return {
+    setMode(sandboxMode: SandboxMode): void {
+      page.setState({ sandboxMode });
+    },
+
+    selectPart(selectedPart: DesignPart | null): void {
+      page.setState({ selectedPart });
+    },
+  };
+}
