@@ -6,6 +6,7 @@ import { DropTarget } from "../features/files/DropTarget.tsx";
 import { useLab, usePage } from "../components/lab-context.ts";
 import { PlaybackBar } from "../features/playback/PlaybackBar.tsx";
 import type { Page } from "../store/page.ts";
+import { SANDBOX } from "../store/routes.ts";
 import { LoadError, LazyBoundary } from "../components/LazyBoundary.tsx";
 import styles from "./App.module.css";
 import { DesktopLayout } from "./DesktopLayout.tsx";
@@ -23,6 +24,9 @@ const PhoneLayout = lazy(() =>
 );
 const PresenterLayout = lazy(() =>
   import("./presenter/PresenterLayout.tsx").then((file) => ({ default: file.PresenterLayout })),
+);
+const SandboxLayout = lazy(() =>
+  import("./sandbox/SandboxLayout.tsx").then((file) => ({ default: file.SandboxLayout })),
 );
 const SceneLayout = lazy(() =>
   import("./scenes/SceneLayout.tsx").then((file) => ({ default: file.SceneLayout })),
@@ -75,6 +79,7 @@ function Layout() {
   const phone = useMedia(PHONE);
   const embedded = usePage((page) => page.embed !== null);
   const route = usePage((page) => page.route);
+  const isSandbox = usePage((page) => page.lesson === SANDBOX);
   if (route.type === "scenes") {
     return (
       <>
@@ -121,8 +126,10 @@ function Layout() {
       <a className="hidden" href="#stage" onClick={skipToCanvas}>
         Skip to the canvas
       </a>
-      <Header phone={phone} />
-      <LazyBoundary key={String(phone)}>{phone ? <PhoneLayout /> : <DesktopLayout />}</LazyBoundary>
+      {!isSandbox && <Header phone={phone} />}
+      <LazyBoundary key={`${phone} ${isSandbox}`}>
+        {isSandbox ? <SandboxLayout phone={phone} /> : phone ? <PhoneLayout /> : <DesktopLayout />}
+      </LazyBoundary>
       <Overlays />
       <DropTarget />
     </div>
@@ -162,7 +169,8 @@ function useAddress(): void {
   }, [opened]);
 }
 
-function titleOf({ route, lessonMeta }: Page): string | null {
+function titleOf({ route, lesson, lessonMeta }: Page): string | null {
+  if (route.type === "lesson" && lesson === SANDBOX) return "Sandbox";
   if (route.type === "check") return "Consistency checker";
   if (route.type === "kit") return "Drawing kit";
   if (route.type === "glossary") return "Glossary";

@@ -91,7 +91,9 @@ export function createInterventions(
   const restoreReplacedRun = async (): Promise<void> => {
     const { replacedRuns } = page.getState();
     const last = replacedRuns.at(-1);
-    if (!last || !succeeded(await open({ script: last.script, plays: simulation.playing }))) return;
+    if (!last) return;
+    const { script, home } = last;
+    if (!succeeded(await open({ script, home, plays: simulation.playing }))) return;
     page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
     toast(`Undone: ${last.change}`);
   };

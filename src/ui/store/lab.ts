@@ -104,6 +104,7 @@ export function createLab(environment: Environment): Lab {
     playbackControls,
     showAddress: environment.showAddress,
     shownAddress: environment.shownAddress,
+    designs: async () => (await import("./designs.ts")).getDesigns(lab),
     checkAttempt: async (rule) =>
       (await import("./challenges.ts")).getChallenges(lab).gradeOpenRun(rule),
   });

@@ -1,7 +1,16 @@
 import type { StoreApi } from "zustand/vanilla";
 import { findLesson } from "../../lessons/catalog/lessons.ts";
 import type { ScriptChanges } from "../../worker/messages/index.ts";
-import { linkTo, linkToLab, toRoute, readAddress, type Address } from "./routes.ts";
+import type { Designs } from "./designs.ts";
+import {
+  linkTo,
+  linkToDesign,
+  linkToLab,
+  SANDBOX,
+  toRoute,
+  readAddress,
+  type Address,
+} from "./routes.ts";
 import { COUNTERPART_COMPARISON } from "./comparison.ts";
 import { fitsLink, LinkError, pack, unpack } from "./link.ts";
 import { readPresentation } from "./presentation.ts";
@@ -17,6 +26,7 @@ import type { NotificationsSlice } from "./slices/notifications.ts";
 import type { OverlaysSlice } from "./slices/overlays.ts";
 import type { PanelsSlice } from "./slices/panels.ts";
 import type { PresenterSlice } from "./slices/presenter.ts";
+import type { DesignHome, SandboxSlice } from "./slices/sandbox.ts";
 import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
 import type { SessionSlice } from "./slices/session.ts";
@@ -49,6 +59,8 @@ export interface OpenableScript {
   readonly plays?: boolean;
   /** The URL hash that the browser's Back button should return to. */
   readonly before?: string | undefined;
+  /** Where the script's design is saved. By default, it's a copy that leaves the user's own work alone. */
+  readonly home?: DesignHome | undefined;
 }
 
 export interface RunLoader {
@@ -76,6 +88,7 @@ type State = AppearanceSlice &
   OverlaysSlice &
   PanelsSlice &
   PresenterSlice &
+  SandboxSlice &
   SceneSlice &
   SelectionSlice &
   SessionSlice &
@@ -88,12 +101,15 @@ interface Environment {
   readonly playbackControls: Pick<PlaybackControls, "play" | "pause" | "seek">;
   readonly showAddress: (hash: string, before?: string) => void;
   readonly shownAddress: () => string | null;
+  /** Loads the Sandbox's code. */
+  readonly designs: () => Promise<Pick<Designs, "scriptsAt" | "opened" | "restart">>;
   /** Grades the open run as an attempt to violate an invariant with this rule off. */
   readonly checkAttempt: (rule: string) => Promise<void>;
 }
 
 /** The lesson to open if the URL doesn't name one. */
 const DEFAULT_LESSON = "cap";
+const COPY: DesignHome = { designSource: null, isDesignCopy: true };
 const FROM_START = "Starting the lesson from the beginning.";
 
 export function createRunLoader({
@@ -102,6 +118,7 @@ export function createRunLoader({
   playbackControls: { play, pause, seek },
   showAddress,
   shownAddress,
+  designs,
   checkAttempt,
 }: Environment): RunLoader {
   /** The most recently opened URL hash, in the router's format. */
@@ -137,7 +154,10 @@ export function createRunLoader({
     if (JSON.stringify(route) !== JSON.stringify(before.route))
       page.setState({ route, overlay: null, presenter: false });
     if (route.type !== "lesson") return openBackgroundLesson();
-    if (routed === address) return null;
+    if (routed === address) {
+      if (target.lesson === SANDBOX && before.route.type !== "lesson") playIfVisible();
+      return null;
+    }
     address = routed;
     page.setState({ embed: target.embed ? { theme: target.theme ?? "auto" } : null });
     if (present && !target.embed) page.setState({ presenter: true });
@@ -181,7 +201,9 @@ export function createRunLoader({
     return openLesson(wanted);
   }
 
-  async function openTarget({ lesson, recording, run, seed, without, embed }: Address) {
+  async function openTarget(target: Address) {
+    const { lesson, recording, run, seed, without, embed } = target;
+    if (lesson === SANDBOX) return openSandbox(target);
     const named = lesson ?? DEFAULT_LESSON;
     if (recording !== null)
       return openShared(named, `scenario ${named}\nrecording ${recording}\n`, playIfVisible);
@@ -199,6 +221,41 @@ export function createRunLoader({
       page.setState({ notice: `${why} ${FROM_START}` });
       return { why, line: 0 };
     }
+  }
+
+  /** Opens the first design that works: the link's, the saved one, or the original. */
+  async function openSandbox(target: Address): Promise<Rejection | null> {
+    const generation = startLoading(SANDBOX);
+    const sandbox = await designs().catch(() => null);
+    if (sandbox === null) {
+      const why = "Couldn’t load the Sandbox.";
+      if (generation === latest) simulation.playback.send({ type: "FAIL", why });
+      return { why, line: 0 };
+    }
+    let rejection: Rejection | null = null;
+    for (const choice of await sandbox.scriptsAt(target)) {
+      if (generation !== latest) return null;
+      if ("why" in choice) {
+        rejection ??= choice;
+        continue;
+      }
+      const { script, home, what } = choice;
+      const from = what === "link" ? {} : ({ from: "start" } as const);
+      simulation.playback.send({ type: "OPEN" });
+      const reply = await simulation.request({ type: "open", script, ...from });
+      if (reply.type === "opened") {
+        sandbox.opened(home, what === "link" ? "shared" : "saved");
+        if (generation !== latest) return null;
+        if (rejection) page.setState({ notice: rejection.why });
+        if (reply.until === null) playIfVisible();
+        return rejection;
+      }
+      const refusal = getRejection(reply);
+      const why = `Couldn’t open this ${what}${refusal ? `: ${withLine(refusal)}` : "."}`;
+      rejection ??= { why, line: 0 };
+    }
+    if (generation === latest) simulation.playback.send({ type: "REFUSED", why: rejection!.why });
+    return rejection;
   }
 
   /** Opens a shared run, paused where it was shared. If the run is rejected, opens its lesson from the start. */
@@ -286,7 +343,19 @@ export function createRunLoader({
     opened?: () => void,
     withTraffic = false,
   ): Promise<Rejection | null> {
-    const generation = ++latest;
+    const generation = startLoading(lesson);
+    const rejection = await simulation.attempt({
+      type: "open",
+      script,
+      ...(withTraffic && { withTraffic }),
+    });
+    if (generation !== latest) return null;
+    if (!rejection) opened?.();
+    return rejection;
+  }
+
+  /** Enters the loading state, and returns the number of this open request. */
+  function startLoading(lesson: string): number {
     simulation.playback.send({ type: "OPEN" });
     page.setState({
       lesson,
@@ -298,14 +367,7 @@ export function createRunLoader({
     });
     if (page.getState().manifest?.scenario !== lesson)
       page.setState({ manifest: null, selected: null, pointed: null, tool: "point" });
-    const rejection = await simulation.attempt({
-      type: "open",
-      script,
-      ...(withTraffic && { withTraffic }),
-    });
-    if (generation !== latest) return null;
-    if (!rejection) opened?.();
-    return rejection;
+    return ++latest;
   }
 
   async function openScript({
@@ -314,6 +376,7 @@ export function createRunLoader({
     changes,
     before,
     quiet,
+    home,
     plays = false,
   }: OpenableScript): Promise<Rejection | null> {
     const { playing } = simulation;
@@ -333,14 +396,27 @@ export function createRunLoader({
       return rejection;
     }
     page.setState({ chaosLevel: 0 });
+    const { design } = reply.manifest;
+    if (design) {
+      // The home changes before anything can save the new design in the old one's place.
+      page.setState(home ?? COPY);
+      (await designs()).opened(home ?? COPY, home ? "replaced" : "shared");
+    }
     if (quiet) return null;
     if (generation !== latest) return null;
     const { embed, route, reducedMotion, presenter } = page.getState();
-    if (embed === null && route.type === "scenes") page.setState(labState(reply.manifest.scenario));
+    if (embed === null && (route.type === "scenes" || (design && route.type !== "lesson")))
+      page.setState(labState(reply.manifest.scenario));
     // Start playback before the `await` below. Starting it later could override a pause or seek by the user. Presenter
     // mode stays paused until the lecturer clicks.
     if (plays || (reply.until === null && !reducedMotion && !presenter)) play();
     if (embed !== null) return null;
+    if (design && home) {
+      // The design is saved, so the URL only has to say where.
+      address = asRouted(linkToDesign(home));
+      showAddress(linkToDesign(home));
+      return null;
+    }
     // Put the run in the URL, so that reloading the page or pressing Back can restore it.
     const packed = await pack(reply.script);
     if (generation !== latest) return null;
@@ -372,6 +448,7 @@ export function createRunLoader({
       const { lesson, manifest } = page.getState();
       if (lesson === null) return null;
       const { settings } = simulation.live.getState();
+      if (manifest?.design) return (await designs()).restart(what.seed);
       return openLesson(lesson, what.seed, freshScript(lesson, what.seed, manifest, settings));
     },
   };

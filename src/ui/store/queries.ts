@@ -2,7 +2,7 @@ import type { StoreApi } from "zustand/vanilla";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Plot } from "../../worker/messages/plots.ts";
 import type { ClientOperation, Reply, Request, TraceFormat } from "../../worker/messages/index.ts";
-import { linkTo } from "./routes.ts";
+import { linkTo, withSource } from "./routes.ts";
 import { fitsLink, pack } from "./link.ts";
 import { withPresentation } from "./presentation.ts";
 import { formatRejection, getRejection } from "./rejection.ts";
@@ -10,12 +10,13 @@ import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { ComparisonSlice } from "./slices/comparison.ts";
 import type { PresenterSlice } from "./slices/presenter.ts";
+import type { SandboxSlice } from "./slices/sandbox.ts";
 import type { SessionSlice } from "./slices/session.ts";
 
 export type Queries = ReturnType<typeof createQueries>;
 
 /** The slices of the page's state that are needed to build a link to the run. */
-type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SessionSlice;
+type State = AppearanceSlice & ComparisonSlice & PresenterSlice & SandboxSlice & SessionSlice;
 
 type ReplyOf<K extends Reply["type"]> = Extract<Reply, { readonly type: K }>;
 
@@ -66,7 +67,7 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
      * @throws Error with a message for the user.
      */
     async link(audience: "lecturer" | "class" = "class"): Promise<string> {
-      const { manifest, presenter: present, level, captions } = page.getState();
+      const { manifest, presenter: present, level, captions, designSource } = page.getState();
       if (!manifest) throw new Error("No lesson is open.");
       const ahead = audience === "lecturer";
       const { text } = await read({ type: "record", ahead }, "recording");
@@ -79,7 +80,8 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
           ...compared,
           beside: { packed: await pack(await branchScript(compared.beside.branch)) },
         };
-      return withPresentation(linkTo(manifest.scenario, packed), {
+      const source = manifest.design ? designSource : null;
+      return withPresentation(withSource(linkTo(manifest.scenario, packed), source), {
         compared,
         ...(ahead && { present, captions }),
         ...(ahead && present && { level }),

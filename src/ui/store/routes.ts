@@ -1,4 +1,8 @@
 import { scenesLoader } from "../../lessons/catalog/lesson-scenes.ts";
+import type { DesignHome, DesignSource } from "./slices/sandbox.ts";
+
+/** The path of the Sandbox, `#/sandbox`, which is also the ID of its scenario. */
+export const SANDBOX = "sandbox";
 
 /** The path of the consistency checker: `#/check`. */
 export const CHECK = "check";
@@ -19,7 +23,7 @@ const RECORDINGS = "recordings";
 
 /** The view that a URL shows. */
 export type Route =
-  /** The lab of the open lesson. */
+  /** The lab of the open lesson, or the Sandbox if the open scenario is a design. */
   | { readonly type: "lesson" }
   /** A lesson's scenes. `at` is the starting position, such as `2.3`, or null for the beginning. */
   | { readonly type: "scenes"; readonly lesson: string; readonly at: string | null }
@@ -65,6 +69,10 @@ export interface Address {
    * a link replays and grades the attempt.
    */
   readonly without: string | null;
+  /** The challenge or example that a link to the Sandbox names. */
+  readonly source: DesignSource | null;
+  /** Whether a link to the Sandbox opens the user's saved copy of a shared design. */
+  readonly copy: boolean;
   /** The seed for a new run. */
   readonly seed: number | null;
   /** Whether the page is embedded in an iframe, which shows only the canvas, the caption, and the playback bar. */
@@ -81,7 +89,8 @@ export function readAddress(hash: string): Address {
   const params = new URLSearchParams(query);
   const [own = "", recording = null] = path.replace(/\/+$/, "").split(`/${RECORDINGS}/`, 2);
   const lesson = own.replace(LAB_SUFFIX, "");
-  const challenge = params.get("challenge");
+  const isSandbox = lesson === SANDBOX;
+  const challenge = isSandbox ? null : params.get("challenge");
   const [, without = null] = /^without-(.+)$/.exec(challenge ?? "") ?? [];
   // An old link may name a challenge that has since become an exercise. Ignore its run and seed, so that it opens the
   // lesson's scenes.
@@ -96,11 +105,34 @@ export function readAddress(hash: string): Address {
     scene: params.get("scene"),
     run: gone ? null : params.get("run"),
     without,
+    source: isSandbox ? sourceIn(params) : null,
+    copy: isSandbox && params.get("copy") === "1",
     seed: seed !== null && /^\d{1,15}$/.test(seed) ? Number(seed) : null,
     embed: params.get("embed") === "1",
     theme: theme === "light" || theme === "dark" ? theme : null,
     play: play === "1" ? true : play === "0" ? false : null,
   };
+}
+
+function sourceIn(params: URLSearchParams): DesignSource | null {
+  const type = (["challenge", "example"] as const).find((name) => params.get(name));
+  return type ? { type, id: params.get(type)!.slice(0, 60) } : null;
+}
+
+/** Returns the URL hash of a challenge or an example in the Sandbox, or of the user's own design. */
+export function linkToSandbox(source: DesignSource | null = null): string {
+  return withSource(`#/${SANDBOX}`, source);
+}
+
+/** Returns the URL hash that opens the design that is saved in this home. */
+export function linkToDesign({ designSource, isDesignCopy }: DesignHome): string {
+  return withSource(`#/${SANDBOX}${isDesignCopy ? "?copy=1" : ""}`, designSource);
+}
+
+/** Adds the challenge or example that a design started from to a link to the Sandbox. */
+export function withSource(link: string, source: DesignSource | null): string {
+  if (source === null) return link;
+  return `${link}${link.includes("?") ? "&" : "?"}${source.type}=${encodeURIComponent(source.id)}`;
 }
 
 /** Returns the URL hash for a run, given its compressed script, or for the lesson itself if `packed` is null. */

@@ -24,6 +24,8 @@ export interface DroppedMessage {
 
 /** The run's full state at the playhead, accumulated from the worker's frames. */
 export interface Run {
+  /** The opening lines of the run's script, without its interventions. */
+  readonly start: string;
   readonly number: number;
   /** The time at the playhead, in simulated µs. */
   readonly time: number;
@@ -56,6 +58,7 @@ const DROP_VISIBLE_DURATION = 1_400;
 /** Returns the state of a run before its first frame. */
 export function emptyRun(): Run {
   return {
+    start: "",
     number: 0,
     time: 0,
     step: 0,
@@ -95,6 +98,7 @@ export function emptyRun(): Run {
 export function applyFrame(run: Run, frame: Frame, wall: number): Run {
   if (frame.rows) run.rows.replace(frame.rows.from, frame.rows.added);
   return {
+    start: run.start,
     number: frame.number,
     time: frame.time,
     step: frame.step,

@@ -138,7 +138,8 @@ export class Simulation {
     if (this.page.getState().progress) this.page.setState({ progress: null });
     if (reply.type === "opened") {
       this.#start = reply.start;
-      this.live.setState(applyFrame(emptyRun(), reply.frame, this.now()), true);
+      const empty = { ...emptyRun(), start: reply.start };
+      this.live.setState(applyFrame(empty, reply.frame, this.now()), true);
       // Opening another run interrupts this one. The user didn't stop it, so don't report that it stopped early.
       const notice = this.#opening > 1 ? null : reply.notice;
       this.page.setState((page) => afterOpening(page, { ...reply, notice }));

@@ -1,4 +1,5 @@
 import type { ChaosLevel } from "../../../worker/messages/index.ts";
+import type { DesignHome } from "./sandbox.ts";
 
 /**
  * A previous run that Undo can restore. A run is replaced when the user changes the scenario or a setting that requires
@@ -8,6 +9,8 @@ export interface ReplacedRun {
   /** A description of the change that replaced the run, such as `Servers: 3`. */
   readonly change: string;
   readonly script: string;
+  /** Where the run's design is saved, if it has one. */
+  readonly home?: DesignHome;
 }
 
 /** Holds the chaos mode level and the previous runs that Undo can restore. Neither is stored in the run's script. */

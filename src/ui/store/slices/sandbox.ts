@@ -15,19 +15,31 @@ export interface DesignSource {
   readonly id: string;
 }
 
+/** Where the open design came from, which decides where it's saved. */
+export interface DesignHome {
+  /** Null for the user's own design. */
+  readonly designSource: DesignSource | null;
+  /** Whether the design came from a link or a file. Such a copy is saved apart from the user's own work. */
+  readonly isDesignCopy: boolean;
+}
+
 /** The Sandbox's state on the page. The design itself is `manifest.design`. */
-export interface SandboxSlice {
+export interface SandboxSlice extends DesignHome {
   readonly sandboxMode: SandboxMode;
   /** The part whose settings are open. */
   readonly selectedPart: DesignPart | null;
-  /** Null for the user's own design. */
-  readonly designSource: DesignSource | null;
   /** Converts client coordinates to a place in the design, or to null outside the canvas. The canvas supplies it. */
   readonly placeAt: ((x: number, y: number) => Place | null) | null;
 }
 
 export function initialSandbox(): SandboxSlice {
-  return { sandboxMode: "build", selectedPart: null, designSource: null, placeAt: null };
+  return {
+    sandboxMode: "build",
+    selectedPart: null,
+    designSource: null,
+    isDesignCopy: false,
+    placeAt: null,
+  };
 }
 
 export type SandboxActions = ReturnType<typeof createSandboxActions>;

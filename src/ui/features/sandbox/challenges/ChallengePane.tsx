@@ -1,0 +1,3 @@
+export function ChallengePane() {
+  return null;
+}

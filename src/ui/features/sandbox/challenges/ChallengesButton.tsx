@@ -1,0 +1,3 @@
+export function ChallengesButton() {
+  return null;
+}

@@ -1,0 +1,3 @@
+export function ExamplesButton() {
+  return null;
+}

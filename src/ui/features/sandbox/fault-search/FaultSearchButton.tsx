@@ -1,0 +1,3 @@
+export function FaultSearchButton() {
+  return null;
+}

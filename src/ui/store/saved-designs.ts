@@ -1,0 +1,66 @@
+/** Keeps designs in `localStorage`, as scripts. What it reads is untrusted, and storage can be blocked or full. */
+import { MAX_TEXT } from "./link.ts";
+import type { DesignHome } from "./slices/sandbox.ts";
+
+const PREFIX = "netsplit.design.";
+const EARLIER = `${PREFIX}earlier`;
+const MAX_EARLIER = 12;
+
+/** A design that another one replaced. */
+export interface EarlierDesign {
+  readonly script: string;
+  /** When it was replaced, in ms since 1970. */
+  readonly time: number;
+}
+
+function keyOf({ designSource: source, isDesignCopy }: DesignHome): string {
+  return PREFIX + (isDesignCopy ? "copy" : source ? `${source.type}.${source.id}` : "own");
+}
+
+export function isSameHome(a: DesignHome, b: DesignHome): boolean {
+  return keyOf(a) === keyOf(b);
+}
+
+/** Returns the script that is saved in a home, or null if there is none. */
+export function savedDesign(home: DesignHome): string | null {
+  try {
+    return localStorage.getItem(keyOf(home))?.slice(0, MAX_TEXT) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Saves a script, and returns whether that worked.
+ *
+ * @param previous - The version that the script was edited from. If the home holds anything else, such as another
+ *   tab's work, that moves to the earlier designs.
+ */
+export function saveDesign(home: DesignHome, script: string, previous: string | null): boolean {
+  const saved = savedDesign(home);
+  try {
+    if (saved !== null && saved !== previous && saved !== script) {
+      const others = earlierDesigns().filter((other) => other.script !== saved);
+      const earlier = [{ script: saved, time: Date.now() }, ...others].slice(0, MAX_EARLIER);
+      localStorage.setItem(EARLIER, JSON.stringify(earlier));
+    }
+    localStorage.setItem(keyOf(home), script);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns the designs that were replaced, newest first. */
+export function earlierDesigns(): EarlierDesign[] {
+  try {
+    const list = JSON.parse(localStorage.getItem(EARLIER) ?? "[]") as Partial<EarlierDesign>[];
+    return list
+      .slice(0, MAX_EARLIER)
+      .flatMap(({ script, time }) =>
+        typeof script === "string" && typeof time === "number" ? { script, time } : [],
+      );
+  } catch {
+    return [];
+  }
+}
