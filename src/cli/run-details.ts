@@ -86,7 +86,7 @@ export function detailsToJson(
     );
   return {
     ...(events && {
-      trace: run.events(1, run.world.lastEvent).map((event): EventJson => ({
+      trace: run.allEvents().map((event): EventJson => ({
         id: event.id,
         time: event.time,
         type: EVENT_TYPES[event.type],

@@ -12,10 +12,11 @@ import { EditError } from "../sim/edit.ts";
 import { NODE_KINDS } from "./components/index.ts";
 import { componentNamed, EMPTY_DESIGN, SANDBOX, settingsOf, type Design } from "./design/design.ts";
 import { applyEdit, structuralChange } from "./design/edit.ts";
-import { NETWORK } from "./design/kinds.ts";
+import { isStore, NETWORK } from "./design/kinds.ts";
 import { resolve } from "./design/settings.ts";
 import { measurements } from "./measure/metric.ts";
 import { statusOf, type Status } from "./measure/status.ts";
+import { isMilestone } from "./milestones.ts";
 import { nodesFor, type SandboxNode } from "./nodes.ts";
 
 export interface SandboxScenario extends LessonScenario {
@@ -38,7 +39,13 @@ const BASE = lesson({
   layout: {},
   legend: [],
   pace: 1,
-  retention: { trace: 40_000, history: 4_000, checkpointSpacing: 32_768, checkpoints: 32 },
+  retention: {
+    trace: 40_000,
+    history: 4_000,
+    checkpointSpacing: 32_768,
+    checkpoints: 32,
+    isMilestone,
+  },
 });
 
 function scenarioOf(design: Design, nodes: readonly SandboxNode[]): SandboxScenario {
@@ -49,6 +56,7 @@ function scenarioOf(design: Design, nodes: readonly SandboxNode[]): SandboxScena
     status: statusOf,
     groups: groupsOf(nodes),
     links: (from, to) => linkBetween(design, from, to),
+    usesLink: (from, to) => talksTo(from, to) || talksTo(to, from),
     edit(line, running) {
       const next = applyEdit(design, line);
       const fixed = running ? structuralChange(design, next) : null;
@@ -100,6 +108,13 @@ function linkBetween(
     latency: { type: "fixed", value: chosen === Infinity ? usual : chosen },
     order: from.config.component === to.config.component ? "fifo" : "any",
   };
+}
+
+/** Returns whether a node calls another one, reports to it, replicates to it, or manages it. */
+function talksTo(fromSpec: NodeSpec, toSpec: NodeSpec): boolean {
+  const [from, to] = [(fromSpec as SandboxNode).config, (toSpec as SandboxNode).config];
+  if (from.component === to.component) return isStore(from.kind) || fromSpec.kind !== from.kind;
+  return from.watchers.includes(to.id) || from.wires.some((wire) => wire.to === to.component);
 }
 
 export const scenario = scenarioOf(EMPTY_DESIGN, []);

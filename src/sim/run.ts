@@ -10,6 +10,7 @@ import { scriptSchemaOf } from "./script-schema.ts";
 import { formatIntervention, formatStep } from "./script-text.ts";
 import type { Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
+import { numeral } from "./text/plural.ts";
 import type { Micros } from "./time.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 import { isClientEvent, TraceLog } from "./trace-log.ts";
@@ -70,6 +71,8 @@ function sameStep(a: TimedIntervention, b: TimedIntervention): boolean {
 const TRACE_BUDGET = 400_000;
 /** The maximum number of branches. Beyond that, the oldest one is discarded. */
 const MAX_BRANCHES = 40;
+/** The most trace events, or client events, that a run with heavy traffic lists at once. */
+const MAX_LISTED = 200_000;
 
 /**
  * Runs the next simulation step if it is due at or before `limit`. At equal times, messages and timers go before
@@ -119,7 +122,7 @@ export class Run<S extends Scenario = Scenario> {
   ) {
     this.origin = scenarioAt(scenario, script.parameters, script.seed);
     this.initial = startingSettings(scenario, script);
-    let trace = TraceLog.empty(traceBudget, scenario.retention?.history);
+    let trace = TraceLog.empty(traceBudget, scenario.retention);
     this.engine = this.newEngine({
       sink: (event) => {
         if (!this.muted) trace.append(event);
@@ -497,19 +500,39 @@ export class Run<S extends Scenario = Scenario> {
     return [...this.regenerate(Math.max(1, from), missing), ...kept];
   }
 
-  /** Returns the clients' call and return events up to the playhead. */
+  /**
+   * Returns every trace event up to the playhead.
+   * @throws ActionError if heavy traffic has produced too many to hold in memory.
+   */
+  allEvents(): TraceEvent[] {
+    this.checkListable(this.world.lastEvent, MAX_LISTED, "events");
+    return this.events(1, this.world.lastEvent);
+  }
+
+  /**
+   * Returns the clients' call and return events up to the playhead.
+   * @throws ActionError if heavy traffic has produced too many to hold in memory.
+   */
   history(): readonly TraceEvent[] {
-    const { lastEvent } = this.world;
-    return this.trace.hasHistory(lastEvent)
-      ? this.trace.history.filter(({ id }) => id <= lastEvent)
-      : this.events(1, lastEvent).filter(isClientEvent);
+    const { lastEvent, counters } = this.world;
+    if (this.trace.hasHistory(lastEvent))
+      return this.trace.history.filter(({ id }) => id <= lastEvent);
+    this.checkListable(counters.calls, MAX_LISTED / 2, "requests");
+    return this.regenerate(1, lastEvent, isClientEvent);
+  }
+
+  private checkListable(count: number, limit: number, what: string): void {
+    if (this.origin.retention && count > limit)
+      throw new ActionError(
+        `this run has ${numeral(count)} ${what}, and at most ${numeral(limit)} can be listed; shorten the run or lower its traffic`,
+      );
   }
 
   /** Regenerates a range of trace events by replaying from a checkpoint in a separate engine. */
-  private regenerate(from: EventId, to: EventId): TraceEvent[] {
+  private regenerate(from: EventId, to: EventId, isWanted = (_: TraceEvent) => true): TraceEvent[] {
     const found: TraceEvent[] = [];
     const sink = (event: TraceEvent) => {
-      if (event.id >= from && event.id <= to) found.push(event);
+      if (event.id >= from && event.id <= to && isWanted(event)) found.push(event);
     };
     const replayEngine = this.newEngine({ sink });
     const start = this.branch.checkpoints.beforeEvent(from);

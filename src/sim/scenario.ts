@@ -6,6 +6,7 @@ import type { Topic } from "./byzantine.ts";
 import type { Metric, Monitor } from "./monitor.ts";
 import type { Parameter, Rule, Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
+import type { TraceEvent } from "./trace.ts";
 import type { Choices } from "./variant.ts";
 import type { InFlightMessage, World } from "./world.ts";
 
@@ -40,6 +41,8 @@ export interface Retention {
   /** The initial number of steps between checkpoints. */
   readonly checkpointSpacing: number;
   readonly checkpoints: number;
+  /** Returns whether an event is rare and important enough to outlive the rest of the trace. */
+  isMilestone(event: TraceEvent): boolean;
 }
 
 /** Groups node IDs by kind, in order, for the `members` field of {@link Boot}. */
@@ -191,7 +194,12 @@ export interface Scenario {
   edit?(line: string, running: boolean): Scenario;
   /** Names for sets of nodes. A partition can use any of them, and a set with one node can stand for that node. */
   readonly groups?: ReadonlyMap<string, readonly NodeId[]>;
-  /** Lower limits for a scenario with heavy traffic. Such a scenario also doesn't count the bytes that it sends. */
+  /** Returns whether two linked nodes normally exchange messages. If it's missing, all linked nodes do. */
+  usesLink?(from: NodeSpec, to: NodeSpec): boolean;
+  /**
+   * Lower limits for a scenario with heavy traffic. Such a scenario also doesn't count the bytes that it sends, and the
+   * page gets only its milestones and a sample of its messages.
+   */
   readonly retention?: Retention;
   /**
    * Creates a replacement for the simulation engine that plays back a recording. The user can't intervene in such a

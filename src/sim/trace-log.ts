@@ -1,3 +1,4 @@
+import type { Retention } from "./scenario.ts";
 import { CHUNK, TraceChunk } from "./trace-chunk.ts";
 import type { EventId, TraceEvent, TraceEventOf } from "./trace.ts";
 
@@ -5,6 +6,8 @@ import type { EventId, TraceEvent, TraceEventOf } from "./trace.ts";
  * The maximum number of client `call` and `return` events to keep: about a day's worth at two operations per second.
  */
 const MAX_HISTORY = 400_000;
+/** The log keeps at least this many of the latest milestones, and at most twice as many. */
+const MILESTONES = 1_000;
 
 export function isClientEvent({ type }: TraceEvent): boolean {
   return type === "call" || type === "return";
@@ -21,8 +24,7 @@ export class TraceLog {
     private tail: TraceChunk,
     /** The maximum number of events to keep, rounded up to whole chunks. */
     private readonly budget: number,
-    /** The maximum length of `history`. */
-    private readonly maxHistory: number,
+    private readonly retention: Retention | undefined,
     /**
      * The clients' `call` and `return` events since the run began. They aren't evicted, because consistency checkers
      * need the whole history. Read only.
@@ -32,10 +34,17 @@ export class TraceLog {
     readonly interventions: EventId[] = [],
     /** The events in which a node's code threw, in order. They aren't evicted. Read only. */
     readonly errors: TraceEventOf<"error">[] = [],
+    /** The latest events that the scenario's `retention` calls milestones, in order. Read only. */
+    readonly milestones: TraceEvent[] = [],
   ) {}
 
-  static empty(budget: number, maxHistory = MAX_HISTORY): TraceLog {
-    return new TraceLog([], new TraceChunk(1), budget, maxHistory);
+  static empty(budget: number, retention?: Retention): TraceLog {
+    return new TraceLog([], new TraceChunk(1), budget, retention);
+  }
+
+  /** The maximum length of `history`. */
+  private get maxHistory(): number {
+    return this.retention?.history ?? MAX_HISTORY;
   }
 
   /** The ID of the last event. */
@@ -52,6 +61,8 @@ export class TraceLog {
     if (isClientEvent(event) && this.history.length < this.maxHistory) this.history.push(event);
     if (event.type === "intervention" && !event.data.initially) this.interventions.push(event.id);
     if (event.type === "error") this.errors.push(event);
+    if (this.retention?.isMilestone(event) && this.milestones.push(event) > 2 * MILESTONES)
+      this.milestones.splice(0, MILESTONES);
     if (this.tail.length < CHUNK) return;
     this.chunks.push(this.tail);
     this.tail = new TraceChunk(event.id + 1);
@@ -96,10 +107,11 @@ export class TraceLog {
       this.chunks.slice(0, full),
       tail,
       this.budget,
-      this.maxHistory,
+      this.retention,
       this.history.filter(({ id }) => id <= last),
       this.interventions.filter((id) => id <= last),
       this.errors.filter(({ id }) => id <= last),
+      this.milestones.filter(({ id }) => id <= last),
     );
   }
 }

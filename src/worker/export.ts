@@ -9,7 +9,7 @@ import { toExportedEvent } from "./trace-format.ts";
 /** Increment this when a format change would break existing trace readers. */
 const TRACE_VERSION = 1;
 
-/** Returns the trace up to the playhead as JSON Lines or as a ShiViz log. */
+/** Returns the trace up to the playhead as JSON Lines or as a ShiViz log. @throws ActionError if it's too long. */
 export function exportTrace(
   run: Run<LessonScenario>,
   as: TraceFormat,
@@ -31,6 +31,6 @@ function traceLines(run: Run<LessonScenario>, format: typeof formatScript): stri
     events: run.world.lastEvent,
     script: format(recording),
   };
-  const events = run.events(1, run.world.lastEvent).map(toExportedEvent);
+  const events = run.allEvents().map(toExportedEvent);
   return `${[header, ...events].map((line) => JSON.stringify(line)).join("\n")}\n`;
 }

@@ -1,6 +1,10 @@
 /**
  * Builds frames, which are the updates that the worker sends to the page. A frame describes the run at the current
  * playback position, and includes only what changed since the previous frame.
+ *
+ * A scenario with heavy traffic (one with a `retention`) gets light frames, whose cost doesn't grow with its traffic.
+ * They have a sample of the messages and only the milestones of the trace. During playback, they also update nodes and
+ * measurements less often. Building a frame never changes the run.
  */
 import { NOTHING } from "../sim/byzantine.ts";
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
@@ -14,7 +18,7 @@ import { formatIntervention } from "../sim/script-text.ts";
 import type { Branch, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
-import type { EventId } from "../sim/trace.ts";
+import type { EventId, TraceEvent } from "../sim/trace.ts";
 import { readFigures, readMetricValues } from "../sdk/view/read-metrics.ts";
 import type { NodeView } from "../sdk/view/view.ts";
 import type { InFlightMessage, NodeState, Timer, World } from "../sim/world.ts";
@@ -32,8 +36,9 @@ import type {
   StallsFrame,
   TraceRow,
 } from "./messages/frame.ts";
-import { manifestOf } from "./manifest.ts";
+import { linksOf, manifestOf } from "./manifest.ts";
 import { OutcomeTracker } from "./outcomes.ts";
+import { isSampled, landingOf, samplingStride } from "./packet-sample.ts";
 import { Rows } from "./rows.ts";
 
 /** The maximum number of event log entries in one update to the page. If there are more, only the newest are sent. */
@@ -51,6 +56,18 @@ const STORY_TIME = 2_000_000;
 const METRICS_INTERVAL = 200_000;
 /** If a network has more directed links than this, frames include conditions only for links that the user changed. */
 const MAX_DIRECTIONS = 400;
+/** During playback, light frames update the nodes this often. Whichever limit is reached first applies. */
+const NODE_PACE: Pace = { frames: 4, time: 60_000 };
+/** During playback, light frames update the measurements this often. */
+const METRICS_PACE: Pace = { frames: 12, time: METRICS_INTERVAL };
+/** A light frame lists at most this many of a node's unanswered requests. */
+const MAX_WAITING = 40;
+
+/** A number of frames and a simulated time in µs. */
+interface Pace {
+  readonly frames: number;
+  readonly time: number;
+}
 
 interface SentNode {
   readonly state: unknown;
@@ -68,6 +85,9 @@ interface SentNode {
 
 export class Frames {
   private number = 0;
+  private readonly isLight: boolean;
+  /** When light frames last updated the nodes and the measurements. */
+  private readonly updated = new Map<Pace, Pace>();
   /** The scenario that the page's manifest describes. */
   private scenario: LessonScenario;
   private rows: Rows;
@@ -94,6 +114,7 @@ export class Frames {
     private readonly undoHistory: UndoHistory,
   ) {
     this.scenario = run.scenario;
+    this.isLight = run.scenario.retention !== undefined;
     this.rows = new Rows(run.scenario);
     this.outcomes = new OutcomeTracker(run.scenario);
   }
@@ -101,8 +122,9 @@ export class Frames {
   /**
    * Builds the next frame.
    * @param whole Send the full state instead of a delta, because the playhead jumped.
+   * @param playing Whether another frame follows soon, so that a light frame can leave some updates to it.
    */
-  make(whole: boolean, breakReason: BreakReason | null): Frame {
+  make(whole: boolean, breakReason: BreakReason | null, playing = false): Frame {
     const { run } = this;
     const { world } = run;
     const isEdited = run.scenario !== this.scenario;
@@ -116,7 +138,9 @@ export class Frames {
       this.nodes = [];
       this.packets = new Map();
     }
-    this.outcomes.advance(run.trace, world.lastEvent, whole);
+    const mayLag = playing && !whole;
+    const hasNodes = !this.isLight || this.isDue(NODE_PACE, mayLag);
+    if (hasNodes) this.outcomes.advance(run.trace, world.lastEvent, whole);
     const landed = whole ? [] : this.landings(world);
     const rows = this.newRows();
     const frame: Frame = {
@@ -127,12 +151,12 @@ export class Frames {
       end: Math.max(run.branch.end, world.time),
       hash: run.hash(),
       whole,
-      nodes: this.changedNodes(world),
+      nodes: hasNodes ? this.changedNodes(world) : [],
       packets: this.changedPackets(world),
       landed,
       network: this.changedNetwork(world),
       settings: this.changed("settings", world.settings, whole),
-      ...this.measured(world, whole),
+      ...this.measured(world, whole, mayLag),
       verdicts: this.verdicts(world, whole),
       caption: this.findCaption(world, whole, rows?.added ?? []),
       rows,
@@ -144,6 +168,21 @@ export class Frames {
     };
     this.lastEvent = world.lastEvent;
     return frame;
+  }
+
+  /** Returns whether this light frame makes an update that has the given pace, and records it if so. */
+  private isDue(pace: Pace, mayLag: boolean): boolean {
+    const now = { frames: this.number, time: this.run.time };
+    const last = this.updated.get(pace);
+    if (
+      mayLag &&
+      last &&
+      now.frames - last.frames < pace.frames &&
+      now.time - last.time < pace.time
+    )
+      return false;
+    this.updated.set(pace, now);
+    return true;
   }
 
   private changed<T>(name: "settings", value: T, whole: boolean): T | null {
@@ -161,7 +200,7 @@ export class Frames {
       const sent = this.nodes[i];
       const outcomes = this.outcomes.of(node.spec.id);
       let overdue = 0;
-      for (const { began } of node.calls) if (began < deadline) overdue++;
+      while (overdue < node.calls.length && node.calls[overdue]!.began < deadline) overdue++;
       // A state that is updated in place stays the same object, so it's sent again at regular intervals.
       const same =
         node.spec.behavior.copy === undefined &&
@@ -213,6 +252,7 @@ export class Frames {
     const timers = node.timers
       .filter(({ label, waits }) => waits !== null || !Object.hasOwn(randomTimers, label))
       .map(({ label, set, time, waits }) => ({ label, set, due: time, waits: waits !== null }));
+    const calls = this.isLight ? node.calls.slice(0, MAX_WAITING) : node.calls;
     return {
       id: node.spec.id,
       status: node.status,
@@ -221,7 +261,7 @@ export class Frames {
       timers,
       clock: node.clock,
       annotation: node.annotation === null ? null : node.annotation,
-      ...(node.calls.length > 0 && { waitingSince: node.calls.map(({ began }) => began) }),
+      ...(calls.length > 0 && { waitingSince: calls.map(({ began }) => began) }),
       slow: node.slow,
       traitor: node.traitor,
       ...(node.lies.length > 0 && { lies: node.lies }),
@@ -254,10 +294,16 @@ export class Frames {
     return [...new Set(labels)].join(", ");
   }
 
+  /** The page gets one of every so many messages. */
+  private strideIn({ packets }: World): number {
+    return this.isLight ? samplingStride(packets.size) : 1;
+  }
+
   private changedPackets(world: World): PacketFrame[] {
     const frames: PacketFrame[] = [];
+    const stride = this.strideIn(world);
     for (const packet of world.packets.values()) {
-      if (this.packets.get(packet.id) === packet) continue;
+      if (!isSampled(packet.id, stride) || this.packets.get(packet.id) === packet) continue;
       this.packets.set(packet.id, packet);
       const from = world.nodes[packet.from]!.spec.id;
       const to = world.nodes[packet.to]!.spec.id;
@@ -284,6 +330,7 @@ export class Frames {
    * or lost.
    */
   private landings(world: World): Landing[] {
+    if (this.isLight) return this.sampleLandings(world);
     const gone = new Set<number>();
     for (const id of this.packets.keys()) if (!world.packets.has(id)) gone.add(id);
     if (gone.size === 0) return [];
@@ -306,6 +353,19 @@ export class Frames {
     return landed;
   }
 
+  /** Finds the messages that have left the sample, without searching the trace. */
+  private sampleLandings(world: World): Landing[] {
+    const stride = this.strideIn(world);
+    const landed: Landing[] = [];
+    for (const [id, packet] of this.packets) {
+      const isInFlight = world.packets.has(id);
+      if (isInFlight && isSampled(id, stride)) continue;
+      this.packets.delete(id);
+      landed.push(isInFlight ? { id, time: world.time, lost: null } : landingOf(packet, world));
+    }
+    return landed;
+  }
+
   // ── Network, metrics, verdicts ──────────────────────────────────────────────────────────────────────────────
 
   private changedNetwork(world: World): NetworkFrame | null {
@@ -316,8 +376,7 @@ export class Frames {
     this.network = network;
     this.timersHeld = holdTimers;
     const { scenario } = this.run;
-    // For a large cluster, send only the links that the user changed. The page derives the rest from the partition.
-    const pairs = [...(isLargeCluster(scenario.nodes) ? network.touched() : network.directions())];
+    const pairs = directionsToSend(network);
     const name = (i: number) => scenario.nodes[i]!.id;
     const directions = pairs.map(([a, b]) => ({
       from: name(a),
@@ -357,10 +416,14 @@ export class Frames {
   private measured(
     world: World,
     whole: boolean,
+    mayLag: boolean,
   ): Pick<Frame, "metricValues" | "figures" | "status"> {
-    const changed = whole || this.metrics.some((state, i) => state !== world.metrics[i]);
-    if (!changed && world.time - this.readAt < METRICS_INTERVAL)
-      return { metricValues: null, figures: null };
+    const isDue = this.isLight
+      ? this.isDue(METRICS_PACE, mayLag)
+      : whole ||
+        this.metrics.some((state, i) => state !== world.metrics[i]) ||
+        world.time - this.readAt >= METRICS_INTERVAL;
+    if (!isDue) return { metricValues: null, figures: null };
     this.readAt = world.time;
     this.metrics = world.metrics.slice();
     const { scenario } = this.run;
@@ -412,15 +475,29 @@ export class Frames {
       this.lastRow = shared;
       return { from: shared + 1, added: this.takeRows(trace.last) };
     }
-    return trace.last === this.lastRow
-      ? null
-      : { from: this.lastRow + 1, added: this.takeRows(trace.last) };
+    const from = this.lastRow + 1;
+    const added = trace.last < from ? [] : this.takeRows(trace.last);
+    return added.length === 0 ? null : { from, added };
   }
 
   private takeRows(last: EventId): TraceRow[] {
-    const first = Math.max(this.lastRow, last - MAX_ROWS) + 1;
+    const events = this.isLight
+      ? [...this.newestFirst(last, this.lastRow + 1)].reverse()
+      : this.run.events(Math.max(this.lastRow, last - MAX_ROWS) + 1, last);
     this.lastRow = last;
-    return this.run.events(first, last).map((event) => this.rows.row(event));
+    return events.map((event) => this.rows.row(event));
+  }
+
+  /** Yields the stored events that belong in the event log, from `last` back to `first`. */
+  private *newestFirst(last: EventId, first: EventId): Generator<TraceEvent> {
+    const { trace } = this.run;
+    if (this.isLight) {
+      const { milestones } = trace;
+      const start = milestones.findLastIndex(({ id }) => id <= last);
+      for (let i = start; i >= 0 && milestones[i]!.id >= first; i--) yield milestones[i]!;
+    } else
+      for (let id = last, oldest = Math.max(first, trace.first); id >= oldest; id--)
+        yield trace.get(id)!;
   }
 
   /**
@@ -431,7 +508,7 @@ export class Frames {
     if (whole || world.lastEvent < this.lastEvent) {
       this.story = null;
       this.answer = null;
-      this.lookBack(world.lastEvent, Math.max(1, world.lastEvent - CAPTION_REACH));
+      this.lookBack(world.lastEvent, this.isLight ? 1 : world.lastEvent - CAPTION_REACH);
     } else if (added.length > 0) {
       for (const row of added) if (row.id <= world.lastEvent) this.considerForCaption(row);
     } else {
@@ -450,9 +527,8 @@ export class Frames {
 
   private lookBack(last: EventId, first: EventId): void {
     const found: TraceRow[] = [];
-    for (let id = last; id >= first; id--) {
-      const event = this.run.trace.get(id);
-      if (!event) break;
+    if (last < first) return;
+    for (const event of this.newestFirst(last, first)) {
       const row = this.rows.row(event);
       if (row.weight === "detail") continue;
       found.push(row);
@@ -486,6 +562,21 @@ export class Frames {
         })),
     }));
   }
+}
+
+/** Lists the one-way links that a frame describes, as pairs of node indexes. */
+function directionsToSend(network: Network): (readonly [number, number])[] {
+  const { scenario } = network;
+  // For a large cluster, send only the links that the user changed. The page derives the rest from the partition.
+  if (isLargeCluster(scenario.nodes)) return [...network.touched()];
+  if (!scenario.usesLink) return [...network.directions()];
+  const { nodes } = scenario;
+  return [
+    ...linksOf(scenario).map(
+      ({ from, to }) => [network.indexOf(from)!, network.indexOf(to)!] as const,
+    ),
+    ...[...network.touched()].filter(([from, to]) => !scenario.usesLink!(nodes[from]!, nodes[to]!)),
+  ];
 }
 
 function conditionsOf({ latency, loss, duplication, order }: LinkConditions): Conditions {

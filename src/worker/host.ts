@@ -177,6 +177,8 @@ export class Host {
     switch (request.type) {
       case "advance":
         return this.advance(clampTime(request.to));
+      case "refresh":
+        return this.frame(false, null);
       case "step": {
         if (request.by === -1) {
           run.stepBack();
@@ -247,10 +249,10 @@ export class Host {
   private frame(
     whole: boolean,
     breakReason: BreakReason | null,
-    { notice = null }: { notice?: string | null } = {},
+    { notice = null, playing = false }: { notice?: string | null; playing?: boolean } = {},
   ): Reply {
     const session = this.session!;
-    const frame = session.frames.make(whole, breakReason);
+    const frame = session.frames.make(whole, breakReason, playing);
     const status = session.following?.status() ?? null;
     const sent = status === session.lastStatus;
     session.lastStatus = status;
@@ -272,7 +274,7 @@ export class Host {
           : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
       const breakReason = run.advance(fault === null ? to : Math.min(to, fault.at), enough);
       if (breakReason || fault === null || fault.at > to || run.time < fault.at)
-        return this.frame(false, breakReason);
+        return this.frame(false, breakReason, { playing: breakReason === null });
       for (const what of fault.what(run.world)) {
         const text = formatIntervention(what);
         const raised = undoHistory.doing(text, () => this.tryIntervene({ at: run.time, what }));

@@ -3,6 +3,7 @@ import { topicInfos } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
 import { EDIT_VERBS } from "../sim/edit.ts";
+import type { Scenario } from "../sim/scenario.ts";
 import { USAGE } from "../sim/script.ts";
 import { searchRecords } from "../sdk/teaching/search-record.ts";
 import type { NodeRenderer, StyledChart } from "../sdk/view/view.ts";
@@ -75,11 +76,14 @@ export function manifestOf(scenario: LessonScenario): Manifest {
   };
 }
 
-function linksOf(scenario: LessonScenario): Manifest["links"] & object {
+/** Lists the one-way links that carry messages. */
+export function linksOf(scenario: Scenario): Manifest["links"] & object {
   const { nodes } = scenario;
   return nodes.flatMap((a) =>
     nodes
-      .filter((b) => a !== b && scenario.links(a, b) !== null)
+      .filter(
+        (b) => a !== b && scenario.usesLink?.(a, b) !== false && scenario.links(a, b) !== null,
+      )
       .map((b) => ({ from: a.id, to: b.id })),
   );
 }

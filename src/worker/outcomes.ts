@@ -10,6 +10,8 @@ import type { Outcomes } from "./messages/frame.ts";
 const KEPT = 40;
 /** After a jump in time, this many events are read again to rebuild the outcomes. */
 const REACH = 20_000;
+/** Under heavy traffic, a frame reads only this many of its events, which is enough to refill a crowd's grid. */
+const HEAVY_REACH = 1_000;
 
 export class OutcomeTracker {
   private readonly byNode = new Map<NodeId, Outcomes>();
@@ -31,7 +33,8 @@ export class OutcomeTracker {
       this.byNode.clear();
       this.last = 0;
     }
-    for (let id = Math.max(this.last, last - REACH) + 1; id <= last; id++) {
+    const reach = this.scenario.retention && !jumped ? HEAVY_REACH : REACH;
+    for (let id = Math.max(this.last, last - reach) + 1; id <= last; id++) {
       const event = trace.get(id);
       if (event?.type === "return")
         this.add(event.node!, event.data.op, this.answerOf(event.node!, event.data));

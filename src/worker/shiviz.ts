@@ -14,7 +14,7 @@ const VERBS: Readonly<Record<string, string>> = { send: "sends ", deliver: "gets
  */
 export function shivizLog(run: Run<LessonScenario>): string {
   const rows = new Rows(run.scenario);
-  const traceRows = run.events(1, run.world.lastEvent).map((event) => rows.row(event));
+  const traceRows = run.allEvents().map((event) => rows.row(event));
   // ShiViz reads its parser expression and delimiter from the first two lines. Empty lines select the defaults.
   const lines = ["", ""];
   for (const { row, node, clock } of vectorClocks(traceRows)) {

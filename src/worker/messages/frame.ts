@@ -62,7 +62,7 @@ export interface Frame {
   readonly whole: boolean;
   /** The nodes that changed. */
   readonly nodes: readonly NodeFrame[];
-  /** Messages that were sent or changed since the previous frame. */
+  /** Messages that were sent or changed since the previous frame. Under heavy traffic, they're only a sample. */
   readonly packets: readonly PacketFrame[];
   /** Messages that are no longer in flight. */
   readonly landed: readonly Landing[];
@@ -74,7 +74,10 @@ export interface Frame {
   readonly verdicts: readonly VerdictFrame[] | null;
   /** The latest notable event at or before the playhead. */
   readonly caption: Caption | null;
-  /** New event log entries. Before adding them, the page drops every entry whose ID is `rows.from` or higher. */
+  /**
+   * New event log entries. Before adding them, the page drops every entry whose ID is `rows.from` or higher. A design
+   * has entries only for its milestones, such as faults and elections.
+   */
   readonly rows: { readonly from: EventId; readonly added: readonly TraceRow[] } | null;
   readonly branches: readonly BranchFrame[] | null;
   /** Labels for what undo and redo would do. Each is null if that command is unavailable. */
@@ -113,7 +116,10 @@ export interface NodeFrame {
   readonly annotation: string | null;
   /** Omitted until one of the node's requests has ended. */
   readonly outcomes?: Outcomes;
-  /** When each of this node's unanswered requests began, in simulated µs. Omitted if there are none. */
+  /**
+   * When each of this node's unanswered requests began, in simulated µs. Omitted if there are none. A design lists only
+   * the oldest few.
+   */
   readonly waitingSince?: readonly Micros[];
   /** How many of those requests have waited longer than the lab guide's `stuckAfter`. Omitted if none has. */
   readonly overdue?: number;

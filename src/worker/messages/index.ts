@@ -27,6 +27,8 @@ export type Request =
    * `frame`.
    */
   | { readonly type: "advance"; readonly to: Micros }
+  /** Requests whatever the frames of a run with heavy traffic left out while it played. The reply is `frame`. */
+  | { readonly type: "refresh" }
   /** Seeks to a past or future time. The reply is `frame`. */
   | { readonly type: "seek"; readonly to: Micros }
   /** Steps forward or back by one simulation event or intervention. The reply is `frame`. */
