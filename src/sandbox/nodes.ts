@@ -25,7 +25,7 @@ export interface SandboxNode extends NodeSpec {
 }
 
 /** The size of each node's range of IDs. A node uses at most one ID per µs, and a run lasts at most a day. */
-const ID_RANGE = 0x20_0000_0000;
+export const ID_RANGE = 0x20_0000_0000;
 
 /**
  * Returns the nodes of a design. Each node of `before` keeps its index, even if the design no longer has it, and keeps

@@ -18,6 +18,7 @@ import { measurements } from "./measure/metric.ts";
 import { statusOf, type Status } from "./measure/status.ts";
 import { isMilestone } from "./milestones.ts";
 import { nodesFor, type SandboxNode } from "./nodes.ts";
+import { traceRequest } from "./tracing/trace-request.ts";
 
 export interface SandboxScenario extends LessonScenario {
   readonly design: Design;
@@ -25,6 +26,7 @@ export interface SandboxScenario extends LessonScenario {
   edit(line: string, running: boolean): SandboxScenario;
   /** Summarizes a run. It's a method so that the worker needs the Sandbox's code only once a design is open. */
   status(world: World): Status;
+  readonly traceRequest: typeof traceRequest;
 }
 
 const BASE = lesson({
@@ -54,6 +56,7 @@ function scenarioOf(design: Design, nodes: readonly SandboxNode[]): SandboxScena
     design,
     nodes,
     status: statusOf,
+    traceRequest,
     groups: groupsOf(nodes),
     links: (from, to) => linkBetween(design, from, to),
     usesLink: (from, to) => talksTo(from, to) || talksTo(to, from),

@@ -44,6 +44,13 @@ export interface Branch {
   endStep: number;
 }
 
+/** A throwaway copy of a run. See {@link Run.replay}. */
+export interface SideRun {
+  readonly world: World;
+  /** Runs the next step, or returns false if none is due at or before `limit`, in simulated µs. */
+  step(limit: Micros): boolean;
+}
+
 /** Thrown when an action isn't possible at the current time. The run is unchanged. The message is one sentence. */
 export class ActionError extends Error {
   override readonly name = "ActionError";
@@ -558,6 +565,29 @@ export class Run<S extends Scenario = Scenario> {
     while (applied !== null && replayEngine.world.steps < target)
       applied = stepOnce(replayEngine, this.branch.steps, applied, this.branch.end);
     return replayEngine.world;
+  }
+
+  /**
+   * Starts a separate engine at the latest checkpoint up to the playhead that passes `isEarlyEnough`, or else at the
+   * first one. It follows this branch's interventions, even past the playhead, and never changes the run. It doesn't
+   * update monitors or metrics.
+   */
+  replay(isEarlyEnough: (world: World) => boolean, sink: (event: TraceEvent) => void): SideRun {
+    const { checkpoints, steps } = this.branch;
+    let start = checkpoints.beforeStep(this.world.steps);
+    while (start.step > 0 && !isEarlyEnough(start.world))
+      start = checkpoints.beforeStep(start.step - 1);
+    const engine = this.newEngine({ sink, monitored: false });
+    engine.world = start.world.copy();
+    let { applied } = start;
+    return {
+      world: engine.world,
+      step(limit) {
+        const next = stepOnce(engine, steps, applied, limit);
+        applied = next ?? applied;
+        return next !== null;
+      },
+    };
   }
 
   /** Returns the script of a whole branch, including interventions that haven't been applied yet. */

@@ -15,6 +15,7 @@ import { nextFault } from "../sim/live-faults.ts";
 import { historyIn } from "../checker/run-operations.ts";
 import { playsRecording } from "../recordings/detect-format.ts";
 import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "./messages/index.ts";
+import type { SandboxScenario } from "../sandbox/scenario.ts";
 import { applyChanges, withoutEnd } from "./change-script.ts";
 import { Frames } from "./frames.ts";
 import { exportTrace } from "./export.ts";
@@ -29,6 +30,7 @@ export interface Library {
 }
 
 type Seek = Extract<Request, { readonly type: "seek" }>;
+type Spans = Extract<Request, { readonly type: "spans" }>;
 type Opened = Extract<Request, { readonly type: "open" }>;
 
 /** A parsed script with its scenario and the function that formats it back into text. */
@@ -82,6 +84,7 @@ export class Host {
     try {
       if (request.type === "open") return await this.open(request);
       if (!this.session) throw new ActionError("no lesson is open yet");
+      if (request.type === "spans") return await this.spans(this.session.run, request);
       if (request.type !== "seek") return this.answerOpen(this.session, request);
       await this.seek(this.session.run, clampTime(request.to));
       return this.frame(true, null);
@@ -99,6 +102,18 @@ export class Host {
     while (!run.seek(to, this.startSlice()))
       if (!(await this.shouldContinue({ type: "progress", at: run.time, to }))) return false;
     return true;
+  }
+
+  /** Traces a request of a design. Like a seek, it works in short slices so that the page can cancel. */
+  private async spans(run: Run<LessonScenario>, { of }: Spans): Promise<Reply> {
+    if (!("design" in run.scenario)) throw new ActionError("only a design’s requests have traces");
+    const tracing = (run.scenario as SandboxScenario).traceRequest(run, of, this.startSlice);
+    for (;;) {
+      const { done, value } = tracing.next();
+      if (done) return { type: "spans", trace: value };
+      if (!(await this.shouldContinue({ type: "progress", ...value })))
+        throw new ActionError("the trace was canceled");
+    }
   }
 
   private async read(given: string, changes?: ScriptChanges): Promise<Read> {
@@ -171,7 +186,7 @@ export class Host {
     };
   }
 
-  private answerOpen(session: Session, request: Exclude<Request, Opened | Seek>): Reply {
+  private answerOpen(session: Session, request: Exclude<Request, Opened | Seek | Spans>): Reply {
     const { run, print } = session;
     if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
     switch (request.type) {

@@ -78,6 +78,7 @@ export const LAYERS = [
     name: "design",
     files: /^sandbox\/(?:design|content|mermaid)\//,
     imports: ["sim"],
+    types: ["sandbox"],
     inTests: [...FRAMEWORK, "sandbox", "catalog"],
   },
   { name: "sandbox", files: /^sandbox\//, imports: [...FRAMEWORK, "protocol", "design"] },

@@ -20,7 +20,8 @@ const PEAK = { steady: 1, even: 1, wave: 1.5, spikes: 4 };
 
 /** An open-loop source of requests: a Poisson process whose varying rate is applied by thinning (Lewis and Shedler 1979). */
 export class Users extends Forwarder<Settings> {
-  private lastRequest: number;
+  /** The ID of the latest request. IDs only go up. */
+  lastRequest: number;
   private popular: (Popularity & { readonly settings: string }) | null = null;
   /** The current change of rate, in requests per second. `since` is on the monotonic clock. */
   private ramp: {

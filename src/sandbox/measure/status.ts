@@ -1,7 +1,17 @@
 /** Summarizes a run as plain data, for the page, the terminal, and tests. */
-import { MILLISECOND, SECOND, type Micros, type NodeId, type NodeState, type World } from "#sdk";
+import {
+  MILLISECOND,
+  readMonotonic,
+  SECOND,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import { isBroker, type ServerSettings } from "../design/kinds.ts";
 import { memoryOf } from "../parts/component.ts";
 import type { NodeConfig } from "../parts/config.ts";
+import type { Store } from "../stores/store.ts";
 import { REASONS } from "../text.ts";
 import type { Anomaly, AnomalyCount } from "./anomalies.ts";
 import { percentileOf } from "./histogram.ts";
@@ -14,7 +24,17 @@ import {
   type FailureCount,
   type NodeSample,
   type Sample,
+  type WireSample,
 } from "./tally.ts";
+
+/** What one component did on one of its wires during a period. */
+export interface WireFigures {
+  /** The number of attempts, and how many of those were retries. */
+  readonly attempts: number;
+  readonly retries: number;
+  /** The average number of unanswered attempts. */
+  readonly open: number;
+}
 
 /** What one component did during a period. */
 export interface ComponentFigures {
@@ -28,6 +48,14 @@ export interface ComponentFigures {
   readonly utilization: number | null;
   /** The number of calls or jobs in its queues at the end of the period. */
   readonly waiting: number;
+  /** How much `waiting` grew during the period. It's negative if the queues shrank. */
+  readonly growth: number;
+  /** The average number of occupied threads, over all of its nodes. */
+  readonly busy: number;
+  /** Its outgoing wires, by the name of the callee. */
+  readonly wires: Readonly<Record<string, WireFigures>>;
+  /** How long its youngest node has been running at the end of the period, in simulated µs. Null if all are down. */
+  readonly uptime: Micros | null;
   readonly hitRate: number | null;
   /** The number of its provisioned nodes at the end of the period. */
   readonly nodes: number;
@@ -65,6 +93,8 @@ export interface Status {
   readonly open: number;
   /** The name of the component that limits the system right now, or null if none is near its capacity. */
   readonly bottleneck: string | null;
+  /** The running nodes that act as the leader or primary of their store. In a partition, a store can have two. */
+  readonly leaders: readonly NodeId[];
   readonly anomalies: Readonly<Record<Anomaly, AnomalyCount>>;
   /** The number of confirmed writes that each store, queue, or log has lost, by name. Those that have lost none are left out. */
   readonly lostWrites: Readonly<Record<string, number>>;
@@ -86,6 +116,7 @@ export function statusOf(world: World): Status {
     cost: costNow(world),
     open: world.counters.calls - world.counters.returns,
     bottleneck: bottleneckOf(recent, world),
+    leaders: world.nodes.filter(isLeader).map(({ spec }) => spec.id),
     anomalies: tally.anomalies.counts,
     lostWrites: { ...tally.lostWrites.counts, ...tally.messages.lost },
     messages: tally.messages.figures(),
@@ -140,15 +171,20 @@ export function figuresBetween(from: Sample, to: Sample, world: World): Figures 
 
 function componentFigures(nodes: readonly NodeState[], from: Sample, to: Sample): ComponentFigures {
   const span = to.time - from.time;
-  type Counter = Exclude<keyof NodeSample, "sent">;
+  type Counter = Exclude<keyof NodeSample, "sent" | "wires" | "waiting">;
   const added = ({ index }: NodeState, counter: Counter) =>
     increase(from.nodes[index]?.[counter] ?? 0, to.nodes[index]![counter]);
   const sum = (counter: Counter) => nodes.reduce((total, node) => total + added(node, counter), 0);
   let utilization: number | null = null;
   let waiting = 0;
+  let waitingBefore = 0;
+  let uptime = Infinity;
   for (const node of nodes) {
-    const load = memoryOf(node)?.load(0);
+    const memory = memoryOf(node);
+    const load = memory?.load(0);
     waiting += load?.waiting ?? 0;
+    waitingBefore += from.nodes[node.index]?.waiting ?? 0;
+    if (memory) uptime = Math.min(uptime, readMonotonic(node.clock, to.time) - memory.bootedAt);
     if (load && load.threads !== Infinity && span > 0)
       utilization = Math.max(
         utilization ?? 0,
@@ -162,9 +198,39 @@ function componentFigures(nodes: readonly NodeState[], from: Sample, to: Sample)
     errorRate: calls === 0 ? null : Math.min(1, sum("failed") / calls),
     utilization,
     waiting,
+    growth: waiting - waitingBefore,
+    busy: ratio(sum("busyTime"), span) ?? 0,
+    wires: wireFigures(nodes, from, to),
+    uptime: uptime === Infinity ? null : uptime,
     hitRate: ratio(sum("hits"), sum("hits") + sum("misses")),
     nodes: nodes.filter(isProvisioned).length,
   };
+}
+
+function wireFigures(
+  nodes: readonly NodeState[],
+  from: Sample,
+  to: Sample,
+): ComponentFigures["wires"] {
+  const { wires } = nodes[0]!.spec.config as NodeConfig;
+  const figures = wires.map(({ to: callee }) => {
+    const at = (sample: Sample, { index }: NodeState, counter: keyof WireSample) =>
+      sample.nodes[index]?.wires[callee]?.[counter] ?? 0;
+    const sum = (counter: keyof WireSample) =>
+      nodes.reduce(
+        (all, node) => all + increase(at(from, node, counter), at(to, node, counter)),
+        0,
+      );
+    const open = ratio(sum("waitTime"), to.time - from.time) ?? 0;
+    return [callee, { attempts: sum("attempts"), retries: sum("retries"), open }];
+  });
+  return Object.fromEntries(figures);
+}
+
+function isLeader(node: NodeState): boolean {
+  const { removed } = node.spec.config as NodeConfig;
+  const authority = (memoryOf(node) as Store<ServerSettings> | null)?.authority;
+  return node.status === "up" && !removed && Boolean(authority);
 }
 
 /** A saturated component also fills the threads of its callers, so the bottleneck is the one that is farthest along. */
@@ -173,7 +239,11 @@ function bottleneckOf({ components }: Figures, { nodes }: World): string | null 
     nodes
       .map(({ spec }) => spec.config as NodeConfig)
       .filter(({ removed }) => !removed)
-      .map(({ component, wires }) => [component, wires.map(({ to }) => to)]),
+      // A queue or a log answers immediately, so the workers behind it don't hold up its callers.
+      .map(({ component, kind, wires }) => [
+        component,
+        isBroker(kind) ? [] : wires.map(({ to }) => to),
+      ]),
   );
   const utilization = (name: string) => components[name]?.utilization ?? 0;
   const saturated = Object.keys(components).filter((name) => utilization(name) >= SATURATED);

@@ -36,6 +36,13 @@ export interface FailureCount {
   readonly latest: Example;
 }
 
+/** The totals of one node's end of a wire. */
+export interface WireSample {
+  readonly attempts: number;
+  readonly retries: number;
+  readonly waitTime: Micros;
+}
+
 /** The totals of one node. `sent` counts its calls to each other node. */
 export interface NodeSample {
   readonly calls: number;
@@ -43,7 +50,11 @@ export interface NodeSample {
   readonly hits: number;
   readonly misses: number;
   readonly busyTime: Micros;
+  /** The length of its queue at that moment. */
+  readonly waiting: number;
   readonly sent: Readonly<Record<NodeId, number>>;
+  /** Its wires, by the name of the callee. */
+  readonly wires: Readonly<Record<string, WireSample>>;
 }
 
 /** The totals of a run at one moment. The difference between two samples describes the time between them. */
@@ -190,15 +201,24 @@ export function costNow({ nodes }: World): number {
 function sampleNode(node: NodeState, time: Micros): NodeSample {
   const { calls = 0, failed = 0, hits = 0, misses = 0 } = statsOf(node) ?? {};
   const memory = memoryOf(node);
-  const targets = (memory as { readonly caller?: Caller } | null)?.caller?.targets.values() ?? [];
+  const caller = (memory as { readonly caller?: Caller } | null)?.caller;
+  const now = readMonotonic(node.clock, time);
+  const load = memory?.load(now);
+  const wires = (caller?.channels ?? []).map((channel) => [
+    channel.config.to,
+    { attempts: channel.attempts, retries: channel.retries, waitTime: channel.waitTime(now) },
+  ]);
+  const targets = caller?.targets.values() ?? [];
   const sent = Object.fromEntries([...targets].map((target) => [target.id, target.calls]));
   return {
     calls,
     failed,
     hits,
     misses,
-    busyTime: memory?.load(readMonotonic(node.clock, time)).busyTime ?? 0,
+    busyTime: load?.busyTime ?? 0,
+    waiting: load?.waiting ?? 0,
     sent,
+    wires: Object.fromEntries(wires),
   };
 }
 

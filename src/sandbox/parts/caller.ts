@@ -6,6 +6,7 @@ import { Attempt, type Requester } from "./attempt.ts";
 import { Channel } from "./channel.ts";
 import type { Component, Handlers, Node } from "./component.ts";
 import { failure, type Arrived, type Incoming, type Operation, type Result } from "./contract.ts";
+import { probe } from "./probe.ts";
 import { Route, Target } from "./route.ts";
 
 const NONE: readonly Target[] = [];
@@ -131,9 +132,12 @@ export class Caller extends Mutable {
       now,
       route.targets.length > 1 ? this.owner.draw(node) : 0,
     );
-    if (target.channel.breaker.blocks(now))
-      requester.onResult(node, failure("breaker-open", target.id), target);
-    else target.channel.send(node, attempt, ++this.lastId, target);
+    if (target.channel.breaker.blocks(now)) {
+      const result = failure("breaker-open", target.id);
+      probe?.sent(this.owner.config.id, attempt, target.id);
+      probe?.ended(attempt, result);
+      requester.onResult(node, result, target);
+    } else target.channel.send(node, attempt, ++this.lastId, target);
   }
 
   /** Handles the end of an attempt, by trying again or by reporting its result. */

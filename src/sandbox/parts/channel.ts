@@ -1,4 +1,4 @@
-import { MILLISECOND, Mutable, SECOND, type NodeId } from "#sdk";
+import { MILLISECOND, Mutable, SECOND, type Micros, type NodeId } from "#sdk";
 import { isStore } from "../design/kinds.ts";
 import type { Alarm } from "./agenda.ts";
 import type { Attempt } from "./attempt.ts";
@@ -7,6 +7,7 @@ import type { Caller } from "./caller.ts";
 import type { Node } from "./component.ts";
 import type { WireConfig } from "./config.ts";
 import { failure, type Call, type Result } from "./contract.ts";
+import { probe } from "./probe.ts";
 import type { Target } from "./route.ts";
 
 /** The retries that a budget allows before any calls have paid for them. */
@@ -28,6 +29,11 @@ export class Channel extends Mutable implements Alarm {
   tokens = RESERVE;
   /** The unanswered attempts by ID, in the order in which they time out. */
   readonly open = new Map<number, Attempt>();
+  /** The number of attempts that have been sent, and how many of those were retries. */
+  attempts = 0;
+  retries = 0;
+  /** The sum of the times at which attempts ended, minus the sum of the times at which they began. */
+  private waited = 0;
   /** When timeouts are checked next, on the monotonic clock. */
   private checkAt = Infinity;
 
@@ -36,6 +42,11 @@ export class Channel extends Mutable implements Alarm {
     public config: WireConfig,
   ) {
     super();
+  }
+
+  /** Returns the total time that attempts have been open, in simulated µs. `now` is on the monotonic clock. */
+  waitTime(now: Micros): Micros {
+    return this.waited + this.open.size * now;
   }
 
   /** Applies new settings. A shorter timeout also applies to the attempts that are open. */
@@ -57,6 +68,9 @@ export class Channel extends Mutable implements Alarm {
     attempt.expires = now + settings.timeout;
     attempt.isTrial = this.breaker.send(now, settings);
     if (attempt.retries === 0) this.tokens = Math.min(RESERVE, this.tokens + settings.budget);
+    else this.retries++;
+    this.attempts++;
+    this.waited -= now;
     this.open.set(id, attempt);
     this.checkBy(node, attempt.expires);
     const needsLeader = (attempt.operation.f === "read" ? reads : writes) === "leader";
@@ -131,6 +145,7 @@ export class Channel extends Mutable implements Alarm {
     attempt.target = target;
     target.open++;
     target.calls++;
+    probe?.sent(this.caller.owner.config.id, attempt, target.id);
     const call: Call = {
       type: "Call",
       id,
@@ -179,6 +194,8 @@ export class Channel extends Mutable implements Alarm {
 
   private close(node: Node, attempt: Attempt, result: Result): void {
     this.open.delete(attempt.id);
+    this.waited += node.monotonic;
+    probe?.ended(attempt, result);
     attempt.target!.open--;
     this.caller.conclude(node, attempt, result);
   }

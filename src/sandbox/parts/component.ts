@@ -69,6 +69,8 @@ export abstract class Component<S = unknown> extends Mutable {
   /** Anything else that survives a crash. Take it from `boot.disk["data"]` if it's there. */
   readonly data: Mutable | null = null;
   readonly agenda = new Agenda();
+  /** When the node booted, on its monotonic clock. */
+  readonly bootedAt: Micros;
   serving = false;
   /** Whether an autoscaler has started this node. */
   started = false;
@@ -77,6 +79,7 @@ export abstract class Component<S = unknown> extends Mutable {
   constructor(boot: Boot) {
     super();
     this.config = boot.config as NodeConfig<S>;
+    this.bootedAt = boot.monotonic;
     this.stats = (boot.disk["stats"] as Stats | undefined) ?? new Stats();
   }
 

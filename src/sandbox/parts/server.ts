@@ -4,6 +4,7 @@ import type { Alarm } from "./agenda.ts";
 import { Component, type Load, type Node } from "./component.ts";
 import { failure, type Incoming, type Result } from "./contract.ts";
 import { Fifo } from "./fifo.ts";
+import { probe } from "./probe.ts";
 
 /** A call that a thread is working on. */
 class Work extends Mutable implements Alarm {
@@ -15,6 +16,7 @@ class Work extends Mutable implements Alarm {
   }
 
   ring(node: Node): void {
+    probe?.worked(this.server.config.id, this.call);
     this.server.onWorkDone(node, this.call);
   }
 }
@@ -87,11 +89,13 @@ export abstract class Server<S extends ServerSettings> extends Component<S> {
   /** Gives a call a thread and begins its work time. */
   protected start(node: Node, call: Incoming): void {
     const { work, timing } = this.config.settings;
+    probe?.started(this.config.id, call);
     this.occupy(node, 1);
     const time =
       timing === "fixed" || work === 0 ? work : Math.round(work * exponential(this.draw(node)));
-    if (time === 0) this.onWorkDone(node, call);
-    else this.agenda.add(node, time, "workDone", new Work(this, call));
+    const task = new Work(this, call);
+    if (time === 0) task.ring(node);
+    else this.agenda.add(node, time, "workDone", task);
   }
 
   private occupy(node: Node, threads: number): void {

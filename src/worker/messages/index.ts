@@ -1,11 +1,13 @@
 import type { ClientOperation } from "../../checker/formats/client-operations.ts";
 import type { Plot } from "./plots.ts";
 import type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
+import type { RequestTrace, TraceQuery } from "../../sandbox/tracing/spans.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { Frame, NodeFrame } from "./frame.ts";
 import type { Manifest } from "./manifest.ts";
 
 export type { ClientOperation } from "../../checker/formats/client-operations.ts";
+export type { RequestTrace, Span, TraceQuery } from "../../sandbox/tracing/spans.ts";
 export type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 
 /** A request from the page to the worker. Each gets exactly one {@link Reply} with the same request number. */
@@ -68,6 +70,8 @@ export type Request =
   | { readonly type: "record"; readonly ahead?: boolean }
   /** Requests the client operations up to the playhead. The reply is `history`. */
   | { readonly type: "history" }
+  /** Requests the path of one request through a design. It doesn't move the playhead. The reply is `spans`. */
+  | { readonly type: "spans"; readonly of: TraceQuery }
   /** Requests the metrics' plots up to the playhead. The reply is `plots`. */
   | { readonly type: "plots" };
 
@@ -128,6 +132,8 @@ export type Reply =
   | { readonly type: "recording"; readonly text: string }
   | { readonly type: "before"; readonly nodes: readonly NodeFrame[] }
   | { readonly type: "export"; readonly text: string }
+  /** `trace` is null if no request fits the query. */
+  | { readonly type: "spans"; readonly trace: RequestTrace | null }
   | { readonly type: "plots"; readonly plots: readonly Plot[] }
   | { readonly type: "history"; readonly operations: readonly ClientOperation[] }
   /** The request was rejected. `line` is the script line with the error, or 0 if the error has no line. */
