@@ -1,0 +1,191 @@
+/** Examples about doing each piece of work exactly once. */
+import type { Example, ExampleGroup } from "./example.ts";
+
+const IDEMPOTENCY: Example = {
+  id: "idempotency",
+  title: "Checkout with a payment provider",
+  summary:
+    "A checkout service records each order, charges the card, and retries if the provider doesn’t answer.",
+  design: `
+    add web users rate=60 writes=100% action=append label="Customers"
+    add api service threads=64 work=5ms label="Checkout"
+    add db sql replicas=0 label="Orders"
+    add bank external work=100ms timing=fixed label="Payments"
+    wire web api
+    wire api db
+    wire api bank timeout=400ms retries=3`,
+  claims: ["3s bank.rate ~ 60"],
+  experiments: [
+    {
+      title: "Lose some of the provider’s replies",
+      lessons: ["client-server", "two-generals"],
+      lines: ["at 3s set bank.lost 10%"],
+      text: "A timeout doesn’t say whether the card was charged. The retry charges it again, so customers pay twice without seeing an error.",
+      claims: ["7s double-charges > 10", "7s failed = 0"],
+      fix: {
+        lines: ["set api>bank.idempotency on"],
+        text: "Send an idempotency key with every attempt. The provider recognizes the retry, and nobody pays twice.",
+        claims: ["7s double-charges = 0", "7s failed = 0"],
+      },
+    },
+    {
+      title: "Let customers retry, too",
+      lessons: ["exactly-once"],
+      lines: [
+        "set api>bank.idempotency on",
+        "set web>api.timeout 500ms",
+        "set web>api.retries 2",
+        "at 3s loss api.1>web 15%",
+      ],
+      text: "The checkout service now sends keys, but some of its own replies get lost. A customer’s retry gets a new key and is charged again.",
+      claims: ["7s double-charges > 10"],
+      fix: {
+        lines: ["set web>api.idempotency on"],
+        text: "Create the key on the customer’s device, and pass it all the way through. Each payment takes effect once.",
+        claims: ["7s double-charges = 0"],
+      },
+    },
+  ],
+};
+
+const JOB_QUEUE: Example = {
+  id: "job-queue",
+  title: "Photo uploads with a job queue",
+  summary:
+    "Uploads return as soon as they’re queued, and workers resize the photos in the background.",
+  design: `
+    add web users rate=60 writes=100% action=append label="Uploaders"
+    add api service work=5ms label="Uploads"
+    add jobs queue label="Jobs"
+    add resize worker instances=2 threads=8 work=150ms label="Resizer"
+    add db sql replicas=0 label="Photos"
+    wire web api
+    wire api jobs
+    wire jobs resize
+    wire resize db`,
+  claims: ["3s latency-p50 < 10", "3s resize.rate ~ 60"],
+  experiments: [
+    {
+      title: "Crash a worker that acknowledges early",
+      lessons: ["message-queue"],
+      lines: ["set resize.ack before", "at 3s crash resize.1", "at 4s restart resize.1"],
+      text: "The workers acknowledge each job before they start it. The queue has already forgotten the jobs that were in progress, so they’re lost.",
+      claims: ["6s lost-writes > 0"],
+      fix: {
+        lines: ["set resize.ack after"],
+        text: "Acknowledge after the work is done. The queue delivers interrupted jobs again, so none is lost, but a job can run twice.",
+        claims: ["6s lost-writes = 0"],
+      },
+    },
+    {
+      title: "Triple the uploads",
+      lessons: [],
+      lines: ["at 3s set web.rate 180"],
+      text: "Users see fast responses and no errors, but the workers can’t keep up. The backlog grows for as long as the rush lasts.",
+      claims: [
+        "7s failed = 0",
+        "7s latency-p50 < 10",
+        "5s jobs.waiting < 230",
+        "7s jobs.waiting > 230",
+      ],
+      fix: {
+        lines: ["set resize.instances 5"],
+        text: "Run five workers. A queue only buys time, so the workers have to match the average rate.",
+        claims: ["7s jobs.waiting < 50"],
+      },
+    },
+  ],
+};
+
+const EVENT_STREAM: Example = {
+  id: "event-stream",
+  title: "Order events on a partitioned log",
+  summary: "Each order is published once, and two consumer groups read it at their own pace.",
+  design: `
+    add web users rate=80 writes=100% action=append keys=200 skew=0 label="Customers"
+    add api service work=5ms label="Orders"
+    add events log partitions=4 retention=40 label="Events"
+    add ship worker work=10ms label="Shipping"
+    add stats worker work=10ms label="Analytics"
+    add parcels sql replicas=0 work=3ms label="Parcels"
+    add reports sql replicas=0 work=3ms label="Reports"
+    wire web api
+    wire api events
+    wire events ship
+    wire events stats
+    wire ship parcels
+    wire stats reports`,
+  claims: ["3s ship.rate ~ 80", "3s stats.rate ~ 80"],
+  experiments: [
+    {
+      title: "Take analytics down for three seconds",
+      lessons: ["publish-subscribe", "event-sourcing"],
+      lines: ["at 3s crash stats.1", "at 6s restart stats.1"],
+      text: "Shipping doesn’t notice. But each partition keeps only 40 events, so the oldest ones are gone before analytics can read them.",
+      claims: ["6s ship.rate ~ 80", "9s failed = 0", "9s lost-writes > 50"],
+      fix: {
+        lines: ["set events.retention 10000"],
+        text: "Keep more of the log. Analytics resumes where it left off, replays what it missed in order, and loses nothing.",
+        claims: ["10s lost-writes = 0", "10s out-of-order = 0", "10s events.waiting < 20"],
+      },
+    },
+    {
+      title: "Slow down shipping, even with more workers",
+      lessons: [],
+      lines: ["set events.retention 10000", "set ship.instances 3", "at 3s set ship.work 100ms"],
+      text: "A group reads one event at a time from each partition. With four partitions, shipping falls behind while its threads sit idle.",
+      claims: ["7s ship.rate < 50", "7s ship.utilization < 0.2", "7s events.waiting > 100"],
+      fix: {
+        lines: ["set events.partitions 24"],
+        text: "Use 24 partitions. Shipping keeps up, and each key’s events still arrive in order.",
+        claims: ["7s ship.rate ~ 80", "7s events.waiting < 40", "7s out-of-order = 0"],
+      },
+    },
+  ],
+};
+
+const TICKETS: Example = {
+  id: "ticket-booking",
+  title: "Ticket booking",
+  summary: "Two servers sell 200 tickets by atomically lowering one counter in a database.",
+  design: `
+    add web users rate=40 writes=100% action=take keys=1 stock=200 label="Fans"
+    add lb balancer label="Balancer"
+    add api service instances=2 label="Booking"
+    add db sql replicas=2 ship=500ms label="Seats"
+    wire web lb
+    wire lb api
+    wire api db`,
+  claims: ["7s sold = 200"],
+  experiments: [
+    {
+      title: "Read the stock, then write it back",
+      lessons: ["isolation"],
+      lines: ["set api.take read-write"],
+      text: "Two buyers can read the same count and overwrite each other’s update. After about five seconds, more than 200 tickets have been sold.",
+      claims: ["4s oversold = 0", "7s oversold > 10"],
+      fix: {
+        lines: ["set api.take atomic"],
+        text: "Check and lower the count in one atomic update. Exactly 200 tickets are sold.",
+        claims: ["7s sold = 200"],
+      },
+    },
+    {
+      title: "Crash the database during the sale",
+      lessons: [],
+      lines: ["at 2.9s crash db.1"],
+      text: "The replica that takes over never heard about the last few sales, so it sells those seats again.",
+      claims: ["8s oversold > 0", "8s lost-writes > 0"],
+      fix: {
+        lines: ["set db.replication semi-sync"],
+        text: "Confirm a sale only once a replica has it. No seat is sold twice.",
+        claims: ["8s oversold = 0", "8s lost-writes = 0", "8s sold > 190"],
+      },
+    },
+  ],
+};
+
+export const MESSAGING: ExampleGroup = {
+  title: "Payments, orders, and jobs",
+  examples: [IDEMPOTENCY, TICKETS, JOB_QUEUE, EVENT_STREAM],
+};
