@@ -23,12 +23,18 @@ const CanvasView = lazy(() =>
   import("./CanvasView.tsx").then((file) => ({ default: file.CanvasView })),
 );
 
+const DesignOverlay = lazy(() =>
+  import("../features/sandbox/DesignOverlay.tsx").then((file) => ({ default: file.DesignOverlay })),
+);
+
 const LabBoard = lazy(() =>
   import("../features/lab/LabBoard.tsx").then((file) => ({ default: file.LabBoard })),
 );
 
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 82, bottom: 44 } };
+
+const DESIGN_INSETS = { roomy: { top: 72, bottom: 36 }, compact: { top: 52, bottom: 24 } };
 
 /** The insets when the key figure is below the canvas, where it takes over the bottom margin. */
 const ABOVE_BOARD = {
@@ -47,8 +53,11 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const compared = usePage((page) => page.compared !== null);
   const embedded = usePage((page) => page.embed !== null);
   const isLab = !presenter && !compared && !embedded && !recording;
-  const insets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
+  const isDesign = usePage((page) => page.manifest?.design !== undefined);
   const phone = useMedia(PHONE);
+  const touch = useMedia("(pointer: coarse)");
+  const labInsets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
+  const insets = isDesign ? DESIGN_INSETS[phone ? "compact" : "roomy"] : labInsets;
   const side = usePage(({ manifest, shown }) => {
     const board = isLab ? manifest?.board : undefined;
     const type = board && shown.figures[board.figure]?.type;
@@ -72,9 +81,20 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
           } as React.CSSProperties
         }
       >
-        {!isLab && !(presenter && compared) && <Metrics />}
+        {!isLab && !isDesign && !(presenter && compared) && <Metrics />}
         {recording && <RecordingTag recording={recording} />}
-        {isLab && <LabOverlay legend={roomy} />}
+        {isLab && !isDesign && <LabOverlay legend={roomy} />}
+        {isDesign && (
+          <div className={styles.overlay}>
+            <LazyBoundary>
+              <DesignOverlay
+                hasSwitch={!phone || presenter || embedded}
+                hasHint={isLab}
+                touch={touch}
+              />
+            </LazyBoundary>
+          </div>
+        )}
         <div className={boardStyles.split} data-side={side} data-lab>
           <LazyBoundary fallback={<div className={styles.canvas} />}>
             <CanvasView insets={side === "below" ? aboveBoard : insets} />

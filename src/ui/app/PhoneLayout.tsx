@@ -3,7 +3,7 @@ import { Explain } from "../features/explain/Explain.tsx";
 import { HoldBar } from "../features/hold/HoldBar.tsx";
 import { HoldList } from "../features/hold/HoldDock.tsx";
 import { LabActions, MoreToolsButton } from "../features/lab/LabActions.tsx";
-import { useLab, usePage, useRecording } from "../components/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { NewVersion } from "../features/offline/NewVersion.tsx";
 import { Notice } from "../features/overlays/Notice.tsx";
 import { panelsFor } from "../features/panel-list.ts";
@@ -66,9 +66,9 @@ export function PhoneLayout() {
   );
 }
 
-function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
+export function OpenSheet({ sheet }: { readonly sheet: Sheet }) {
   const lab = useLab();
-  const panel = panelsFor(useRecording() !== undefined).find(({ id }) => id === sheet);
+  const panel = panelsFor(usePage((page) => page.manifest)).find(({ id }) => id === sheet);
   const title = panel?.label ?? (sheet === "hold" ? "Pending messages" : "Panels");
   return (
     <Dialog title={title} from="sheet" onClose={() => lab.panels.showCanvas()}>

@@ -1,6 +1,6 @@
 import { SiteButtons, ThemeButton } from "../features/header/Header.tsx";
 import { RedoButton } from "../features/lab/LabActions.tsx";
-import { useLab, useRecording } from "../components/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { BranchesButton } from "../features/branches/BranchesButton.tsx";
 import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";
@@ -12,23 +12,23 @@ import { RunButtons } from "./RunButtons.tsx";
 /** The “More tools” section on a phone. It has a button for each panel, and the controls that are otherwise hidden. */
 export function PhoneTools() {
   const lab = useLab();
-  const isRecording = useRecording() !== undefined;
+  const manifest = usePage((page) => page.manifest);
   const { chosen } = useViews();
   return (
     <section aria-label="Tools" className={styles.phoneTools}>
       <div>
-        {panelsFor(isRecording).map(({ id, label }) => (
+        {panelsFor(manifest).map(({ id, label }) => (
           <Button key={id} aria-haspopup="dialog" onClick={() => lab.panels.openPanel(id)}>
             {label}
           </Button>
         ))}
         <Button aria-haspopup="dialog" onClick={() => lab.panels.openView(chosen)}>
-          {chosen === "dashboard" ? "Dashboard" : "Panels"}
+          {chosen === "dashboard" ? "Dashboard" : manifest?.design ? "Script and events" : "Panels"}
         </Button>
       </div>
       <div>
         <StepButtons />
-        {!isRecording && <RedoButton />}
+        {!manifest?.recording && !manifest?.design && <RedoButton />}
         <BranchesButton />
         <RunButtons />
         <SiteButtons />

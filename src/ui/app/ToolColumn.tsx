@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import { useLab, usePage, useRecording } from "../components/lab-context.ts";
+import { useLab, usePage } from "../components/lab-context.ts";
 import { panelsFor } from "../features/panel-list.ts";
 import { Button } from "../components/Button.tsx";
 import { Tabs } from "../components/Tabs.tsx";
@@ -15,7 +15,7 @@ export function ToolColumn() {
   const lab = useLab();
   const moreTools = usePage((page) => page.moreTools);
   const wanted = usePage((page) => page.panel);
-  const panels = panelsFor(useRecording() !== undefined);
+  const panels = panelsFor(usePage((page) => page.manifest));
   const { id, label } = panels.find((panel) => panel.id === wanted) ?? panels[0]!;
   const close = (): void => {
     lab.selection.select(null);

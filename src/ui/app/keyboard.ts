@@ -22,7 +22,11 @@ const KEYS: Readonly<Record<string, (lab: Lab) => void>> = {
       LEVELS[(LEVELS.indexOf(lab.page.getState().level) + 1) % LEVELS.length]!,
     ),
   f: present,
-  b: (lab) => lab.explanations.openSearch(),
+  b: (lab) => {
+    const { manifest, sandboxMode } = lab.page.getState();
+    if (manifest?.design) lab.sandbox.setMode(sandboxMode === "build" ? "break" : "build");
+    else lab.explanations.openSearch();
+  },
   Escape: back,
 };
 
@@ -137,10 +141,11 @@ function presentInFullScreen(lab: Lab, event: KeyboardEvent): void {
  * presentation clickers also send that key.
  */
 function back(lab: Lab): void {
-  const { tool, selected, moreTools } = lab.page.getState();
+  const { tool, selected, moreTools, manifest } = lab.page.getState();
   if (tool !== "point") return lab.tools.setTool("point");
   if (selected) lab.selection.select(null);
-  if (!moreTools) lab.panels.setPanel(null);
+  lab.sandbox.selectPart(null);
+  if (!moreTools || manifest?.design) lab.panels.setPanel(null);
 }
 
 /** Returns whether the target is a form field that takes typed characters. */

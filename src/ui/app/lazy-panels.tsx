@@ -65,6 +65,10 @@ const Plots = lazy(() =>
   import("../features/plots/Plots.tsx").then((file) => ({ default: file.Plots })),
 );
 
+const ScriptEditor = lazy(() =>
+  import("../features/sandbox/ScriptEditor.tsx").then((file) => ({ default: file.ScriptEditor })),
+);
+
 const Dashboard = lazy(() =>
   import("../features/plots/Dashboard.tsx").then((file) => ({ default: file.Dashboard })),
 );
@@ -109,6 +113,7 @@ export function DrawerContent({ tab }: { readonly tab: DrawerTab }) {
       {tab === "spacetime" && <Spacetime />}
       {tab === "history" && <HistoryView />}
       {tab === "dashboard" && <Dashboard />}
+      {tab === "script" && <ScriptEditor />}
       {tab === "plots" && <Plots />}
       {tab === "state" && <StateTables />}
       {tab === "chart" && <Statechart />}

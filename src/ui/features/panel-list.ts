@@ -1,3 +1,4 @@
+import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Panel } from "../store/slices/panels.ts";
 
 interface PanelEntry {
@@ -16,8 +17,12 @@ const PANELS: readonly PanelEntry[] = [
 
 /**
  * Returns the panels under “More tools,” in order. A recording of a real system gets only the Inspector and Checks
- * panels.
+ * panels. A design has its own checks, challenges, and search.
  */
-export function panelsFor(isRecording: boolean): readonly PanelEntry[] {
-  return isRecording ? PANELS.filter(({ id }) => id === "inspect" || id === "verdicts") : PANELS;
+export function panelsFor(manifest: Manifest | null): readonly PanelEntry[] {
+  if (manifest?.design)
+    return PANELS.filter(({ id }) => id === "faults" || id === "settings" || id === "inspect");
+  return manifest?.recording
+    ? PANELS.filter(({ id }) => id === "inspect" || id === "verdicts")
+    : PANELS;
 }

@@ -10,6 +10,13 @@ interface View {
 
 /** Returns the views available for this run, such as the event log and the space-time diagram, in tab order. */
 export function viewsFor(manifest: Manifest | null): readonly View[] {
+  // A design sends too many messages for the diagrams.
+  if (manifest?.design)
+    return [
+      { id: "script", label: "Script" },
+      { id: "events", label: "Event log" },
+      { id: "chart", label: "State machine" },
+    ];
   return [
     ...(manifest?.dashboard ? [{ id: "dashboard", label: "Dashboard" } as const] : []),
     { id: "spacetime", label: "Space-time diagram" },
@@ -24,7 +31,7 @@ export function viewsFor(manifest: Manifest | null): readonly View[] {
 
 /**
  * Returns the views available for the open run, and the selected one. If the selected view isn't available for this
- * run, the event log is selected instead.
+ * run, the event log is selected instead, or a design's script.
  */
 export function useViews(): { readonly views: readonly View[]; readonly chosen: DrawerTab } {
   const views: readonly View[] = [
@@ -32,5 +39,6 @@ export function useViews(): { readonly views: readonly View[]; readonly chosen: 
     ...(usePseudocode() ? [{ id: "pseudocode", label: "Pseudocode" } as const] : []),
   ];
   const drawer = usePage((page) => page.drawer);
-  return { views, chosen: views.some(({ id }) => id === drawer) ? drawer : "events" };
+  const usual = views[0]!.id === "script" ? "script" : "events";
+  return { views, chosen: views.some(({ id }) => id === drawer) ? drawer : usual };
 }

@@ -1,5 +1,5 @@
 /** Turns a run back into the design that its user has built, and that design into a script that starts at time zero. */
-import { EMPTY_DESIGN, nodesOf, type Design } from "../../sandbox/design/design.ts";
+import { EMPTY_DESIGN, labelOf, nodesOf, type Design } from "../../sandbox/design/design.ts";
 import { applyEdit } from "../../sandbox/design/edit.ts";
 import { designScript } from "../../sandbox/design/text.ts";
 import type { Run } from "./run.ts";
@@ -50,6 +50,11 @@ export function scriptFor(design: Design, seed: number, schedule: readonly Timed
     return `at ${at}us ${text}\n`;
   });
   return designScript(design, seed) + lines.join("");
+}
+
+/** Lists the components that a script starts with, which tells saved designs apart. */
+export function labelsIn(script: string): string {
+  return withEdits(script.split("\n")).design.components.map(labelOf).join(", ");
 }
 
 function textOf({ text }: TimedLine): string {

@@ -156,6 +156,11 @@ function createDesigns(lab: Lab) {
     return rejection;
   }
 
+  function select(name: string): void {
+    lab.sandbox.setMode("build");
+    lab.sandbox.selectPart({ type: "component", name });
+  }
+
   function reported(rejection: Rejection | null): Rejection | null {
     if (rejection) toast(withoutLine(rejection), "wrong");
     return rejection;
@@ -172,6 +177,8 @@ function createDesigns(lab: Lab) {
 
   return {
     current,
+    /** Returns the script that runs the current design from time zero. */
+    script: (): string => scriptOf(current()),
     attempt,
     edit,
 
@@ -189,7 +196,7 @@ function createDesigns(lab: Lab) {
     /** Starts the user's own design again with only its users. */
     async startNew(): Promise<void> {
       if (reported(await inTurn(() => openAt(NEW_DESIGN, OWN, "starting a new design")))) return;
-      page.setState({ sandboxMode: "build", selectedPart: { type: "component", name: "users" } });
+      select("users");
     },
 
     /** Makes a script the user's own design. By default, it's the open design. */
@@ -227,7 +234,7 @@ function createDesigns(lab: Lab) {
           ...(place ? [`place ${name} ${Math.round(place.x)} ${Math.round(place.y)}`] : []),
         ]);
         if (rejection) return reported(rejection);
-        page.setState({ sandboxMode: "build", selectedPart: { type: "component", name } });
+        select(name);
         toast(caller ? `Added ${label}, wired from ${labelOf(caller)}.` : `Added ${label}.`);
         return null;
       });
@@ -287,7 +294,10 @@ function createDesigns(lab: Lab) {
      */
     opened(home: DesignHome, how: "shared" | "saved" | "replaced"): void {
       const previous = last && how === "replaced" && isSameHome(last.home, home) ? last : null;
-      page.setState({ ...home, ...(!previous && { selectedPart: null }) });
+      page.setState({
+        ...home,
+        ...(!previous && { selectedPart: null, panel: null, sheet: null }),
+      });
       for (const step of schedule()) scripted.add(keyOf(step));
       const script = scriptOf(current());
       // A link to the user's own work, such as an entry in the browser's history, isn't a copy.

@@ -1,7 +1,7 @@
 /** What the page needs in order to offer the numbers in a parameter's range. The first load doesn't include it. */
 import { formatInRange, numberOf, stepOf, type ParameterRange } from "../../sim/parameter-range.ts";
 
-export { describeRange, numberOf } from "../../sim/parameter-range.ts";
+export { describeRange, formatInRange, numberOf } from "../../sim/parameter-range.ts";
 
 /** Maps a range to a slider's whole-number positions, from `first` to `last`, and converts in both directions. */
 export function sliderScale(range: ParameterRange) {

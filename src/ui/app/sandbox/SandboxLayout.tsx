@@ -1,55 +1,124 @@
+import { lazy, useEffect, useRef } from "react";
 import { usePage } from "../../components/lab-context.ts";
-import { LevelSwitch } from "../../features/explain/LevelSwitch.tsx";
-import { Header } from "../../features/header/Header.tsx";
-import { LabActions } from "../../features/lab/LabActions.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { HoldBar } from "../../features/hold/HoldBar.tsx";
+import { HoldDock } from "../../features/hold/HoldDock.tsx";
+import { HealButton, MoreToolsButton } from "../../features/lab/LabActions.tsx";
+import { NewVersion } from "../../features/offline/NewVersion.tsx";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
-import { ChallengePane } from "../../features/sandbox/challenges/ChallengePane.tsx";
-import { ChallengesButton } from "../../features/sandbox/challenges/ChallengesButton.tsx";
-import { ExamplesButton } from "../../features/sandbox/examples/ExamplesButton.tsx";
-import { FaultSearchButton } from "../../features/sandbox/fault-search/FaultSearchButton.tsx";
-import { MermaidButton } from "../../features/sandbox/mermaid/MermaidButton.tsx";
-import { Overview } from "../../features/sandbox/overview/Overview.tsx";
-import { ModeSwitch } from "../../features/sandbox/ModeSwitch.tsx";
+import { ComponentPalette } from "../../features/sandbox/ComponentPalette.tsx";
+import { DesignActions } from "../../features/sandbox/DesignActions.tsx";
 import app from "../App.module.css";
 import { Canvases } from "../Canvases.tsx";
+import { RunBar } from "../RunBar.tsx";
+import { DesignLinks, SandboxHeader } from "./SandboxHeader.tsx";
+import styles from "./SandboxLayout.module.css";
+import { SandboxPane } from "./SandboxPane.tsx";
+
+const Drawer = lazy(() => import("../Drawer.tsx").then((file) => ({ default: file.Drawer })));
+const OpenSheet = lazy(() =>
+  import("../PhoneLayout.tsx").then((file) => ({ default: file.OpenSheet })),
+);
+const SandboxTools = lazy(() =>
+  import("./SandboxTools.tsx").then((file) => ({ default: file.SandboxTools })),
+);
 
 /** The Sandbox's page. */
 export function SandboxLayout({ phone }: { readonly phone: boolean }) {
-  const isOpen = usePage((page) => page.manifest?.design !== undefined);
-  const isChallenge = usePage((page) => page.designSource?.type === "challenge");
-  const pane = isOpen && (
-    <div className={app.scroll} style={{ padding: 16 }}>
-      <LevelSwitch wide />
-      {isChallenge && <ChallengePane />}
-      <Overview />
-      <FaultSearchButton />
-    </div>
-  );
   return (
     <>
-      <Header phone={phone} />
-      <div>
-        <ModeSwitch />
-        <ChallengesButton />
-        <ExamplesButton />
-        <MermaidButton />
-      </div>
-      <div className={app.desk}>
-        <main className={`${app.lab} ${phone ? app.phone : ""}`}>
-          <Notice />
-          <Canvases />
-          <PlaybackBar detailed={false}>
-            <LabActions redo />
-          </PlaybackBar>
-          {phone && pane}
-        </main>
-        {!phone && (
-          <aside className={app.pane} style={{ width: 340 }} aria-label="Explanation pane">
-            {pane}
-          </aside>
-        )}
-      </div>
+      <SandboxHeader phone={phone} />
+      {phone ? <Phone /> : <Desktop />}
     </>
+  );
+}
+
+/** The palette is on the left of the canvas, and the explanation or the inspector is on its right. */
+function Desktop() {
+  const moreTools = usePage((page) => page.moreTools);
+  const isCompared = usePage((page) => page.compared !== null);
+  return (
+    <div className={app.desk}>
+      {!isCompared && <ComponentPalette />}
+      <main className={app.lab}>
+        <div className={app.workspace}>
+          <div className={app.center}>
+            <RunBar />
+            <NewVersion />
+            <Notice />
+            <Canvases />
+          </div>
+        </div>
+        {moreTools && (
+          <LazyBoundary>
+            <Drawer />
+            <SandboxTools phone={false} />
+          </LazyBoundary>
+        )}
+        <div className={`${app.playbackBar} ${styles.bar}`}>
+          <PlaybackBar detailed={false}>
+            <DesignActions phone={false} />
+            <MoreToolsButton />
+          </PlaybackBar>
+        </div>
+      </main>
+      <aside className={styles.pane} aria-label="Explanation pane">
+        <HoldDock />
+        <SandboxPane />
+      </aside>
+    </div>
+  );
+}
+
+/** The canvas stays at the top while everything else scrolls below it, so that each edit's effect is in view. */
+function Phone() {
+  const moreTools = usePage((page) => page.moreTools);
+  const isCompared = usePage((page) => page.compared !== null);
+  const isBuilding = usePage((page) => page.sandboxMode === "build");
+  const inspected = usePage((page) => page.panel ?? page.selectedPart);
+  const sheet = usePage((page) => page.sheet);
+  const scroller = useRef<HTMLDivElement>(null);
+  const editor = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    scroller.current?.scrollTo({ top: inspected ? (editor.current?.offsetTop ?? 0) : 0 });
+  }, [inspected]);
+  return (
+    <main className={styles.phone} data-compared={isCompared}>
+      <RunBar narrow />
+      <NewVersion />
+      <Notice />
+      <Canvases />
+      <div ref={scroller} className={styles.below}>
+        <HoldBar />
+        <div className={app.playbackBar}>
+          <PlaybackBar detailed={false}>
+            <DesignActions phone />
+            <MoreToolsButton />
+          </PlaybackBar>
+        </div>
+        {moreTools && (
+          <LazyBoundary>
+            <SandboxTools phone />
+          </LazyBoundary>
+        )}
+        <DesignLinks />
+        <div ref={editor} className={styles.editor}>
+          {isBuilding ? (
+            <ComponentPalette />
+          ) : (
+            <div className={styles.heal}>
+              <HealButton />
+            </div>
+          )}
+          <SandboxPane />
+        </div>
+      </div>
+      {(sheet === "views" || sheet === "hold") && (
+        <LazyBoundary>
+          <OpenSheet key={sheet} sheet={sheet} />
+        </LazyBoundary>
+      )}
+    </main>
   );
 }

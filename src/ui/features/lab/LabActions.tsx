@@ -14,7 +14,6 @@ const TrafficSlider = lazy(() =>
  * system, which can't be changed.
  */
 export function LabActions({ redo }: { readonly redo: boolean }) {
-  const lab = useLab();
   if (useRecording()) return null;
   return (
     <>
@@ -23,15 +22,22 @@ export function LabActions({ redo }: { readonly redo: boolean }) {
       </LazyBoundary>
       <UndoButton />
       {redo && <RedoButton />}
-      <Button
-        className={styles.action ?? ""}
-        aria-keyshortcuts="H"
-        title="Heal every link and restart every crashed node (H)"
-        onClick={() => void lab.interventions.healAll()}
-      >
-        Heal all
-      </Button>
+      <HealButton />
     </>
+  );
+}
+
+export function HealButton() {
+  const lab = useLab();
+  return (
+    <Button
+      className={styles.action ?? ""}
+      aria-keyshortcuts="H"
+      title="Heal every link and restart every crashed node (H)"
+      onClick={() => void lab.interventions.healAll()}
+    >
+      Heal all
+    </Button>
   );
 }
 

@@ -3,6 +3,7 @@ import { useStore } from "zustand";
 import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { LoadError, LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { SANDBOX } from "../../store/routes.ts";
 import { seconds } from "../times.ts";
 import styles from "./Overlays.module.css";
 
@@ -19,7 +20,7 @@ export function Cover() {
   const progress = usePage((page) => page.progress);
   const card = usePage((page) => page.lessonMeta);
   const drawn = usePage((page) => page.manifest !== null);
-  if (failed && card === null) {
+  if (failed && card === null && lesson !== SANDBOX) {
     return (
       <div role="alert" data-solid="true" className={styles.cover}>
         <p>
@@ -35,7 +36,7 @@ export function Cover() {
       </div>
     );
   }
-  if (failed && card) {
+  if (failed) {
     return (
       <div data-solid="true" className={styles.cover}>
         <LoadError message={why ?? ""} />

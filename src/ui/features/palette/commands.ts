@@ -363,7 +363,7 @@ export function panelCommands(lab: Lab): readonly PaletteCommand[] {
     },
   });
   return [
-    ...panelsFor(manifest.recording !== undefined).map(({ id, label }) =>
+    ...panelsFor(manifest).map(({ id, label }) =>
       command(id, label, () => lab.panels.openPanel(id)),
     ),
     ...viewsFor(manifest).map(({ id, label }) => command(id, label, () => lab.panels.openView(id))),

@@ -5,6 +5,7 @@ import { remember, remembered } from "../preferences.ts";
 export type Panel = "faults" | "settings" | "inspect" | "verdicts" | "challenges" | "search";
 export type DrawerTab =
   | "dashboard"
+  | "script"
   | "spacetime"
   | "events"
   | "state"

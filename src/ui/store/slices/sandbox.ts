@@ -1,5 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Place } from "../../../sandbox/design/design.ts";
+import type { PanelsSlice } from "./panels.ts";
 
 /** What a gesture on the canvas means. In Build, it edits the design. In Break, it injects faults, as in a lab. */
 export type SandboxMode = "build" | "break";
@@ -44,14 +45,18 @@ export function initialSandbox(): SandboxSlice {
 
 export type SandboxActions = ReturnType<typeof createSandboxActions>;
 
-export function createSandboxActions(page: StoreApi<SandboxSlice>) {
+export function createSandboxActions(page: StoreApi<SandboxSlice & PanelsSlice>) {
   return {
     setMode(sandboxMode: SandboxMode): void {
-      page.setState({ sandboxMode });
+      // Each mode has its own inspector.
+      page.setState({
+        sandboxMode,
+        ...(sandboxMode === "break" ? { selectedPart: null } : { panel: null }),
+      });
     },
 
     selectPart(selectedPart: DesignPart | null): void {
-      page.setState({ selectedPart });
+      page.setState({ selectedPart, ...(selectedPart && { panel: null }) });
     },
   };
 }

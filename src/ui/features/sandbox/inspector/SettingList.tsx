@@ -1,0 +1,43 @@
+import type { ReactNode } from "react";
+import { valueOf, type SettingTable, type Values } from "../../../../sandbox/design/settings.ts";
+import styles from "./Inspector.module.css";
+import { SettingField } from "./SettingField.tsx";
+
+interface SettingListProps {
+  /** What has the settings, as written in scripts: `api`, `api>db`, or `network`. */
+  readonly owner: string;
+  readonly table: SettingTable;
+  readonly values: Values;
+  /** More fields, which follow the common settings. */
+  readonly children?: ReactNode;
+}
+
+/** Shows the common settings of a table, with the rest under “More settings.” */
+export function SettingList({ owner, table, values, children }: SettingListProps) {
+  const ids = Object.keys(table);
+  const hasCommon = ids.some((id) => table[id]!.basic);
+  const rest = ids.filter((id) => hasCommon && !table[id]!.basic);
+  const changed = rest.filter((id) => valueOf(table, values, id) !== valueOf(table, {}, id));
+  const field = (id: string) => (
+    <SettingField
+      key={id}
+      target={`${owner}.${id}`}
+      setting={table[id]!}
+      value={valueOf(table, values, id)}
+    />
+  );
+  return (
+    <div>
+      {ids.filter((id) => !rest.includes(id)).map(field)}
+      {children}
+      {rest.length > 0 && (
+        <details className={styles.more}>
+          <summary>
+            More settings {changed.length > 0 && <small>{`${changed.length} changed`}</small>}
+          </summary>
+          {rest.map(field)}
+        </details>
+      )}
+    </div>
+  );
+}
