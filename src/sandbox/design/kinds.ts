@@ -494,6 +494,13 @@ export const KINDS = {
         { leader: "The leader", followers: "The nearest node" },
         BASIC,
       ),
+      staleness: amount(
+        "Staleness limit",
+        "A follower that hasn't caught up with a leader for this long sends reads to the leader. MongoDB's maxStalenessSeconds is similar.",
+        "none",
+        { min: "100ms", max: "60s" },
+        { infinite: "none" },
+      ),
       ...store,
     },
   },

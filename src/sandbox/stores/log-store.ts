@@ -43,20 +43,20 @@ export abstract class LogStore<S extends ServerSettings> extends Store<S> implem
   /** Returns the table that the protocol has applied, or undefined if it hasn't applied anything. */
   protected abstract appliedTable(): Table | undefined;
   /** Returns whether the settings let this node answer reads from its own table, which can be stale. */
-  protected abstract readsLocally(): boolean;
+  protected abstract readsLocally(node: Node): boolean;
 
   get authority(): Authority | null {
     return this.term === null ? null : { term: this.term, contents: this.data.table };
   }
 
   override onCall(node: Node, call: Incoming): void {
-    if (this.term !== null || this.canReadLocally(call)) super.onCall(node, call);
+    if (this.term !== null || this.canReadLocally(node, call)) super.onCall(node, call);
     else this.redirect(node, call);
   }
 
   onWorkDone(node: Node, call: Incoming): void {
     const { operation } = call;
-    if (this.canReadLocally(call))
+    if (this.canReadLocally(node, call))
       this.reply(
         node,
         call,
@@ -110,8 +110,8 @@ export abstract class LogStore<S extends ServerSettings> extends Store<S> implem
     if (writes.length > 0) node.log("confirmed", { writes });
   }
 
-  private canReadLocally({ operation: { f, key }, minVersion }: Incoming): boolean {
-    if (f !== "read" || !this.readsLocally()) return false;
+  private canReadLocally(node: Node, { operation: { f, key }, minVersion }: Incoming): boolean {
+    if (f !== "read" || !this.readsLocally(node)) return false;
     return minVersion <= 0 || (this.data.table.row(key)?.version ?? 0) >= minVersion;
   }
 

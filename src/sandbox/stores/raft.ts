@@ -1,6 +1,7 @@
 /** The Raft store: the Raft lessons' server, with PreVote, CheckQuorum, ReadIndex, and snapshots. */
-import { MILLISECOND, type NodeId } from "#sdk";
+import { MILLISECOND, type Micros, type NodeEvent, type NodeId, type Received } from "#sdk";
 import { raftServer } from "../../protocols/raft/machine.ts";
+import type { AppendEntries } from "../../protocols/raft/messages.ts";
 import { ownTermCommitted } from "../../protocols/raft/replication.ts";
 import type { RaftConfig, RaftContext } from "../../protocols/raft/state.ts";
 import type { SettingsOf } from "../design/kinds.ts";
@@ -33,6 +34,9 @@ const RAFT: Protocol<Settings> = {
 };
 
 export class RaftNode extends LogStore<Settings> {
+  /** When this node last had everything that its leader had committed, on the monotonic clock. */
+  private caughtUpAt: Micros = -Infinity;
+
   get protocol(): Protocol<Settings> {
     return RAFT;
   }
@@ -47,6 +51,14 @@ export class RaftNode extends LogStore<Settings> {
     // The first node of a new cluster starts an ordinary election immediately, so that the store is soon ready.
     if (isBooting && this.server.currentTerm === 0 && this.config.id === this.config.members[0])
       node.restartTimer("electionTimeout", 0);
+  }
+
+  override receive(node: Node, event: NodeEvent): void {
+    super.receive(node, event);
+    if (event.type !== "AppendEntries") return;
+    const { term, leaderCommit } = event as Received<AppendEntries>;
+    if (term === this.server.currentTerm && this.server.commitIndex >= leaderCommit)
+      this.caughtUpAt = node.monotonic;
   }
 
   /** A new leader knows which entries are committed only once its own first entry is (Ongaro & Ousterhout 2014, §8). */
@@ -64,8 +76,11 @@ export class RaftNode extends LogStore<Settings> {
     return this.server.machine.state as Table | undefined;
   }
 
-  protected readsLocally(): boolean {
-    return this.config.settings.reads === "followers";
+  protected readsLocally(node: Node): boolean {
+    const { reads, staleness } = this.config.settings;
+    return (
+      reads === "followers" && (this.term !== null || node.monotonic - this.caughtUpAt <= staleness)
+    );
   }
 }
 

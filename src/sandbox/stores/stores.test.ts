@@ -288,6 +288,21 @@ describe("reads", () => {
     expect(play(lines, 3).anomalies["stale-reads"].count > 0).toBe(isStale);
   });
 
+  test.each([
+    ["none", true],
+    ["500ms", false],
+  ])("a Raft follower that is cut off and then catches up, with staleness=%s", (limit, isStale) => {
+    const faults = "at 0.5s partition db.3 | db.1 db.2; at 2.5s heal";
+    const run = open(
+      `${design(`raft reads=followers staleness=${limit} work=0s`, "keys=3")}; ${faults}`,
+    );
+    expect(playTo(run, 3).total.failed).toBe(0);
+    expect(tallyOf(run.world).answers.maxStaleness > 0.5 * SECOND).toBe(isStale);
+    const { calls } = storeAt(run, "db.3").stats;
+    playTo(run, 4);
+    expect(storeAt(run, "db.3").stats.calls).toBeGreaterThan(calls + 10);
+  });
+
   test("synchronous replicas are never stale", () => {
     const lines = design(
       "sql replicas=2 replication=sync reads=replicas work=0s",
