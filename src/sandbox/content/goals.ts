@@ -23,6 +23,8 @@ const MEASURES = {
   "stale-reads": count("stale read", "stale reads"),
   "double-charges": count("duplicate", "duplicates"),
   oversold: count("sale beyond the stock", "sales beyond the stock"),
+  /** The number of requests that succeeded. “Sold out” is a success. */
+  served: (value: number) => `${numeral(value)} answered`,
   /** The number of sales that were confirmed to users. */
   sold: (value: number) => `${numeral(value)} sold`,
   /** The most by which any read was out of date. */

@@ -149,6 +149,8 @@ export class Trial {
         return requests.percentile(0.99, goal);
       case "read-latency-p50":
         return requests.percentile(0.5, goal, "reads");
+      case "served":
+        return { value: world.counters.ok, at: null };
       case "cost":
         return { value: statusOf(world).total.cost, at: null };
       case "delivery-p99":
