@@ -4,6 +4,7 @@ import { EXIT, examples, type DefineCommand, type Output } from "./command.ts";
 import { defineCheck } from "./commands/check.ts";
 import { defineClaims } from "./commands/claims.ts";
 import { defineFuzz } from "./commands/fuzz.ts";
+import { defineGrade } from "./commands/grade.ts";
 import { defineList } from "./commands/list.ts";
 import { defineReplay } from "./commands/replay.ts";
 import { defineRun } from "./commands/run.ts";
@@ -24,6 +25,7 @@ const COMMANDS = new Map<string, DefineCommand>([
   ["fuzz", defineFuzz],
   ["check", defineCheck],
   ["claims", defineClaims],
+  ["grade", defineGrade],
 ]);
 
 /** Former command names, which still work but don't appear in the help. */
@@ -35,7 +37,7 @@ const BAD_INPUT = ["UsageError", "ScriptError", "ActionError", "RecordingError",
 const EXIT_CODE_HELP = `
 Exit codes:
   0  no violation found
-  1  a violation was found (guaranteed or not), or a claim is false
+  1  a violation was found (guaranteed or not), a claim is false, or a goal is missed
   2  bad usage or input
   3  the CLI failed to build
   4  check was inconclusive`;
