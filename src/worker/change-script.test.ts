@@ -51,3 +51,16 @@ at 4s heal
 test("withoutEnd removes only the end time and hash", () => {
   expect(formatScript(withoutEnd(parseScript(SCRIPT)))).toBe(SCRIPT.replace(END, ""));
 });
+
+test("a design’s setting holds for the whole run, wherever its owner is added", () => {
+  const script = parseScript(
+    "scenario sandbox\nadd api service\nat 1s set api.threads 2\nat 2s add db sql\nat 2s wire api db\n",
+  );
+  const parameters = { "api.threads": "9", "db.replicas": "3", "api>db.retries": "1" };
+  expect(formatScript(applyChanges(script, { parameters })).split("\n").slice(2, -1)).toEqual([
+    "add api service",
+    "set api.threads 9",
+    "at 2s add db sql replicas=3",
+    "at 2s wire api db retries=1",
+  ]);
+});

@@ -14,6 +14,7 @@ import { CutToolBar } from "../features/controls/CutToolBar.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
 import boardStyles from "../features/scenes/figures/Board.module.css";
 import styles from "./App.module.css";
+import { designInsets } from "./design-insets.ts";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
 import { PHONE, useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
@@ -33,8 +34,6 @@ const LabBoard = lazy(() =>
 
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = { roomy: { top: 72, bottom: 68 }, compact: { top: 82, bottom: 44 } };
-
-const DESIGN_INSETS = { roomy: { top: 72, bottom: 36 }, compact: { top: 52, bottom: 24 } };
 
 /** The insets when the key figure is below the canvas, where it takes over the bottom margin. */
 const ABOVE_BOARD = {
@@ -57,7 +56,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const phone = useMedia(PHONE);
   const touch = useMedia("(pointer: coarse)");
   const labInsets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
-  const insets = isDesign ? DESIGN_INSETS[phone ? "compact" : "roomy"] : labInsets;
+  const insets = isDesign ? designInsets(phone) : labInsets;
   const side = usePage(({ manifest, shown }) => {
     const board = isLab ? manifest?.board : undefined;
     const type = board && shown.figures[board.figure]?.type;
@@ -72,6 +71,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
       <div
         id="stage"
         aria-busy={loading}
+        data-design={isDesign}
         tabIndex={-1}
         className={styles.canvasBox}
         style={
@@ -87,11 +87,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
         {isDesign && (
           <div className={styles.overlay}>
             <LazyBoundary>
-              <DesignOverlay
-                hasSwitch={!phone || presenter || embedded}
-                hasHint={isLab}
-                touch={touch}
-              />
+              <DesignOverlay hasSwitch={!phone && isLab} hasHint={isLab} touch={touch} />
             </LazyBoundary>
           </div>
         )}

@@ -3,7 +3,9 @@ import { useLab } from "../components/lab-context.ts";
 import type { ComparisonRun } from "../store/comparison-run.ts";
 import type { Target } from "../store/target.ts";
 import styles from "./App.module.css";
+import { designInsets } from "./design-insets.ts";
 import { showCanvas } from "./show-canvas.ts";
+import { PHONE } from "./use-media.ts";
 
 /**
  * The canvas for the second run in a side-by-side comparison. It is read-only, because that run follows the main run's
@@ -24,7 +26,11 @@ export function ComparisonCanvas({ comparisonRun }: { readonly comparisonRun: Co
     const { unmount } = showCanvas(
       element,
       lab,
-      { live: comparisonRun.live, manifest: () => comparisonRun.manifest },
+      {
+        live: comparisonRun.live,
+        manifest: () => comparisonRun.manifest,
+        insets: () => comparisonRun.manifest?.design && designInsets(matchMedia(PHONE).matches),
+      },
       {
         act: reject,
         select: (target) => lab.selection.select(inBoth(target)),

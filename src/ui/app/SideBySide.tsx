@@ -4,6 +4,8 @@ import { KeyMetrics } from "../features/compare/KeyMetrics.tsx";
 import { usePage, useRun, useRecording } from "../components/lab-context.ts";
 import { Legend, LegendList } from "../features/overlays/Legend.tsx";
 import { MetricList } from "../features/overlays/Metrics.tsx";
+import { DesignMetrics } from "../features/sandbox/DesignMetrics.tsx";
+import sandbox from "../features/sandbox/Sandbox.module.css";
 import type { ComparisonRun } from "../store/comparison-run.ts";
 import type { Compared } from "../store/slices/comparison.ts";
 import styles from "./App.module.css";
@@ -27,22 +29,30 @@ export function SideBySide({
   const recording = useRecording();
   const left = useRun((run) => run);
   const right = useStore(comparisonRun.shown);
+  const isDesign = left.status !== null;
   return (
     <>
       <div className={styles.beside}>
         <section aria-label={compared.left} className={styles.side}>
           <h2>{compared.left}</h2>
           <CanvasBox legend={recording !== undefined} />
-          {presenter && !recording && <KeyMetrics run={left} />}
+          {presenter && !recording && !isDesign && <KeyMetrics run={left} />}
         </section>
         <section aria-label={compared.right} className={styles.side}>
           <h2>{compared.right}</h2>
           <div className={styles.canvasBox}>
-            {!presenter && <MetricList metricValues={right.metricValues} />}
+            {!presenter && !isDesign && <MetricList metricValues={right.metricValues} />}
+            {isDesign && (
+              <div className={styles.overlay}>
+                <div className={sandbox.top}>
+                  <DesignMetrics run={right} />
+                </div>
+              </div>
+            )}
             <ComparisonCanvas comparisonRun={comparisonRun} />
             {recording && <LegendList manifest={comparisonRun.manifest} />}
           </div>
-          {presenter && !recording && <KeyMetrics run={right} />}
+          {presenter && !recording && !isDesign && <KeyMetrics run={right} />}
         </section>
       </div>
       {!presenter && !recording && <Legend />}

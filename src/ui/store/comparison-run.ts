@@ -103,6 +103,7 @@ export class ComparisonRun {
     // Store the manifest first, because applying the frame triggers a redraw that needs it. If the run is paused, there
     // won't be another redraw.
     if (reply.type === "opened") this.manifest = reply.manifest;
+    else this.manifest = reply.frame.manifest ?? this.manifest;
     const before = reply.type === "opened" ? emptyRun() : this.live.getState();
     this.live.setState(applyFrame(before, reply.frame, this.now()), true);
     this.#show();

@@ -52,9 +52,14 @@ export function scriptFor(design: Design, seed: number, schedule: readonly Timed
   return designScript(design, seed) + lines.join("");
 }
 
+/** Returns the design that a script starts with. It skips invalid lines. */
+export function designIn(script: string): Design {
+  return withEdits(script.split("\n")).design;
+}
+
 /** Lists the components that a script starts with, which tells saved designs apart. */
 export function labelsIn(script: string): string {
-  return withEdits(script.split("\n")).design.components.map(labelOf).join(", ");
+  return designIn(script).components.map(labelOf).join(", ");
 }
 
 function textOf({ text }: TimedLine): string {

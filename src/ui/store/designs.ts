@@ -6,7 +6,7 @@ import { componentNamed, labelOf, type Design, type Place } from "../../sandbox/
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
 import { quote } from "../../sandbox/design/text.ts";
-import { builtDesign, scheduleIn, scriptFor, type TimedLine } from "./design-scripts.ts";
+import { builtDesign, designIn, scheduleIn, scriptFor, type TimedLine } from "./design-scripts.ts";
 import type { Lab } from "./lab.ts";
 import { LinkError, unpack } from "./link.ts";
 import { callerFor, nameFor } from "./new-component.ts";
@@ -50,6 +50,8 @@ function createDesigns(lab: Lab) {
   const scripted = new Set<string>();
   /** The open design's script when it was last saved or opened, and its home at that time. */
   let last: { readonly script: string; readonly home: DesignHome } | null = null;
+  /** The designs that came ready-made, which aren't worth keeping once they're replaced. */
+  const untouched = new Set([scriptFor(designIn(NEW_DESIGN), 1, [])]);
   let hasWarned = false;
   let queue: Promise<unknown> = Promise.resolve();
 
@@ -78,7 +80,11 @@ function createDesigns(lab: Lab) {
     const [script, home] = [scriptOf(current()), homeNow()];
     if (script === previous) return;
     last = { script, home };
-    if (!saveDesign(home, script, previous)) {
+    // An unchanged original isn't saved, so that the user gets its next version.
+    const isOriginal =
+      !home.isDesignCopy && script === scriptOf(designIn(originalOf(home.designSource)!));
+    const expendable = new Set([previous ?? "", ...untouched]);
+    if (!saveDesign(home, isOriginal ? null : script, expendable)) {
       if (!hasWarned) page.setState({ notice: NOT_SAVED });
       hasWarned = true;
     } else if (route.type === "lesson" && !presenter && !compared)
@@ -89,6 +95,11 @@ function createDesigns(lab: Lab) {
   function saveEdits(): void {
     if (last && isSameHome(last.home, homeNow())) save(last.script);
   }
+
+  // A presentation has no palette or inspector, so its gestures inject faults.
+  page.subscribe(({ presenter, manifest }, before) => {
+    if (presenter && !before.presenter && manifest?.design) lab.sandbox.setMode("break");
+  });
 
   let seen = "";
   live.subscribe((run) => {
@@ -136,6 +147,7 @@ function createDesigns(lab: Lab) {
     const rejection = await replaceRun(script, home, change);
     if (rejection) last = before;
     else save(null);
+    if (!rejection && home.designSource?.type === "example") untouched.add(scriptOf(current()));
     return rejection;
   }
 
@@ -305,6 +317,10 @@ function createDesigns(lab: Lab) {
       if (how === "shared" && savedDesign(own) === script) page.setState(own);
       last = { script, home: homeNow() };
       if (previous) save(previous.script);
+      const { embed, presenter } = page.getState();
+      if (embed !== null || presenter) lab.sandbox.setMode("break");
+      else if (how === "saved" && home.designSource && savedDesign(home) !== null)
+        toast("Restored your changes. “My designs” lets you start over.");
     },
   };
 }

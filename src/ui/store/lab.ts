@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { createAttempts, type Attempts } from "./attempts.ts";
 import { createComparisonActions, type ComparisonActions } from "./comparison.ts";
+import type { Designs } from "./designs.ts";
 import { createInterventions, type Interventions } from "./interventions.ts";
 import { createBranches, type Branches } from "./branches.ts";
 import { createRunLoader, type RunLoader } from "./load-run.ts";
@@ -98,13 +99,14 @@ export function createLab(environment: Environment): Lab {
   const explanations = createExplanationActions(page, panels, selection);
   const playbackControls = createPlaybackControls(simulation, page, selection);
   const queries = createQueries(simulation, page);
+  let designs: Designs | undefined;
   const loader = createRunLoader({
     simulation,
     page,
     playbackControls,
     showAddress: environment.showAddress,
     shownAddress: environment.shownAddress,
-    designs: async () => (await import("./designs.ts")).getDesigns(lab),
+    designs: async () => (designs ??= (await import("./designs.ts")).getDesigns(lab)),
     checkAttempt: async (rule) =>
       (await import("./challenges.ts")).getChallenges(lab).gradeOpenRun(rule),
   });

@@ -42,7 +42,7 @@ export function readPresentation(hash: string): Presentation {
 }
 
 function readBeside(text: string): ComparisonSource | null {
-  const [, kind, name = "", value = ""] = /^(\w+):([\w-]+)(?::([^\s;#]+))?$/.exec(text) ?? [];
+  const [, kind, name = "", value = ""] = /^(\w+):([\w.>-]+)(?::([^\s;#]+))?$/.exec(text) ?? [];
   if (kind === "run") return { packed: name };
   if (kind === "twin") return { changes: { counterpart: true } };
   if (kind === "lesson") return { changes: { scenario: name } };

@@ -34,6 +34,8 @@ describe("URL hashes", () => {
     expect(readAddress("#/cap/?seed=-1&x=%&embed=yes&theme=pink&play=2")).toEqual({
       lesson: "cap",
       lab: false,
+      source: null,
+      copy: false,
       scene: null,
       recording: null,
       run: null,
@@ -99,5 +101,17 @@ describe("URL hashes", () => {
       "#/cap/x",
     ])
       expect(route(hash), hash).toEqual({ type: "lesson" });
+  });
+});
+
+test("a link to the Sandbox keeps its run beside its challenge, unlike an old link to a lesson", () => {
+  expect(readAddress("#/sandbox?run=abc&challenge=flash-sale")).toMatchObject({
+    run: "abc",
+    without: null,
+    source: { type: "challenge", id: "flash-sale" },
+  });
+  expect(readAddress("#/cap?run=abc&challenge=flash-sale")).toMatchObject({
+    run: null,
+    source: null,
   });
 });

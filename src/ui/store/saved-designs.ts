@@ -11,6 +11,8 @@ export interface EarlierDesign {
   readonly script: string;
   /** When it was replaced, in ms since 1970. */
   readonly time: number;
+  /** Whether it was the user's own design, rather than a challenge, an example, or a copy. */
+  readonly isOwn: boolean;
 }
 
 function keyOf({ designSource: source, isDesignCopy }: DesignHome): string {
@@ -31,20 +33,30 @@ export function savedDesign(home: DesignHome): string | null {
 }
 
 /**
- * Saves a script, and returns whether that worked.
+ * Saves a script, or empties the home if the script is null. Returns whether that worked.
  *
- * @param previous - The version that the script was edited from. If the home holds anything else, such as another
- *   tab's work, that moves to the earlier designs.
+ * @param expendable - The scripts that may be overwritten, such as the version that was edited. If the home holds
+ *   anything else, such as another tab's work, that moves to the earlier designs.
  */
-export function saveDesign(home: DesignHome, script: string, previous: string | null): boolean {
+export function saveDesign(
+  home: DesignHome,
+  script: string | null,
+  expendable: ReadonlySet<string>,
+): boolean {
   const saved = savedDesign(home);
   try {
-    if (saved !== null && saved !== previous && saved !== script) {
+    if (saved !== null && saved !== script && !expendable.has(saved)) {
+      const isOwn = home.designSource === null && !home.isDesignCopy;
       const others = earlierDesigns().filter((other) => other.script !== saved);
-      const earlier = [{ script: saved, time: Date.now() }, ...others].slice(0, MAX_EARLIER);
-      localStorage.setItem(EARLIER, JSON.stringify(earlier));
+      const all = [{ script: saved, time: Date.now(), isOwn }, ...others];
+      // The user's own designs have their own quota, so that playing with examples can't push them out.
+      const kept = all.filter(
+        (one) => all.filter((other) => other.isOwn === one.isOwn).indexOf(one) < MAX_EARLIER,
+      );
+      localStorage.setItem(EARLIER, JSON.stringify(kept));
     }
-    localStorage.setItem(keyOf(home), script);
+    if (script === null) localStorage.removeItem(keyOf(home));
+    else localStorage.setItem(keyOf(home), script);
     return true;
   } catch {
     return false;
@@ -56,9 +68,11 @@ export function earlierDesigns(): EarlierDesign[] {
   try {
     const list = JSON.parse(localStorage.getItem(EARLIER) ?? "[]") as Partial<EarlierDesign>[];
     return list
-      .slice(0, MAX_EARLIER)
-      .flatMap(({ script, time }) =>
-        typeof script === "string" && typeof time === "number" ? { script, time } : [],
+      .slice(0, 2 * MAX_EARLIER)
+      .flatMap(({ script, time, isOwn }) =>
+        typeof script === "string" && typeof time === "number"
+          ? { script, time, isOwn: isOwn === true }
+          : [],
       );
   } catch {
     return [];

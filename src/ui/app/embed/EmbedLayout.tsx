@@ -13,7 +13,9 @@ import styles from "./Embed.module.css";
 
 /** The layout for an iframe: only the canvas, the caption, and the playback bar, sized to fill the frame. */
 export function EmbedLayout() {
-  const title = usePage((page) => page.lessonMeta?.title ?? "A recording");
+  const title = usePage(
+    (page) => page.lessonMeta?.title ?? (page.manifest?.design ? "Sandbox" : "A recording"),
+  );
   return (
     <div className={styles.embed}>
       {/* The main landmark belongs to the embedding page, so this is a section. */}

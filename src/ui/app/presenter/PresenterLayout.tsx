@@ -1,9 +1,10 @@
 import { Presentation, X } from "lucide-react";
-import { useCallback, useEffect, useState } from "react";
+import { lazy, useCallback, useEffect, useState } from "react";
 import { Explain } from "../../features/explain/Explain.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Button } from "../../components/Button.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { Overlays } from "../Overlays.tsx";
 import { Canvases } from "../Canvases.tsx";
@@ -12,6 +13,10 @@ import styles from "./Presenter.module.css";
 import { PresenterTools } from "./PresenterTools.tsx";
 import { StopCaption } from "./StopCaption.tsx";
 import { useLecture } from "./use-lecture.tsx";
+
+const DesignExplanation = lazy(() =>
+  import("../sandbox/SandboxPane.tsx").then((file) => ({ default: file.SandboxPane })),
+);
 
 /** Moving the pointer within this many CSS pixels of the top edge reveals the tools. */
 const EDGE = 12;
@@ -22,7 +27,8 @@ const EDGE = 12;
  */
 export function PresenterLayout() {
   const lab = useLab();
-  const title = usePage((page) => page.lessonMeta?.title);
+  const title = usePage((page) => (page.manifest?.design ? "Sandbox" : page.lessonMeta?.title));
+  const isDesign = usePage((page) => page.manifest?.design !== undefined);
   const [tools, setTools] = useState(false);
   const [busy, setBusy] = useState(false);
   const [clicker] = useState(() => new Clicker(lab, setBusy));
@@ -77,7 +83,13 @@ export function PresenterLayout() {
             >
               <X aria-hidden="true" />
             </Button>
-            <Explain caption={false} />
+            {isDesign ? (
+              <LazyBoundary>
+                <DesignExplanation />
+              </LazyBoundary>
+            ) : (
+              <Explain caption={false} />
+            )}
           </aside>
         )}
       </div>

@@ -1,4 +1,5 @@
 import { Link2 } from "lucide-react";
+import { exampleWithId } from "../../../sandbox/content/examples.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { asWritten, NamesContext } from "../../components/names-context.ts";
@@ -17,6 +18,7 @@ import styles from "./SandboxLayout.module.css";
 /** The Sandbox's header. On a phone, it holds the mode switch, and its links move below the canvas. */
 export function SandboxHeader({ phone }: { readonly phone: boolean }) {
   const lab = useLab();
+  const isCompared = usePage((page) => page.compared !== null);
   const subtitle = usePage(subtitleOf);
   return (
     <NamesContext value={asWritten}>
@@ -28,7 +30,8 @@ export function SandboxHeader({ phone }: { readonly phone: boolean }) {
           <h1 className={header.title}>Sandbox</h1>
           <p>{subtitle}</p>
         </div>
-        {phone ? <ModeSwitch /> : <DesignLinks />}
+        {(phone || isCompared) && <ModeSwitch />}
+        {!phone && <DesignLinks />}
         <Button
           variant="plain"
           aria-haspopup="dialog"
@@ -57,5 +60,7 @@ export function DesignLinks() {
 
 function subtitleOf({ designSource: source, isDesignCopy }: DesignHome): string {
   if (source === null) return isDesignCopy ? "Shared design" : "My design";
-  return `${source.type === "challenge" ? "Challenge" : "Example"}${isDesignCopy ? " (shared)" : ""}`;
+  const title =
+    source.type === "challenge" ? "Challenge" : `Example: ${exampleWithId(source.id)?.title}`;
+  return isDesignCopy ? `${title} (shared)` : title;
 }

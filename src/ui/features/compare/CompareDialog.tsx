@@ -4,6 +4,7 @@ import type { Compared } from "../../store/slices/comparison.ts";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Dialog } from "../../components/Dialog.tsx";
+import { OtherSetting } from "../sandbox/OtherSetting.tsx";
 import { comparisonChoices } from "./choices.ts";
 import styles from "./Compare.module.css";
 
@@ -17,7 +18,7 @@ export function CompareDialog() {
   const settings = useRun((run) => run.settings);
   const branches = useRun((run) => run.branches);
   if (!manifest) return null;
-  const choices = comparisonChoices(manifest, settings, branches, lessons);
+  const choices = comparisonChoices(manifest, settings, branches, manifest.design ? [] : lessons);
   const start = (compared: Compared): void => {
     lab.comparison.compare(compared);
     lab.overlays.setOverlay(null);
@@ -30,6 +31,7 @@ export function CompareDialog() {
           do on the left also happens on the right.
         </p>
         <h3>Different setting</h3>
+        {manifest.design && <OtherSetting design={manifest.design} onChoose={start} />}
         <dl className={styles.settings}>
           {choices.settings.map((group) => (
             <div key={group.label}>

@@ -6,6 +6,7 @@ import type { Run } from "../../store/run.ts";
 import { useRun } from "../../components/lab-context.ts";
 import { MEASURES } from "../measures.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
+import { DESIGN_MEASURES } from "../sandbox/design-measures.ts";
 import { shownVerdict } from "../verdicts/status.ts";
 import styles from "./Compare.module.css";
 
@@ -16,43 +17,49 @@ export function CompareTable(props: {
 }) {
   const left = useRun((run) => run);
   const right = useStore(props.comparisonRun.shown);
+  const isDesign = left.status !== null;
+  const measures = isDesign
+    ? DESIGN_MEASURES
+    : MEASURES.map((one) => ({ ...one, of: (run: Run) => one.of(run.counters) }));
   return (
     <section aria-label="Two runs compared" className={styles.compare}>
       <ScrollRegion label="Results" className={styles.scroll}>
         <table>
           <thead>
             <tr>
-              <th scope="col">
-                <span className="hidden">Run</span>
-              </th>
-              {MEASURES.map(({ label, help }) => (
+              <th scope="col">{isDesign ? "Whole run" : <span className="hidden">Run</span>}</th>
+              {measures.map(({ label, help }) => (
                 <th key={label} scope="col" title={help}>
                   {label}
                 </th>
               ))}
-              <th scope="col">guarantees</th>
+              {!isDesign && <th scope="col">guarantees</th>}
             </tr>
           </thead>
           <tbody>
             <tr>
               <th scope="row">{props.compared.left}</th>
-              {MEASURES.map(({ label, of }) => (
-                <td key={label}>{of(left.counters)}</td>
+              {measures.map(({ label, of }) => (
+                <td key={label}>{of(left)}</td>
               ))}
-              <td>
-                <Invariants run={left} />
-              </td>
+              {!isDesign && (
+                <td>
+                  <Invariants run={left} />
+                </td>
+              )}
             </tr>
             <tr>
               <th scope="row">{props.compared.right}</th>
-              {MEASURES.map(({ label, of }) => (
-                <td key={label} data-other={of(right.counters) !== of(left.counters)}>
-                  {of(right.counters)}
+              {measures.map(({ label, of }) => (
+                <td key={label} data-other={of(right) !== of(left)}>
+                  {of(right)}
                 </td>
               ))}
-              <td>
-                <Invariants run={right} />
-              </td>
+              {!isDesign && (
+                <td>
+                  <Invariants run={right} />
+                </td>
+              )}
             </tr>
           </tbody>
         </table>

@@ -51,6 +51,26 @@ const KEYS: Keys = [
   ["?", "Show these shortcuts"],
 ];
 
+/** The shortcuts that mean something else in the Sandbox. */
+const BUILD_KEYS: Keys = [
+  ["B", "Switch between Build and Break"],
+  ["Click", "Build: configure a component or wire. Break: crash a machine or cut a wire."],
+  ["Drag", "Build: move a component, or wire it from its handle. Break: partition the network."],
+  [
+    "Enter",
+    "In the palette: add a component and wire it from the selected one. On the canvas: the same as a click.",
+  ],
+  ["Del", "Build: delete the focused component or wire"],
+];
+
+const DESIGN_KEYS: Keys = [
+  ...BUILD_KEYS,
+  ...KEYS.filter(
+    ([keys, does]) =>
+      !BUILD_KEYS.some(([taken]) => taken === keys) && !/On a message|diagram/.test(does),
+  ),
+];
+
 /** The shortcuts in the lesson player. */
 const SCENE_KEYS: Keys = [
   ["Space  →", "Next"],
@@ -70,6 +90,7 @@ const SCENE_KEYS: Keys = [
 export function KeysDialog() {
   const lab = useLab();
   const inLesson = usePage((page) => page.route.type === "scenes");
+  const isDesign = usePage((page) => page.manifest?.design !== undefined);
   const presets = usePage((page) => page.manifest?.presets) ?? [];
   const presetKeys = presets.flatMap(({ key, label }) =>
     key === undefined ? [] : [[key.toUpperCase(), label] as const],
@@ -80,16 +101,18 @@ export function KeysDialog() {
       <ScrollRegion label="All shortcuts" className={styles.scroll}>
         {!inLesson && <AnnouncementRate />}
         <dl className={styles.keys}>
-          {(inLesson ? SCENE_KEYS : [...KEYS, ...presetKeys]).map(([keys, description]) => (
-            <div key={keys}>
-              <dt>
-                {keys.split(/\s+/).map((key) => (
-                  <kbd key={key}>{key}</kbd>
-                ))}
-              </dt>
-              <dd>{description}</dd>
-            </div>
-          ))}
+          {(inLesson ? SCENE_KEYS : isDesign ? DESIGN_KEYS : [...KEYS, ...presetKeys]).map(
+            ([keys, description]) => (
+              <div key={keys}>
+                <dt>
+                  {keys.split(/\s+/).map((key) => (
+                    <kbd key={key}>{key}</kbd>
+                  ))}
+                </dt>
+                <dd>{description}</dd>
+              </div>
+            ),
+          )}
         </dl>
       </ScrollRegion>
     </Dialog>

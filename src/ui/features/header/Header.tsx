@@ -1,6 +1,6 @@
 import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
 import type { MouseEvent } from "react";
-import { linkBackToLesson } from "../../store/routes.ts";
+import { linkBackToLesson, linkToSandbox } from "../../store/routes.ts";
 import type { Lab } from "../../store/lab.ts";
 import { shareRun } from "../files/share.ts";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
@@ -44,6 +44,15 @@ export function Header({ phone }: { readonly phone: boolean }) {
       )}
       <div className={styles.actions}>
         {!phone && moreTools && <SiteButtons />}
+        {!phone && (
+          <a
+            className={styles.link}
+            href={linkToSandbox()}
+            onClick={(event) => keepRunInHistory(lab, event)}
+          >
+            Sandbox
+          </a>
+        )}
         {!phone && (
           <Button
             variant="plain"

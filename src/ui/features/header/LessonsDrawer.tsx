@@ -1,7 +1,7 @@
 import { Check } from "lucide-react";
 import { chaptersOf } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
+import { CHECK, GLOSSARY, linkTo, linkToSandbox } from "../../store/routes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Dialog } from "../../components/Dialog.tsx";
 import styles from "./LessonsDrawer.module.css";
@@ -49,6 +49,12 @@ export function LessonsList({ onChoose }: { readonly onChoose?: () => void }) {
       <section>
         <h3>Tools</h3>
         <ul>
+          <li>
+            <a href={linkToSandbox()} onClick={onChoose}>
+              <strong>Sandbox</strong>
+              <span>Build your own system, turn up the traffic, and find out what it loses.</span>
+            </a>
+          </li>
           <li>
             <a href="#/" onClick={onChoose}>
               <strong>Lesson map</strong>

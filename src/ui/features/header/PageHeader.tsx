@@ -1,5 +1,5 @@
 import { Moon, Sun, Contrast } from "lucide-react";
-import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
+import { CHECK, GLOSSARY, linkTo, linkToSandbox } from "../../store/routes.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { LevelSwitch } from "../explain/LevelSwitch.tsx";
@@ -17,6 +17,7 @@ export function PageHeader() {
   const Theme = THEME_ICON[theme];
   const links = [
     { href: "#/", label: "Lessons", here: place.type === "home" },
+    { href: linkToSandbox(), label: "Sandbox", here: false },
     {
       href: linkTo(GLOSSARY, null),
       label: "Glossary",

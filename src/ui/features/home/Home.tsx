@@ -2,7 +2,7 @@ import { useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { CHECK, GLOSSARY, linkTo } from "../../store/routes.ts";
+import { CHECK, GLOSSARY, linkTo, linkToSandbox } from "../../store/routes.ts";
 import { remember, remembered } from "../../store/preferences.ts";
 import { progress } from "../../store/progress.ts";
 import { Segmented } from "../../components/Segmented.tsx";
@@ -14,6 +14,7 @@ import { LessonList } from "./LessonList.tsx";
 import { nextLesson } from "./next-lesson.ts";
 import { Paths } from "./Paths.tsx";
 import { ProgressTools } from "./ProgressTools.tsx";
+import { SandboxCard } from "./SandboxCard.tsx";
 import { WaysIn } from "./WaysIn.tsx";
 
 const VIEWS = ["list", "map", "paths"] as const;
@@ -67,11 +68,16 @@ export function Home({ cluster, touch, narrow }: HomeProps) {
               ? "Tap a server to crash it, or split the network."
               : "Click a server to crash it, or draw a line through the network."}
           </p>
-          {next && (
-            <a href={linkTo(next.id, null)} className={styles.next}>
-              {done.length > 0 ? `Continue: ${next.title}` : "Start the first lesson"}
+          <div className={styles.starts}>
+            {next && (
+              <a href={linkTo(next.id, null)} className={styles.next}>
+                {done.length > 0 ? `Continue: ${next.title}` : "Start the first lesson"}
+              </a>
+            )}
+            <a href={linkToSandbox()} className={styles.build}>
+              Build your own
             </a>
-          )}
+          </div>
         </div>
         {cluster}
       </section>
@@ -82,6 +88,7 @@ export function Home({ cluster, touch, narrow }: HomeProps) {
         onAuxClickCapture={followLink}
       >
         <WaysIn lessons={lessons} onLearn={showLessons} />
+        <SandboxCard />
         <Featured />
         <section aria-label="Lessons">
           <div className={styles.row}>

@@ -35,7 +35,8 @@ export function Palette() {
   );
   const groups = [...new Set(commands.map((command) => command.group))];
   const line = words.trim();
-  const asLine = isLine(line, manifest);
+  // In the Sandbox, “add cache” is a search for that command rather than an incomplete script line.
+  const asLine = isLine(line, manifest) && commands[0]?.group !== "Design";
   const choose = (command: PaletteCommand): void => {
     close();
     command.run();

@@ -1,5 +1,12 @@
 import { lessons } from "../../../lessons/catalog/lessons.ts";
-import { CHECK, GLOSSARY, linkTo, linkToSheet, linkBackToLesson } from "../../store/routes.ts";
+import {
+  CHECK,
+  GLOSSARY,
+  linkTo,
+  linkToSandbox,
+  linkToSheet,
+  linkBackToLesson,
+} from "../../store/routes.ts";
 import { sampleNodes } from "../../store/sample-nodes.ts";
 import type { Lab } from "../../store/lab.ts";
 import type { Run } from "../../store/run.ts";
@@ -9,6 +16,7 @@ import { inDisplayOrder } from "../../store/setting-order.ts";
 import { partitionPresets } from "../../store/partition-presets.ts";
 import type { Target } from "../../store/target.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
+import { designCommands } from "../sandbox/commands.ts";
 import { EXPORTS, exportNow } from "../export/exports.ts";
 import { chooseFile } from "../files/open-file.ts";
 import { saveScript } from "../files/save.ts";
@@ -38,6 +46,7 @@ export function availableCommands(
   selected: Target | null,
 ): readonly PaletteCommand[] {
   return [
+    ...designCommands(lab),
     // A recording can't be changed.
     ...(manifest?.recording ? [] : runCommands(lab, manifest, run, settings, selected)),
     ...exportCommands(lab),
@@ -146,7 +155,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
 
 /** Returns the commands that search for a counterexample, including one for each rule. */
 function counterexampleCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
-  if (!manifest) return [];
+  if (!manifest || manifest.design) return [];
   return [
     {
       id: "find a counterexample",
@@ -399,6 +408,12 @@ function pageCommands(lab: Lab): readonly PaletteCommand[] {
     page("save", "Save the script of this run", "", () => void saveScript(lab)),
     page("open", "Open a script, recording, or trace…", "", () => chooseFile(lab)),
     page("present", "Present", "F", () => lab.page.setState({ presenter: true })),
+    {
+      ...page("sandbox", "Sandbox: build your own system", "", () => {
+        location.hash = linkToSandbox();
+      }),
+      keywords: ["design interview architecture mermaid"],
+    },
     page("check", "Consistency checker", "", () => {
       location.hash = linkTo(CHECK, null);
     }),

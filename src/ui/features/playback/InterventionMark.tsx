@@ -33,6 +33,7 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
   heal: Heart,
   partition: Split,
   set: Settings2,
+  edit: Settings2,
   rule: Settings2,
   client: Send,
   clock: Clock3,
@@ -95,4 +96,4 @@ export function InterventionMark({ group, left, isButton }: Props) {
 }
 
 const REPAIRS: ReadonlySet<string> = new Set(["heal", "restart", "resume", "release"]);
-const NEUTRAL: ReadonlySet<string> = new Set(["client", "fire", "set"]);
+const NEUTRAL: ReadonlySet<string> = new Set(["client", "fire", "set", "edit"]);

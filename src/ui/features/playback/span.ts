@@ -44,6 +44,8 @@ export function groupInterventions(
 ): readonly InterventionGroup[] {
   const groups: { at: number; actions: Action[] }[] = [];
   for (const action of actions) {
+    // Moving a component on the canvas doesn't change the run.
+    if (action.text.startsWith("place ")) continue;
     const last = groups.at(-1);
     if (last && action.at - last.at < span * MIN_MARK_GAP) last.actions.push(action);
     else groups.push({ at: action.at, actions: [action] });

@@ -44,8 +44,8 @@ export function ScriptEditor() {
         )}
         {error === null ? (
           <p>
-            Edit or paste a design, and run it from time zero. Share has the script of the whole
-            run, with your faults.
+            Edit or paste a design, and run it from time zero. Timed lines play once and don’t
+            become part of the design. Share has the whole run’s script.
           </p>
         ) : (
           <p role="alert">{error}</p>

@@ -31,6 +31,7 @@ export function SettingField({ target, setting, value, toWord = compact }: Setti
   const [error, setError] = useState<string | null>(null);
   const [sent, setSent] = useState<string | null>(null);
   const { label, help, range, values, atStart } = setting;
+  const stops = stopsOf(setting);
   const isChoice = !range && values.length > 0;
   const reset = (): void => {
     setDraft(null);
@@ -79,8 +80,8 @@ export function SettingField({ target, setting, value, toWord = compact }: Setti
       {range && (
         <StopSlider
           name={`${label}, slider`}
-          stops={stopsOf(setting)}
-          value={draft ?? value}
+          stops={stops}
+          value={draft !== null && stops.includes(draft) ? draft : value}
           onDraft={setDraft}
           onRelease={(next) => void commit(next)}
         />

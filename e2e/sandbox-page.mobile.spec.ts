@@ -1,0 +1,20 @@
+import { expect, test } from "@playwright/test";
+import { SandboxEditor, WEB_SHOP, WEB_SHOP_WIRES } from "./pages/sandbox-editor.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+test("a finger builds and configures a system while the canvas stays in view", async ({ page }) => {
+  const sandbox = new SandboxEditor(page);
+  await sandbox.visit();
+  await sandbox.button("New design").tap();
+  for (const name of WEB_SHOP) await sandbox.button(name).tap();
+  await expect.poll(() => sandbox.wires()).toEqual(WEB_SHOP_WIRES);
+  await sandbox.button("API → Database").tap();
+  await sandbox.button("Go to API").tap();
+  await sandbox.type("Instances", "3");
+  await expect.poll(() => sandbox.nodeIds()).toContain("api.3");
+  await sandbox.button("Delete API").scrollIntoViewIfNeeded();
+  await expect(page.locator("#stage")).toBeInViewport({ ratio: 0.99 });
+  await sandbox.expectHealthy();
+  expect(await axeViolations(page)).toEqual([]);
+  expect(sandbox.consoleErrors).toEqual([]);
+});
