@@ -16,8 +16,6 @@ import { playTo } from "../testing/play.ts";
 import { attempt, ATTEMPTS } from "../testing/solutions.ts";
 import { gradeRun } from "./grade.ts";
 
-const TIME_LIMIT = 120_000;
-
 function missedGoals(challenge: Challenge, edits: string, seed: number): string[] {
   const { results } = gradeRun(challenge, attempt(challenge, edits), seed);
   return results.filter(({ isMet }) => !isMet).map(({ goal }) => goal.measure);
@@ -25,7 +23,7 @@ function missedGoals(challenge: Challenge, edits: string, seed: number): string[
 
 const CHEAPEST = CHALLENGES.filter(({ id }) => id === "payments" || id === "group-chat");
 
-describe.each(testSize(CHEAPEST, CHALLENGES))("$id", { timeout: TIME_LIMIT }, (challenge) => {
+describe.each(testSize(CHEAPEST, CHALLENGES))("$id", (challenge) => {
   const { reference, naive, wrongFixes, loopholes } = ATTEMPTS[challenge.id]!;
   const failures = Object.entries({
     "the starting design": ["", naive] as const,
@@ -47,7 +45,7 @@ describe.each(testSize(CHEAPEST, CHALLENGES))("$id", { timeout: TIME_LIMIT }, (c
     });
 });
 
-test("a graded run's script replays with the same results", { timeout: TIME_LIMIT }, () => {
+test("a graded run's script replays with the same results", () => {
   const payments = challengeById("payments")!;
   const { script, results } = gradeRun(payments, attempt(payments, ""), 2);
   const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));

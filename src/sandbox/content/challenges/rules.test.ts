@@ -30,9 +30,11 @@ describe.each(CHALLENGES)("$id", (challenge) => {
 
   test("refuses a design without one of its users, stores, services, or providers", () => {
     const optional = ["balancer", "cache"];
-    for (const { name, kind } of components)
-      if (!optional.includes(kind) || routes.flat().includes(name))
-        expect(problem(id, `remove ${name}`)).toMatch(/^This challenge needs /);
+    const needed = components.filter(
+      ({ name, kind }) => !optional.includes(kind) || routes.flat().includes(name),
+    );
+    const problems = needed.map(({ name }) => problem(id, `remove ${name}`));
+    expect(problems).toEqual(needed.map(() => expect.stringMatching(/^This challenge needs /)));
   });
 
   test("refuses extra users, and a shortcut that answers by itself", () => {
