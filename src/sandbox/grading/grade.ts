@@ -1,10 +1,10 @@
 /** Grades a design against a challenge. */
 import { SECOND, type Micros } from "#sdk";
 import { formatScript } from "../../sim/script-text.ts";
-import { endOf, goalsOf, type Challenge, type TestEvent } from "../content/challenges/challenge.ts";
+import { endOf, goalsOf, type Challenge } from "../content/challenges/challenge.ts";
 import type { GradedRun } from "../content/challenges/grades.ts";
-import { impose, problemWith } from "../content/challenges/rules.ts";
-import { settingsOf, type Design } from "../design/design.ts";
+import { closingEvents, impose, problemWith } from "../content/challenges/rules.ts";
+import type { Design } from "../design/design.ts";
 import { designScript } from "../design/text.ts";
 import { inject } from "./faults.ts";
 import { Trial } from "./trial.ts";
@@ -41,16 +41,4 @@ export function gradeRun(
   }
   playTo(end);
   return { seed, script: formatScript({ ...trial.script, until: end }), results: trial.results() };
-}
-
-/** Stops all traffic at the end of the load. */
-function closingEvents({ duration: at }: Challenge, { components }: Design): TestEvent[] {
-  return components
-    .filter(({ kind }) => kind === "users")
-    .flatMap((users): TestEvent[] => [
-      ...(settingsOf(users, "users").ramp > 0
-        ? [{ at, type: "set", setting: `${users.name}.ramp`, value: "0s" } as const]
-        : []),
-      { at, type: "set", setting: `${users.name}.rate`, value: "0" },
-    ]);
 }

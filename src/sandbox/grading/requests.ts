@@ -23,6 +23,18 @@ export class Requests {
   private readonly all: Request[] = [];
   private readonly open = new Map<number, Request>();
 
+  /** Returns an independent copy. It shares the requests that have ended, because they never change. */
+  copy(): Requests {
+    const copy = new Requests();
+    for (const request of this.all) if (request.outcome !== null) copy.all.push(request);
+    for (const [op, request] of this.open) {
+      const own = { ...request };
+      copy.all.push(own);
+      copy.open.set(op, own);
+    }
+    return copy;
+  }
+
   observe(event: TraceEvent): void {
     if (event.type === "call") {
       const { op, operation } = event.data;

@@ -1,5 +1,5 @@
 /** Plays a design once and measures goals. It keeps no trace or checkpoints, so it's faster than a `Run`. */
-import { MILLISECOND, type Micros, type World } from "#sdk";
+import { MILLISECOND, type Micros, type TraceEvent, type World } from "#sdk";
 import { Engine } from "../../sim/engine.ts";
 import type { Script, TimedIntervention } from "../../sim/intervention.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
@@ -45,8 +45,10 @@ function isCount(measure: Measure): measure is keyof typeof COUNTS {
 
 /** One run that only moves forward. A `Run` of its `script` has the same results. */
 export class Trial {
+  /** Receives every trace event while it's set. */
+  onEvent: ((event: TraceEvent) => void) | null = null;
   private readonly engine: Engine;
-  private readonly requests = new Requests();
+  private requests = new Requests();
   private readonly start: Script;
   private readonly steps: TimedIntervention[];
   private applied = 0;
@@ -66,6 +68,7 @@ export class Trial {
         if (event.type === "error")
           throw new Error(`${event.node} threw at ${event.time} µs: ${event.data.error}`);
         this.requests.observe(event);
+        this.onEvent?.(event);
       },
     });
     this.engine.start(this.start.initially);
@@ -84,6 +87,16 @@ export class Trial {
   /** Whether some goal is already violated, whatever happens later. Only counts of wrong results can tell early. */
   get isLost(): boolean {
     return this.violatedAt.size > 0;
+  }
+
+  /** Returns an independent trial that continues from the present moment. */
+  fork(): Trial {
+    const fork = new Trial(this.script, this.goals);
+    fork.engine.world = this.world.copy();
+    fork.requests = this.requests.copy();
+    fork.applied = this.applied;
+    for (const [goal, time] of this.violatedAt) fork.violatedAt.set(goal, time);
+    return fork;
   }
 
   /** Plays forward to a time in simulated µs. @throws Error if a node's code throws. */

@@ -11,7 +11,7 @@ import { designOf } from "../../design/edit.ts";
 import { isBroker, isService, isStore, KINDS, NETWORK, type Kind } from "../../design/kinds.ts";
 import { resolve, valueOf, type SettingTable, type Values } from "../../design/settings.ts";
 import { wireDefaults, wireSettings } from "../../design/wires.ts";
-import { BROKER, STORE, type Challenge } from "./challenge.ts";
+import { BROKER, STORE, type Challenge, type TestEvent } from "./challenge.ts";
 
 /** These settings would give capacity or speed for free. Users, regions, and external services are fixed entirely. */
 const FIXED_SIZES = ["threads", "work", "timing", "failures", "boot", "ship"];
@@ -215,4 +215,16 @@ function isStage({ name, kind }: Component, stage: string): boolean {
 
 function nameOf({ components }: Design, stage: string): string {
   return labelOf(components.find((one) => isStage(one, stage))!);
+}
+
+/** Stops all traffic at the end of the load. */
+export function closingEvents({ duration: at }: Challenge, { components }: Design): TestEvent[] {
+  return components
+    .filter(({ kind }) => kind === "users")
+    .flatMap((users): TestEvent[] => [
+      ...(settingsOf(users, "users").ramp > 0
+        ? [{ at, type: "set", setting: `${users.name}.ramp`, value: "0s" } as const]
+        : []),
+      { at, type: "set", setting: `${users.name}.rate`, value: "0" },
+    ]);
 }
