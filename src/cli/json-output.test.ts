@@ -55,6 +55,14 @@ test("replay", async () => {
   expect(await fields("replay", file(...STALE_READ))).toBe(`${OUTCOME} hashMatches`);
 });
 
+test("break", async () => {
+  const design = ["scenario sandbox", "add web users rate=10", "add db sql", "wire web db"];
+  expect(await fields("break", file(...design), "--goal", "recovers")).toBe(
+    "found goals violated{goal value message} faults{type time message lines} lesson script " +
+      "tried{faults atFullTraffic atLightTraffic possible} interrupted",
+  );
+});
+
 test("claims", async () => {
   expect(await fields("claims", file("scenario cap", "until 1s", "#= 1s n2 crashed"))).toBe(
     "file claims{line claim holds actual}",

@@ -1,6 +1,7 @@
 import { Command, CommanderError } from "commander";
 import { unknownWord } from "../sim/suggest.ts";
 import { EXIT, examples, type DefineCommand, type Output } from "./command.ts";
+import { defineBreak } from "./commands/break.ts";
 import { defineCheck } from "./commands/check.ts";
 import { defineClaims } from "./commands/claims.ts";
 import { defineFuzz } from "./commands/fuzz.ts";
@@ -22,6 +23,7 @@ const COMMANDS = new Map<string, DefineCommand>([
   ["run", defineRun],
   ["replay", defineReplay],
   ["search", defineSearch],
+  ["break", defineBreak],
   ["fuzz", defineFuzz],
   ["check", defineCheck],
   ["claims", defineClaims],

@@ -158,7 +158,11 @@ export function applyOptions(
 }
 
 /** Like {@link applyOptions} for a Sandbox design, where `--set` names a component's setting, as in `web.rate=500`. */
-function applyDesignOptions(base: Script, options: RunOptions, schema: ScriptSchema): Script {
+export function applyDesignOptions(
+  base: Script,
+  options: RunOptions,
+  schema: ScriptSchema,
+): Script {
   const [rule] = options.ruleOff ?? [];
   if (rule !== undefined) throw new UsageError(`there is no rule “${rule}”; the Sandbox has none`);
   const header = (options.set ?? []).map(([name, value]): Edit => ({

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import type { BreakJson } from "./break.ts";
 import type { RunJson } from "./run.ts";
 import { netsplit, netsplitError, netsplitJson } from "./testing/netsplit.ts";
 
@@ -63,4 +64,39 @@ test.each([
   [["at 2s add hot cache"], ["--do", "at 1s crash hot.1"], "there is no node “hot.1”"],
 ])("bad input gets one error: %j %j", async (lines, options, message) => {
   expect(await netsplitError("run", "--script", design(...lines), ...options)).toContain(message);
+});
+
+const SHOP = ["set web.rate 10", "set web.writes 50%", "add db sql replicas=2", "wire api db"];
+
+test("break prints a script that shows the violation", async () => {
+  const file = design(...SHOP);
+  const json = await netsplitJson<BreakJson>("break", file);
+  expect(json).toMatchObject({
+    found: true,
+    goals: ["lost-writes", "available", "recovers"],
+    violated: [{ goal: "lost-writes" }],
+    faults: [{ type: "crash" }],
+    lesson: "primary-backup",
+  });
+  const { code, stdout } = await netsplit("break", file);
+  expect(code).toBe(1);
+  writeFileSync(file, stdout);
+  const { metrics } = await netsplitJson<RunJson>("run", "--script", file);
+  expect(metrics.find(({ id }) => id === "lost-writes")!.value).toBe(json.violated![0]!.value);
+});
+
+test("break says what it tried when it finds nothing", async () => {
+  const options = ["--set", "db.replication=semi-sync", "--goal", "lost-writes", "--faults", "1"];
+  const { code, stdout } = await netsplit("break", design(...SHOP), ...options);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/14 of 14 faults at full traffic.\n# This doesn't prove/);
+});
+
+test.each([
+  [[], ["--goal", "oversold"], "doesn't apply to this design; use available, recovers"],
+  [[], ["--goal", "availble"], "available"],
+  [["remove web"], [], "the design has no users"],
+  [["add x mainframe"], [], "line 5: there is no kind of component “mainframe”"],
+])("break gives one error for bad input: %j %j", async (lines, options, message) => {
+  expect(await netsplitError("break", design(...lines), ...options)).toContain(message);
 });
