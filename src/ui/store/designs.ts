@@ -205,6 +205,14 @@ function createDesigns(lab: Lab) {
       return inTurn(() => openAt(script, stays ? homeNow() : home, "opening a design"));
     },
 
+    /**
+     * Replaces the run with the same design under a script's own timed lines, which never become part of the design.
+     * `change` names the action for Undo.
+     */
+    async showRun(script: string, change: string): Promise<Rejection | null> {
+      return reported(await inTurn(() => replaceRun(script, homeNow(), change)));
+    },
+
     /** Starts the user's own design again with only its users. */
     async startNew(): Promise<void> {
       if (reported(await inTurn(() => openAt(NEW_DESIGN, OWN, "starting a new design")))) return;
