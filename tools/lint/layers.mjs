@@ -126,6 +126,13 @@ export const LAYERS = [
     packages: "any",
     except: REACT,
   },
+  // The shared canvas can't import this folder, which keeps it out of the lessons.
+  {
+    name: "design canvas",
+    files: /^ui\/canvas\/design\//,
+    imports: ["messages", "canvas", "design"],
+    packages: ["d3"],
+  },
   {
     name: "canvas",
     files: /^ui\/canvas\//,
@@ -150,7 +157,16 @@ export const LAYERS = [
   {
     name: "app",
     files: /^ui\/app\//,
-    imports: ["messages", "catalog", "design", "store", "canvas", "components", "features"],
+    imports: [
+      "messages",
+      "catalog",
+      "design",
+      "store",
+      "canvas",
+      "design canvas",
+      "components",
+      "features",
+    ],
     packages: "any",
   },
 ];

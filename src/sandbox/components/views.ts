@@ -73,19 +73,30 @@ export function componentRenderer<T extends Component>(
 
 /** A pool with more threads than this is drawn to scale with this many. */
 const MAX_DRAWN_THREADS = 32;
-const REQUEST = 0;
+/** The ink of a request, which is the color of the ribbons that carry it. */
+const REQUEST = 1;
 
 /** Returns the threads and the queue of anything that does work. */
 export function serverParts(self: Server<ServerSettings>): Partial<NodeView> {
-  const { threads, busy, waiting } = self.load(0);
+  const { threads, busy } = self.load(0);
   const size = Math.min(threads, MAX_DRAWN_THREADS);
   const drawn =
     threads === Infinity
       ? Math.min(size, busy)
       : Math.min(size, Math.ceil((busy * size) / threads));
-  const { queue } = self.config.settings;
   return {
     threads: [{ size, busy: Array.from({ length: drawn }, () => REQUEST) }],
+    ...queueParts(self),
+  };
+}
+
+/** Returns the queue of anything that does work, and whether it's too long. */
+export function queueParts(
+  self: Pick<Server<ServerSettings>, "load" | "config">,
+): Partial<NodeView> {
+  const { threads, waiting } = self.load(0);
+  const { queue } = self.config.settings;
+  return {
     queue: {
       length: waiting,
       items: [REQUEST],
@@ -163,7 +174,7 @@ export const cacheRenderer = componentRenderer<Cache>(
 
 export const externalRenderer = componentRenderer<External>(
   "external service",
-  { body: "server", room: { threads: 16 } },
+  { body: "server", room: { threads: 16, queue: 100 } },
   (self) => ({
     ...serverParts(self),
     caption: `${numeral(self.data.charges)} charged`,

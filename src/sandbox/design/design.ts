@@ -2,7 +2,7 @@
 import { isService, KINDS, type Kind, type SettingsOf } from "./kinds.ts";
 import { resolve, type Values } from "./settings.ts";
 
-/** A point on the canvas, in CSS pixels at normal zoom. */
+/** A point in the drawing. The range from (0, 0) to (1000, 600) fills a canvas of any size, and a phone turns it. */
 export interface Place {
   readonly x: number;
   readonly y: number;

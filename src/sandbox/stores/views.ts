@@ -18,7 +18,7 @@ import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import { backupsWaitedFor } from "../../protocols/primary-backup/state.ts";
 import { replicationRenderers } from "../../protocols/primary-backup/view.ts";
 import { serverRenderer } from "../../protocols/raft/view.ts";
-import { componentRenderer } from "../components/views.ts";
+import { componentRenderer, queueParts } from "../components/views.ts";
 import type { ServerSettings } from "../design/kinds.ts";
 import type { LogStore, TableDrive } from "./log-store.ts";
 import type { QuorumDrive } from "./quorum-drive.ts";
@@ -61,14 +61,14 @@ function storeRenderer<T extends LogStore<ServerSettings>>(
 ): NodeRenderer {
   const outer = componentRenderer<T>(
     "replica",
-    { body: "database", room: { role: true, rows: 1 } },
+    { body: "database", room: { role: true, rows: 1, queue: 100 } },
     (self) => {
       const { fields = [], ...shown } = view(self);
-      const { threads, busy, waiting } = self.load(0);
+      const { busy, waiting } = self.load(0);
       const { table } = self.data;
       return {
         rows: rowsOf(table),
-        overloaded: waiting > 0 && waiting >= Math.min(self.config.settings.queue, 4 * threads),
+        ...queueParts(self),
         fields: [
           ...fields,
           ...tableFields(table),
@@ -203,27 +203,34 @@ function driveView({ keys, latest, hints }: QuorumDrive) {
 
 export const quorumRenderer: NodeRenderer = {
   ...withProtocol(
-    componentRenderer<QuorumNode>("replica", { body: "database", room: { rows: 1 } }, (self) => {
-      const { rows, fields } = driveView(self.data);
-      const { threads, busy, waiting } = self.load(0);
-      const { n, r, w } = self.idle.context.quorums;
-      const suspects = [...self.suspects];
-      const unreachable = suspects.length === 1 ? suspects[0] : `${suspects.length} nodes`;
-      return {
-        ...FOLLOWER,
-        ...(suspects.length > 0 && { caption: `can’t reach ${unreachable}`, severity: "warning" }),
-        rows,
-        overloaded: waiting > 0 && waiting >= Math.min(self.config.settings.queue, 4 * threads),
-        fields: [
-          ...fields,
-          ...inMemory({
-            "N, R, W": `${n}, ${r}, ${w}`,
-            "busy threads": busy,
-            "queued calls": waiting,
+    componentRenderer<QuorumNode>(
+      "replica",
+      { body: "database", room: { rows: 1, queue: 100 } },
+      (self) => {
+        const { rows, fields } = driveView(self.data);
+        const { busy, waiting } = self.load(0);
+        const { n, r, w } = self.idle.context.quorums;
+        const suspects = [...self.suspects];
+        const unreachable = suspects.length === 1 ? suspects[0] : `${suspects.length} nodes`;
+        return {
+          ...FOLLOWER,
+          ...(suspects.length > 0 && {
+            caption: `can’t reach ${unreachable}`,
+            severity: "warning",
           }),
-        ],
-      };
-    }),
+          rows,
+          ...queueParts(self),
+          fields: [
+            ...fields,
+            ...inMemory({
+              "N, R, W": `${n}, ${r}, ${w}`,
+              "busy threads": busy,
+              "queued calls": waiting,
+            }),
+          ],
+        };
+      },
+    ),
     dynamoRenderers[REPLICA],
   ),
   down(disk) {

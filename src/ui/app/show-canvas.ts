@@ -16,6 +16,7 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import { droppedSince } from "./dropped-messages.ts";
 import { withFlaggedEntries } from "./flagged-entries.ts";
 import { SceneFilter } from "./scene-filter.ts";
+import type { ShownDesign } from "./show-design.ts";
 import { nameScene } from "./name-scene.ts";
 import { namesAt } from "../../worker/messages/names.ts";
 
@@ -42,6 +43,8 @@ const SHOWN = [
   "presenter",
   "staged",
   "level",
+  "sandboxMode",
+  "selectedPart",
 ] as const;
 
 /**
@@ -55,12 +58,39 @@ export function showCanvas(
   handlers: CanvasHandlers,
 ): { readonly stage: CanvasView; readonly redraw: () => void; readonly unmount: () => void } {
   const { taps } = lab;
-  const canvas = mountCanvas(element, handlers, taps);
+  /** The Sandbox's part of the canvas, once it has loaded. */
+  let design: ShownDesign | null = null;
+  let isLoading = false;
+  const current = () => (design && shown.manifest()?.design ? design.handlers : handlers);
+  const canvas = mountCanvas(
+    element,
+    {
+      ...handlers,
+      act: (line) => current().act(line),
+      menu: (target, at) => current().menu(target, at),
+      clickAction: (target) => current().clickAction?.(target) ?? null,
+    },
+    taps,
+  );
+  const loadDesign = async (): Promise<void> => {
+    isLoading = true;
+    const { showDesign } = await import("./show-design.ts");
+    if (mounted) design = showDesign(lab, shown.live === lab.live, handlers);
+    draw();
+  };
   const sceneFilter = new SceneFilter();
   let mounted = true;
   const update = (): void => {
     const scene = mounted && sceneOf(lab, shown, sceneFilter);
-    if (scene) canvas.update(scene);
+    if (!scene) return;
+    if (!scene.manifest.design) canvas.update(scene);
+    else if (design) canvas.update(design.sceneOf(scene, shown.live.getState()));
+    else if (!isLoading)
+      loadDesign().catch(() =>
+        lab.page.setState({
+          notice: "Couldn’t load the canvas. Check your connection and reload.",
+        }),
+      );
   };
   const draw = (): void => taps.after(update);
   draw();
@@ -78,6 +108,7 @@ export function showCanvas(
       mounted = false;
       for (const unsubscribe of subscriptions) unsubscribe();
       playing();
+      design?.unmount();
       canvas.destroy();
     },
   };
@@ -88,6 +119,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const run = shown.live.getState();
   const manifest = shown.manifest();
   if (!manifest || run.number === 0) return null;
+  // The manifest and the run are in separate stores, so one of them is briefly ahead when a design replaces a lesson.
+  if ((manifest.design === undefined) !== (run.status === null)) return null;
   const inLesson = page.route.type === "scenes";
   // The scene's run is still loading.
   if (inLesson && page.staged === null) return null;

@@ -6,6 +6,7 @@ import type { Scene } from "./scene.ts";
 export function differs(a: Scene, b: Scene): boolean {
   return (
     a.manifest !== b.manifest ||
+    a.revision !== b.revision ||
     a.highlight !== b.highlight ||
     a.rings !== b.rings ||
     a.outlines !== b.outlines ||

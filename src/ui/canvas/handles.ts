@@ -371,7 +371,7 @@ export class Handles {
 
 const ORDER: Readonly<Record<Target["type"], number>> = { node: 0, link: 1, message: 2, event: 3 };
 const DEPTH: Readonly<Record<Target["type"], number>> = { node: 2, link: 1, message: 3, event: 0 };
-const ARROWS: Readonly<Record<string, Point>> = {
+export const ARROWS: Readonly<Record<string, Point>> = {
   ArrowLeft: { x: -1, y: 0 },
   ArrowRight: { x: 1, y: 0 },
   ArrowUp: { x: 0, y: -1 },

@@ -44,6 +44,21 @@ const MESSAGE_KEYS: Readonly<Record<string, string>> = {
   "2": "duplicate",
 };
 
+/** What the pointer and the keyboard do on the canvas. */
+export type Tools = Pick<
+  Interactions,
+  | "clickTarget"
+  | "hover"
+  | "draws"
+  | "click"
+  | "activate"
+  | "menu"
+  | "startDrag"
+  | "drag"
+  | "release"
+  | "key"
+>;
+
 export class Interactions {
   private stroke: Stroke | null = null;
   private dragState: DragState | null = null;
@@ -134,7 +149,8 @@ export class Interactions {
 
   menu(at: Point, touch: boolean, client: Point): boolean {
     const held: Target | null = this.dragState && { type: "message", id: this.dragState.packet.id };
-    const target = held ?? this.host.under(at, touch, touch);
+    const target =
+      held ?? this.host.under(at, touch, touch) ?? this.host.scene?.extension?.targetAt(at, touch);
     if (!target) return false;
     // Pause the simulation and leave it paused, so that the message isn't delivered while its menu is open.
     if (target.type === "message" && !held) this.host.handlers.hold();
@@ -194,7 +210,7 @@ export class Interactions {
   }
 
   /** Handles the keyboard alternatives to dragging a message. Returns whether the key was handled. */
-  messageKey(target: Target, event: KeyboardEvent): boolean {
+  key(target: Target, event: KeyboardEvent): boolean {
     const { scene } = this.host;
     const packet = target.type === "message" ? scene?.packets.get(target.id) : undefined;
     if (!scene || !packet) return false;

@@ -17,6 +17,7 @@ import {
   type Point,
 } from "./geometry.ts";
 import { anatomyOf, type Anatomy, type Detail } from "./kit/anatomy.ts";
+import type { drawNode } from "./kit/draw-node.ts";
 import type { Insets } from "./scene.ts";
 
 /** A node's position and size on the canvas, in CSS pixels before zooming. */
@@ -38,6 +39,8 @@ export interface NodePosition extends Point {
   readonly client: boolean;
   /** Which person a user looks like. */
   readonly look: number;
+  /** Replaces the usual way to draw the node. */
+  readonly draw?: typeof drawNode;
 }
 
 export interface Layout {
@@ -72,7 +75,12 @@ const MAX_BODIES = 48;
 /** A canvas narrower than this gets the phone's arrangement. */
 const NARROW = 560;
 const MARGIN = 4;
-const RADII: Readonly<Record<Detail, number>> = { full: 36, tight: 27, brief: 27, small: 20 };
+export const RADII: Readonly<Record<Detail, number>> = {
+  full: 36,
+  tight: 27,
+  brief: 27,
+  small: 20,
+};
 
 /** One way to draw the nodes. `gap` is the least space between two footprints. */
 interface Attempt {
@@ -173,11 +181,12 @@ export function layOut(
 
 /** Returns how much of each node a layout draws. */
 export function detailOf({ dots, positions }: Layout): Detail | "dots" {
-  return dots ? "dots" : (positions.values().next().value?.anatomy?.detail ?? "full");
+  if (dots) return "dots";
+  return [...positions.values()].find(({ anatomy }) => anatomy)?.anatomy!.detail ?? "full";
 }
 
 /** Returns the geometry of a body whose center is `at`. */
-function placeBody(anatomy: Anatomy, at: Point, scale: number) {
+export function placeBody(anatomy: Anatomy, at: Point, scale: number) {
   const box = placeBox(anatomy.body, at, scale);
   return {
     ...at,

@@ -30,6 +30,8 @@ export interface LinkPath {
   readonly pair: Pair;
   readonly from: Point;
   readonly control: Point;
+  /** A second control point, which makes the curve cubic. A design's wires have one. */
+  readonly control2?: Point;
   readonly to: Point;
   readonly bent: boolean;
   readonly length: number;
@@ -341,12 +343,20 @@ function anchored(
 
 /** Returns the point at `t` on a path, where 0 is the edge of node `a` and 1 is the edge of node `b`. */
 export function pointOn(path: LinkPath, t: number): Point {
-  return curve(path.from, path.control, path.to, t);
+  const [from, control, to] = toQuadratic(path, t);
+  return curve(from, control, to, t);
+}
+
+/** Returns a quadratic curve that has the same point and direction at `t` as the path (de Casteljau's algorithm). */
+function toQuadratic({ from, control, control2, to }: LinkPath, t: number): [Point, Point, Point] {
+  if (!control2) return [from, control, to];
+  const mix = (a: Point, b: Point) => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
+  return [mix(from, control), mix(control, control2), mix(control2, to)];
 }
 
 /** Returns the path's direction at `t` as a unit vector that points from `a` toward `b`. */
 export function headingOn(path: LinkPath, t: number): Point {
-  const { from, control, to } = path;
+  const [from, control, to] = toQuadratic(path, t);
   const x = (1 - t) * (control.x - from.x) + t * (to.x - control.x);
   const y = (1 - t) * (control.y - from.y) + t * (to.y - control.y);
   const length = Math.hypot(x, y) || 1;

@@ -99,8 +99,10 @@ function stroke(
 /** Adds a link's curve to the current path. */
 export function trace(ctx: DrawContext, path: LinkPath): void {
   ctx.moveTo(path.from.x, path.from.y);
-  if (path.bent) ctx.quadraticCurveTo(path.control.x, path.control.y, path.to.x, path.to.y);
-  else ctx.lineTo(path.to.x, path.to.y);
+  const { control, control2, to } = path;
+  if (control2) ctx.bezierCurveTo(control.x, control.y, control2.x, control2.y, to.x, to.y);
+  else if (path.bent) ctx.quadraticCurveTo(control.x, control.y, to.x, to.y);
+  else ctx.lineTo(to.x, to.y);
 }
 
 /** The length of the pieces in which a link is tested against text, in pixels. */
@@ -108,7 +110,8 @@ const PIECE = 10;
 
 /** Adds a link's curve to the current path, leaving out the pieces that would cross one of the boxes. */
 export function traceAround(ctx: DrawContext, path: LinkPath, boxes: readonly Box[]): void {
-  const bounds = union([path.from, path.control, path.to].map((point) => boxAround(point, 2, 2)));
+  const corners = [path.from, path.control, path.control2 ?? path.control, path.to];
+  const bounds = union(corners.map((point) => boxAround(point, 2, 2)));
   const near = boxes.filter((box) => boxesOverlap(box, bounds));
   const pieces = Math.ceil(path.length / PIECE);
   let drawing = false;
@@ -212,7 +215,7 @@ function heading(path: LinkPath, t: number, there: boolean): Point {
   return there ? h : { x: -h.x, y: -h.y };
 }
 
-function drawArrowhead(
+export function drawArrowhead(
   ctx: DrawContext,
   tip: Point,
   h: Point,

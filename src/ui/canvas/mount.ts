@@ -3,10 +3,11 @@
  * handlers, taps)` adds it to an element, `update(scene)` shows a new state, and `destroy()` removes it. It redraws
  * only when something has changed.
  */
+import type { ExtensionHost } from "./extension.ts";
 import type { Box, Point } from "./geometry.ts";
 import { listen, type Gestures } from "./gestures.ts";
 import { Handles, handlesOf } from "./handles.ts";
-import { Interactions, type InteractionHost } from "./interactions.ts";
+import { Interactions, type Tools } from "./interactions.ts";
 import { FINGER, hit, MOUSE, sameTarget } from "./hits.ts";
 import { MIN_FONT_SIZE } from "./kit/pen.ts";
 import { Painter } from "./painter.ts";
@@ -42,7 +43,7 @@ export function mountCanvas(
   return new MountedCanvas(element, handlers, taps);
 }
 
-class MountedCanvas implements CanvasView, InteractionHost {
+class MountedCanvas implements CanvasView, ExtensionHost {
   readonly root = document.createElement("div");
   scene: Scene | null = null;
   plan: Plan | null = null;
@@ -67,6 +68,8 @@ class MountedCanvas implements CanvasView, InteractionHost {
    * scaled up. `zoom` already includes this factor.
    */
   private magnified = 1;
+  /** What the canvas shows. The zoom resets when it changes. */
+  private subject: object | null = null;
   private zooming: Zooming | null = null;
   private handlesAt = -Infinity;
   private handlesDue: ReturnType<typeof setTimeout> | undefined;
@@ -87,7 +90,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     root.setAttribute("role", "group");
     root.setAttribute("aria-label", "Canvas");
     root.setAttribute("aria-description", KEYS);
-    root.addEventListener("keyup", ({ key }) => key === "Tab" && this.hint(KEYS));
+    root.addEventListener("keyup", ({ key }) => key === "Tab" && this.hint(this.keys));
     canvas.className = styles["canvas"] ?? "";
     canvas.setAttribute("aria-hidden", "true");
     hintElement.className = styles["hint"] ?? "";
@@ -96,8 +99,8 @@ class MountedCanvas implements CanvasView, InteractionHost {
     badgeTooltip.setAttribute("role", "tooltip");
     this.handles = new Handles({
       focus: (target) => this.point(target),
-      activate: (target, shift) => interactions.activate(target, shift),
-      key: (target, event) => interactions.messageKey(target, event),
+      activate: (target, shift) => this.tools.activate(target, shift),
+      key: (target, event) => this.tools.key(target, event),
       menu: (target, at) => this.handlers.menu(target, at),
     });
     this.tooltip = new Tooltip((target) => {
@@ -127,25 +130,25 @@ class MountedCanvas implements CanvasView, InteractionHost {
         this.zoom.k === this.magnified &&
         (this.scene?.embedded === true || (this.scene?.tool ?? "point") === "point"),
       toCanvasPoint: (event) => this.toCanvasPoint(event.clientX, event.clientY),
-      under: (at, touch) => interactions.clickTarget(at, touch),
+      under: (at, touch) => this.tools.clickTarget(at, touch),
       hover: (target, at) => {
         this.explain(at);
         if (at) this.tooltip.hover(this.toRoot(at), target, this.anchorOf(target, at));
         else this.tooltip.hide();
-        interactions.hover(target, at);
+        this.tools.hover(target, at);
       },
       missed: () => {
         if (this.scene?.tool === "direct")
           this.hint("To split the network, start your line on empty canvas.");
       },
-      draws: (at) => interactions.draws(at),
+      draws: (at) => this.tools.draws(at),
       click: (at, touch, shift) => taps.after(() => this.click(at, touch, shift)),
       stroke: (points) => interactions.previewStroke(points),
       drawn: (points, shift) => interactions.drawn(points, shift),
-      startDrag: (at, touch) => interactions.startDrag(at, touch),
-      drag: (at, copy) => interactions.drag(at, copy),
-      release: (at, copy) => interactions.release(at, copy),
-      menu: (at, touch, client) => interactions.menu(at, touch, client),
+      startDrag: (at, touch) => this.tools.startDrag(at, touch),
+      drag: (at, copy) => this.tools.drag(at, copy),
+      release: (at, copy) => this.tools.release(at, copy),
+      menu: (at, touch, client) => this.tools.menu(at, touch, client),
     });
     this.listenToZoom();
     this.observer = new ResizeObserver(() => this.resize());
@@ -160,9 +163,19 @@ class MountedCanvas implements CanvasView, InteractionHost {
     return this.painter.canvas;
   }
 
+  private get tools(): Tools {
+    return (this.plan && this.scene?.extension?.tools) ?? this.interactions;
+  }
+
+  private get keys(): string {
+    return this.scene?.extension?.keys ?? KEYS;
+  }
+
   update(scene: Scene): void {
     const before = this.scene;
     this.scene = scene;
+    if (scene.extension !== before?.extension) scene.extension?.attach(this);
+    if (scene.revision !== before?.revision) this.root.setAttribute("aria-description", this.keys);
     this.interactions.update(scene, before);
     if (before?.time !== scene.time && this.badgeTooltip.hasChildNodes()) this.explain(null);
     if (before?.tool !== scene.tool) {
@@ -170,7 +183,9 @@ class MountedCanvas implements CanvasView, InteractionHost {
       this.root.classList.toggle(styles["drawing"] ?? "drawing", drawsOnly);
       this.gestures.adapt();
     }
-    if (before && before.manifest !== scene.manifest) this.zooming?.reset();
+    const subject = scene.extension?.subject ?? scene.manifest;
+    if (before && subject !== this.subject) this.zooming?.reset();
+    this.subject = subject;
     const changed = this.painter.update(scene);
     if (this.width === 0) this.measure();
     if (this.width === 0) return;
@@ -195,7 +210,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.root.remove();
   }
 
-  // Methods that implement `InteractionHost`
+  // Methods that implement `ExtensionHost`
 
   box(): Box {
     return { x: 0, y: 0, width: this.width / this.magnified, height: this.height / this.magnified };
@@ -224,8 +239,13 @@ class MountedCanvas implements CanvasView, InteractionHost {
     if (this.stop.signal.aborted) return;
     // Touch screens have no hover, so tapping a node's badge or data cell shows its tooltip instead.
     const onNode = this.under(at, false, true)?.type === "node";
-    if (onNode || !this.explain(at) || (!touch && this.under(at, false)))
-      this.interactions.click(at, touch, shift);
+    if (
+      onNode ||
+      this.tools !== this.interactions ||
+      !this.explain(at) ||
+      (!touch && this.under(at, false))
+    )
+      this.tools.click(at, touch, shift);
   }
 
   /** Describes what a click on the target does, such as `crash n1`. Returns null if the click only selects it. */
@@ -280,6 +300,13 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.painter.redraw();
   }
 
+  refresh(): void {
+    if (!this.scene || this.width === 0) return;
+    this.updatePlan(this.scene);
+    this.updateHandles();
+    this.redraw();
+  }
+
   catchUp(): void {
     this.painter.catchUp();
   }
@@ -295,7 +322,8 @@ class MountedCanvas implements CanvasView, InteractionHost {
   private updatePlan(scene: Scene): void {
     const { width, height } = this.box();
     const before = this.plan?.layout;
-    this.plan = this.planner.of(scene, width, height);
+    this.plan =
+      scene.extension?.plan(scene, width, height) ?? this.planner.of(scene, width, height);
     // The page shows the words that this level of detail leaves out.
     if (this.plan.layout !== before) this.root.dataset["detail"] = detailOf(this.plan.layout);
     this.painter.setPlan(this.plan, this.width, this.height);
@@ -320,7 +348,7 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.updateHandles();
   }
 
-  private toCanvasPoint(clientX: number, clientY: number): Point {
+  toCanvasPoint(clientX: number, clientY: number): Point {
     const box = this.root.getBoundingClientRect();
     const { k, x, y } = this.zoom;
     return { x: (clientX - box.left - x) / k, y: (clientY - box.top - y) / k };
@@ -374,8 +402,9 @@ class MountedCanvas implements CanvasView, InteractionHost {
     this.handlesAt = performance.now();
     // The canvas may be a frame behind, so compute the current message positions for their buttons.
     const marks = scene.playing ? [] : this.painter.marksAt(scene.time);
+    const usual = handlesOf(scene, this.plan, marks);
     this.handles.update(
-      handlesOf(scene, this.plan, marks).map((handle) => ({
+      (scene.extension?.handles(usual) ?? usual).map((handle) => ({
         ...handle,
         name: this.named(handle.name),
         action: this.describeClick(handle.target),

@@ -17,6 +17,8 @@ export function movingAreas(frame: RenderFrame, dials: readonly Box[]): Box[] | 
   const ordinary =
     scene.playing &&
     !(scene.pointed || scene.selected || scene.hashRing) &&
+    // A design's dots are on every wire, so erasing them one by one would save nothing.
+    !plan.decor &&
     !(frame.stroke || frame.dragPreview || frame.cutTarget) &&
     frame.pulses.length === 0 &&
     usesEnvelopes(marks, plan.layout) &&

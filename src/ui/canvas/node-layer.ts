@@ -115,9 +115,10 @@ export class NodeLayer {
     if (!position || !frame) return;
     const inViolation = scene.highlighted.includes(id);
     const colors = paletteOf(scene, palette, id);
-    if (!position.anatomy) return drawCompactNode(ctx, colors, position, frame, inViolation);
+    const draw = position.draw ?? (position.anatomy && drawNode);
+    if (!draw) return drawCompactNode(ctx, colors, position, frame, inViolation);
     const transition = this.transitions.get(id);
-    const drawn = drawNode(ctx, colors, position, withFailedReaders(frame, scene.nodes), {
+    const drawn = draw(ctx, colors, position, withFailedReaders(frame, scene.nodes), {
       inViolation,
       ringed: scene.rings === "all" || scene.rings.includes(id),
       quiet: scene.quiet === true,

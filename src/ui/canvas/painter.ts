@@ -91,6 +91,7 @@ export class Painter {
 
   /** Sets the geometry of the nodes and links (`plan`) and the size of the canvas, in CSS pixels. */
   setPlan(plan: Plan, width: number, height: number): void {
+    if (plan.decor !== this.plan?.decor) this.dirty = true;
     this.plan = plan;
     this.width = width;
     this.height = height;
@@ -150,7 +151,7 @@ export class Painter {
 
   /** Returns the part with a tooltip at a point, or null if there is none. */
   signAt(at: Point): Sign | null {
-    const signs = [...this.renderer.nodes.signs(), ...this.renderer.ring.signs];
+    const signs = [...this.renderer.nodes.signs(), ...this.renderer.figures.signs];
     return signs.find((sign) => distanceToBox(at, sign) <= 1) ?? null;
   }
 
@@ -195,6 +196,7 @@ export class Painter {
   private isAnimating(): boolean {
     const { scene } = this;
     if (!scene) return false;
+    if (this.plan?.decor?.isMoving && !scene.reducedMotion) return true;
     for (const packet of scene.packets.values()) if (packet.waits === null) return true;
     // A stalled link shows a countdown to its next retransmission.
     if (scene.network.stalls?.stuck.length) return true;

@@ -3,6 +3,7 @@
  * once and reused for many frames.
  */
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import type { Decor } from "./extension.ts";
 import { ringSeats } from "./kit/hash-ring.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
@@ -30,6 +31,7 @@ export interface Plan {
   readonly boundary: Boundary | null;
   /** The links that are drawn and hit-tested. */
   readonly shown: readonly LinkPath[];
+  readonly decor?: Decor;
 }
 
 interface PlanInputs {

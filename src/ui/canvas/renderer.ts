@@ -107,8 +107,8 @@ const MAX_DAMAGED_AREAS = 32;
 
 export class Renderer {
   readonly nodes = new NodeLayer();
-  /** The text and tooltips of the hash ring, as it was last drawn. */
-  ring: Pick<Pen, "plates" | "signs"> = { plates: [], signs: [] };
+  /** The text and tooltips of the hash ring or the decor, as they were last drawn. */
+  figures: Pick<Pen, "plates" | "signs"> = { plates: [], signs: [] };
   private readonly screen: DrawContext;
   private readonly backdrop = layer();
   private readonly ground = layer();
@@ -218,7 +218,7 @@ export class Renderer {
     return [
       ...this.nodes.occupied(),
       ...this.labels,
-      ...this.ring.plates,
+      ...this.figures.plates,
       ...breakersOf(scene, plan).map(({ box }) => box),
     ];
   }
@@ -252,6 +252,7 @@ export class Renderer {
       drawn.plan.layout !== plan.layout ||
       drawn.plan.states !== plan.states ||
       drawn.plan.boundary !== plan.boundary ||
+      drawn.plan.decor !== plan.decor ||
       drawn.plan.shown !== plan.shown;
     const { changed, fading } = this.nodes.update(renderFrame, everything);
     if (everything) {
@@ -282,22 +283,25 @@ export class Renderer {
   private drawBackdrop(ctx: DrawContext, renderFrame: RenderFrame): void {
     const { plan, palette, scene } = renderFrame;
     drawDots(ctx, palette, this.width, this.height);
+    const pen = new Pen(ctx, palette);
+    plan.decor?.drawGround(pen);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);
     const { highlight, outlines } = scene;
+    plan.decor?.drawLinks(pen);
     const highlighted = plan.shown.filter(({ pair }) =>
-      isPairHighlighted(highlight, pair.a, pair.b),
+      plan.decor ? plan.states.has(pair.key) : isPairHighlighted(highlight, pair.a, pair.b),
     );
     if (highlight !== null) {
       const rest = plan.shown.filter((path) => !highlighted.includes(path));
       drawLinks(ctx, dimPalette(palette), plan.layout.r, rest, plan.states);
     }
     drawLinks(ctx, palette, plan.layout.r, highlighted, plan.states);
-    const pen = new Pen(ctx, palette);
     if (scene.hashRing)
       drawHashRing(pen, scene.hashRing, plan.layout, labelBoxes(ctx, renderFrame));
-    this.ring = pen;
+    plan.decor?.drawLabels(pen);
+    this.figures = pen;
     drawArrows(ctx, palette, plan.layout, scene);
     drawOutlines(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
@@ -409,7 +413,8 @@ function drawDynamicLayer(
   const { layout } = plan;
   const size = glyphSize(layout.r, marks.length);
   const pen = new Pen(ctx, palette);
-  const woken = drawWokenLinks(ctx, renderFrame, occupied);
+  plan.decor?.drawMoving(pen, renderFrame, occupied);
+  const woken = !plan.decor && drawWokenLinks(ctx, renderFrame, occupied);
   for (const target of [scene.pointed, scene.selected])
     drawLinkHighlight(ctx, renderFrame, target, occupied);
   if (!layout.dots)

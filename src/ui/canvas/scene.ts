@@ -1,6 +1,7 @@
 import type { Caption, PacketFrame, NetworkFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Arrow, Face, Outline, Ring } from "../../worker/messages/frame.ts";
+import type { CanvasExtension } from "./extension.ts";
 import type { Point } from "./geometry.ts";
 import type { Highlight } from "./highlight.ts";
 
@@ -98,6 +99,10 @@ export interface Scene {
   readonly exact?: boolean;
   /** The height of the overlays (metrics, legend) at the top and bottom edges, in CSS pixels. Nodes stay clear of them. */
   readonly insets?: Insets;
+  /** In the Sandbox, the code that arranges, decorates, and edits the design. */
+  readonly extension?: CanvasExtension;
+  /** Changes whenever the extension's own state needs a redraw. */
+  readonly revision?: string;
 }
 
 /** Returns a node's label on the canvas. */

@@ -64,7 +64,7 @@ export function entrySize(
 }
 
 /** Estimates the width of bold text generously. Measuring it would make the layout change when the font loads. */
-function estimateWidth(text: string, size: number): number {
+export function estimateWidth(text: string, size: number): number {
   const narrow = text.match(/[iljtfr .]/g)?.length ?? 0;
   const wide = text.match(/[mwA-Z]/g)?.length ?? 0;
   return Math.ceil(size * (text.length * 0.6 - narrow * 0.22 + wide * 0.2));

@@ -1,12 +1,14 @@
-import { ScanSearch } from "lucide-react";
+import { ScanSearch, SlidersHorizontal, Spline } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { actionsFor } from "../../store/menu-actions.ts";
-import type { Menu } from "../../store/slices/selection.ts";
+import type { Menu, MenuItem } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./CanvasMenu.module.css";
+
+const ICONS = { ...ACTION_ICONS, configure: SlidersHorizontal, wire: Spline, inspect: ScanSearch };
 
 /** The canvas's context menu, which lists the actions for a node, link, or message. */
 export function CanvasMenu() {
@@ -15,7 +17,7 @@ export function CanvasMenu() {
   return menu && <OpenMenu key={`${JSON.stringify(menu)}`} {...menu} />;
 }
 
-function OpenMenu({ target, at }: Menu) {
+function OpenMenu({ target, at, custom }: Menu) {
   const lab = useLab();
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
@@ -25,7 +27,19 @@ function OpenMenu({ target, at }: Menu) {
   // Whether the user has pressed inside the menu. The tap that opens the menu ends with a click event, which must not
   // activate the item that appears under the finger.
   const pressed = useRef(false);
-  const actions = manifest ? actionsFor(target, run, manifest) : [];
+  const actions = (manifest && !custom ? actionsFor(target, run, manifest) : []).map(
+    ({ line, ...action }): MenuItem => ({
+      ...action,
+      run: () => void lab.interventions.tryIntervene(line),
+    }),
+  );
+  const inspect: MenuItem = {
+    type: "inspect",
+    label: "Inspect",
+    run: () => (inLesson ? lab.selection.select(target) : lab.selection.inspect(target)),
+  };
+  const groups = custom?.groups ?? [canInspect ? [...actions, inspect] : actions];
+  const title = custom?.title ?? nameOf(target);
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -70,48 +84,38 @@ function OpenMenu({ target, at }: Menu) {
       popover="manual"
       role="menu"
       tabIndex={-1}
-      aria-label={nameOf(target)}
+      aria-label={title}
       className={styles.menu}
       onKeyDown={moveFocus}
       onPointerDown={() => (pressed.current = true)}
       onClickCapture={(event) => event.detail > 0 && !pressed.current && event.stopPropagation()}
       onContextMenu={(event) => event.preventDefault()}
     >
-      <strong aria-hidden="true">{nameOf(target)}</strong>
-      {actions.map(({ type, label, line, help }) => {
-        const Icon = ACTION_ICONS[type];
-        return (
-          <button
-            key={line}
-            type="button"
-            role="menuitem"
-            tabIndex={-1}
-            title={help}
-            onClick={() => {
-              lab.selection.closeMenu();
-              void lab.interventions.tryIntervene(line);
-            }}
-          >
-            <Icon aria-hidden="true" />
-            {label}
-          </button>
-        );
-      })}
-      {canInspect && (
-        <button
-          type="button"
-          role="menuitem"
-          tabIndex={-1}
-          onClick={() => {
-            lab.selection.closeMenu();
-            if (inLesson) lab.selection.select(target);
-            else lab.selection.inspect(target);
-          }}
-        >
-          <ScanSearch aria-hidden="true" />
-          Inspect
-        </button>
-      )}
+      <strong aria-hidden="true">{title}</strong>
+      {groups
+        .filter((items) => items.length > 0)
+        .flatMap((items, i) => [
+          ...(i > 0 ? [<hr key={`before ${items[0]!.label}`} />] : []),
+          ...items.map(({ type, label, help, run: act }) => {
+            const Icon = ICONS[type];
+            return (
+              <button
+                key={label}
+                type="button"
+                role="menuitem"
+                tabIndex={-1}
+                title={help}
+                onClick={() => {
+                  lab.selection.closeMenu();
+                  act();
+                }}
+              >
+                <Icon aria-hidden="true" />
+                {label}
+              </button>
+            );
+          }),
+        ])}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
+import type { MenuAction } from "../menu-actions.ts";
 import type { Target } from "../target.ts";
 import type { PanelActions, PanelsSlice } from "./panels.ts";
 
@@ -7,6 +8,15 @@ export interface Menu {
   readonly target: Target;
   /** The point where the menu opens, in client coordinates. */
   readonly at: { readonly x: number; readonly y: number };
+  /** Replaces the target's name and its usual actions. The menu draws a line between two groups. */
+  readonly custom?: { readonly title: string; readonly groups: readonly (readonly MenuItem[])[] };
+}
+
+export interface MenuItem {
+  readonly type: MenuAction["type"] | "configure" | "wire" | "inspect";
+  readonly label: string;
+  readonly help?: string | undefined;
+  readonly run: () => void;
 }
 
 /** The node, link, message, or event that the user is working with. All views share it. */
