@@ -6,7 +6,14 @@ import { componentNamed, labelOf, type Design, type Place } from "../../sandbox/
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
 import { quote } from "../../sandbox/design/text.ts";
-import { builtDesign, designIn, scheduleIn, scriptFor, type TimedLine } from "./design-scripts.ts";
+import {
+  builtDesign,
+  designIn,
+  scheduleIn,
+  scriptFor,
+  stepsOf,
+  type TimedLine,
+} from "./design-scripts.ts";
 import type { Lab } from "./lab.ts";
 import { LinkError, unpack } from "./link.ts";
 import { callerFor, nameFor } from "./new-component.ts";
@@ -155,16 +162,27 @@ function createDesigns(lab: Lab) {
     const design = page.getState().manifest?.design;
     if (!design) return { why: "No design is open.", line: 0 };
     const after = (start: Design) => lines.reduce((one, line) => applyEdit(one, line), start);
+    // A challenge's test chose its faults for the old design, and its traffic ends, so an edit leaves that run.
+    const leavesTest =
+      homeNow().designSource?.type === "challenge" &&
+      lines.some((line) => !line.startsWith("place ")) &&
+      stepsOf(live.getState()).some((step) => scripted.has(keyOf(step)));
     let restarted: Design | null;
     try {
-      restarted = structuralChange(design, after(design)) === null ? null : after(current());
+      restarted =
+        leavesTest || structuralChange(design, after(design)) !== null ? after(current()) : null;
     } catch (error) {
       return { why: error instanceof Error ? error.message : errorText(error), line: 0 };
     }
     const text = lines.join("; ");
     if (restarted === null) return lab.interventions.intervene(text);
     const rejection = await replaceRun(scriptOf(restarted), homeNow(), text);
-    if (!rejection) toast("That setting can’t change during a run, so the run restarted.");
+    if (!rejection)
+      toast(
+        leavesTest
+          ? "You changed the design, so it restarted without the test’s faults."
+          : "That setting can’t change during a run, so the run restarted.",
+      );
     return rejection;
   }
 

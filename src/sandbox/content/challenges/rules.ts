@@ -18,6 +18,9 @@ const FIXED_SIZES = ["threads", "work", "timing", "failures", "boot", "ship"];
 /** These wire settings would let a request skip a call or a distance. */
 const FIXED_ON_WIRES = ["share", "optional", "latency"];
 
+/** The network settings that every test imposes. */
+export const FIXED_NETWORK = pick(NETWORK, {}, ["latency"]);
+
 function isGivenOnly(kind: Kind): boolean {
   return kind === "users" || kind === "external" || kind === "region";
 }
@@ -94,7 +97,7 @@ export function impose(
       fixedWireSettings(design, wire),
     ),
   }));
-  const network = override("network", NETWORK, design.network, pick(NETWORK, {}, ["latency"]));
+  const network = override("network", NETWORK, design.network, FIXED_NETWORK);
   return { design: { components, wires, network }, replaced };
 }
 

@@ -1,4 +1,5 @@
 import { Link2 } from "lucide-react";
+import { challengeById } from "../../../sandbox/content/challenges.ts";
 import { exampleWithId } from "../../../sandbox/content/examples.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
@@ -61,6 +62,8 @@ export function DesignLinks() {
 function subtitleOf({ designSource: source, isDesignCopy }: DesignHome): string {
   if (source === null) return isDesignCopy ? "Shared design" : "My design";
   const title =
-    source.type === "challenge" ? "Challenge" : `Example: ${exampleWithId(source.id)?.title}`;
+    source.type === "challenge"
+      ? `Challenge: ${challengeById(source.id)?.title}`
+      : `Example: ${exampleWithId(source.id)?.title}`;
   return isDesignCopy ? `${title} (shared)` : title;
 }

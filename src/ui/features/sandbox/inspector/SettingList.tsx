@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import { valueOf, type SettingTable, type Values } from "../../../../sandbox/design/settings.ts";
+import { useFixedSettings } from "../challenges/use-challenge.ts";
 import styles from "./Inspector.module.css";
+import { LockedField } from "./LockedField.tsx";
 import { SettingField } from "./SettingField.tsx";
 
 interface SettingListProps {
@@ -14,18 +16,27 @@ interface SettingListProps {
 
 /** Shows the common settings of a table, with the rest under “More settings.” */
 export function SettingList({ owner, table, values, children }: SettingListProps) {
+  const fixed = useFixedSettings(owner);
   const ids = Object.keys(table);
   const hasCommon = ids.some((id) => table[id]!.basic);
   const rest = ids.filter((id) => hasCommon && !table[id]!.basic);
   const changed = rest.filter((id) => valueOf(table, values, id) !== valueOf(table, {}, id));
-  const field = (id: string) => (
-    <SettingField
-      key={id}
-      target={`${owner}.${id}`}
-      setting={table[id]!}
-      value={valueOf(table, values, id)}
-    />
-  );
+  const field = (id: string) =>
+    id in fixed ? (
+      <LockedField
+        key={id}
+        setting={table[id]!}
+        value={valueOf(table, values, id)}
+        fixed={fixed[id]!}
+      />
+    ) : (
+      <SettingField
+        key={id}
+        target={`${owner}.${id}`}
+        setting={table[id]!}
+        value={valueOf(table, values, id)}
+      />
+    );
   return (
     <div>
       {ids.filter((id) => !rest.includes(id)).map(field)}
