@@ -42,6 +42,7 @@ const SHOWN = [
   "reducedMotion",
   "presenter",
   "staged",
+  "traced",
   "level",
   "sandboxMode",
   "selectedPart",
@@ -145,7 +146,9 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
       withWrongAnswers(visible.nodes, wrongAnswersIn(run, staged ? (staged.flags ?? []) : null)),
       flaggedVerdicts(run, staged?.flags)[0]?.result.entries,
     ),
-    highlight: toHighlight(staged?.light ?? null),
+    highlight: toHighlight(
+      (staged ?? (shown.live === lab.live ? page.traced : null))?.light ?? null,
+    ),
     rings: staged?.rings ?? "all",
     ...canvasFigures(run, staged?.figures ?? labFigures(manifest)),
     ...(ring && { hashRing: ring }),

@@ -41,6 +41,11 @@ export function useRecording(): RecordingFacts | undefined {
   return usePage((page) => page.manifest?.recording);
 }
 
+/** Returns whether the page can trace an event back to its causes. It gets too few of a design's events for that. */
+export function useHasCauses(): boolean {
+  return usePage((page) => page.manifest?.design === undefined);
+}
+
 /** Returns whether to show plain or technical text, based on the explanation level that the user chose. */
 export function useWording(): Wording {
   return usePage((page) => wordingFor(page.level));

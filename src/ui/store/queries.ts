@@ -1,7 +1,14 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import type { Plot } from "../../worker/messages/plots.ts";
-import type { ClientOperation, Reply, Request, TraceFormat } from "../../worker/messages/index.ts";
+import type {
+  ClientOperation,
+  Reply,
+  Request,
+  RequestTrace,
+  TraceFormat,
+  TraceQuery,
+} from "../../worker/messages/index.ts";
 import { linkTo, withSource } from "./routes.ts";
 import { fitsLink, pack } from "./link.ts";
 import { withPresentation } from "./presentation.ts";
@@ -110,6 +117,15 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
      */
     async history(): Promise<readonly ClientOperation[]> {
       return (await read({ type: "history" }, "history")).operations;
+    },
+
+    /**
+     * Returns the path of one request through a design, or null if no request fits.
+     *
+     * @throws Error with a message for the user.
+     */
+    async trace(of: TraceQuery): Promise<RequestTrace | null> {
+      return (await read({ type: "spans", of }, "spans")).trace;
     },
 
     /** Returns the metrics' time series up to the playhead. */

@@ -7,6 +7,8 @@ import type { Frame, NodeFrame } from "./frame.ts";
 import type { Manifest } from "./manifest.ts";
 
 export type { ClientOperation } from "../../checker/formats/client-operations.ts";
+export type { Anomaly } from "../../sandbox/measure/anomalies.ts";
+export type { Reason } from "../../sandbox/parts/contract.ts";
 export type { RequestTrace, Span, TraceQuery } from "../../sandbox/tracing/spans.ts";
 export type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
 

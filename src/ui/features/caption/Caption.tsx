@@ -1,7 +1,14 @@
 import { firstFrom } from "../../store/rows.ts";
 import type { Run } from "../../store/run.ts";
 import type { Caption as CaptionFrame, TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, usePhase, useRun, useWording } from "../../components/lab-context.ts";
+import {
+  useHasCauses,
+  useLab,
+  usePage,
+  usePhase,
+  useRun,
+  useWording,
+} from "../../components/lab-context.ts";
 
 import { seconds } from "../times.ts";
 import { Announcer } from "./Announcer.tsx";
@@ -16,6 +23,7 @@ export function Caption() {
   const summary = usePage((page) => page.manifest?.recording?.what ?? page.lessonMeta?.summary);
   // Presenter mode and embedded pages have no event log, which is where the "Why?" button shows its answer.
   const isStandalone = usePage((page) => page.presenter || page.embed !== null);
+  const hasCauses = useHasCauses();
   const text = caption?.[wording] ?? "";
   return (
     <section data-part="caption" aria-label="What happens" className={styles.caption}>
@@ -33,7 +41,7 @@ export function Caption() {
           {level === "expert" && caption.source !== undefined && (
             <span className={styles.source}>{caption.source}</span>
           )}
-          {!isStandalone && (
+          {!isStandalone && hasCauses && (
             <button
               type="button"
               className={styles.why}

@@ -28,23 +28,25 @@ const ROW = 30;
 const TALL_ROW = 48;
 const NARROW = 560;
 
-/** How many buttons each arrow key moves the focus by. Each row of the log has two buttons: the event and "Why?". */
-const ARROWS: Readonly<Record<string, number>> = {
-  ArrowUp: -2,
-  ArrowDown: 2,
-  ArrowLeft: -1,
-  ArrowRight: 1,
+/** How many rows and buttons each arrow key moves the focus by. A row has the event and, except in a design, "Why?". */
+const ARROWS: Readonly<Record<string, readonly [rows: number, buttons: number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
 };
 
 /** Moves the focus within the log, which is a single tab stop. Returns whether the key was an arrow key. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): boolean {
-  const by = ARROWS[event.key];
-  if (by === undefined) return false;
+  const arrow = ARROWS[event.key];
+  if (arrow === undefined) return false;
   event.preventDefault();
   const { top } = event.currentTarget.getBoundingClientRect();
   const buttons = [
     ...event.currentTarget.querySelectorAll<HTMLElement>("li > :first-child > [tabindex]"),
   ];
+  const perRow = buttons.filter((one) => one.parentElement === buttons[0]!.parentElement).length;
+  const by = arrow[0] * perRow + arrow[1];
   const at = buttons.indexOf(event.target as HTMLElement);
   const next =
     at < 0 ? buttons.find((button) => button.getBoundingClientRect().top >= top) : buttons[at + by];

@@ -1,6 +1,6 @@
 import { memo } from "react";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, useWording } from "../../components/lab-context.ts";
+import { useHasCauses, useLab, useWording } from "../../components/lab-context.ts";
 import { Mark } from "../../components/Mark.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Events.module.css";
@@ -22,6 +22,7 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
   const { row } = props;
   const lab = useLab();
   const wording = useWording();
+  const hasCauses = useHasCauses();
   return (
     <div
       className={styles.row}
@@ -46,16 +47,18 @@ export const EventRow = memo(function EventRow(props: EventRowProps) {
         </span>
         <span className={styles.description}>{row[wording] || row.label}</span>
       </button>
-      <button
-        type="button"
-        tabIndex={-1}
-        className={styles.why}
-        aria-expanded={props.open}
-        aria-label={`Why? ${row.label}`}
-        onClick={props.onWhy}
-      >
-        Why?
-      </button>
+      {hasCauses && (
+        <button
+          type="button"
+          tabIndex={-1}
+          className={styles.why}
+          aria-expanded={props.open}
+          aria-label={`Why? ${row.label}`}
+          onClick={props.onWhy}
+        >
+          Why?
+        </button>
+      )}
     </div>
   );
 });

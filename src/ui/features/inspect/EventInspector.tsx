@@ -1,5 +1,5 @@
 import { CauseChain } from "../events/CauseChain.tsx";
-import { useLab, useRun, useWording } from "../../components/lab-context.ts";
+import { useHasCauses, useLab, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { seconds } from "../times.ts";
 import styles from "./Inspect.module.css";
@@ -9,6 +9,7 @@ export function EventInspector({ id }: { readonly id: number }) {
   const lab = useLab();
   const wording = useWording();
   const row = useRun((run) => run.rows.find(id));
+  const hasCauses = useHasCauses();
   if (!row) return <p className={styles.quiet}>This event is on another branch.</p>;
   return (
     <>
@@ -29,10 +30,12 @@ export function EventInspector({ id }: { readonly id: number }) {
           </Button>
         )}
       </div>
-      <section>
-        <h3>Why</h3>
-        <CauseChain event={id} />
-      </section>
+      {hasCauses && (
+        <section>
+          <h3>Why</h3>
+          <CauseChain event={id} />
+        </section>
+      )}
     </>
   );
 }

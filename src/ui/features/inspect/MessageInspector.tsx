@@ -1,7 +1,8 @@
 import { useState } from "react";
 import { actionsFor } from "../../store/menu-actions.ts";
+import { getTraces } from "../../store/traces.ts";
 import { isInReach, type PacketFrame, type TraceRow } from "../../../worker/messages/frame.ts";
-import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
+import { useHasCauses, useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { Mark } from "../../components/Mark.tsx";
 import { brief, seconds, written } from "../times.ts";
@@ -17,6 +18,7 @@ export function MessageInspector({ id }: { readonly id: number }) {
   const [delay, setDelay] = useState(200_000);
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
+  const hasCauses = useHasCauses();
   // For a recording of a real system, always show the message's trace events, which have the real times. Its progress
   // on the canvas would mislead, because the canvas slows messages down.
   if (!packet || manifest?.recording) return <MessageHistory id={id} />;
@@ -105,9 +107,15 @@ export function MessageInspector({ id }: { readonly id: number }) {
         </dl>
       </section>
       <div className={styles.buttons}>
-        <Button small onClick={() => lab.explanations.showCauses(packet.cause)}>
-          Show cause
-        </Button>
+        {hasCauses ? (
+          <Button small onClick={() => lab.explanations.showCauses(packet.cause)}>
+            Show cause
+          </Button>
+        ) : (
+          <Button small onClick={() => void getTraces(lab).showMessage(id)}>
+            Trace its request
+          </Button>
+        )}
       </div>
     </>
   );

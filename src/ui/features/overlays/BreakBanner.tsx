@@ -1,5 +1,5 @@
 import { OctagonAlert, TriangleAlert } from "lucide-react";
-import { useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
+import { useHasCauses, useLab, usePage, useRun, useWording } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import { highlightedNodes, violatedInvariant } from "./highlighted.ts";
 import styles from "./Overlays.module.css";
@@ -12,6 +12,7 @@ export function BreakBanner() {
   const wording = useWording();
   const invariants = usePage((page) => page.manifest?.invariants) ?? [];
   const isEmbedded = usePage((page) => page.embed !== null);
+  const hasCauses = useHasCauses();
   if (!breakReason) return null;
   const violated = violatedInvariant(run);
   const title = invariants.find((invariant) => invariant.id === violated?.id)?.title;
@@ -37,7 +38,7 @@ export function BreakBanner() {
         )}
       </p>
       <div className={styles.buttons}>
-        {!isEmbedded && (
+        {!isEmbedded && hasCauses && (
           <Button
             variant="act"
             small

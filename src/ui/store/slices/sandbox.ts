@@ -1,6 +1,8 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { Place } from "../../../sandbox/design/design.ts";
+import type { Anomaly, RequestTrace } from "../../../worker/messages/index.ts";
 import type { PanelsSlice } from "./panels.ts";
+import type { SceneView } from "./scene.ts";
 
 /** What a gesture on the canvas means. In Build, it edits the design. In Break, it injects faults, as in a lab. */
 export type SandboxMode = "build" | "break";
@@ -24,11 +26,27 @@ export interface DesignHome {
   readonly isDesignCopy: boolean;
 }
 
+/** Why a request is being traced. For a checker's first example, `text` says what happened. */
+export type TraceSubject =
+  | { readonly type: "typical" | "slow" | "failed" | "message" }
+  | { readonly type: "anomaly"; readonly anomaly: Anomaly; readonly text: string };
+
+/** The request whose trace the pane shows. */
+export interface Traced {
+  readonly subject: TraceSubject;
+  readonly phase: "loading" | "replaying" | "ready";
+  /** Null while it's loading, or if no request fits. */
+  readonly trace: RequestTrace | null;
+  /** The request's path, which the canvas highlights. */
+  readonly light: SceneView["light"];
+}
+
 /** The Sandbox's state on the page. The design itself is `manifest.design`. */
 export interface SandboxSlice extends DesignHome {
   readonly sandboxMode: SandboxMode;
   /** The part whose settings are open. */
   readonly selectedPart: DesignPart | null;
+  readonly traced: Traced | null;
   /** Converts client coordinates to a place in the design, or to null outside the canvas. The canvas supplies it. */
   readonly placeAt: ((x: number, y: number) => Place | null) | null;
 }
@@ -39,6 +57,7 @@ export function initialSandbox(): SandboxSlice {
     selectedPart: null,
     designSource: null,
     isDesignCopy: false,
+    traced: null,
     placeAt: null,
   };
 }
