@@ -32,7 +32,7 @@ export interface BreakJson {
   readonly found: boolean;
   /** The IDs of the goals that the search tried to violate. */
   readonly goals: readonly string[];
-  /** The faults are minimal for the first of these goals. */
+  /** Each of these goals is met without any one of the faults. */
   readonly violated?: readonly {
     readonly goal: string;
     readonly value: number | null;

@@ -24,16 +24,17 @@ function problemOf(text: string, ids: readonly GoalId[], more: Partial<Problem> 
 const search = (problem: Problem) => findFaults([new FaultSearch(problem)]);
 
 /** Checks that a finding's script shows what the finding says, and that it needs every one of its faults. */
-function expectMinimalReplay({ script, faults, violations: [violation] }: Finding): void {
+function expectMinimalReplay({ script, faults, violations }: Finding): void {
   const parsed = parseScript(script, scriptSchemaOf(scenario));
-  const measure = (text: string) => measureGoals(text, [violation.goal], parsed.until!)[0]!;
-  expect(measure(script)).toEqual({ ...violation, isMet: false });
+  const goals = violations.map(({ goal }) => goal);
+  const measure = (text: string) => measureGoals(text, goals, parsed.until!);
+  expect(measure(script)).toEqual(violations.map((result) => ({ ...result, isMet: false })));
   const { anomalies } = playTo(new Run(scenario, parsed), parsed.until! / SECOND);
-  const shown = Object.entries(anomalies).find(([id]) => id === violation.goal.measure);
-  expect(shown?.[1].count ?? violation.value).toBe(violation.value);
+  for (const [id, { count }] of Object.entries(anomalies))
+    expect(violations.find(({ goal }) => goal.measure === id)?.value ?? count).toBe(count);
   for (const { lines } of faults) {
     const without = lines.reduce((text, line) => text.replace(`${line}\n`, ""), script);
-    expect(measure(without).isMet).toBe(true);
+    expect(measure(without).filter(({ isMet }) => !isMet)).toEqual([]);
   }
 }
 
@@ -108,6 +109,14 @@ test("a fault that isn't needed is removed", () => {
     .candidates.find(({ faults }) => faults.map(({ type }) => type).join() === "crash,slow")!;
   const finding = faultSearch.attempt(padded) as Finding;
   expect(finding.faults.map(({ type }) => type)).toEqual(["crash"]);
+  expectMinimalReplay(finding);
+});
+
+test("a finding leaves out the goals that fewer of its faults violate", async () => {
+  const problem = problemOf(store("sql"), ["lost-writes", "recovers"]);
+  const known = [(await search(problem)).finding!.weakness];
+  const finding = (await search({ ...problem, known })).finding!;
+  expect(finding).toMatchObject({ faults: [{}, {}], violations: [{ goal: { id: "recovers" } }] });
   expectMinimalReplay(finding);
 });
 

@@ -30,7 +30,7 @@ export const defineBreak: DefineCommand = (command, { print }) =>
     .addOption(
       repeated(
         "--goal <id>",
-        `a goal to violate: ${GOAL_IDS.join(", ")} (default: all that apply)`,
+        `a goal to violate: ${GOAL_IDS.join(", ")} (default: every one that applies)`,
         oneOf(GOAL_IDS),
       ),
     )

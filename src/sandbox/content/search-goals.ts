@@ -69,7 +69,7 @@ export function defaultTerms(design: Design, start: Micros = 0): SearchTerms<Def
     {
       id: "recovers",
       measure: "error-rate",
-      label: `It recovers: from ${(until - AFTERMATH) / SECOND} s on, 99% succeed`,
+      label: `It recovers: 99% succeed after ${(until - AFTERMATH) / SECOND} s`,
       atMost: 0.01,
       from: until - AFTERMATH,
     },

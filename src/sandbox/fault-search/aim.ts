@@ -30,7 +30,7 @@ export const SLOWDOWN = 5;
 /** The time between staggered faults. An election or a failover takes less than this. */
 const STAGGER = 1_200 * MILLISECOND;
 /** How long the first fault waits for its cue. */
-const PATIENCE = SECOND;
+const CUE_TIMEOUT = SECOND;
 /** The highest value of a `work` setting. */
 const MAX_WORK = 10 * SECOND;
 
@@ -94,7 +94,7 @@ function awaitCue(trial: Trial, fault: Fault): string | null {
     // Only a leader confirms writes, so a follower takes its cue from the leader.
     if (node !== null && (target.role === "follower" || eligible.includes(node))) cued.push(node);
   };
-  const limit = world.time + PATIENCE;
+  const limit = world.time + CUE_TIMEOUT;
   while (cued.length === 0 && world.time < limit) trial.playTo(world.time + MILLISECOND);
   trial.onEvent = null;
   return cued[0] ?? null;

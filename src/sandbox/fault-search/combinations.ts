@@ -9,15 +9,21 @@ export interface Combination {
   readonly staggered: boolean;
 }
 
+/** Three or more faults are drawn from this many of a component's faults, which bounds the number of combinations. */
+const MAX_PER_COMPONENT = 16;
+
 /**
  * Returns the combinations of `count` faults. Those within one component come first, because redundancy fails only when
  * several of its copies do. Three or more faults are combined only within one component.
  */
 export function combinationsOf(
   design: Design,
-  singles: readonly Fault[],
+  all: readonly Fault[],
   count: number,
 ): Combination[] {
+  const rankOf = (fault: Fault): number =>
+    all.filter((other) => componentOf(other) === componentOf(fault)).indexOf(fault);
+  const singles = count > 2 ? all.filter((fault) => rankOf(fault) < MAX_PER_COMPONENT) : all;
   const extend = (indexes: readonly number[]): (readonly number[])[] =>
     indexes.length === count
       ? [indexes]

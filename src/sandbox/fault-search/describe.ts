@@ -1,8 +1,8 @@
 /** Says in plain sentences what a fault does, and picks the lesson that teaches it. */
 import { MILLISECOND, SECOND, type Micros } from "#sdk";
 import type { Measure } from "../content/goals.ts";
-import { componentNamed, labelOf, type Design } from "../design/design.ts";
-import { isBroker, isStore, KINDS } from "../design/kinds.ts";
+import { componentNamed, labelOf, sizeOf, type Design } from "../design/design.ts";
+import { isBroker, KINDS } from "../design/kinds.ts";
 import { DOWNTIME, OUTAGE, SLOWDOWN, type AimedFault } from "./aim.ts";
 import { componentOf, type Fault } from "./faults.ts";
 
@@ -42,12 +42,17 @@ export function lessonFor(
   if (measure === "double-charges") return "exactly-once";
   const fault = faults.at(-1);
   if (fault === undefined) return measure === "oversold" ? "isolation" : null;
-  const { kind } = componentNamed(design, componentOf(fault))!;
+  const component = componentNamed(design, componentOf(fault))!;
+  const { kind } = component;
   const isPartition = fault.type === "isolate" || fault.type === "region";
   if (measure === "lost-writes" || measure === "oversold") {
-    if (isPartition) return "split-brain";
-    if (kind === "worker" || isBroker(kind)) return "message-queue";
-    return measure === "oversold" && !isStore(kind) ? "isolation" : "primary-backup";
+    const hitsPrimary = (kind === "region" ? design.components : [component]).some(
+      (one) => one.kind === "sql" && sizeOf(one) > 1,
+    );
+    if (hitsPrimary) return isPartition ? "split-brain" : "primary-backup";
+    if (measure === "oversold") return "isolation";
+    // Without a failover, it's a queue or a log that loses confirmed writes.
+    return KINDS[design.components.find((one) => isBroker(one.kind))?.kind ?? kind].lesson;
   }
   if (isPartition) return "cap";
   if (fault.type === "slow") return "circuit-breaker";

@@ -38,7 +38,7 @@ export interface Plan {
   readonly possible: readonly number[];
 }
 
-/** A run that violates a goal. Without any one of its faults, the run meets that goal. */
+/** A run that violates some goals. Without any one of its faults, the run meets those goals. */
 export interface Finding {
   readonly faults: readonly {
     readonly type: Fault["type"];
@@ -48,7 +48,7 @@ export interface Finding {
     /** The script lines that begin and end the fault. */
     readonly lines: readonly string[];
   }[];
-  /** The violated goals, measured on `script`. The faults were minimized for the first one. */
+  /** The violated goals, measured on `script`. */
   readonly violations: readonly [GoalResult, ...GoalResult[]];
   /** The complete script, including its end time. */
   readonly script: string;

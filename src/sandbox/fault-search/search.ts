@@ -108,23 +108,35 @@ export class FaultSearch {
   }
 
   /**
-   * Removes faults until each one that remains is needed. Every run here starts from the text of its script, so the
-   * result is exactly what a replay shows. Returns null if these faults don't violate the goal.
+   * Removes faults until each one that remains is needed to violate `goal`. Returns null if these faults don't violate
+   * it. The finding also lists any other goal that needs them all.
    */
-  private minimize(design: Design, faults: readonly AimedFault[], goal: Goal): Finding | null {
-    const { goals, until } = this.problem;
-    const results = measureGoals(this.scriptWith(faults), goals, until);
-    const violation = results.find((result) => result.goal === goal && !result.isMet);
-    if (violation === undefined) return null;
-    // The plan has already shown that the goal is met without faults.
+  private minimize(
+    design: Design,
+    faults: readonly AimedFault[],
+    goal: Goal,
+    violated = this.violationsOf(faults),
+  ): Finding | null {
+    const has = (results: readonly GoalResult[], wanted: Goal) =>
+      results.some((one) => one.goal === wanted);
+    if (!has(violated, goal)) return null;
+    let needingAll = violated;
+    // The plan has already shown that every goal is met without faults.
     for (const spared of faults.length > 1 ? faults : []) {
       const fewer = faults
         .filter((one) => one !== spared)
         .map((one) => (one.at > spared.at ? withoutRole(one) : one));
-      const smaller = this.minimize(design, fewer, goal);
-      if (smaller) return smaller;
+      const still = this.violationsOf(fewer);
+      if (has(still, goal)) return this.minimize(design, fewer, goal, still);
+      needingAll = needingAll.filter((one) => !has(still, one.goal));
     }
-    return this.report(design, faults, [violation, ...results.filter((one) => one !== violation)]);
+    return this.report(design, faults, needingAll);
+  }
+
+  /** Plays the text of a script from the start, so that the results are exactly what a replay shows. */
+  private violationsOf(faults: readonly AimedFault[]): GoalResult[] {
+    const { goals, until } = this.problem;
+    return measureGoals(this.scriptWith(faults), goals, until).filter(({ isMet }) => !isMet);
   }
 
   private report(

@@ -128,7 +128,7 @@ function createFaultSearch(lab: Lab) {
     }
   }
 
-  /** Opens the result's run and plays it from just before the trouble starts. It pauses where the goals were measured. */
+  /** Opens the result's run and plays it from just before the first fault or violation. It pauses where the goals were measured. */
   async function play(): Promise<void> {
     const finding = state.getState().result?.finding;
     if (!finding) return;

@@ -125,7 +125,7 @@ export function describeMinimality({ finding, tried }: FaultSearchResult): strin
   const runs = tried
     .filter(({ faults }) => faults < count)
     .reduce((sum, { atFullTraffic }) => sum + atFullTraffic, 0);
-  const needed = "Without any one of these faults, the run meets this goal.";
+  const needed = "Each of these faults is needed.";
   return runs === 0
     ? needed
     : `${needed} The search tried ${plural(runs, "{n} run", "{n} runs")} with fewer faults at full traffic first, but it can’t try every moment.`;

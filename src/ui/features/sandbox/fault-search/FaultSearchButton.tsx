@@ -1,4 +1,4 @@
-import { useRef } from "react";
+import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { numeral } from "../../../../sim/text/plural.ts";
 import { useLab } from "../../../components/lab-context.ts";
@@ -13,6 +13,11 @@ export function FaultSearchButton() {
   const state = useStore(search.state);
   const { goals, ignored, isSearching, progress, result, notice } = state;
   const button = useRef<HTMLButtonElement>(null);
+  const report = useRef<HTMLDivElement>(null);
+  // On a phone, a result can grow past the bottom of the screen.
+  useEffect(() => {
+    if (result) report.current?.scrollIntoView({ block: "nearest" });
+  }, [result]);
   const { label, action, without = ignored } = nextStep(state);
   const hasGoal = goals.some((goal) => !without.includes(goal.label));
   const act = (): void => {
@@ -23,7 +28,7 @@ export function FaultSearchButton() {
   };
   return (
     <section aria-label="Break my design" className={styles.search}>
-      <div role="status" className={styles.report}>
+      <div ref={report} role="status" className={styles.report}>
         {notice !== null && <p className={styles.quiet}>{notice}</p>}
         {isSearching && <p>{describePhase(progress?.faults ?? 0)}</p>}
         {result && (
