@@ -5,9 +5,13 @@ import { KINDS } from "../design/kinds.ts";
 import { warningsOf } from "../design/warnings.ts";
 import { ANOMALIES } from "../measure/anomalies.ts";
 import { falseClaims } from "../testing/claims.ts";
-import { open } from "../testing/play.ts";
-import { EXAMPLES, exampleForLesson, exampleScript, trialScript } from "./examples.ts";
-import type { Example } from "./examples/example.ts";
+import {
+  EXAMPLES,
+  exampleDesign,
+  exampleForLesson,
+  exampleScript,
+  trialScript,
+} from "./examples.ts";
 
 /** The page always plays seed 1. The other seeds show that the text doesn't depend on luck. */
 const SEEDS = testSize([1], [1, 2, 3]);
@@ -18,11 +22,9 @@ const HEALTHY = [
   ...["failed", ...ANOMALIES].map((count) => `${UNTIL} ${count} = 0`),
 ];
 
-const designOf = ({ design }: Example) => open(design).scenario.design;
-
 describe.each(EXAMPLES)("$id", (example) => {
   test("has labels, no loose ends, and two or three experiments", () => {
-    const design = designOf(example);
+    const design = exampleDesign(example);
     expect(warningsOf(design)).toEqual([]);
     expect(design.components.filter(({ label, place }) => !label || place)).toEqual([]);
     expect([2, 3]).toContain(example.experiments.length);
@@ -52,7 +54,9 @@ describe.each(EXAMPLES)("$id", (example) => {
 
 test("the examples have unique IDs and use every kind of component", () => {
   expect(new Set(EXAMPLES.map(({ id }) => id)).size).toBe(EXAMPLES.length);
-  const used = EXAMPLES.flatMap((example) => designOf(example).components.map(({ kind }) => kind));
+  const used = EXAMPLES.flatMap((example) =>
+    exampleDesign(example).components.map(({ kind }) => kind),
+  );
   expect(new Set(used)).toEqual(new Set(Object.keys(KINDS)));
 });
 

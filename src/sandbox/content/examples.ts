@@ -1,5 +1,6 @@
 /** The example designs, and the scripts that run them. */
-import { SANDBOX } from "../design/design.ts";
+import { SANDBOX, type Design } from "../design/design.ts";
+import { designOf } from "../design/edit.ts";
 import { DATA } from "./examples/data.ts";
 import type { Example, ExampleGroup, Trial } from "./examples/example.ts";
 import { MESSAGING } from "./examples/messaging.ts";
@@ -28,15 +29,23 @@ export function exampleScript(id: string): string | null {
 }
 
 /** Returns a complete script that runs an example with the lines of some trials, such as an experiment and its fix. */
-export function trialScript({ design }: Example, trials: readonly Trial[], seed = 1): string {
+export function trialScript(example: Example, trials: readonly Trial[], seed = 1): string {
   const changes = trials.flatMap(({ lines }) => lines);
   const isTimed = (line: string) => line.startsWith("at ");
   return [
     `scenario ${SANDBOX}`,
     `seed ${seed}`,
-    ...design.trim().split(/\s*\n\s*/),
+    ...linesOf(example),
     ...changes.filter((line) => !isTimed(line)),
     ...changes.filter(isTimed),
     "",
   ].join("\n");
+}
+
+export function exampleDesign(example: Example): Design {
+  return designOf(linesOf(example));
+}
+
+function linesOf({ design }: Example): string[] {
+  return design.trim().split(/\s*\n\s*/);
 }

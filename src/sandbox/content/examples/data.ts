@@ -218,7 +218,7 @@ const RAFT: Example = {
       claims: ["7s error-rate = 1"],
       fix: {
         lines: ["set db.nodes 5"],
-        text: "Run five nodes. Three are still a majority, so the store keeps working.",
+        text: "Run five nodes. Three are still a majority, so the cluster keeps working.",
         claims: ["7s error-rate = 0", "7s lost-writes = 0"],
       },
     },

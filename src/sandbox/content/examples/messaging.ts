@@ -13,7 +13,7 @@ const IDEMPOTENCY: Example = {
     add bank external work=100ms timing=fixed label="Payments"
     wire web api
     wire api db
-    wire api bank timeout=400ms retries=3`,
+    wire api bank timeout=400ms retries=5`,
   claims: ["3s bank.rate ~ 60"],
   experiments: [
     {
@@ -29,7 +29,7 @@ const IDEMPOTENCY: Example = {
       },
     },
     {
-      title: "Let customers retry, too",
+      title: "Make customers retry, too",
       lessons: ["exactly-once"],
       lines: [
         "set api>bank.idempotency on",

@@ -46,7 +46,7 @@ const RATE_LIMITER: Example = {
 const MICROSERVICES: Example = {
   id: "microservices",
   title: "Microservices storefront",
-  summary: "Each page needs a product from one service and recommendations from another.",
+  summary: "Each page needs a product from one service and suggestions from another.",
   design: `
     add web users rate=150 writes=0% label="Shoppers"
     add front service threads=24 work=5ms label="Storefront"

@@ -23,20 +23,25 @@ const WEB_APP: Example = {
       claims: ["5s failed > 25", "5s reason = refused", "7s error-rate = 0", "7s api.1.rate = 0"],
       fix: {
         lines: ["set lb>api.retries 1"],
-        text: "Let the balancer retry once on another server. No request fails.",
+        text: "Have the balancer retry once on another server. No request fails.",
         claims: ["7s failed = 0"],
       },
     },
     {
-      title: "Slow down one server",
+      title: "Add a server that turns slow",
       lessons: ["load-balancing"],
-      lines: ["at 3s latency lb>api.1 300ms"],
-      text: "Round robin keeps sending a third of the requests down the slow link, so the average latency triples.",
-      claims: ["6s api.1.rate ~ 67", "3s latency-mean ~ 46", "6s latency-mean ~ 146"],
+      lines: [
+        'add old service threads=8 work=40ms timing=fixed label="Old server"',
+        "wire lb old",
+        "wire old db",
+        "at 3s set old.work 600ms",
+      ],
+      text: "Round robin keeps giving the slow server a quarter of the requests. Its queue fills and they fail, while the others have threads to spare.",
+      claims: ["9s old.rate ~ 50", "9s error-rate > 0.15", "9s api.utilization < 0.5"],
       fix: {
         lines: ["set lb.algorithm least-connections"],
-        text: "Switch to least connections. The slow server holds its connections longer, so it gets less than a tenth of the requests.",
-        claims: ["6s api.1.rate < 20", "6s latency-mean < 80"],
+        text: "Switch to least connections. The slow server holds its connections longer, so it gets only a few requests, and none fails.",
+        claims: ["9s old.rate < 10", "9s failed = 0"],
       },
     },
     {
