@@ -44,12 +44,12 @@ export function Dialog({ title, onClose, children, from = "middle" }: DialogProp
       }}
     >
       <div className={styles.body}>
-        <header className={from === "top" ? "hidden" : styles.header}>
+        <div className={from === "top" ? "hidden" : styles.header}>
           <h2 id={heading}>{title}</h2>
           <button type="button" aria-label="Close" className={styles.close} onClick={onClose}>
             <X aria-hidden="true" />
           </button>
-        </header>
+        </div>
         {children}
       </div>
     </dialog>
