@@ -93,9 +93,9 @@ test.describe("the home page", () => {
       );
     };
     await page.goto("./#/");
-    await page.getByRole("button", { name: "prepare for an interview" }).click();
-    await page.locator('[data-path="interview"] [href="#/cap"]').click();
-    await expectNext("quorum");
+    await page.getByRole("button", { name: "give a lecture" }).click();
+    await page.locator('[data-path="lecture"] ol [href="#/cap"]').click();
+    await expectNext("raft-election");
     await home.open();
     await home.lesson("cap").click();
     await expectNext("primary-backup");
@@ -138,11 +138,11 @@ test.describe("the home page", () => {
   test("learning paths contain only lessons that exist", async ({ page }) => {
     await home.open();
     await home.show("Learning paths");
-    for (const path of ["A twelve-week course", "One lecture", "The night before a job interview"])
+    for (const path of ["A twelve-week course", "One lecture", "A system design interview"])
       await expect(page.getByRole("heading", { name: path })).toBeVisible();
     for (const link of await page.locator("ol a").all()) {
       const href = (await link.getAttribute("href"))!;
-      expect(LESSONS).toContain(/^#\/([\w-]+)/.exec(href)?.[1]);
+      expect([...LESSONS, "sandbox"]).toContain(/^#\/([\w-]+)/.exec(href)?.[1]);
     }
   });
 

@@ -14,6 +14,16 @@ export interface PathStep {
   readonly title: string;
   /** One sentence on what to focus on. */
   readonly text: string;
-  /** Lesson IDs, in order. Lessons that don't exist yet are hidden. */
+  /** Lesson IDs, in order. */
   readonly lessons: readonly string[];
+  /** The IDs of the Sandbox's example designs that follow the lessons. */
+  readonly examples?: readonly string[];
+  /** The IDs of the Sandbox's challenges that end the step. */
+  readonly challenges?: readonly string[];
+}
+
+/** One thing to do on a learning path. */
+export interface Stop {
+  readonly type: "lesson" | "example" | "challenge";
+  readonly id: string;
 }

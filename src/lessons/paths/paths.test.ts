@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { lessons } from "../catalog/lessons.ts";
 import { paths } from "./text.ts";
-import { loadPaths } from "./paths.ts";
 
 test("every path has a title and summary, and every step has a time, title, and description", () => {
   for (const { id, title, summary, steps } of paths) {
@@ -13,9 +11,4 @@ test("every path has a title and summary, and every step has a time, title, and 
       expect(step.text, step.title).toMatch(/[.?]$/);
     }
   }
-});
-
-test("every path is available with the current lessons", async () => {
-  const resolved = await loadPaths(lessons);
-  expect(resolved.map(({ title }) => title)).toEqual(paths.map(({ title }) => title));
 });

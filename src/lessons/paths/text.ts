@@ -1,4 +1,4 @@
-/** The text of the learning paths. A path may list lessons that don't exist yet, which `paths.ts` filters out. */
+/** The text of the learning paths. */
 import type { LearningPath } from "./path.ts";
 
 export const paths: readonly LearningPath[] = [
@@ -210,20 +210,92 @@ export const paths: readonly LearningPath[] = [
   },
   {
     id: "interview",
-    title: "The night before a job interview",
-    summary: "Five hours of common interview questions, with a simulation to back up each answer.",
+    title: "A system design interview",
+    summary:
+      "About ten hours of common interview questions. Take the lesson, break an example design, and then solve a challenge.",
     steps: [
       {
-        when: "30 minutes",
+        when: "35 minutes",
+        title: "“Draw a basic web architecture.”",
+        text: "Stateless servers behind a load balancer, and what a timeout does and doesn’t tell you.",
+        lessons: ["client-server", "load-balancing"],
+        examples: ["web-app"],
+      },
+      {
+        when: "40 minutes",
+        title: "“What happens when traffic spikes?”",
+        text: "New servers take time to boot, and callers take time to learn which ones are alive.",
+        lessons: ["failure-detection"],
+        examples: ["autoscaling", "service-discovery"],
+        challenges: ["morning-rush"],
+      },
+      {
+        when: "40 minutes",
+        title: "“What can go wrong with a cache?”",
+        text: "Stale values that stick around, and a hundred queries for the same key.",
+        lessons: ["caching"],
+        examples: ["cache-aside", "cdn"],
+      },
+      {
+        when: "35 minutes",
+        title: "“Design a news feed.”",
+        text: "Read replicas, failover, and what replication lag does to an author’s own posts.",
+        lessons: ["primary-backup"],
+        examples: ["primary-replicas"],
+        challenges: ["news-feed"],
+      },
+      {
+        when: "35 minutes",
+        title: "“Design a payment system.”",
+        text: "Retries are unavoidable, so every charge needs an idempotency key.",
+        lessons: ["exactly-once"],
+        examples: ["idempotency"],
+        challenges: ["payments"],
+      },
+      {
+        when: "55 minutes",
+        title: "“Design a chat app.”",
+        text: "When to acknowledge a message, and how partitions keep messages in order.",
+        lessons: ["message-queue", "publish-subscribe"],
+        examples: ["job-queue", "event-stream"],
+        challenges: ["group-chat"],
+      },
+      {
+        when: "55 minutes",
+        title: "“Why didn’t the system recover?”",
+        text: "Retry storms and cascading failures, and how breakers, budgets, and bulkheads contain them.",
+        lessons: ["circuit-breaker", "microservices"],
+        examples: ["retry-storm", "microservices"],
+        challenges: ["five-bad-seconds"],
+      },
+      {
+        when: "20 minutes",
+        title: "“Design a rate limiter.”",
+        text: "Windows and token buckets at the gateway, and how to choose the limit.",
+        lessons: ["api-gateway"],
+        examples: ["rate-limiter"],
+      },
+      {
+        when: "35 minutes",
         title: "“Explain CAP. And what about latency?”",
         text: "Explain why “two out of three” is misleading, and what CP costs even without a partition.",
         lessons: ["cap"],
+        examples: ["two-regions"],
       },
       {
-        when: "30 minutes",
+        when: "50 minutes",
         title: "“How would you choose N, R, and W?”",
         text: "Overlap, sloppy quorums, and why R + W > N alone doesn’t guarantee linearizability.",
         lessons: ["quorum", "consistent-hashing"],
+        examples: ["shopping-cart"],
+        challenges: ["url-shortener"],
+      },
+      {
+        when: "40 minutes",
+        title: "“How would you scale this?”",
+        text: "Shards, hot keys, and why the slowest of a hundred servers sets your latency.",
+        lessons: ["sharding", "scatter-gather"],
+        examples: ["sharding", "fan-out"],
       },
       {
         when: "45 minutes",
@@ -232,16 +304,18 @@ export const paths: readonly LearningPath[] = [
         lessons: ["raft-election"],
       },
       {
-        when: "45 minutes",
+        when: "50 minutes",
         title: "“When is an entry committed?”",
         text: "How logs are repaired, and why an old entry on a majority might not be committed yet.",
         lessons: ["raft-replication"],
+        examples: ["raft-store"],
       },
       {
-        when: "30 minutes",
+        when: "45 minutes",
         title: "“Can I read from a follower?”",
         text: "Four ways to read, what each one assumes, and how each can return stale data.",
         lessons: ["raft-reads"],
+        challenges: ["three-regions"],
       },
       {
         when: "15 minutes",
@@ -250,28 +324,12 @@ export const paths: readonly LearningPath[] = [
         lessons: ["lock-lease"],
       },
       {
-        when: "15 minutes",
-        title: "“Which isolation level does your database have?”",
-        text: "Snapshot isolation prevents lost updates but allows write skew: two doctors go off call at the same time.",
+        when: "35 minutes",
+        title: "“How do you avoid selling a seat twice?”",
+        text: "Lost updates and write skew, and what else it takes to survive a flash sale.",
         lessons: ["isolation"],
-      },
-      {
-        when: "30 minutes",
-        title: "“What can go wrong with a cache?”",
-        text: "Stale values that stick around, and a hundred queries for the same key.",
-        lessons: ["caching"],
-      },
-      {
-        when: "30 minutes",
-        title: "“How would you scale this?”",
-        text: "Shards, hot keys, and why the slowest of a hundred servers sets your latency.",
-        lessons: ["sharding", "scatter-gather"],
-      },
-      {
-        when: "30 minutes",
-        title: "“Design a rate limiter.”",
-        text: "Windows and token buckets at the gateway, with bulkheads and load shedding behind it.",
-        lessons: ["microservices", "api-gateway"],
+        examples: ["ticket-booking"],
+        challenges: ["flash-sale"],
       },
     ],
   },

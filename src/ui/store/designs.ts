@@ -224,11 +224,17 @@ function createDesigns(lab: Lab) {
     },
 
     /**
-     * Replaces the run with the same design under a script's own timed lines, which never become part of the design.
-     * `change` names the action for Undo.
+     * Replaces the run with a script whose timed lines never become part of the design. Nothing is saved until the user
+     * makes an edit. `change` names the action for Undo.
      */
-    async showRun(script: string, change: string): Promise<Rejection | null> {
-      return reported(await inTurn(() => replaceRun(script, homeNow(), change)));
+    showRun(script: string, change: string, home = homeNow()): Promise<Rejection | null> {
+      return inTurn(async () => {
+        const before = last;
+        last = null;
+        const rejection = await replaceRun(script, home, change);
+        if (rejection) last = before;
+        return reported(rejection);
+      });
     },
 
     /** Starts the user's own design again with only its users. */

@@ -16,6 +16,7 @@ export const ACHIEVEMENTS = [
   "scene",
   "turn",
   "lesson",
+  "experiment",
 ] as const;
 export type Achievement = (typeof ACHIEVEMENTS)[number];
 
@@ -26,7 +27,8 @@ export interface Done {
   readonly what: Achievement;
   /**
    * Identifies what was completed. A challenge uses its ID, and a scene or an exercise (`turn`) uses the scene's
-   * number. `opened` and `lesson` entries use the lesson's ID.
+   * number. `opened` and `lesson` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
+   * own number, as in `web-app-2`.
    */
   readonly id: string;
   /** The best score over all attempts, from 0 to 3. Absent for achievements that aren't scored. */

@@ -5,9 +5,11 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { LevelSwitch } from "../../features/explain/LevelSwitch.tsx";
+import { NextStop } from "../../features/home/NextStop.tsx";
 import { panelsFor } from "../../features/panel-list.ts";
 import { Seed } from "../../features/playback/Seed.tsx";
 import { ChallengePane } from "../../features/sandbox/challenges/ChallengePane.tsx";
+import { ExampleCard } from "../../features/sandbox/examples/ExampleCard.tsx";
 import { FaultSearchButton } from "../../features/sandbox/fault-search/FaultSearchButton.tsx";
 import { ComponentInspector } from "../../features/sandbox/inspector/ComponentInspector.tsx";
 import { InspectorFrame } from "../../features/sandbox/inspector/InspectorFrame.tsx";
@@ -25,6 +27,7 @@ export function SandboxPane() {
 
 function Pane({ design }: { readonly design: Design }) {
   const isChallenge = usePage((page) => page.designSource?.type === "challenge");
+  const source = usePage((page) => page.designSource);
   const inspector = useInspector(design);
   const box = useRef<HTMLElement>(null);
   const hadFocus = useRef(false);
@@ -57,6 +60,8 @@ function Pane({ design }: { readonly design: Design }) {
         <ScrollRegion label="Explanation" className={styles.body}>
           <LazyBoundary>
             {isChallenge && <ChallengePane />}
+            <ExampleCard />
+            {source && <NextStop here={source} className={styles.next} />}
             <Overview />
           </LazyBoundary>
         </ScrollRegion>

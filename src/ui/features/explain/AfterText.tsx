@@ -3,7 +3,9 @@ import { useStore } from "zustand";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { linkTo, linkToSheet } from "../../store/routes.ts";
 import { progress } from "../../store/progress.ts";
+import { isOnFollowedPath } from "../home/followed-path.ts";
 import { lessonAfter } from "../home/next-lesson.ts";
+import { NextStop } from "../home/NextStop.tsx";
 import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import styles from "./AfterText.module.css";
@@ -12,13 +14,14 @@ import styles from "./AfterText.module.css";
 export function AfterText({ lesson }: { readonly lesson: string }) {
   const lab = useLab();
   const done = useStore(progress.list);
-  const next = lessonAfter(lessons, done, lesson);
+  const next = isOnFollowedPath(lesson) ? null : lessonAfter(lessons, done, lesson);
   return (
     <nav aria-label="What’s next" className={styles.after}>
       <h2>What’s next?</h2>
       <div className={styles.actions}>
         <Button onClick={() => lab.panels.openPanel("challenges")}>Break it</Button>
       </div>
+      <NextStop here={{ type: "lesson", id: lesson }} />
       {next && (
         <a href={linkTo(next.id, null)} className={styles.next}>
           <small>Next lesson</small>

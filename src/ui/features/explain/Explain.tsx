@@ -8,6 +8,7 @@ import { Legend } from "../overlays/Legend.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { About, OnRealSystem } from "../recording/lazy.ts";
+import { SandboxLink } from "../sandbox/examples/lazy.ts";
 import { Guarantees } from "./Guarantees.tsx";
 import { GuideText } from "./GuideText.tsx";
 import { LevelSwitch } from "./LevelSwitch.tsx";
@@ -67,7 +68,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
                   <Legend />
                 </section>
               )}
-              <TryThis guide={guide} />
+              <TryThis guide={guide} lesson={lesson} />
               <div className={styles.further}>
                 {level === "expert" && (
                   <LazyBoundary>
@@ -89,7 +90,7 @@ export function Explain({ legend = false, caption = true }: ExplainProps) {
   );
 }
 
-function TryThis({ guide }: { readonly guide: LabGuide }) {
+function TryThis({ guide, lesson }: { readonly guide: LabGuide; readonly lesson: string }) {
   const suggestion = usePage((page) => nextSuggestion(page.shown, guide, page.level));
   const isChallenge = usePage((page) => page.attempt !== null);
   if (isChallenge) return null;
@@ -99,6 +100,9 @@ function TryThis({ guide }: { readonly guide: LabGuide }) {
       <GuideText
         text={suggestion ?? "Open “More tools” and turn on chaos mode. What breaks first?"}
       />
+      <LazyBoundary failure={null}>
+        <SandboxLink lesson={lesson} className={styles.sandbox} />
+      </LazyBoundary>
     </section>
   );
 }

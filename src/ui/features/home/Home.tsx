@@ -1,10 +1,11 @@
-import { useRef, useState, type MouseEvent, type ReactNode } from "react";
+import { lazy, useRef, useState, type MouseEvent, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { CHECK, GLOSSARY, linkTo, linkToSandbox } from "../../store/routes.ts";
 import { remember, remembered } from "../../store/preferences.ts";
 import { progress } from "../../store/progress.ts";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { Segmented } from "../../components/Segmented.tsx";
 import { ConceptMap } from "./ConceptMap.tsx";
 import { Featured } from "./Featured.tsx";
@@ -12,10 +13,11 @@ import { followPath } from "./followed-path.ts";
 import styles from "./Home.module.css";
 import { LessonList } from "./LessonList.tsx";
 import { nextLesson } from "./next-lesson.ts";
-import { Paths } from "./Paths.tsx";
 import { ProgressTools } from "./ProgressTools.tsx";
 import { SandboxCard } from "./SandboxCard.tsx";
 import { WaysIn } from "./WaysIn.tsx";
+
+const Paths = lazy(() => import("./Paths.tsx").then((file) => ({ default: file.Paths })));
 
 const VIEWS = ["list", "map", "paths"] as const;
 type View = (typeof VIEWS)[number];
@@ -140,7 +142,11 @@ export function Home({ cluster, touch, narrow }: HomeProps) {
             </>
           )}
           {view === "list" && <LessonList lessons={SORTED_LESSONS} done={done} />}
-          {view === "paths" && <Paths lessons={lessons} done={done} first={path} />}
+          {view === "paths" && (
+            <LazyBoundary>
+              <Paths done={done} first={path} />
+            </LazyBoundary>
+          )}
         </section>
         <section aria-label="Tools" className={styles.toolLinks}>
           <a href={linkTo(GLOSSARY, null)}>

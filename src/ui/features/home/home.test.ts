@@ -3,13 +3,18 @@ import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter, chaptersOf } from "../../../lessons/catalog/chapters.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { minutesOf } from "../../../lessons/catalog/minutes.ts";
-import { loadPaths, resolvePath } from "../../../lessons/paths/paths.ts";
+import type { Stop } from "../../../lessons/paths/path.ts";
+import { stopsOf } from "../../../lessons/paths/paths.ts";
 import { paths } from "../../../lessons/paths/text.ts";
+import { CHALLENGES } from "../../../sandbox/content/challenges.ts";
+import { EXAMPLES } from "../../../sandbox/content/examples.ts";
 import type { Done } from "../../store/progress.ts";
+import { experimentEntry } from "../sandbox/examples/example-progress.ts";
 import { findLessons } from "./find-lessons.ts";
-import { followPath } from "./followed-path.ts";
+import { followedPath, followPath } from "./followed-path.ts";
 import { progressMark } from "./marks.ts";
 import { lessonAfter, nextLesson } from "./next-lesson.ts";
+import { describeStops, stopAfter } from "./stops.ts";
 
 const makeLesson = (id: string, ...prerequisites: string[]): LessonMeta => ({
   ...{ id, title: `About ${id}`, chapter: "One", summary: "Learn it.", realWorld: ["etcd"] },
@@ -49,25 +54,44 @@ describe("the recommended next lesson", () => {
   });
 });
 
-describe("the lesson after this one", () => {
+describe("the stop after this one", () => {
   afterEach(() => void vi.unstubAllGlobals());
-  const after = (id: string) => lessonAfter(lessons, [], id)?.id;
-
-  it("follows the stored learning path to its end, and otherwise the chapter order", () => {
+  const after = (id: string, type: Stop["type"] = "lesson", done: readonly Done[] = []) =>
+    stopAfter(followedPath(), { type, id }, done)?.href;
+  const follow = (path: string | null) => {
     const stored = new Map<string, string>();
     vi.stubGlobal("localStorage", {
       getItem: (key: string) => stored.get(key),
       setItem: (key: string, value: string) => stored.set(key, value),
     });
-    expect(after("cap")).toBe("primary-backup");
-    followPath("lecture");
-    expect(after("cap")).toBe("raft-election");
+    followPath(path);
+  };
+
+  it("follows the stored learning path to its end", () => {
+    follow("lecture");
+    expect(after("cap")).toBe("#/raft-election");
     expect(after("raft-replication")).toBeUndefined();
-    expect(after("client-server")).toBe("two-generals");
-    followPath("interview");
-    expect(after("cap")).toBe("quorum");
-    followPath(null);
-    expect(after("cap")).toBe("primary-backup");
+    expect(after("client-server")).toBeUndefined();
+    follow(null);
+    expect(after("cap")).toBeUndefined();
+  });
+
+  it("leads from a lesson to its example, to a challenge, and to the next lesson", () => {
+    follow("interview");
+    expect(after("exactly-once")).toBe("#/sandbox?example=idempotency");
+    expect(after("idempotency", "example")).toBe("#/sandbox?challenge=payments");
+    expect(after("payments", "challenge")).toBe("#/message-queue");
+    // A lesson and an example can have the same ID.
+    expect(after("sharding")).toBe("#/scatter-gather");
+    expect(after("sharding", "example")).toBe("#/sandbox?example=fan-out");
+  });
+
+  it("skips an example only once all of its experiments have been tried", () => {
+    follow("interview");
+    const example = EXAMPLES.find(({ id }) => id === "idempotency")!;
+    const tried = example.experiments.map((_, i) => experimentEntry(example, i));
+    expect(after("exactly-once", "lesson", tried.slice(1))).toContain("idempotency");
+    expect(after("exactly-once", "lesson", tried)).toContain("payments");
   });
 });
 
@@ -143,16 +167,17 @@ test("search matches lesson metadata and glossary terms", () => {
 });
 
 describe("learning paths", () => {
-  it("include only existing lessons, and count the missing parts", async () => {
-    for (const path of await loadPaths(lessons)) {
-      expect(path.steps.length, path.id).toBeGreaterThan(0);
-      for (const step of path.steps) {
-        expect(step.lessons.length).toBeGreaterThan(0);
-        for (const lesson of step.lessons) expect(lessons).toContain(lesson);
-      }
-      const whole = paths.find(({ id }) => id === path.id)!;
-      expect(path.steps.length + path.missing).toBe(whole.steps.length);
-    }
+  it("name only lessons, examples, and challenges that exist", () => {
+    const stops = paths.flatMap(({ steps }) => steps.flatMap(stopsOf));
+    expect(describeStops(stops, [])).toMatchObject(stops);
+  });
+
+  it("include every example and challenge once in the interview path", () => {
+    const { steps } = paths.find(({ id }) => id === "interview")!;
+    const ids = (all: readonly { readonly id: string }[]) => all.map(({ id }) => id).toSorted();
+    const named = (type: Stop["type"]) => steps.flatMap(stopsOf).filter((one) => one.type === type);
+    expect(ids(named("example"))).toEqual(ids(EXAMPLES));
+    expect(ids(named("challenge"))).toEqual(ids(CHALLENGES));
   });
 
   it("allow enough time for the lessons in each step of the interview path", () => {
@@ -163,9 +188,7 @@ describe("learning paths", () => {
   });
 
   it("cover every lesson", () => {
-    const named = paths.flatMap((path) =>
-      resolvePath(path, lessons).steps.flatMap((step) => step.lessons.map(({ id }) => id)),
-    );
+    const named = paths.flatMap(({ steps }) => steps.flatMap((step) => step.lessons));
     for (const { id } of lessons) expect(named).toContain(id);
   });
 

@@ -1,6 +1,5 @@
 import type { LessonMeta } from "../../../lessons/catalog/lesson-meta.ts";
 import { byChapter } from "../../../lessons/catalog/chapters.ts";
-import { followedPath } from "./followed-path.ts";
 import { progressMark } from "./marks.ts";
 import type { Done } from "../../store/progress.ts";
 
@@ -27,21 +26,15 @@ export function nextLesson(
 
 /**
  * Returns the lesson to suggest after `lesson`, skipping any that the learner has already finished. The order is that
- * of the learning path, which ends with null. If `lesson` isn't on the path, it's the chapter order, which wraps around.
- *
- * @param path the lesson IDs of the learning path that the learner came from
+ * of the chapters, which wraps around. On a learning path, use `stopAfter` instead.
  */
 export function lessonAfter(
   lessons: readonly LessonMeta[],
   list: readonly Done[],
   lesson: string,
-  path: readonly string[] = followedPath(),
 ): LessonMeta | null {
-  const onPath = path.includes(lesson);
-  const order = onPath
-    ? path.flatMap((id) => lessons.find((meta) => meta.id === id) ?? [])
-    : byChapter(lessons);
+  const order = byChapter(lessons);
   const at = order.findIndex((meta) => meta.id === lesson);
-  const ahead = [...order.slice(at + 1), ...(onPath ? [] : order.slice(0, Math.max(0, at)))];
+  const ahead = [...order.slice(at + 1), ...order.slice(0, Math.max(0, at))];
   return ahead.find(({ id }) => progressMark(list, id).type !== "done") ?? ahead[0] ?? null;
 }

@@ -1,27 +1,41 @@
+import { lazy } from "react";
 import { useStore } from "zustand";
 import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { linkToReference } from "../../store/routes.ts";
 import { progress } from "../../store/progress.ts";
+import { isOnFollowedPath } from "../home/followed-path.ts";
 import { lessonAfter } from "../home/next-lesson.ts";
 import { usePage } from "../../components/lab-context.ts";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
+import { SandboxLink } from "../sandbox/examples/lazy.ts";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { Pseudocode } from "../pseudocode/Pseudocode.tsx";
 import { useIsChildTrack } from "./use-lesson-player.ts";
+
+const NextStop = lazy(() =>
+  import("../home/NextStop.tsx").then((file) => ({ default: file.NextStop })),
+);
 
 /** The end of a lesson: key takeaways, practice questions, and links to what comes next. */
 export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
   const id = usePage((page) => page.lesson);
   const child = useIsChildTrack();
   const done = useStore(progress.list);
-  const next = id === null ? null : lessonAfter(lessons, done, id);
+  const isOnPath = id !== null && isOnFollowedPath(id);
+  const next = id === null || isOnPath ? null : lessonAfter(lessons, done, id);
   return (
     <>
       <p className={styles.where}>{lesson.title}</p>
       <h2>Key takeaways</h2>
       <Text html={lesson.remember} />
+      {id !== null && (
+        <LazyBoundary failure={null}>
+          <SandboxLink lesson={id} named={!child} className={styles.further} />
+        </LazyBoundary>
+      )}
       {lesson.pseudocode && (
         <>
           <h2>Pseudocode</h2>
@@ -44,6 +58,11 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
             Deep dive
           </a>
         </p>
+      )}
+      {isOnPath && (
+        <LazyBoundary>
+          <NextStop here={{ type: "lesson", id }} className={styles.nextLesson} />
+        </LazyBoundary>
       )}
       {next && (
         <p className={styles.nextLesson}>
