@@ -60,7 +60,7 @@ test("the keyboard adds, wires, configures, and deletes", async ({ page }) => {
 
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Search or run a command" }).fill("add raft store");
-  await page.getByRole("option", { name: "Add Raft store" }).waitFor();
+  await page.getByRole("option", { name: "Add Raft store", exact: true }).waitFor();
   await page.keyboard.press("Enter");
   await expect.poll(() => sandbox.nodeIds()).toContain("raft.3");
 });
