@@ -241,6 +241,7 @@ function createDesigns(lab: Lab) {
     async startNew(): Promise<void> {
       if (reported(await inTurn(() => openAt(NEW_DESIGN, OWN, "starting a new design")))) return;
       select("users");
+      toast("Add components from the palette. Each one gets wired in as you go.");
     },
 
     /** Makes a script the user's own design. By default, it's the open design. */

@@ -33,7 +33,7 @@ export function ChaosMode({ onDone }: { readonly onDone: () => void }) {
       />
       <p className={styles.help}>
         Injects random crashes, cuts, message loss, and pauses while the simulation runs, within
-        this lesson’s fault model.
+        this system’s fault model.
       </p>
       <Button disabled={!hasFaults && chaosLevel === 0} onClick={clearFaults}>
         <HeartPulse aria-hidden="true" />

@@ -23,7 +23,12 @@ export function PageHeader() {
       label: "Glossary",
       here: place.type === "glossary" && place.term === null,
     },
-    { href: linkTo(CHECK, null), label: "Consistency checker", here: place.type === "check" },
+    {
+      href: linkTo(CHECK, null),
+      label: "Consistency checker",
+      short: "Checker",
+      here: place.type === "check",
+    },
   ];
   return (
     <header className={styles.header}>
@@ -32,9 +37,10 @@ export function PageHeader() {
         <span>Netsplit</span>
       </a>
       <nav aria-label="Pages">
-        {links.map(({ href, label, here }) => (
-          <a key={href} href={href} aria-current={here ? "page" : undefined}>
-            {label}
+        {links.map(({ href, label, short, here }) => (
+          <a key={href} href={href} aria-label={label} aria-current={here ? "page" : undefined}>
+            <span className={styles.long}>{label}</span>
+            <span className={styles.short}>{short ?? label}</span>
           </a>
         ))}
       </nav>

@@ -5,9 +5,8 @@ import { KINDS } from "../../../sandbox/design/kinds.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage, useRun } from "../../components/lab-context.ts";
 import { getDesigns } from "../../store/designs.ts";
-import { healAll } from "../../store/scripts.ts";
 import actions from "../lab/LabActions.module.css";
-import { HealButton, RedoButton, UndoButton } from "../lab/LabActions.tsx";
+import { RedoButton, UndoButton } from "../lab/LabActions.tsx";
 import { formatRate } from "./format.ts";
 import styles from "./Sandbox.module.css";
 import { stopsOf } from "./slider-stops.ts";
@@ -17,15 +16,13 @@ const RATES = stopsOf(KINDS.users.settings.rate).filter(
   (rate) => rate === "0" || Number(rate) >= 10,
 );
 
-/** The playback bar's controls for a design. Redo and “Heal all” appear once they have something to do. */
+/** The playback bar's controls for a design. Redo appears once it has something to do. */
 export function DesignActions({ phone }: { readonly phone: boolean }) {
   const lab = useLab();
   const canRedo = useRun((run) => run.undo.redo !== null);
-  const canHeal = useRun((run) => healAll(run) !== null);
   return (
     <>
       <Traffic />
-      {canHeal && !phone && <HealButton />}
       <UndoButton />
       {canRedo && <RedoButton />}
       <Button

@@ -1,13 +1,29 @@
 import { usePage, useRun } from "../../components/lab-context.ts";
-import { GestureHint } from "../lab/GestureHint.tsx";
+import { healAll } from "../../store/scripts.ts";
+import { HealButton } from "../lab/LabActions.tsx";
 import hint from "../lab/GestureHint.module.css";
 import { DesignMetrics } from "./DesignMetrics.tsx";
 import { ModeSwitch } from "./ModeSwitch.tsx";
 import styles from "./Sandbox.module.css";
 import { SlowClock } from "./SlowClock.tsx";
 
+const HINTS = {
+  build: {
+    mouse: ["Click a component or wire to configure it", "Drag from a handle to add a wire"],
+    touch: ["Tap to configure", "Drag a handle to wire"],
+  },
+  break: {
+    mouse: [
+      "Click a machine to crash it",
+      "Click a wire to cut it",
+      "Draw a line to split the network",
+    ],
+    touch: ["Tap to crash or cut", "Draw to split"],
+  },
+};
+
 interface DesignOverlayProps {
-  /** Whether to show the mode switch here. Otherwise, the header has it. */
+  /** Whether to show the mode switch and “Heal all,” which a phone has elsewhere. */
   readonly hasSwitch: boolean;
   readonly hasHint: boolean;
   readonly touch: boolean;
@@ -16,7 +32,7 @@ interface DesignOverlayProps {
 /** What is drawn over a design's canvas: the metrics and the mode at the top, and the gestures at the bottom. */
 export function DesignOverlay({ hasSwitch, hasHint, touch }: DesignOverlayProps) {
   const run = useRun((shown) => shown);
-  const isBuilding = usePage((page) => page.sandboxMode === "build");
+  const mode = usePage((page) => page.sandboxMode);
   return (
     <>
       <div>
@@ -24,15 +40,18 @@ export function DesignOverlay({ hasSwitch, hasHint, touch }: DesignOverlayProps)
           <DesignMetrics run={run} />
           {hasSwitch && <ModeSwitch />}
         </div>
+        {hasSwitch && healAll(run) !== null && (
+          <div className={styles.heal}>
+            <HealButton />
+          </div>
+        )}
         <SlowClock />
       </div>
-      {hasHint && !isBuilding && <GestureHint touch={touch} showsLinks />}
-      {hasHint && isBuilding && (
+      {hasHint && (
         <p className={hint.hint} data-gesture-hint>
-          <span>{touch ? "Tap to configure" : "Click a component or wire to configure it"} </span>
-          <span>
-            {touch ? "Drag a handle to wire" : "Drag from a component’s handle to wire it"}{" "}
-          </span>
+          {HINTS[mode][touch ? "touch" : "mouse"].map((text) => (
+            <span key={text}>{text} </span>
+          ))}
           <span>{touch ? "Hold for more" : "Right-click for more"}</span>
         </p>
       )}
