@@ -42,10 +42,11 @@ const BASE = lesson({
   legend: [],
   pace: 1,
   retention: {
-    trace: 40_000,
     history: 4_000,
     checkpointSpacing: 32_768,
     checkpoints: 32,
+    checkpointWords: 3_000_000,
+    backlog: 10_000,
     isMilestone,
   },
 });

@@ -281,6 +281,7 @@ export * as replicatedLog from "./structures/log.ts";
 export * as siblings from "./structures/siblings.ts";
 export * as persistentMap from "./structures/persistent-map.ts";
 export type { PersistentMap } from "./structures/persistent-map.ts";
+export { IdMap } from "../sim/id-map.ts";
 export { Mutable } from "../sim/mutable.ts";
 export { nextBallot } from "./structures/ballots.ts";
 export { boundedOwners, boundedCapacity } from "./structures/bounded-loads.ts";

@@ -152,6 +152,17 @@ export interface Behavior<S = unknown> {
    * values on the node's disk are then copied too, with the same copier.
    */
   copy?(state: S, copier: Copier): S;
+  /**
+   * Builds the event for a frequent type of message, or returns null to leave that to the simulator. The event must
+   * have the message's fields and these four. Listing them is several times faster than copying an unknown object.
+   */
+  eventFor?(
+    message: Message,
+    from: NodeId,
+    now: Micros,
+    monotonic: Micros,
+    random: RandomValue,
+  ): NodeEvent | null;
   /** Returns the statechart, if the behavior is defined by one. */
   chart?(): Chart;
 }

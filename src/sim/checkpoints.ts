@@ -14,13 +14,16 @@ export interface Checkpoint {
 /**
  * Snapshots of the simulation state, so that a jump in time can replay from a nearby snapshot instead of from the
  * start. A checkpoint is taken every `spacing` steps. When there are too many, every other one is discarded and the
- * spacing doubles. This bounds memory and keeps every step within `spacing` steps of a checkpoint.
+ * spacing doubles. This bounds memory and keeps every step within `spacing` steps of a checkpoint. A scenario whose
+ * state can grow large also limits the checkpoints' total size.
  */
 export class Checkpoints {
   private constructor(
     private list: Checkpoint[],
     private spacing: number,
     private readonly maxCount: number,
+    /** The most memory that the checkpoints' own copies can take, in 8-byte words. */
+    private readonly maxWords: number,
   ) {}
 
   /**
@@ -31,8 +34,9 @@ export class Checkpoints {
     first: Checkpoint,
     spacing = Math.max(256, 4 * first.world.nodes.length),
     maxCount = 448,
+    maxWords = Infinity,
   ): Checkpoints {
-    return new Checkpoints([first], spacing, maxCount);
+    return new Checkpoints([first], spacing, maxCount, maxWords);
   }
 
   get count(): number {
@@ -46,9 +50,25 @@ export class Checkpoints {
 
   add(checkpoint: Checkpoint): void {
     this.list.push(checkpoint);
-    if (this.list.length <= this.maxCount) return;
-    this.list = this.list.filter((_, i) => i % 2 === 0);
-    this.spacing *= 2;
+    if (this.list.length > this.maxCount) {
+      this.list = this.list.filter((_, i) => i % 2 === 0);
+      this.spacing *= 2;
+    }
+    if (this.maxWords === Infinity) return;
+    // A large state, such as a full cache or a long backlog, is copied less often, so that copying stays cheap per step.
+    this.spacing = Math.max(this.spacing, checkpoint.world.copiedWords);
+    while (this.list.length > 2 && this.words > this.maxWords) this.dropClosest();
+  }
+
+  private get words(): number {
+    return this.list.reduce((sum, { world }) => sum + world.copiedWords, 0);
+  }
+
+  /** Discards the checkpoint whose neighbors are closest together. The first and the last always stay. */
+  private dropClosest(): void {
+    const { list } = this;
+    const gaps = list.slice(2).map(({ step }, i) => step - list[i]!.step);
+    list.splice(1 + gaps.indexOf(Math.min(...gaps)), 1);
   }
 
   /** Returns the last checkpoint at or before a step. */
@@ -75,6 +95,7 @@ export class Checkpoints {
       this.list.filter((checkpoint) => checkpoint.step <= step),
       this.spacing,
       this.maxCount,
+      this.maxWords,
     );
   }
 }

@@ -3,6 +3,7 @@ import type { Behavior, Boot, Effect, Message, NodeId, Step, NodeEvent } from ".
 import { drawAt, fingerprint, streamOf, type Seed } from "./random.ts";
 import { readClock, readMonotonic, realDelay, withOffset, withRate } from "./clock.ts";
 import { isPlacement, scenarioAfter, type Edit } from "./edit.ts";
+import { IdMap } from "./id-map.ts";
 import type { Intervention } from "./intervention.ts";
 import { Journal, type BreakReason, type Emit, type JournalOptions } from "./journal.ts";
 import { MANUAL, applyLies, withLie } from "./byzantine.ts";
@@ -25,6 +26,8 @@ import {
 } from "./world.ts";
 
 const NO_DISK = {};
+/** Under heavy traffic, a client keeps at least this many of its latest results. */
+const KEPT_RESULTS = 40;
 
 /** One step of a node's behavior, with its inputs and its result. */
 export interface Reaction {
@@ -223,7 +226,7 @@ export class Engine {
     const world = this.world;
     const node = world.nodes[timer.node]!;
     const index = node.timers.indexOf(timer);
-    if (index >= 0) node.timers.splice(index, 1);
+    if (index >= 0) removeAt(node.timers, index);
     world.counters.timers++;
     const event = this.emit("timer", node.spec.id, null, 0, cause, { label: timer.label });
     this.firing = timer;
@@ -243,44 +246,44 @@ export class Engine {
       disk: node.disk,
       settings: this.world.settings,
       config: spec.config,
-      ...this.clocks(node),
+      now: readClock(node.clock, this.world.time),
+      monotonic: readMonotonic(node.clock, this.world.time),
       random: drawAt(node.stream, this.world.time, this.salt("boot")),
     };
-    this.runStep(node, () => spec.behavior.boot(input), cause);
+    this.runStep(node, input, cause, bootWith);
   }
 
   /** Delivers a message to a running node. */
   deliver(node: NodeState, packet: InFlightMessage, from: NodeId, event: EventId): void {
-    const { now, monotonic } = this.clocks(node);
-    const random = drawAt(
-      node.stream,
-      this.world.time,
-      this.salt(packet.message.type) + packet.from,
-    );
-    const nodeEvent: NodeEvent = Object.assign({ from, now, monotonic, random }, packet.message);
+    const { time } = this.world;
+    const { message } = packet;
+    const now = readClock(node.clock, time);
+    const monotonic = readMonotonic(node.clock, time);
+    const random = drawAt(node.stream, time, this.salt(message.type) + packet.from);
+    const nodeEvent =
+      node.spec.behavior.eventFor?.(message, from, now, monotonic, random) ??
+      Object.assign({ from, now, monotonic, random }, message);
     this.react(node, nodeEvent, event);
   }
 
   private react(node: NodeState, event: NodeEvent, cause: EventId): void {
-    const { behavior } = node.spec;
-    const before = node.state;
-    const react = (): Step<unknown> => {
-      const step = behavior.react(before, event);
-      this.onReaction?.({ behavior, before, event, step });
-      return step;
-    };
-    this.runStep(node, react, cause);
+    this.runStep(node, event, cause, reactTo);
   }
 
   /**
    * Runs one step of a node's behavior and performs its effects. If it throws, the node crashes and the trace shows the
    * error.
    */
-  private runStep(node: NodeState, step: () => Step<unknown>, cause: EventId): void {
+  private runStep<I>(
+    node: NodeState,
+    input: I,
+    cause: EventId,
+    step: (node: NodeState, input: I, engine: Engine) => Step<unknown>,
+  ): void {
     const before = node.state;
     this.reaction++;
     try {
-      const { state, effects } = step();
+      const { state, effects } = step(node, input, this);
       if (state !== before) {
         node.state = state;
         const stateName = node.spec.behavior.stateName(state);
@@ -351,7 +354,9 @@ export class Engine {
         this.world.counters.calls++;
         hashCall(this.world, operation);
         const call = this.emit("call", node.spec.id, null, 0, cause, { op, operation });
-        node.calls.push({ op, operation, call, began: this.world.time });
+        const open = { op, operation, call, began: this.world.time };
+        if (this.scenario.retention) (node.manyCalls ??= new IdMap()).set(op, open);
+        else node.calls.push(open);
         return;
       }
       case "return":
@@ -389,37 +394,34 @@ export class Engine {
     result: Extract<Effect, { type: "return" }>["params"],
     cause: EventId,
   ): void {
-    const index = indexOfCall(node.calls, result.op);
-    const open = node.calls[index];
+    const { op, outcome, value, data } = result;
+    const open = takeCall(node, op);
     if (!open)
-      throw new Error(
-        `${node.spec.id} returned from operation ${result.op}, which isn’t in progress`,
-      );
-    node.calls.splice(index, 1);
+      throw new Error(`${node.spec.id} returned from operation ${op}, which isn’t in progress`);
     node.annotation = null;
     const { operation, call, began } = open;
     const { counters } = this.world;
     counters.returns++;
-    if (result.outcome === "ok") {
+    if (outcome === "ok") {
       counters.ok++;
       counters.latency += this.world.time - began;
-    } else if (result.outcome === "fail") counters.failed++;
+    } else if (outcome === "fail") counters.failed++;
     else counters.unknown++;
-    hashResult(this.world, result.outcome, result.value);
-    this.emit(
-      "return",
-      node.spec.id,
-      null,
-      0,
-      cause,
-      Object.assign({}, result, { operation, call, began }),
-    );
+    hashResult(this.world, outcome, value);
+    // A result with every field is the common case under heavy traffic, and listing the fields is faster than copying.
+    const returned =
+      value !== undefined && data !== undefined
+        ? { op, outcome, value, data, operation, call, began }
+        : Object.assign({}, result, { operation, call, began });
+    this.emit("return", node.spec.id, null, 0, cause, returned);
+    if (this.scenario.retention && (node.results ??= []).push(returned) === 2 * KEPT_RESULTS)
+      node.results = node.results.slice(KEPT_RESULTS);
   }
 
   /** Crashes a node. Its volatile state is discarded, and its open client operations end with the outcome `unknown`. */
   private down(node: NodeState, cause: EventId): void {
     const details = { reason: `${node.spec.id} crashed`, answered: false };
-    for (const { op } of node.calls.slice())
+    for (const { op } of node.manyCalls?.values() ?? node.calls.slice())
       this.finish(node, { op, outcome: "unknown", data: details }, cause);
     for (const entry of node.backlog)
       if (entry.type === "packet") this.transport.drop(entry, "crashed", cause);
@@ -700,16 +702,14 @@ export class Engine {
    * messages.
    */
   private event<T extends { type: string }>(node: NodeState, event: T): T & NodeEvent {
-    const random = drawAt(node.stream, this.world.time, this.salt(event.type));
-    const { now, monotonic } = this.clocks(node);
+    const { time } = this.world;
+    const { type } = event;
+    const random = drawAt(node.stream, time, this.salt(type));
+    const now = readClock(node.clock, time);
+    const monotonic = readMonotonic(node.clock, time);
+    if (hasOnlyType(event)) return { type, now, monotonic, random } as T & NodeEvent;
     // Avoid `{ ...event, random }`, because V8 creates a new hidden class each time a field is added to a spread copy.
     return Object.assign({}, event, { now, monotonic, random });
-  }
-
-  /** Reads the node's wall clock and monotonic clock. */
-  private clocks({ clock }: NodeState): Pick<NodeEvent, "now" | "monotonic"> {
-    const { time } = this.world;
-    return { now: readClock(clock, time), monotonic: readMonotonic(clock, time) };
   }
 
   /**
@@ -735,15 +735,37 @@ export class Engine {
   }
 }
 
-/** Finds an open call, or returns -1. Clients usually number their calls in order, so it tries a binary search first. */
-function indexOfCall(calls: readonly OpenCall[], op: number): number {
-  let low = 0;
-  for (let high = calls.length - 1; low < high;) {
-    const middle = (low + high) >> 1;
-    if (calls[middle]!.op < op) low = middle + 1;
-    else high = middle;
-  }
-  return calls[low]?.op === op ? low : calls.findIndex((open) => open.op === op);
+function bootWith(node: NodeState, input: Boot): Step<unknown> {
+  return node.spec.behavior.boot(input);
+}
+
+function reactTo(node: NodeState, event: NodeEvent, engine: Engine): Step<unknown> {
+  const { behavior } = node.spec;
+  const before = node.state;
+  const step = behavior.react(before, event);
+  engine.onReaction?.({ behavior, before, event, step });
+  return step;
+}
+
+/** Most timers carry no data, so their events need no copying. */
+function hasOnlyType(event: object): boolean {
+  for (const field in event) if (field !== "type") return false;
+  return true;
+}
+
+/** Removes and returns one of a node's open calls, or returns undefined if it has no such call. */
+function takeCall({ calls, manyCalls }: NodeState, op: number): OpenCall | undefined {
+  if (manyCalls !== null) return manyCalls.delete(op);
+  const index = calls.findIndex((open) => open.op === op);
+  return index < 0 ? undefined : removeAt(calls, index);
+}
+
+/** Removes and returns an item of a short list. Unlike `splice`, it allocates nothing. */
+function removeAt<T>(items: T[], index: number): T {
+  const item = items[index]!;
+  for (let i = index + 1; i < items.length; i++) items[i - 1] = items[i]!;
+  items.pop();
+  return item;
 }
 
 function replace(timers: Timer[], old: Timer, next: Timer): void {

@@ -176,7 +176,8 @@ export class MessageTransport {
       this.host.conclude(null, undefined);
       return;
     }
-    if (this.host.world.network.link(packet.from, packet.to)?.held) {
+    const { network } = this.host.world;
+    if (network.hasHolds && network.link(packet.from, packet.to)?.held) {
       this.host.world.packets.set(packet.id, {
         ...packet,
         waits: "user",
@@ -227,6 +228,11 @@ export class MessageTransport {
     const world = this.host.world;
     const node = world.nodes[packet.to]!;
     if (node.status === "paused") {
+      if (node.backlog.length >= (this.scenario.retention?.backlog ?? Infinity)) {
+        this.drop(packet, "lost", cause);
+        this.host.conclude(null, undefined);
+        return;
+      }
       const waiting: InFlightMessage = { ...packet, waits: "node", since: world.time, progress: 1 };
       world.packets.set(packet.id, waiting);
       node.backlog.push(waiting);

@@ -17,15 +17,32 @@ export abstract class Mutable {
 /** Returns a deep copy of a value, following the rules of {@link Mutable}. */
 export type Copier = <T>(value: T) => T;
 
-/** Creates a copier. If it meets the same {@link Mutable} twice, it returns the same copy, so references stay intact. */
-export function createCopier(): Copier {
+/** A running estimate of the memory that copies take, in 8-byte words. */
+export interface CopyCost {
+  words: number;
+}
+
+/** An entry of a map or a set takes about this many words, including the table's spare room. */
+const MAP_ENTRY_WORDS = 5;
+/** An object or an array takes about this many words in addition to its contents. */
+const HEADER_WORDS = 8;
+
+/**
+ * Creates a copier. If it meets the same {@link Mutable} twice, it returns the same copy, so references stay intact.
+ * @param cost - The copier adds the size of everything that it copies to this.
+ */
+export function createCopier(cost: CopyCost = { words: 0 }): Copier {
   const copies = new Map<Mutable, unknown>();
   function copy(value: unknown): unknown {
     if (typeof value !== "object" || value === null) return value;
     if (value instanceof Mutable) return copies.get(value) ?? copyInstance(value);
-    if (Array.isArray(value)) return value.map(copy);
+    if (Array.isArray(value)) {
+      cost.words += HEADER_WORDS + value.length;
+      return value.map(copy);
+    }
+    if (!(value instanceof Map || value instanceof Set)) return value;
+    cost.words += HEADER_WORDS + MAP_ENTRY_WORDS * value.size;
     if (value instanceof Set) return new Set([...value].map(copy));
-    if (!(value instanceof Map)) return value;
     const map = new Map<unknown, unknown>();
     value.forEach((item, key) => map.set(key, copy(item)));
     return map;
@@ -33,7 +50,9 @@ export function createCopier(): Copier {
   function copyInstance(original: Mutable): unknown {
     const made: Record<string, unknown> = Object.create(Object.getPrototypeOf(original));
     copies.set(original, made);
-    for (const field of Object.keys(original)) made[field] = copy(Reflect.get(original, field));
+    const fields = Object.keys(original);
+    cost.words += HEADER_WORDS + fields.length;
+    for (const field of fields) made[field] = copy(Reflect.get(original, field));
     return made;
   }
   return copy as Copier;

@@ -46,6 +46,8 @@ export class Network {
    * lost.
    */
   readonly stalls: boolean;
+  /** Whether any link holds its messages for the user to deliver. */
+  readonly hasHolds: boolean;
   /**
    * Caches the one-way links that have been looked up. They are created on demand, because a thousand nodes have a
    * million links and use few of them.
@@ -77,6 +79,7 @@ export class Network {
     private readonly bridges: ReadonlySet<number>,
   ) {
     this.size = scenario.edit ? LARGE_CLUSTER : scenario.nodes.length;
+    this.hasHolds = holdAll || holds.size > 0;
     this.stalls = partitionStall !== null || [...cuts.values()].some((stall) => stall !== null);
   }
 

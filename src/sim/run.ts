@@ -125,7 +125,7 @@ export class Run<S extends Scenario = Scenario> {
   constructor(
     scenario: S,
     readonly script: Script,
-    traceBudget = scenario.retention?.trace ?? TRACE_BUDGET,
+    traceBudget = scenario.retention ? 0 : TRACE_BUDGET,
   ) {
     this.origin = scenarioAt(scenario, script.parameters, script.seed);
     this.initial = startingSettings(scenario, script);
@@ -146,6 +146,7 @@ export class Run<S extends Scenario = Scenario> {
       },
       scenario.retention?.checkpointSpacing,
       scenario.retention?.checkpoints,
+      scenario.retention?.checkpointWords,
     );
     this.branch = {
       id: 1,

@@ -32,16 +32,18 @@ export interface NodeSpec {
   readonly generation?: number;
 }
 
-/** How much of its past a run keeps in memory. Anything older is regenerated on demand. */
+/** How much of its past a run keeps in memory. It stores no trace, and regenerates events on demand. */
 export interface Retention {
-  /** The number of trace events. */
-  readonly trace: number;
   /** The number of client `call` and `return` events. */
   readonly history: number;
   /** The initial number of steps between checkpoints. */
   readonly checkpointSpacing: number;
   readonly checkpoints: number;
-  /** Returns whether an event is rare and important enough to outlive the rest of the trace. */
+  /** The total size of the checkpoints, in 8-byte words. */
+  readonly checkpointWords: number;
+  /** The number of messages that can wait for a paused node. Any more are lost, as when a socket's buffer is full. */
+  readonly backlog: number;
+  /** Returns whether an event is rare and important enough to be stored. */
   isMilestone(event: TraceEvent): boolean;
 }
 

@@ -41,16 +41,17 @@ export class TraceChunk {
     const at = 4 * (id - this.first);
     const kind = values[at] as TraceEventType;
     let data = values[at + 3];
-    if (kind === "send") data = { message: data as Message, arrives: numbers[at + 3] };
+    if (kind === "send") data = { message: data as Message, arrives: Math.trunc(numbers[at + 3]!) };
     else if (kind === "deliver") data = { message: data as Message };
+    // `Math.trunc` turns a float back into an integer. Otherwise, V8 would box these fields in every later event.
     return new TraceRecord(
       id,
-      numbers[at]!,
+      Math.trunc(numbers[at]!),
       kind,
       values[at + 1] as NodeId | null,
       values[at + 2] as NodeId | null,
-      numbers[at + 1]!,
-      numbers[at + 2]!,
+      Math.trunc(numbers[at + 1]!),
+      Math.trunc(numbers[at + 2]!),
       data,
     ) as TraceEvent;
   }

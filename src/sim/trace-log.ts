@@ -19,10 +19,13 @@ export function isClientEvent({ type }: TraceEvent): boolean {
  * by replaying.
  */
 export class TraceLog {
+  /** The ID of the last event. Read only. */
+  last: EventId = 0;
+
   private constructor(
     private readonly chunks: (TraceChunk | null)[],
     private tail: TraceChunk,
-    /** The maximum number of events to keep, rounded up to whole chunks. */
+    /** The maximum number of events to keep, rounded up to whole chunks. It can be 0. */
     private readonly budget: number,
     private readonly retention: Retention | undefined,
     /**
@@ -47,22 +50,24 @@ export class TraceLog {
     return this.retention?.history ?? MAX_HISTORY;
   }
 
-  /** The ID of the last event. */
-  get last(): EventId {
-    return this.chunks.length * CHUNK + this.tail.length;
-  }
-
   /** Appends the next event. Ignores an event that is already in the log, which happens when a range is replayed. */
   append(event: TraceEvent): void {
     if (event.id <= this.last) return;
     if (event.id !== this.last + 1)
       throw new RangeError(`trace event ${event.id} follows ${this.last}`);
-    this.tail.push(event);
+    this.last++;
+    if (this.budget > 0) this.store(event);
+    // Most events are about messages, and none of the lists below has those.
+    if (event.message !== 0) return;
     if (isClientEvent(event) && this.history.length < this.maxHistory) this.history.push(event);
     if (event.type === "intervention" && !event.data.initially) this.interventions.push(event.id);
     if (event.type === "error") this.errors.push(event);
     if (this.retention?.isMilestone(event) && this.milestones.push(event) > 2 * MILESTONES)
       this.milestones.splice(0, MILESTONES);
+  }
+
+  private store(event: TraceEvent): void {
+    this.tail.push(event);
     if (this.tail.length < CHUNK) return;
     this.chunks.push(this.tail);
     this.tail = new TraceChunk(event.id + 1);
@@ -77,7 +82,7 @@ export class TraceLog {
 
   /** Returns an event, or null if it was evicted or hasn't happened. */
   get(id: EventId): TraceEvent | null {
-    if (id < 1 || id > this.last) return null;
+    if (id < 1 || id > this.last || this.budget === 0) return null;
     const index = Math.floor((id - 1) / CHUNK);
     const chunk = index < this.chunks.length ? this.chunks[index] : this.tail;
     return chunk?.get(id) ?? null;
@@ -85,6 +90,7 @@ export class TraceLog {
 
   /** The ID of the oldest event that hasn't been evicted. */
   get first(): EventId {
+    if (this.budget === 0) return this.last + 1;
     const kept = this.chunks.findIndex((chunk) => chunk !== null);
     return (kept < 0 ? this.chunks.length : kept) * CHUNK + 1;
   }
@@ -102,8 +108,8 @@ export class TraceLog {
   fork(last: EventId, events: (from: EventId, to: EventId) => TraceEvent[]): TraceLog {
     const full = Math.floor(last / CHUNK);
     const tail = new TraceChunk(full * CHUNK + 1);
-    for (const event of events(full * CHUNK + 1, last)) tail.push(event);
-    return new TraceLog(
+    if (this.budget > 0) for (const event of events(full * CHUNK + 1, last)) tail.push(event);
+    const log = new TraceLog(
       this.chunks.slice(0, full),
       tail,
       this.budget,
@@ -113,5 +119,7 @@ export class TraceLog {
       this.errors.filter(({ id }) => id <= last),
       this.milestones.filter(({ id }) => id <= last),
     );
+    log.last = last;
+    return log;
   }
 }

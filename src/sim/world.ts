@@ -1,16 +1,17 @@
 import TinyQueue from "tinyqueue";
 import type { Disk, Message, NodeId, Operation } from "./behavior.ts";
 import { TRUE_CLOCK, withOffset, type Clock } from "./clock.ts";
+import { IdMap } from "./id-map.ts";
 import type { Step } from "./message-ref.ts";
 import type { Intervention, MessageId } from "./intervention.ts";
 import type { Lie } from "./byzantine.ts";
 import type { CheckResult } from "./monitor.ts";
-import { createCopier, Mutable } from "./mutable.ts";
+import { createCopier, Mutable, type CopyCost } from "./mutable.ts";
 import type { Network } from "./network.ts";
 import type { NodeSpec } from "./scenario.ts";
 import type { Settings } from "./settings.ts";
 import type { Micros } from "./time.ts";
-import type { EventId } from "./trace.ts";
+import type { EventId, TraceData } from "./trace.ts";
 
 /** An entry in the event queue. Entries run in order of `time`, and `sequence` breaks ties. */
 interface Queued {
@@ -114,7 +115,12 @@ export interface NodeState {
   timers: Timer[];
   /** The messages that arrived and the timers that expired while the node was paused. */
   backlog: (InFlightMessage | Timer)[];
+  /** The client operations that haven't returned, oldest first. Under heavy traffic, they're in `manyCalls` instead. */
   calls: OpenCall[];
+  /** In a scenario with a `retention`, the open calls by number. Removing one from a list of thousands is too slow. */
+  manyCalls: IdMap<OpenCall> | null;
+  /** In such a scenario, the results of the latest calls, oldest first. The page can't find those in the trace. */
+  results: TraceData["return"][] | null;
   /** A one-word annotation of the node's last operation, such as `stale`. */
   annotation: string | null;
   /** The processing time per message or timer, in simulated µs. It is 0 at normal speed. */
@@ -183,7 +189,7 @@ export class World {
   };
   /** If true, expired timers wait for the user to fire them. */
   holdTimers = false;
-  packets = new Map<MessageId, InFlightMessage>();
+  packets = new IdMap<InFlightMessage>();
   queue: TinyQueue<Entry> = new TinyQueue<Entry>([], soonest);
   /** For each one-way FIFO link, the time at which its last message arrives. New messages can't arrive earlier. */
   tails = new Map<number, Micros>();
@@ -200,6 +206,8 @@ export class World {
   /** When a message was last delivered, an operation last began, and one last succeeded. Only metrics use these. */
   activity: Record<"delivery" | "call" | "success", Micros> = { delivery: 0, call: 0, success: 0 };
   past: Past;
+  /** If this world is a copy, roughly how many 8-byte words the copy added to memory. */
+  copiedWords = 0;
 
   constructor(
     readonly nodes: NodeState[],
@@ -240,6 +248,8 @@ export class World {
         timers: node.timers.slice(),
         backlog: node.backlog.slice(),
         calls: node.calls.slice(),
+        manyCalls: node.manyCalls?.copy() ?? null,
+        results: node.results?.slice() ?? null,
         annotation: node.annotation,
         slow: node.slow,
         busyUntil: node.busyUntil,
@@ -250,7 +260,11 @@ export class World {
       this.network,
       this.settings,
     );
-    for (const node of copy.nodes) copyMutableState(node);
+    const cost = { words: 2 * this.packets.size + this.queue.length };
+    for (const node of copy.nodes) {
+      cost.words += 2 * (node.manyCalls?.size ?? 0);
+      copyMutableState(node, cost);
+    }
     copy.time = this.time;
     copy.steps = this.steps;
     copy.sequence = this.sequence;
@@ -260,7 +274,7 @@ export class World {
     copy.hashB = this.hashB;
     copy.counters = { ...this.counters };
     copy.holdTimers = this.holdTimers;
-    copy.packets = new Map(this.packets);
+    copy.packets = this.packets.copy();
     copy.queue.data = this.queue.data.slice();
     copy.queue.length = this.queue.length;
     copy.tails = new Map(this.tails);
@@ -268,20 +282,21 @@ export class World {
     copy.monitorStates = this.monitorStates.slice();
     copy.results = this.results.slice();
     copy.metrics = this.metrics.map((state) =>
-      state instanceof Mutable ? createCopier()(state) : state,
+      state instanceof Mutable ? createCopier(cost)(state) : state,
     );
     copy.metricsChangedAt = this.metricsChangedAt.slice();
     copy.activity = { ...this.activity };
     copy.past = this.past;
+    copy.copiedWords = cost.words;
     return copy;
   }
 }
 
 /** Gives a node its own copy of its state and disk, if its behavior updates them in place. */
-function copyMutableState(node: NodeState): void {
+function copyMutableState(node: NodeState, cost: CopyCost): void {
   const { behavior } = node.spec;
   if (behavior.copy === undefined) return;
-  const copier = createCopier();
+  const copier = createCopier(cost);
   if (node.state !== undefined) node.state = behavior.copy(node.state, copier);
   node.disk = Object.fromEntries(
     Object.entries(node.disk).map(([name, value]) => [
@@ -304,6 +319,8 @@ export function freshNode(spec: NodeSpec, index: number, stream: number): NodeSt
     timers: [],
     backlog: [],
     calls: [],
+    manyCalls: null,
+    results: null,
     annotation: null,
     slow: 0,
     busyUntil: 0,

@@ -140,7 +140,8 @@ export class Frames {
     }
     const mayLag = playing && !whole;
     const hasNodes = !this.isLight || this.isDue(NODE_PACE, mayLag);
-    if (hasNodes) this.outcomes.advance(run.trace, world.lastEvent, whole);
+    if (!this.isLight) this.outcomes.advance(run.trace, world.lastEvent, whole);
+    else if (hasNodes) this.outcomes.replace(world);
     const landed = whole ? [] : this.landings(world);
     const rows = this.newRows();
     const frame: Frame = {
@@ -252,7 +253,7 @@ export class Frames {
     const timers = node.timers
       .filter(({ label, waits }) => waits !== null || !Object.hasOwn(randomTimers, label))
       .map(({ label, set, time, waits }) => ({ label, set, due: time, waits: waits !== null }));
-    const calls = this.isLight ? node.calls.slice(0, MAX_WAITING) : node.calls;
+    const calls = node.manyCalls?.values(MAX_WAITING) ?? node.calls;
     return {
       id: node.spec.id,
       status: node.status,

@@ -6,13 +6,13 @@ import { Host } from "./host.ts";
 import type { Frame, NodeFrame, PacketFrame, Status, TraceRow } from "./messages/frame.ts";
 import type { Reply, Request } from "./messages/index.ts";
 
-const SHOP = `add web users rate=4000/s writes=5%
+const SHOP = `add web users rate=1000/s writes=5%
 add api service instances=2 threads=200 work=2ms
 add db raft threads=50 work=1ms
 wire web api latency=40ms
 wire api db
 at 0.9s crash api.1
-at 1.1s set web.rate 2000/s`;
+at 1.1s set web.rate 500/s`;
 const END = 1_500_000;
 
 /** Holds what the page would hold. */
@@ -67,8 +67,7 @@ describe("a design's frames", () => {
       await page.request({ type: "refresh" });
       expect(page.frame.hash).toBe(run.hash());
       expect(page.status).toEqual(status);
-      const views = [...page.nodes.values()].map(({ view }) => view);
-      return { views, rows: page.rows, caption: page.frame.caption };
+      return { nodes: page.nodes, rows: page.rows, caption: page.frame.caption };
     };
     const [sought, fast, slow, weak] = [new Page(), new Page(), new Page(), new Page(true)];
     const expected = await shown(sought, () => sought.request({ type: "seek", to: END }));
@@ -76,11 +75,10 @@ describe("a design's frames", () => {
     expect(await shown(slow, () => slow.play(END, 2_083))).toEqual(expected);
     expect(await shown(weak, () => weak.play(END, 16_667))).toEqual(expected);
 
-    // The election is older than the trace that the run still keeps.
     const election = expected.rows.find(
       ({ stateName, name }) => !stateName && name?.includes("elect"),
     );
-    expect(election!.id).toBeLessThan(run.trace.first);
+    expect(election!.node).toMatch(/^db\./);
     expect(expected.rows.length).toBeLessThan(100);
     expect(expected.caption!.time).toBe(1_100_000);
   });
@@ -116,6 +114,15 @@ describe("a design's frames", () => {
     await page.request({ type: "act", text: "cut web>db.1" });
     expect(page.frame.network!.cut).toEqual([{ from: "web", to: "db.1" }]);
   });
+});
+
+test("after a rewind, the users show the answers from that moment", async () => {
+  const [rewound, direct] = [new Page(), new Page()];
+  await rewound.open(`${SHOP}\nuntil 1.2s`);
+  await rewound.request({ type: "seek", to: 800_000 });
+  await direct.open(`${SHOP}\nuntil 0.8s`);
+  expect(direct.nodes.get("web")!.outcomes!.recent).toHaveLength(40);
+  expect(rewound.nodes.get("web")).toEqual(direct.nodes.get("web"));
 });
 
 test("a design's trace can be exported only while it fits in memory", async () => {

@@ -4,14 +4,13 @@ import type { Answer } from "../sdk/view/parts.ts";
 import type { NodeId } from "../sim/behavior.ts";
 import { describeOperation, formatValue } from "../sim/operation.ts";
 import type { EventId, TraceData, TraceEvent } from "../sim/trace.ts";
+import type { World } from "../sim/world.ts";
 import type { Outcomes } from "./messages/frame.ts";
 
 /** The number of outcomes kept for each node, which fills a crowd's grid. */
 const KEPT = 40;
 /** After a jump in time, this many events are read again to rebuild the outcomes. */
 const REACH = 20_000;
-/** Under heavy traffic, a frame reads only this many of its events, which is enough to refill a crowd's grid. */
-const HEAVY_REACH = 1_000;
 
 export class OutcomeTracker {
   private readonly byNode = new Map<NodeId, Outcomes>();
@@ -33,14 +32,28 @@ export class OutcomeTracker {
       this.byNode.clear();
       this.last = 0;
     }
-    const reach = this.scenario.retention && !jumped ? HEAVY_REACH : REACH;
-    for (let id = Math.max(this.last, last - reach) + 1; id <= last; id++) {
+    for (let id = Math.max(this.last, last - REACH) + 1; id <= last; id++) {
       const event = trace.get(id);
       if (event?.type === "return")
         this.add(event.node!, event.data.op, this.answerOf(event.node!, event.data));
       else if (event?.type === "remark") this.degrade(event.node!, event.data.word);
     }
     this.last = last;
+  }
+
+  /** Takes the outcomes from the nodes themselves, for a run with heavy traffic, which stores no trace. */
+  replace({ nodes }: World): void {
+    this.byNode.clear();
+    for (const { spec, results } of nodes) {
+      if (results === null) continue;
+      const kept = results.slice(-KEPT);
+      const answers = kept.map((result) => this.answerOf(spec.id, result));
+      this.byNode.set(spec.id, {
+        latest: answers.at(-1)!,
+        recent: answers.map(({ service }) => service),
+        ops: kept.map(({ op }) => op),
+      });
+    }
   }
 
   private add(node: NodeId, op: number, latest: Answer): void {

@@ -137,7 +137,8 @@ function keysOf(world: World, { before, now }: Change): readonly RingKey[] {
   const after = tableOf(now, count);
   const first = before ? tableOf(before, count) : after;
   const carriers = new Map<string, number>();
-  for (const [id, packet] of world.packets) {
+  for (const packet of world.packets.values()) {
+    const { id } = packet;
     const message = packet.message as HashingMessage;
     if (message.type === "Transfer") for (const { key } of message.keys) carriers.set(key, id);
   }

@@ -50,7 +50,7 @@ export function choose(
   switch (algorithm) {
     case "round-robin": {
       const index = indexes.find((next) => next > rotation.turn) ?? indexes[0]!;
-      return { index, rotation: { ...rotation, turn: index } };
+      return { index, rotation: { turn: index, owed: rotation.owed } };
     }
     case "random":
       return { index: pick(random, indexes), rotation };

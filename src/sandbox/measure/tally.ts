@@ -134,7 +134,7 @@ export class Tally extends Mutable {
       served: counters.ok,
       failed: counters.failed + counters.unknown,
       latency: counters.latency,
-      latencies: Uint32Array.from(this.latencies),
+      latencies: new Uint32Array(this.latencies),
       spent: this.spentBy(time),
       failures: new Map(this.failures),
       nodes: nodes.map((node) => sampleNode(node, time)),

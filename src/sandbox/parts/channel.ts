@@ -1,4 +1,4 @@
-import { MILLISECOND, Mutable, SECOND, type Micros, type NodeId } from "#sdk";
+import { IdMap, MILLISECOND, Mutable, SECOND, type Micros, type NodeId } from "#sdk";
 import { isStore } from "../design/kinds.ts";
 import type { Alarm } from "./agenda.ts";
 import type { Attempt } from "./attempt.ts";
@@ -28,7 +28,7 @@ export class Channel extends Mutable implements Alarm {
   /** The retries that the budget still allows. */
   tokens = RESERVE;
   /** The unanswered attempts by ID, in the order in which they time out. */
-  readonly open = new Map<number, Attempt>();
+  readonly open = new IdMap<Attempt>();
   /** The number of attempts that have been sent, and how many of those were retries. */
   attempts = 0;
   retries = 0;
@@ -93,9 +93,9 @@ export class Channel extends Mutable implements Alarm {
   /** Ends every attempt that was open at a node when it crashed. */
   reset(node: Node, crashed: Target): void {
     this.suspect(node, crashed);
-    const lost = [...this.open.values()].filter(
-      ({ target, isPaused }) => target === crashed && !isPaused,
-    );
+    const lost = this.open
+      .values()
+      .filter(({ target, isPaused }) => target === crashed && !isPaused);
     for (const attempt of lost) this.close(node, attempt, failure("reset", crashed.id, "unknown"));
   }
 
@@ -113,7 +113,7 @@ export class Channel extends Mutable implements Alarm {
     // Keep the retries that this loop sends from scheduling a check, which would come after the older attempts' timeouts.
     this.checkAt = -Infinity;
     let next = Infinity;
-    for (const attempt of this.open.values()) {
+    for (let attempt = this.open.first(); attempt; attempt = this.open.first()) {
       if (attempt.expires > now) {
         next = attempt.expires;
         break;

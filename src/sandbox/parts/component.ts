@@ -21,6 +21,7 @@ import {
   failure,
   replyTo,
   type Alive,
+  type Arrived,
   type Incoming,
   type Result,
   type SandboxMessage,
@@ -165,7 +166,7 @@ export function componentMachine<T extends Component>(
     );
   const ringDue = run((self, node) => self.agenda.ringDue(node));
 
-  return withMutableContext(
+  const behavior = withMutableContext(
     machine({
       id,
       initial: "new",
@@ -228,7 +229,32 @@ export function componentMachine<T extends Component>(
       },
     }),
   );
+  return { ...behavior, eventFor };
 }
+
+/** Nearly every message is a call or a reply. */
+const eventFor: NonNullable<Behavior["eventFor"]> = (given, from, now, monotonic, random) => {
+  const message = given as SandboxMessage;
+  if (message.type === "Reply") {
+    const { type, id, request, result } = message;
+    return { type, from, now, monotonic, random, id, request, result } satisfies Arrived<"Reply">;
+  }
+  if (message.type !== "Call" || message.envelope) return null;
+  const { type, id, request, operation, deadline, idempotencyKey, minVersion } = message;
+  return {
+    type,
+    from,
+    now,
+    monotonic,
+    random,
+    id,
+    request,
+    operation,
+    deadline,
+    idempotencyKey,
+    minVersion,
+  } satisfies Arrived<"Call">;
+};
 
 /** Returns a node's memory, or null while it's crashed. Don't keep the result, because later steps change it. */
 export function memoryOf({ state }: Pick<NodeState, "state">): Component | null {

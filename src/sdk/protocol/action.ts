@@ -123,7 +123,7 @@ class RunningNode<C extends object> implements ProtocolNode<Message, LogEvents, 
   }
 
   setTimer(label: string, delay: Micros, { id = label, data }: TimerOptions = {}): void {
-    const event = { type: label, ...data };
+    const event = data === undefined ? { type: label } : { type: label, ...data };
     this.#frame.effects.push({ type: "setTimer", params: { id, label, delay, event } });
   }
 
