@@ -180,7 +180,7 @@ export const BASE_PROTOCOLS = new Map([
 ]);
 
 /** The packages that every test and test helper may import. */
-export const TEST_PACKAGES = ["node:", "vitest", "vite", "fast-check"];
+export const TEST_PACKAGES = ["node:", "vitest", "vite", "fast-check", "mermaid", "dompurify"];
 
 /**
  * The files outside `src/` that tests can import: the helpers that scale tests for the fast or full suite, and the
