@@ -35,6 +35,12 @@ const WhyDialog = lazy(() =>
   import("../features/why/WhyDialog.tsx").then((file) => ({ default: file.WhyDialog })),
 );
 
+const MermaidDialog = lazy(() =>
+  import("../features/sandbox/mermaid/MermaidDialog.tsx").then((file) => ({
+    default: file.MermaidDialog,
+  })),
+);
+
 const JoinDialog = lazy(() =>
   import("../features/lecture/JoinDialog.tsx").then((file) => ({ default: file.JoinDialog })),
 );
@@ -59,6 +65,7 @@ export function Overlays() {
       {overlay === "compare" && <CompareDialog />}
       {overlay === "why" && <WhyDialog />}
       {overlay === "share" && <ShareDialog />}
+      {overlay === "mermaid" && <MermaidDialog />}
       {overlay === "join" && <JoinDialog />}
       {overlay === "prepare" && <PrepareDialog />}
     </LazyBoundary>

@@ -46,8 +46,8 @@ export function DropTarget() {
         <FileDown aria-hidden="true" />
         <p>Drop a script or trace to open it</p>
         <small>
-          You can also drop a recording, a ShiViz log, OpenTelemetry spans, or a text file that
-          contains a Netsplit link
+          You can also drop a Mermaid diagram, a recording, a ShiViz log, OpenTelemetry spans, or a
+          text file that contains a Netsplit link
         </small>
       </div>
     </div>

@@ -19,6 +19,10 @@ export function designCommands(lab: Lab): readonly PaletteCommand[] {
     // The palette also opens outside the Sandbox, where it shouldn't load the designs.
     run: () => void import("../../store/designs.ts").then(({ getDesigns }) => act(getDesigns(lab))),
   });
+  const mermaid = (direction: "import" | "export") => async () => {
+    (await import("./mermaid/importer.ts")).setDirection(direction);
+    lab.overlays.setOverlay("mermaid");
+  };
   const isBuilding = sandboxMode === "build";
   return [
     ...(Object.keys(KINDS) as Kind[]).map((kind) =>
@@ -32,6 +36,8 @@ export function designCommands(lab: Lab): readonly PaletteCommand[] {
     },
     command("Restart the design", "time zero", (designs) => designs.restart()),
     command("New design", "empty blank", (designs) => designs.startNew()),
+    command("Import a Mermaid diagram", "flowchart architecture C4 paste", mermaid("import")),
+    command("Export as a Mermaid flowchart", "diagram copy download", mermaid("export")),
     command("Start over", "reset original", (designs) => designs.startOver()),
   ];
 }

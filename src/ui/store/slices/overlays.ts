@@ -9,6 +9,7 @@ export type Overlay =
   | "share"
   | "compare"
   | "branches"
+  | "mermaid"
   | "join"
   | "prepare"
   | "why";

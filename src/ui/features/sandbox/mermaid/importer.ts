@@ -1,0 +1,80 @@
+/** The state of an import. It outlives the dialog, so closing the dialog loses neither the text nor the corrections. */
+import { createStore } from "zustand/vanilla";
+import { DIAGRAM_LIMITS, DiagramError, type Diagram } from "../../../../sandbox/mermaid/diagram.ts";
+import { interpret } from "../../../../sandbox/mermaid/interpret.ts";
+import { parseDiagram } from "../../../../sandbox/mermaid/parse.ts";
+import type { Corrections } from "../../../../sandbox/mermaid/review.ts";
+
+interface Importer {
+  readonly text: string;
+  /** The parsed text, or null if it has changed since. */
+  readonly diagram: Diagram | null;
+  readonly corrections: Corrections;
+  readonly step: "text" | "parsing" | "review" | "export";
+  /** Why the text can't be reviewed. */
+  readonly error: DiagramError | "load" | null;
+}
+
+/** UTF-8 takes at most three bytes for each unit of a string's length. */
+const MAX_FILE_BYTES = 3 * DIAGRAM_LIMITS.text;
+
+export const importer = createStore<Importer>(() => ({
+  text: "",
+  diagram: null,
+  corrections: new Map(),
+  step: "text",
+  error: null,
+}));
+
+let last: Promise<void> = Promise.resolve();
+
+export function setText(text: string): void {
+  importer.setState({ text, diagram: null, corrections: new Map(), step: "text", error: null });
+}
+
+/** Switches between exporting and the step that the import had reached. */
+export function setDirection(direction: "import" | "export"): void {
+  importer.setState(({ diagram }) => ({
+    step: direction === "export" ? "export" : diagram ? "review" : "text",
+  }));
+}
+
+export function correct(key: string, answer: string): void {
+  importer.setState(({ corrections }) => ({ corrections: new Map(corrections).set(key, answer) }));
+}
+
+/** Parses the text and moves on to the review, or reports why it can't. Mermaid loads on the first call. */
+export function review(): Promise<void> {
+  const { text } = importer.getState();
+  importer.setState({ step: "parsing", error: null });
+  last = last.then(async () => {
+    const outcome = await parse(text);
+    const now = importer.getState();
+    if (now.text === text && now.step === "parsing") importer.setState(outcome);
+  });
+  return last;
+}
+
+export async function reviewFile(file: File): Promise<void> {
+  const text = file.size > MAX_FILE_BYTES ? null : await file.text().catch(() => null);
+  if (text === null) {
+    const why =
+      file.size > MAX_FILE_BYTES
+        ? `is over the limit of ${MAX_FILE_BYTES / 1_000} kB`
+        : "couldn’t be read";
+    return importer.setState({ step: "text", error: new DiagramError(`${file.name} ${why}.`) });
+  }
+  setText(text);
+  await review();
+}
+
+async function parse(text: string): Promise<Partial<Importer>> {
+  try {
+    const diagram = await parseDiagram(text, (await import("mermaid")).default);
+    // A diagram that isn't a system is refused here, next to its text.
+    interpret(diagram);
+    return { diagram, step: "review" };
+  } catch (error) {
+    return { step: "text", error: error instanceof DiagramError ? error : "load" };
+  }
+}
