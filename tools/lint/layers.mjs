@@ -131,6 +131,7 @@ export const LAYERS = [
     name: "design canvas",
     files: /^ui\/canvas\/design\//,
     imports: ["messages", "canvas", "design"],
+    inTests: ["sandbox"],
     packages: ["d3"],
   },
   {

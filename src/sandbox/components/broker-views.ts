@@ -24,7 +24,7 @@ function brokerRenderer<D extends BrokerData>(
   };
 }
 
-function entryOf({ operation: { f, key } }: StoredMessage, text = key) {
+function entryOf({ operation: { f, key } }: StoredMessage, text: string = f) {
   return { text, ink: key, title: `${f} ${key}` };
 }
 

@@ -106,11 +106,8 @@ export function queueParts(
   };
 }
 
-function newestRow({ newest, size }: Entries): Partial<NodeView> {
-  return {
-    rows: newest ? [{ value: newest.key, text: newest.key }] : [],
-    caption: `${numeral(size)} ${size === 1 ? "key" : "keys"}`,
-  };
+function keysText({ size }: Entries): string {
+  return `${numeral(size)} ${size === 1 ? "key" : "keys"}`;
 }
 
 export const usersRenderer = componentRenderer(
@@ -134,7 +131,7 @@ export const usersRenderer = componentRenderer(
 export const cdnRenderer = componentRenderer<Cdn>(
   "CDN",
   { body: "edge", room: {} },
-  ({ entries }) => newestRow(entries),
+  ({ entries }) => ({ caption: keysText(entries) }),
 );
 
 export const gatewayRenderer = componentRenderer<Gateway>(
@@ -169,7 +166,9 @@ export const serviceRenderer = componentRenderer<Service>(
 export const cacheRenderer = componentRenderer<Cache>(
   "cache",
   { body: "cache", room: { rows: 1 } },
-  ({ entries }) => newestRow(entries),
+  ({ entries }) => ({
+    rows: entries.size === 0 ? [] : [{ value: "copies", text: keysText(entries) }],
+  }),
 );
 
 export const externalRenderer = componentRenderer<External>(

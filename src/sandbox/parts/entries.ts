@@ -28,11 +28,6 @@ export class Entries extends Mutable {
     return this.slots.size;
   }
 
-  /** The entry that was stored or, under LRU, used most recently. */
-  get newest(): Entry | null {
-    return this.entries[this.previous[0]!]!;
-  }
-
   /** Returns a key's value if it hasn't expired and has at least this version. Otherwise, returns null. */
   get(
     key: string,

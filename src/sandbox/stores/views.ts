@@ -48,7 +48,7 @@ function rowsOf({ summary: { writes, sold, latest } }: Table): StoredRow[] {
   if (latest === null) return [];
   const text =
     sold > 0 ? `sold ${numeral(sold)}` : `${numeral(writes)} ${writes === 1 ? "write" : "writes"}`;
-  return [{ value: "total", text, title: `The latest write was to ${latest.key}.` }];
+  return [{ value: "stored", text, title: `The latest write was to ${latest.key}.` }];
 }
 
 function tableFields({ summary: { writes, latest } }: Table) {
@@ -196,7 +196,7 @@ function driveView({ keys, latest, hints }: QuorumDrive) {
     rows:
       latest === null
         ? []
-        : [{ value: "total", text, title: `The latest write was to ${latest}.` }],
+        : [{ value: "stored", text, title: `The latest write was to ${latest}.` }],
     fields: onDisk({ keys: numeral(keys), "latest write": latest, hints: held.join(", ") || null }),
   };
 }

@@ -143,7 +143,12 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const scene: Scene = {
     ...visible,
     nodes: withFlaggedEntries(
-      withWrongAnswers(visible.nodes, wrongAnswersIn(run, staged ? (staged.flags ?? []) : null)),
+      withWrongAnswers(
+        visible.nodes,
+        wrongAnswersIn(run, staged ? (staged.flags ?? []) : null),
+        // A design's error rate doesn't count wrong answers, so its crosses must not either.
+        manifest.design ? "degraded" : "failed",
+      ),
       flaggedVerdicts(run, staged?.flags)[0]?.result.entries,
     ),
     highlight: toHighlight(

@@ -37,17 +37,20 @@ export function showDesign(lab: Lab, isMain: boolean, handlers: CanvasHandlers) 
   };
   const isBuilding = (): boolean => canEdit() && page.getState().sandboxMode === "build";
 
-  const onKey = (event: KeyboardEvent): void => {
-    if (!isBuilding() || event.defaultPrevented || isTyping(event.target)) return;
-    if (document.querySelector("dialog[open], :popover-open")) return;
-    const { selectedPart } = page.getState();
-    const isOnCanvas = (event.target as Element).matches("body, #stage, #stage *");
-    if (event.key === "Escape") {
-      if (!drawing.editor.cancel() && isOnCanvas) lab.sandbox.selectPart(null);
-    } else if (event.key === "Delete" || (event.key === "Backspace" && isOnCanvas))
-      if (selectedPart) void remove(selectedPart);
+  const stop = new AbortController();
+  const onEscape = (event: KeyboardEvent): void => {
+    // The page's own shortcut would also clear the selection.
+    if (event.key === "Escape" && drawing.editor.cancel()) event.preventDefault();
   };
-  window.addEventListener("keydown", onKey);
+  const onDelete = ({ key, target, defaultPrevented, repeat }: KeyboardEvent): void => {
+    if ((key !== "Delete" && key !== "Backspace") || defaultPrevented || repeat) return;
+    if (!isBuilding() || isTyping(target) || document.querySelector("dialog[open], [role=menu]"))
+      return;
+    const { selectedPart } = page.getState();
+    if (selectedPart) void remove(selectedPart);
+  };
+  window.addEventListener("keydown", onEscape, { signal: stop.signal, capture: true });
+  window.addEventListener("keydown", onDelete, { signal: stop.signal });
   const placeAt = (x: number, y: number) => drawing.placeAt(x, y);
   if (isMain) page.setState({ placeAt });
 
@@ -149,7 +152,8 @@ export function showDesign(lab: Lab, isMain: boolean, handlers: CanvasHandlers) 
     },
 
     unmount(): void {
-      window.removeEventListener("keydown", onKey);
+      stop.abort();
+      drawing.editor.cancel();
       if (page.getState().placeAt === placeAt) page.setState({ placeAt: null });
     },
   };

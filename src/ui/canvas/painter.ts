@@ -158,7 +158,7 @@ export class Painter {
   async svg(): Promise<string> {
     const { Context } = await import("svgcanvas");
     const drawContext = new Context(this.width, this.height);
-    if (this.shown) this.renderer.paintWith(drawContext, this.shown);
+    if (this.shown) this.renderer.paintWith(drawContext, { ...this.shown, isExported: true });
     return drawContext.getSerializedSvg();
   }
 

@@ -95,6 +95,8 @@ export interface RenderFrame {
    * move smoothly.
    */
   readonly steps: number | null;
+  /** Set if the frame is for an image file, which has no use for editing handles. */
+  readonly isExported?: true;
 }
 
 type PillContext = Pick<RenderFrame, "scene" | "plan" | "palette" | "time" | "ghosts">;

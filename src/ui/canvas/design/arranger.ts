@@ -24,23 +24,28 @@ export interface Arrangement {
 /** The places that fill the canvas, unless a design has some outside this range. */
 const SHEET: Box = { x: 0, y: 0, width: 1_000, height: 600 };
 /** Rather than pushing a block farther than this from where it belongs, the arranger drops detail. In px. */
-const NUDGE = 36;
+const NUDGE = 40;
 
 const LEVELS = (
   [
-    ["full", 4, 5, false],
-    ["tight", 4, 5, false],
-    ["tight", 3, 3, true],
-    ["brief", 3, 3, true],
-    ["tight", 1, 3, true],
-    ["brief", 1, 3, true],
-    ["tight", 1, 1, true],
-    ["brief", 1, 1, true],
-    ["small", 1, 3, true],
-    ["small", 1, 1, true],
+    ["full", 4, 5, "airy"],
+    ["full", 4, 5, "plain"],
+    ["tight", 4, 5, "airy"],
+    ["tight", 4, 5, "plain"],
+    ["tight", 3, 3, "wrapped"],
+    ["brief", 3, 3, "wrapped"],
+    ["tight", 1, 3, "wrapped"],
+    ["tight", 3, 1, "wrapped"],
+    ["tight", 1, 1, "wrapped"],
+    ["brief", 1, 1, "wrapped"],
+    ["tight", 1, 1, "folded"],
+    ["brief", 1, 1, "folded"],
+    ["small", 1, 3, "wrapped"],
+    ["small", 1, 1, "wrapped"],
+    ["small", 1, 1, "folded"],
   ] as const
-).map(([detail, instances, replicas, wraps]): Level => {
-  return { detail, instances, replicas, wraps, scale: 1 };
+).map(([detail, instances, replicas, columns]): Level => {
+  return { detail, instances, replicas, columns, scale: 1 };
 });
 const SMALLEST = LEVELS.at(-1)!;
 
@@ -142,13 +147,15 @@ export class Arranger {
     };
     const isManual = design.components.some(({ place }) => place);
     for (const level of LEVELS) {
-      const found = attempt(level, isManual ? NUDGE * (level.detail === "full" ? 3 : 5) : NUDGE);
+      const found = attempt(level, isManual && level.detail !== "full" ? 4 * NUDGE : NUDGE);
       if (found) return found;
     }
     // The text shrinks only as a last resort. Places that make regions overlap can't be honored at any size.
     for (let scale = 1; ; scale *= 0.88) {
       const level = { ...SMALLEST, scale };
-      const found = attempt(level, Infinity) ?? attempt(level, NUDGE, false);
+      // Filling the gaps makes a design untidy, which is only worth it to keep the text at its full size.
+      const limit = scale === 1 ? Infinity : isManual ? 4 * NUDGE : NUDGE;
+      const found = attempt(level, limit) ?? attempt(level, NUDGE, false);
       if (found) return found;
     }
   }

@@ -22,8 +22,11 @@ export interface Level {
   /** A component with more instances, or a store with more replicas, is drawn as a rack. */
   readonly instances: number;
   readonly replicas: number;
-  /** Whether a column that's too long can continue in another one. */
-  readonly wraps: boolean;
+  /**
+   * How the columns can bend. With `wrapped`, a long column continues in another one, and a phone puts the components
+   * in front of the services in one row. With `folded`, any chain of components can share a column.
+   */
+  readonly columns: "airy" | "plain" | "wrapped" | "folded";
   /** It's below 1 only if the design doesn't fit in any other way. */
   readonly scale: number;
 }
@@ -88,7 +91,7 @@ export function blocksOf(
           : bodies(
               component,
               own.map((id) => byId.get(id)!),
-              level.detail,
+              level,
               turned,
             );
       return { key: `${component.name} ${region ?? ""}`, component, region, ...shape };
@@ -120,8 +123,8 @@ function scaled(block: Block, scale: number): Block {
 
 function rack(component: Component, ids: readonly string[], detail: Detail): Shape {
   const name = estimateWidth(shortLabel(component, detail), 14) + 18;
-  const fitting = Math.max(Math.floor((name - 10) / TILE), Math.ceil(Math.sqrt(ids.length * 1.2)));
-  const columns = Math.min(ids.length, Math.max(4, fitting));
+  const fitting = Math.max(Math.floor((name - 10) / TILE), Math.ceil(Math.sqrt(ids.length * 2.4)));
+  const columns = Math.min(ids.length, fitting);
   const rows = Math.ceil(ids.length / columns);
   const width = Math.max(name, columns * TILE + 10);
   const card = boxAround({ x: 0, y: 0 }, width, RACK_HEADER + rows * TILE + 10);
@@ -138,14 +141,15 @@ function rack(component: Component, ids: readonly string[], detail: Detail): Sha
 function bodies(
   component: Component,
   infos: readonly NodeInfo[],
-  detail: Detail,
+  { detail, columns }: Level,
   turned: boolean,
 ): Shape {
+  const gap = columns === "airy" ? 24 : 1;
   const anatomies = infos.map((info) => anatomyIn(component, info, detail, turned));
   const { width, height } = union(anatomies.map(({ footprint }) => footprint));
   const nodes = infos.map(({ id }, i) => {
     const offset = i - (infos.length - 1) / 2;
-    const [x, y] = turned ? [offset * (width + 1), 0] : [0, offset * (height + 1)];
+    const [x, y] = turned ? [offset * (width + gap), 0] : [0, offset * (height + gap)];
     return { id, x, y, anatomy: anatomies[i]! };
   });
   const extent = union(nodes.map((node) => placeBox(node.anatomy.footprint, node, 1)));
@@ -168,7 +172,9 @@ function anatomyIn(component: Component, info: NodeInfo, detail: Detail, turned:
   const { queue, status } = anatomy.slots;
   const narrowed = (box: Box, width: number, x: number): Box => ({ ...box, x, width });
   const lane = detail === "full" ? 54 : 40;
-  const line = status && Math.min(status.width, Math.max(150, anatomy.body.width));
+  const line =
+    status &&
+    Math.min(status.width, Math.max(isStore(component.kind) ? 150 : 116, anatomy.body.width));
   const slots = {
     ...anatomy.slots,
     ...(queue && { queue: narrowed(queue, lane, anatomy.body.x - lane) }),
@@ -198,8 +204,9 @@ function roomIn(component: Component, room: Room, detail: Detail, turned: boolea
     ...(tapes && {
       tapes: {
         count: Math.min(partitions, full ? 3 : detail === "tight" ? 2 : 1),
-        entries: tapes.wide ? 2 : full ? 4 : 3,
-        ...(tapes.wide && { wide: true }),
+        entries: full && kind === "log" ? 3 : 2,
+        // A log's offsets soon have several digits.
+        wide: true,
         ...(tapes.readers && full && partitions <= 2 && { readers: true }),
       },
     }),

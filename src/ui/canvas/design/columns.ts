@@ -8,8 +8,17 @@ import { regionAround } from "./packing.ts";
 import type { Seats } from "./seats.ts";
 
 /** The least and the most space between two columns, and between two blocks of a column, in px. */
-const COLUMN_GAP = { full: 26, other: 10, most: 120 };
+const COLUMN_GAP = { least: 12, most: 120 };
 const BLOCK_GAP = { least: 2, most: 28 };
+
+/** The kinds that stand between the users and the services. */
+const FRONT: ReadonlySet<string> = new Set(["users", "cdn", "gateway", "balancer"]);
+
+/** The blocks that stand above each other in one column and one lane. Lane -1 spans all the others. */
+interface Cell {
+  readonly lane: number;
+  readonly stack: readonly Block[];
+}
 
 /** The blocks of one region, or the blocks of one column that are in no region. */
 interface Group {
@@ -23,7 +32,7 @@ export function inColumns(
   blocks: readonly Block[],
   seats: Seats,
   canvasArea: Box,
-  { detail, wraps, scale }: Level,
+  { columns: style, scale }: Level,
   turned: boolean,
 ): { readonly centers: Map<string, Point>; readonly fits: boolean } {
   const turn = (box: Box): Box =>
@@ -40,16 +49,18 @@ export function inColumns(
   const isBoxed = (block: Block): boolean => block.region !== null;
   const paddings = lanes.map((lane) => (lane.some(isBoxed) ? margin.height + 6 * scale : 0));
 
-  // A stack is the blocks that stand above each other in one lane. Lane -1 spans all the others.
-  const slices = columns.flatMap((column) => {
+  const roomIn = (lane: number): number =>
+    lane < 0 ? area.height : area.height / lanes.length - paddings[lane]!;
+  const wraps = style === "wrapped" || style === "folded";
+  const separate: Cell[][] = columns.flatMap((column) => {
     const own = sorted.filter((block) => seatOf(block).column === column);
     const laneOf = (block: Block) => lanes.findIndex((lane) => lane.includes(block));
     const cells = [...new Set(own.map(laneOf))].map((lane) => {
-      const room = lane < 0 ? area.height : area.height / lanes.length - paddings[lane]!;
       const stacks: Block[][] = [[]];
       for (const block of own.filter((other) => laneOf(other) === lane)) {
         const stack = stacks.at(-1)!;
-        const isFull = stack.length > 0 && heightOf([...stack, block], BLOCK_GAP.least) > room;
+        const isFull =
+          stack.length > 0 && heightOf([...stack, block], BLOCK_GAP.least) > roomIn(lane);
         if (wraps && isFull) stacks.push([block]);
         else stack.push(block);
       }
@@ -58,6 +69,12 @@ export function inColumns(
     return Array.from({ length: Math.max(...cells.map(({ stacks }) => stacks.length)) }, (_, i) =>
       cells.flatMap(({ lane, stacks }) => (stacks[i] ? { lane, stack: stacks[i] } : [])),
     );
+  });
+
+  const slices = folded(separate, ({ lane, stack }) => {
+    const isFront = turned && wraps && stack.every(({ component }) => FRONT.has(component.kind));
+    const gap = (isFront ? BLOCK_GAP.least : BLOCK_GAP.most) * scale;
+    return (isFront || style === "folded") && heightOf(stack, gap) <= roomIn(lane);
   });
 
   const thickness = (lane: number, gap: number): number =>
@@ -92,7 +109,7 @@ export function inColumns(
   });
   const solid = reaches.reduce((sum, { before, after }) => sum + before + after, 0);
   const gaps = Math.max(1, slices.length - 1);
-  const least = COLUMN_GAP[detail === "full" ? "full" : "other"] * scale;
+  const least = COLUMN_GAP.least * scale;
   const step = Math.max(least, Math.min(COLUMN_GAP.most, (area.width - solid) / (gaps + 0.5)));
   const used = solid + step * (slices.length - 1);
   const width = Math.max(area.width, used);
@@ -117,6 +134,31 @@ export function inColumns(
     }
   });
   return { centers, fits: width === area.width && height === area.height };
+}
+
+/** Joins each column that has a single block with the next one, if `allows` accepts the result. The chain snakes back and forth. */
+function folded(columns: readonly Cell[][], allows: (joined: Cell) => boolean): Cell[][] {
+  const result: Cell[][] = [];
+  const chains = new Set<Cell[]>();
+  columns.forEach((column, i) => {
+    const [last, next] = [result.at(-1)?.[0], column[0]!];
+    const isChain = columns[i - 1]?.flatMap(({ stack }) => stack).length === 1;
+    const joined = last && { ...last, stack: [...last.stack, ...next.stack] };
+    const isAlike = column.length === 1 && last?.lane === next.lane;
+    const regions = new Set(joined?.stack.map(({ region }) => region));
+    if (joined && isChain && isAlike && regions.size === 1 && allows(joined)) {
+      result[result.length - 1] = [joined];
+      chains.add(result.at(-1)!);
+    } else result.push(column);
+  });
+  let isReversed = true;
+  return result.map((column) => {
+    isReversed = chains.has(column) ? !isReversed : true;
+    const [cell] = column;
+    return chains.has(column) && isReversed
+      ? [{ ...cell!, stack: cell!.stack.toReversed() }]
+      : column;
+  });
 }
 
 /** Lists the blocks of each lane. A block that's in no region needs a lane only if a region spans its column. */

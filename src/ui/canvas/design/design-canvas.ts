@@ -38,6 +38,7 @@ export interface DesignState {
 
 const BUILD_KEYS =
   "Enter selects a component, and the arrow keys then move it. W starts a wire, and Delete removes. Shift+↓ switches to the wires.";
+const ZOOM_HINT = "This is a large design. To zoom in, pinch, or scroll with Ctrl down.";
 /** A portrait canvas that's narrower than this is arranged from top to bottom, in px. */
 const NARROW = 620;
 /** At this playback speed or below, single messages are slow enough to follow. */
@@ -137,6 +138,8 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
         turned,
       );
     });
+    const wasLegible = ((this.picture as Picture | undefined)?.layout.scale ?? 1) === 1;
+    if (wasLegible && arrangement.level.scale < 1) this.canvas.hint(ZOOM_HINT);
     const hidden = design.components.flatMap(nodesOf).filter((id) => !nodes.has(id));
     const picture = cache.picture([arrangement, hidden.join(), editor.shift], () =>
       pictureOf(design, arrangement, { width, height, insets }, new Set(hidden), editor.shift),
@@ -178,12 +181,13 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
             if (figure.component.name === component)
               pen.signs.unshift({ ...figure.extent, description });
       },
-      drawMoving: (pen, { scene, time }, occupied) => {
+      drawMoving: (pen, { scene, time, isExported }, occupied) => {
         drawDots(pen, streams, picture, scene.reducedMotion ? 0 : time / scene.speed, occupied);
+        for (const note of unplaced.toReversed()) drawNoteMark(pen, note, picture);
+        if (isExported) return;
         const { isBuilding, selected } = this.state;
         if (isBuilding) this.editor.draw(pen, occupied);
         else if (selected) drawHalo(pen, picture, selected, "pointed", occupied);
-        for (const note of unplaced.toReversed()) drawNoteMark(pen, note, picture);
       },
     };
   }

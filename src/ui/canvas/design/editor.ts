@@ -4,6 +4,7 @@ import { applyEdit } from "../../../sandbox/design/edit.ts";
 import type { ExtensionHost } from "../extension.ts";
 import { centerOf, distance, distanceToBox, grow, type Box, type Point } from "../geometry.ts";
 import { ARROWS } from "../handles.ts";
+import { sameTarget } from "../hits.ts";
 import type { Tools } from "../interactions.ts";
 import type { Pen } from "../kit/pen.ts";
 import { drawArrowhead } from "../links.ts";
@@ -44,6 +45,8 @@ const KEY_PAUSE = 500;
 export class Editor implements Tools {
   /** The move in progress. It lasts until the design has the new place. */
   shift: Shift | null = null;
+  /** The move whose edit is on its way to the worker. */
+  private sent: Shift | null = null;
   private grabbed: { readonly name: string; readonly at: Point } | null = null;
   /** The wire being drawn. `to` is the pointer, if it's on the canvas. */
   private wiring: {
@@ -149,11 +152,15 @@ export class Editor implements Tools {
     const heading = ARROWS[event.key];
     if (!part) return false;
     if (this.wiring && heading) this.offerNext(part, heading.x + heading.y);
-    else if (event.key === "Delete" || event.key === "Backspace") void this.handlers.remove(part);
-    else if (part.type !== "component") return false;
+    else if (event.key === "Delete" || event.key === "Backspace") {
+      // After a click, the focus isn't visible, so the page deletes the selected part instead.
+      if (!sameTarget(canvas.scene?.pointed ?? null, target)) return false;
+      // The focus moves to another button, which a held key would delete too.
+      if (!event.repeat) void this.handlers.remove(part);
+    } else if (part.type !== "component") return false;
     else if (event.key.toLowerCase() === "w") this.startWire(part.name);
     else if (heading && selected?.type === "component" && selected.name === part.name) {
-      const { x, y } = this.shift ?? { x: 0, y: 0 };
+      const { x, y } = this.shift?.name === part.name ? this.shift : { x: 0, y: 0 };
       this.moveBy(part.name, { x: x + heading.x * STEP, y: y + heading.y * STEP });
       clearTimeout(this.keysDue);
       this.keysDue = setTimeout(() => this.commitKeys(), KEY_PAUSE);
@@ -264,10 +271,10 @@ export class Editor implements Tools {
     const figure = figures.find(({ component }) => component.name === this.shift?.name);
     if (!figure || figure.component.regions.length > 1) return undefined;
     const center = centerOf(outlineOf(figure));
-    // Its own region reaches a little farther, so that dragging a component to the edge enlarges the region.
-    const reaches = ({ box, component }: (typeof regions)[number], margin: number): boolean =>
-      distanceToBox(center, grow(box, component.name === figure.region ? margin : 0)) === 0;
-    const found = regions.find((one) => reaches(one, 0)) ?? regions.find((one) => reaches(one, 40));
+    // A region reaches a little past its outline, so that dropping a component on the edge enlarges the region.
+    const reaches = ({ box }: (typeof regions)[number], margin: number): boolean =>
+      distanceToBox(center, box) <= margin;
+    const found = regions.find((one) => reaches(one, 0)) ?? regions.find((one) => reaches(one, 28));
     return found?.component.name ?? null;
   }
 
@@ -276,7 +283,7 @@ export class Editor implements Tools {
     const { picture, canvas } = this.host;
     this.grabbed = null;
     if (!shift) return;
-    const { arrangement, figures, regions, design } = picture;
+    const { arrangement, figures, regions } = picture;
     const { name } = shift;
     const placeLine = (one: string, at: Point): string => {
       const { x, y } = toPlace(arrangement, at);
@@ -307,14 +314,19 @@ export class Editor implements Tools {
       if (box && members.length === 0) lines.push(placeLine(name, centerOf(box)));
       for (const { component, at } of members) lines.push(placeLine(component.name, at));
     }
-    const isDone = componentNamed(design, name) !== undefined && (await this.handlers.edit(lines));
-    if (this.shift === shift) this.cancel();
-    if (isDone) canvas.hint(text);
+    this.sent = shift;
+    if (lines.length > 0 && (await this.handlers.edit(lines))) return canvas.hint(text);
+    this.sent = null;
+    this.cancel();
   }
 
   /** Ends a move as soon as the design has changed, so that no frame shows the component moved twice. */
   designChanged(): void {
-    if (!this.grabbed && this.keysDue === undefined) this.shift = null;
+    const { shift, sent } = this;
+    this.sent = null;
+    if (!sent || shift?.name !== sent.name) return;
+    // The user may have pressed another arrow key in the meantime.
+    this.shift = shift === sent ? null : { ...shift, x: shift.x - sent.x, y: shift.y - sent.y };
   }
 
   private labelOf(name: string): string {

@@ -41,37 +41,56 @@ export function pictureOf(
   hidden: ReadonlySet<string>,
   shift: Shift | null,
 ): Picture {
-  const { blocks, level, turned } = arrangement;
+  const { blocks, level } = arrangement;
   const { scale } = level;
   const positions = new Map<string, NodePosition>();
   const moved = ({ x, y }: Point, isMoved: boolean): Point =>
     shift && isMoved ? { x: x + shift.x, y: y + shift.y } : { x, y };
   const figures = blocks.map(({ component, region, nodes, ...block }): Figure => {
     const at = moved(block.at, component.name === shift?.name || region === shift?.name);
-    const own = nodes
-      .filter(({ id }) => !hidden.has(id))
-      .map(({ id, anatomy, x, y }): NodePosition => {
-        const center = { x: Math.round(at.x + x), y: Math.round(at.y + y) };
-        const shared = { id, client: component.kind === "users", look: 0 };
-        if (anatomy)
-          return {
-            ...shared,
-            ...placeBody(anatomy, center, scale),
-            ...(region !== null && { draw: drawInRegion }),
-          };
-        const r = (TILE / 2 - 2) * scale;
-        const box = boxAround(center, 2 * r, 2 * r);
-        const boxes = { box, solid: box, footprint: box };
-        return { ...shared, ...center, ...boxes, r, ring: r, anatomy, scale, draw: drawTile };
-      });
+    const shown = nodes.filter(({ id }) => !hidden.has(id));
+    // The nodes that are running stay in the middle of the space that the whole pool would need.
+    const last = shown.at(-1) ?? nodes.at(-1);
+    const spare = {
+      x: last && !block.card ? nodes.at(-1)!.x - last.x : 0,
+      y: last ? nodes.at(-1)!.y - last.y : 0,
+    };
+    const own = shown.map(({ id, anatomy, x, y }): NodePosition => {
+      const center = {
+        x: Math.round(at.x + x + spare.x / 2),
+        y: Math.round(at.y + y + spare.y / 2),
+      };
+      const shared = { id, client: component.kind === "users", look: 0 };
+      if (anatomy)
+        return {
+          ...shared,
+          ...placeBody(anatomy, center, scale),
+          ...(region !== null && { draw: drawInRegion }),
+        };
+      const r = (TILE / 2 - 2) * scale;
+      const box = boxAround(center, 2 * r, 2 * r);
+      const boxes = { box, solid: box, footprint: box };
+      return { ...shared, ...center, ...boxes, r, ring: r, anatomy, scale, draw: drawTile };
+    });
     for (const position of own) positions.set(position.id, position);
-    const card = block.card && placeBox(block.card, at, 1);
+    const card =
+      block.card &&
+      placeBox(
+        { ...block.card, height: block.card.height - spare.y },
+        { x: at.x, y: at.y + spare.y / 2 },
+        1,
+      );
     const ends = card
-      ? [{ ids: own.map(({ id }) => id), box: card, solid: card }]
+      ? [{ ids: own.map(({ id }) => id), box: card, solid: card, lane: 0 }]
       : own.map(({ id, box, solid, anatomy, ...center }) => {
-          const { outcomes } = anatomy!.slots;
+          const { outcomes, queue } = anatomy!.slots;
           const below = outcomes ? [placeBox(outcomes, center, scale)] : [];
-          return { ids: [id], box, solid: union([solid, ...below]) };
+          return {
+            ids: [id],
+            box,
+            solid: union([solid, ...below]),
+            lane: (queue?.width ?? 0) * scale,
+          };
         });
     return {
       component,
@@ -112,7 +131,7 @@ export function pictureOf(
     },
     figures: solid,
     regions,
-    links: linksOf(design, solid, turned, scale),
+    links: linksOf(design, solid, arrangement),
   };
 }
 

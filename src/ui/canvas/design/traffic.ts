@@ -3,16 +3,31 @@ import { componentNamed, componentOfNode } from "../../../sandbox/design/design.
 import { isBroker } from "../../../sandbox/design/kinds.ts";
 import type { Status } from "../../../worker/messages/frame.ts";
 import { circle } from "../draw-context.ts";
-import { boxesOverlap, distanceToBox, grow, union, type Box } from "../geometry.ts";
+import {
+  boxesOverlap,
+  distanceToBox,
+  grow,
+  union,
+  type Box,
+  type Point,
+  distance,
+} from "../geometry.ts";
 import type { Pen } from "../kit/pen.ts";
-import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "../link-paths.ts";
+import {
+  headingOn,
+  isCut,
+  pointOn,
+  toPolyline,
+  type LinkPath,
+  type PairState,
+} from "../link-paths.ts";
 import { drawArrowhead, trace } from "../links.ts";
 import type { Scene } from "../scene.ts";
 import type { Picture } from "./picture.ts";
 
 export interface Stream {
   readonly path: LinkPath;
-  /** A `dead` link ends at a crashed node. A `spare` one joins two replicas of which neither is the leader. */
+  /** A `dead` link ends at a crashed node. A `spare` one is idle while the rest of its wire is busy, or joins two followers. */
   readonly look: "wire" | "replication" | "spare" | "dead";
   /** Calls per simulated second. */
   readonly rate: number;
@@ -34,6 +49,7 @@ export function streamsOf(
   before: readonly Stream[],
 ): readonly Stream[] {
   const rates = new Map(flows.map(({ from, to, rate }) => [`${from}-${to}`, rate]));
+  const busy = new Set(flows.map(({ from, to }) => [from, to].map(componentOfNode).join(">")));
   const known = new Map(before.map((stream) => [stream.path, stream]));
   const isUp = (id: string): boolean => nodes.get(id)?.status !== "crashed";
   const leads = (id: string): boolean => nodes.get(id)?.view.isLeader === true;
@@ -45,9 +61,10 @@ export function streamsOf(
     const rate = live
       .filter((pair) => !isCut(pair, states.get(pair.key)))
       .reduce((sum, { key }) => sum + (wire ? (rates.get(key) ?? 0) : 0), 0);
-    const isSpare =
-      led.has(componentOfNode(path.pair.a)) && !pairs.some(({ a, b }) => leads(a) || leads(b));
-    const look = live.length === 0 ? "dead" : wire ? "wire" : isSpare ? "spare" : "replication";
+    const isSpare = wire
+      ? rate === 0 && busy.has(`${wire.from}>${wire.to}`)
+      : led.has(componentOfNode(path.pair.a)) && !pairs.some(({ a, b }) => leads(a) || leads(b));
+    const look = live.length === 0 ? "dead" : isSpare ? "spare" : wire ? "wire" : "replication";
     const old = known.get(path);
     if (old?.look === look && rate <= old.rate * TOLERANCE && old.rate <= rate * TOLERANCE)
       return old;
@@ -65,9 +82,14 @@ function widthOf(rate: number): number {
   return Math.max(4, Math.min(22, 1.5 * Math.cbrt(rate)));
 }
 
+/** Returns the factor by which ribbons and dots shrink along with the bodies. */
+function sizeIn({ r, scale }: Picture["layout"]): number {
+  return Math.min(1, (r + 9 * scale) / 36);
+}
+
 export function drawRibbons(pen: Pen, streams: readonly Stream[], { layout }: Picture): void {
   const { ctx, palette } = pen;
-  const scale = Math.min(1, layout.r / 32);
+  const scale = sizeIn(layout);
   ctx.lineCap = "butt";
   for (const { path, look, rate, color } of streams) {
     ctx.beginPath();
@@ -107,22 +129,39 @@ export function drawDots(
   occupied: readonly Box[],
 ): void {
   const { ctx, palette } = pen;
-  const scale = Math.min(1, layout.r / 32);
+  const scale = sizeIn(layout);
   const busy = streams.filter(({ rate }) => rate > 0);
   for (const color of new Set(busy.map((stream) => stream.color))) {
     ctx.beginPath();
     for (const { path, rate } of busy.filter((stream) => stream.color === color)) {
-      const r = Math.min(3.2, 1.6 + widthOf(rate) * 0.11) * scale;
+      const r = Math.min(3.2, 1.9 + widthOf(rate) * 0.09) * scale;
       const spacing = Math.max(10, Math.min(160, 200 / rate ** 0.4));
       const corners = [path.from, path.control, path.control2!, path.to];
       const bounds = grow(union(corners.map((at) => ({ ...at, width: 0, height: 0 }))), r);
       const near = occupied.filter((box) => boxesOverlap(box, bounds));
       const start = (time * DOT_SPEED + path.to.y * 7 + path.from.y * 3) % spacing;
       for (let along = Math.abs(start); along < path.length - 8 * scale; along += spacing) {
-        const at = pointOn(path, along / path.length);
+        const at = pointAlong(path, along);
         if (near.every((box) => distanceToBox(at, box) > r)) circle(ctx, at.x, at.y, r);
       }
     }
     pen.paint({ fill: palette.terms[color]!.fill });
   }
+}
+
+const segmentLengths = new WeakMap<LinkPath, readonly number[]>();
+
+/** Returns the point at a distance along a path, in px. Equal steps of a curve's parameter aren't equally long. */
+function pointAlong(path: LinkPath, along: number): Point {
+  if (!segmentLengths.has(path)) {
+    const points = toPolyline(path);
+    segmentLengths.set(
+      path,
+      points.slice(1).map((point, i) => distance(point, points[i]!)),
+    );
+  }
+  const lengths = segmentLengths.get(path)!;
+  let [i, left] = [0, along];
+  while (i < lengths.length - 1 && left > lengths[i]!) left -= lengths[i++]!;
+  return pointOn(path, (i + left / (lengths[i]! || 1)) / lengths.length);
 }

@@ -22,6 +22,7 @@ import {
   type Pair,
   type PairState,
 } from "../link-paths.ts";
+import type { Arrangement } from "./arranger.ts";
 import type { Figure } from "./picture.ts";
 
 /** A body or a rack. `solid` adds the name and outcomes below a body to its `box`. */
@@ -29,6 +30,8 @@ export interface End {
   readonly ids: readonly string[];
   readonly box: Box;
   readonly solid: Box;
+  /** The length of the queue's lane on its left, or 0. */
+  readonly lane: number;
 }
 
 export interface DesignLink {
@@ -50,8 +53,7 @@ const FACING = 10;
 export function linksOf(
   design: Design,
   figures: readonly Figure[],
-  turned: boolean,
-  scale: number,
+  { turned, area, level: { scale } }: Arrangement,
 ): DesignLink[] {
   const all = figures.flatMap(({ ends }) => ends);
   const endsOf = (name: string): End[] =>
@@ -61,7 +63,7 @@ export function linksOf(
       to.ids.map((b) => ({ key: `${a}-${b}`, a, b, there: true, back: true, client: false })),
     );
     const others = all.filter((end) => end !== from && end !== to);
-    return { wire, pairs, path: clearest(pairs[0]!, curves, others) };
+    return { wire, pairs, path: clearest(pairs[0]!, curves, others, area) };
   };
   const wires = design.wires.flatMap((wire) =>
     endsOf(wire.from).flatMap((from) =>
@@ -98,9 +100,16 @@ function wireCurves(a: End, b: End, turned: boolean, scale: number): Curve[] {
   return DETOURS.map((detour): Curve => {
     const [aside, lead] = [detour * scale, detour === 0 ? 0.5 : 0.22];
     const [dx, dy] = [(to.x - from.x) * lead, (to.y - from.y) * lead];
+    // A wire levels off early, so that it runs along the callee's queue.
+    const early = detour === 0 && dx > 0 ? Math.min(b.lane, dx) : 0;
     return vertical
       ? [from, { x: from.x + aside, y: from.y + dy }, { x: to.x + aside, y: to.y - dy }, to]
-      : [from, { x: from.x + dx, y: from.y + aside }, { x: to.x - dx, y: to.y + aside }, to];
+      : [
+          from,
+          { x: from.x + dx - early * 0.6, y: from.y + aside },
+          { x: to.x - dx - early, y: to.y + aside },
+          to,
+        ];
   });
 }
 
@@ -122,7 +131,12 @@ function arc(a: End, b: End, skipped: number, turned: boolean, scale: number): C
 }
 
 /** Returns the first curve that passes behind the fewest bodies. */
-function clearest(pair: Pair, curves: readonly Curve[], obstacles: readonly End[]): LinkPath {
+function clearest(
+  pair: Pair,
+  curves: readonly Curve[],
+  obstacles: readonly End[],
+  area: Box,
+): LinkPath {
   let best: { readonly path: LinkPath; readonly hits: number } | null = null;
   for (const curve of curves) {
     const [from, control, control2, to] = curve;
@@ -133,6 +147,7 @@ function clearest(pair: Pair, curves: readonly Curve[], obstacles: readonly End[
       .filter((box) => boxesOverlap(box, bounds));
     const points = Array.from({ length: 23 }, (_, i) => pointOn(path, (i + 1) / 24));
     const hits = near.filter((box) => points.some((at) => distanceToBox(at, box) === 0)).length;
+    if (best && points.some((at) => distanceToBox(at, area) > 0)) continue;
     if (!best || hits < best.hits) best = { path, hits };
     if (hits === 0) break;
   }

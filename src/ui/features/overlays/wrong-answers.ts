@@ -1,5 +1,5 @@
 /** Turns a user's successes into failures when a check or a metric finds that the answers were wrong. */
-import type { NodeFrame } from "../../../worker/messages/frame.ts";
+import type { NodeFrame, Service } from "../../../worker/messages/frame.ts";
 import type { WrongAnswer } from "../../../worker/messages/verdicts.ts";
 import type { Run } from "../../store/run.ts";
 import { flaggedVerdicts } from "./highlighted.ts";
@@ -18,16 +18,17 @@ export function wrongAnswersIn(run: Run, flags: readonly string[] | null): reado
 /** Caches each marked node, because the canvas redraws whatever changes identity. */
 const copies = new WeakMap<NodeFrame, { readonly key: string; readonly marked: NodeFrame }>();
 
-/** Returns the nodes with each `wrong` answer shown as failed, unless it's already shown as stale or degraded. */
+/** Returns the nodes with each `wrong` answer shown as `shownAs`, unless it's already shown as stale or degraded. */
 export function withWrongAnswers(
   nodes: ReadonlyMap<string, NodeFrame>,
   wrong: readonly WrongAnswer[],
+  shownAs: Service = "failed",
 ): ReadonlyMap<string, NodeFrame> {
   if (wrong.length === 0) return nodes;
-  return new Map([...nodes].map(([id, node]) => [id, mark(node, wrong)]));
+  return new Map([...nodes].map(([id, node]) => [id, mark(node, wrong, shownAs)]));
 }
 
-function mark(node: NodeFrame, wrong: readonly WrongAnswer[]): NodeFrame {
+function mark(node: NodeFrame, wrong: readonly WrongAnswer[], shownAs: Service): NodeFrame {
   if (!node.outcomes) return node;
   const { latest, recent, ops = [] } = node.outcomes;
   const notes = ops.map((op, i) =>
@@ -40,8 +41,8 @@ function mark(node: NodeFrame, wrong: readonly WrongAnswer[]): NodeFrame {
   if (copies.get(node)?.key !== key) {
     const note = notes.at(-1);
     const outcomes = {
-      latest: note === undefined ? latest : { ...latest, service: "failed" as const, note },
-      recent: recent.map((service, i) => (notes[i] === undefined ? service : "failed")),
+      latest: note === undefined ? latest : { ...latest, service: shownAs, note },
+      recent: recent.map((service, i) => (notes[i] === undefined ? service : shownAs)),
       ops,
     };
     copies.set(node, { key, marked: { ...node, outcomes } });
