@@ -176,7 +176,7 @@ export const externalRenderer = componentRenderer<External>(
   { body: "server", room: { threads: 16, queue: 100 } },
   (self) => ({
     ...serverParts(self),
-    caption: `${numeral(self.data.charges)} charged`,
+    ...(self.data.charges > 0 && { caption: `${numeral(self.data.charges)} charged` }),
   }),
 );
 

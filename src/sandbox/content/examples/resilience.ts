@@ -180,29 +180,27 @@ const DISCOVERY: Example = {
 const SCATTER_GATHER: Example = {
   id: "fan-out",
   title: "Flight search with fan-out",
-  summary: "Each search asks four airlines in parallel, so it takes as long as the slowest one.",
+  summary: "Each search asks three airlines in parallel, so it takes as long as the slowest one.",
   design: `
     add web users rate=100 writes=0% label="Travelers"
     add api service threads=128 work=1ms calls=parallel label="Search"
     add a external work=40ms label="Airline A"
     add b external work=40ms label="Airline B"
     add c external work=40ms label="Airline C"
-    add d external work=40ms label="Airline D"
     wire web api
     wire api a
     wire api b
-    wire api c
-    wire api d`,
-  claims: ["3s latency-mean ~ 85"],
+    wire api c`,
+  claims: ["3s latency-mean ~ 75"],
   experiments: [
     {
       title: "Slow down one airline",
       lessons: ["scatter-gather"],
-      lines: ["at 3s set d.work 400ms"],
-      text: "Three airlines answer as quickly as before, but every search waits for the fourth. The p99 climbs past 800 ms.",
+      lines: ["at 3s set c.work 400ms"],
+      text: "Two airlines answer as quickly as before, but every search waits for the third. The p99 climbs past 800 ms.",
       claims: ["7s latency-p99 > 800"],
       fix: {
-        lines: ["set api>d.timeout 200ms", "set api>d.optional yes"],
+        lines: ["set api>c.timeout 200ms", "set api>c.optional yes"],
         text: "Give that airline a deadline of 200 ms, and return partial results if it’s late. The p99 stays under 350 ms.",
         claims: ["7s latency-p99 < 350", "7s failed = 0"],
       },
@@ -210,11 +208,11 @@ const SCATTER_GATHER: Example = {
     {
       title: "Lose 5% of every airline’s replies",
       lessons: [],
-      lines: ["a", "b", "c", "d"].map((airline) => `at 3s set ${airline}.lost 5%`),
-      text: "A search needs all four replies, so a problem that hits one call in twenty makes nearly one search in five time out.",
-      claims: ["8s error-rate ~ 0.185", "8s reason = timeout"],
+      lines: ["a", "b", "c"].map((airline) => `at 3s set ${airline}.lost 5%`),
+      text: "A search needs all three replies, so a problem that hits one call in twenty makes about one search in seven time out.",
+      claims: ["8s error-rate > 0.09", "8s error-rate < 0.2", "8s reason = timeout"],
       fix: {
-        lines: ["a", "b", "c", "d"].flatMap((airline) => [
+        lines: ["a", "b", "c"].flatMap((airline) => [
           `set api>${airline}.timeout 200ms`,
           `set api>${airline}.retries 2`,
         ]),

@@ -145,7 +145,7 @@ const CDN: Example = {
       claims: ["6s api.rate > 350", "6s bottleneck = api", "6s reason = overloaded"],
       fix: {
         lines: [
-          'add gw gateway limit=100 burst=10 region=eu label="Rate limit"',
+          'add gw gateway limit=100 burst=10 region=eu label="Gateway"',
           "unwire bot edge",
           "wire bot gw",
           "wire gw edge",
