@@ -12,6 +12,7 @@ async function expectExample(page: Page, title: string): Promise<void> {
 
 /** Plays the open run to six seconds, and checks that the registry is down and what the error rate is. */
 async function expectErrorsWithoutRegistry(lab: Lab, errors: RegExp): Promise<void> {
+  await expect(card(lab.page)).toHaveAttribute("aria-busy", "false");
   await lab.page.evaluate(async () => {
     window.netsplit.pause();
     await window.netsplit.seek(6e6);
@@ -62,7 +63,10 @@ test("an experiment leaves the user's changes to an example alone", async ({ pag
   await page.evaluate(() => window.netsplit.do("set api.threads 9"));
   await expect(card(page)).toContainText("You’ve changed this example.");
   await button(page, "Crash a server").click();
-  await expect(card(page)).toContainText("Watch:");
+  await expect(button(page, "Crash a server")).toContainText("tried");
+  await expect(card(page)).not.toContainText("You’ve changed");
+  await page.evaluate(() => window.netsplit.do("crash db.1"));
+  await expect(card(page)).toContainText("You’ve changed this run");
   await page.reload();
   await button(page, "Restore the original").click();
   await expect(card(page)).not.toContainText("You’ve changed");

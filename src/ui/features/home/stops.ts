@@ -3,10 +3,14 @@ import { findLesson } from "../../../lessons/catalog/lessons.ts";
 import type { Stop } from "../../../lessons/paths/path.ts";
 import { challengeById } from "../../../sandbox/content/challenges.ts";
 import { exampleWithId } from "../../../sandbox/content/examples.ts";
-import { doneIn, type Done } from "../../store/progress.ts";
-import { linkTo, linkToSandbox, SANDBOX } from "../../store/routes.ts";
+import { isSolved } from "../../store/grading.ts";
+import type { Done } from "../../store/progress.ts";
+import { linkTo, linkToSandbox } from "../../store/routes.ts";
 import { exampleMark } from "../sandbox/examples/example-progress.ts";
 import { progressMark, type Mark } from "./marks.ts";
+
+const SOLVED: Mark = { type: "done", label: "Solved" };
+const UNSOLVED: Mark = { type: "new", label: "Not solved" };
 
 export interface DescribedStop extends Stop {
   readonly title: string;
@@ -29,14 +33,14 @@ function titleAndMark({ type, id }: Stop, list: readonly Done[]) {
     const example = exampleWithId(id);
     return example && { title: example.title, mark: exampleMark(list, example) };
   }
-  const title = (type === "lesson" ? findLesson(id) : challengeById(id))?.title;
-  if (title === undefined) return undefined;
-  if (type === "lesson") return { title, mark: progressMark(list, id) };
-  const isSolved = doneIn(list, SANDBOX, "challenge").some((entry) => entry.id === id);
-  const mark: Mark = isSolved
-    ? { type: "done", label: "Solved" }
-    : { type: "new", label: "Not solved" };
-  return { title, mark };
+  if (type === "lesson") {
+    const lesson = findLesson(id);
+    return lesson && { title: lesson.title, mark: progressMark(list, id) };
+  }
+  const challenge = challengeById(id);
+  return (
+    challenge && { title: challenge.title, mark: isSolved(list, challenge) ? SOLVED : UNSOLVED }
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import { designLines } from "../../../../sandbox/design/text.ts";
 import { Button } from "../../../components/Button.tsx";
 import { useLab, usePage, useRun } from "../../../components/lab-context.ts";
 import { asWritten, NamesContext } from "../../../components/names-context.ts";
-import { scheduleIn } from "../../../store/design-scripts.ts";
+import { scheduleIn, stepsOf } from "../../../store/design-scripts.ts";
 import { getDesigns } from "../../../store/designs.ts";
 import { progress } from "../../../store/progress.ts";
 import { linkTo } from "../../../store/routes.ts";
@@ -22,11 +22,19 @@ function changeName({ title }: Experiment, isFixed: boolean): string {
   return `${isFixed ? "the fix for " : ""}“${title}”`;
 }
 
+function trialsOf(experiment: Experiment, withFix: boolean): Trial[] {
+  return withFix ? [experiment, experiment.fix] : [experiment];
+}
+
+function isPlace(line: string): boolean {
+  return line.startsWith("place ");
+}
+
 /** Returns whether two designs behave alike, wherever their components are drawn. */
 function isSameDesign(a: Design, b: Design): boolean {
   const text = (design: Design) =>
     designLines(design)
-      .filter((line) => !line.startsWith("place "))
+      .filter((line) => !isPlace(line))
       .join("\n");
   return text(a) === text(b);
 }
@@ -55,7 +63,7 @@ function Card({ example }: { readonly example: Example }) {
   async function run(index: number, withFix: boolean): Promise<void> {
     const experiment = example.experiments[index]!;
     const name = changeName(experiment, withFix);
-    const script = trialScript(example, withFix ? [experiment, experiment.fix] : [experiment]);
+    const script = trialScript(example, trialsOf(experiment, withFix));
     setOpening(name);
     const rejection = await getDesigns(lab).showRun(script, name, {
       designSource: { type: "example", id: example.id },
@@ -67,7 +75,7 @@ function Card({ example }: { readonly example: Example }) {
 
   return (
     <NamesContext value={asWritten}>
-      <section aria-label="Example" className={styles.card}>
+      <section aria-label="Example" aria-busy={opening !== null} className={styles.card}>
         <h2>{example.title}</h2>
         <p>{example.summary}</p>
         {isChanged && (
@@ -85,6 +93,7 @@ function Card({ example }: { readonly example: Example }) {
               index={index}
               isRunning={experiment === running}
               isFixed={change === changeName(experiment, true)}
+              isOpening={opening !== null}
               onRun={(withFix) => void run(index, withFix)}
             />
           ))}
@@ -100,10 +109,12 @@ interface ExperimentItemProps {
   readonly isRunning: boolean;
   /** Whether it's running with its fix. */
   readonly isFixed: boolean;
+  readonly isOpening: boolean;
   readonly onRun: (withFix: boolean) => void;
 }
 
-function ExperimentItem({ example, index, isRunning, isFixed, onRun }: ExperimentItemProps) {
+function ExperimentItem(props: ExperimentItemProps) {
+  const { example, index, isRunning, isFixed, isOpening, onRun } = props;
   const experiment = example.experiments[index]!;
   const isTried = useStore(progress.list, (list) => hasTried(list, example, index));
   const lessons = experiment.lessons.flatMap((id) => findLesson(id) ?? []);
@@ -141,7 +152,7 @@ function ExperimentItem({ example, index, isRunning, isFixed, onRun }: Experimen
               {!isFixed && <Wrench aria-hidden="true" />}
               {isFixed ? "Replay without the fix" : "Replay with a fix"}
             </Button>
-            <Countdown trial={experiment} />
+            {!isOpening && <RunNote trials={trialsOf(experiment, isFixed)} />}
           </div>
           {lessons.map(({ id, title }) => (
             <a key={id} href={linkTo(id, null)}>
@@ -154,9 +165,15 @@ function ExperimentItem({ example, index, isRunning, isFixed, onRun }: Experimen
   );
 }
 
-/** Counts down the simulated seconds until a trial's first timed line. */
-function Countdown({ trial }: { readonly trial: Trial }) {
-  const start = scheduleIn(trial.lines.join("\n"))[0]?.at ?? 0;
+/** Counts down the simulated seconds until the first timed line, or warns that the run is no longer the one described. */
+function RunNote({ trials }: { readonly trials: readonly Trial[] }) {
+  const schedule = scheduleIn(trials.flatMap(({ lines }) => lines).join("\n"));
+  const isChanged = useRun((run) => {
+    const steps = stepsOf(run).filter(({ text }) => !isPlace(text));
+    return steps.length !== schedule.length || steps.some(({ at }, i) => at !== schedule[i]!.at);
+  });
+  const start = schedule[0]?.at ?? 0;
   const seconds = useRun(({ time }) => Math.max(0, Math.ceil((start - time) / 1e6)));
+  if (isChanged) return <small>You’ve changed this run, so its result may differ.</small>;
   return seconds > 0 && <small>{`Starts in ${seconds} s`}</small>;
 }
