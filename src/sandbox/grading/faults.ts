@@ -6,11 +6,14 @@ import { isService, isStore, NETWORK, type Kind, type ServerSettings } from "../
 import { valueOf } from "../design/settings.ts";
 import type { SandboxNode } from "../nodes.ts";
 import { memoryOf, statsOf } from "../parts/component.ts";
+import type { SqlNode } from "../stores/sql.ts";
 import type { Store } from "../stores/store.ts";
 import type { Trial } from "./trial.ts";
 
-/** How long a fault waits for an instance to be in the middle of its work. */
-const MAX_WAIT = 500 * MILLISECOND;
+/** How long a fault waits for its worst moment, so that a design can't pass by being idle at the right time. */
+const MAX_WAIT = SECOND;
+/** A leader crashes once it's this many writes ahead of its followers. */
+const LEAD = 3;
 
 const specOf = (node: NodeState) => node.spec as SandboxNode;
 
@@ -62,7 +65,13 @@ function linesFor(
 }
 
 function victimOf(trial: Trial, victim: Victim): NodeState | undefined {
-  if (victim === "leader") return leaderOf(trial.world);
+  if (victim === "leader") {
+    const isAsynchronous = (node: NodeState) =>
+      (memoryOf(node) as SqlNode).config.settings.replication === "async";
+    if (running(trial.world, (kind) => kind === "sql").filter(isAsynchronous).length > 1)
+      waitForUnshippedWrites(trial);
+    return leaderOf(trial.world);
+  }
   if (victim === "cache")
     return busiest(
       running(trial.world, (kind) => kind === "cache"),
@@ -74,10 +83,27 @@ function victimOf(trial: Trial, victim: Victim): NodeState | undefined {
     );
   const [first] = instances();
   if (first === undefined || !isService(specOf(first).config.kind)) return first;
-  const latest = trial.world.time + MAX_WAIT;
-  while (trial.world.time < latest && !instances().some(isMidway))
-    trial.playTo(trial.world.time + MILLISECOND);
+  waitFor(trial, () => instances().some(isMidway));
   return busiest(instances().filter(isMidway), "calls") ?? busiest(instances(), "calls");
+}
+
+function waitFor(trial: Trial, isDue: () => boolean): void {
+  const latest = trial.world.time + MAX_WAIT;
+  while (trial.world.time < latest && !isDue()) trial.playTo(trial.world.time + MILLISECOND);
+}
+
+/** A lead that lasts for a millisecond can't be one whose writes are already on their way to a replica. */
+function waitForUnshippedWrites(trial: Trial): void {
+  let streak = 0;
+  waitFor(trial, () => (streak = leadOf(trial.world) >= LEAD ? streak + 1 : 0) > 1);
+}
+
+/** Returns how many more writes a SQL primary has applied than any of its replicas. */
+function leadOf(world: World): number {
+  const [most = 0, next = 0] = running(world, isStore)
+    .map((node) => (memoryOf(node) as SqlNode).data.table.summary.writes)
+    .sort((a, b) => b - a);
+  return most - next;
 }
 
 /** Returns whether an instance is working on one request and waiting for the result of another's call. */

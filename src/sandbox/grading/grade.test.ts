@@ -50,7 +50,7 @@ test("a graded run's script replays with the same results", () => {
   const { script, results } = gradeRun(payments, attempt(payments, ""), 2);
   const run = new Run(scenario, parseScript(script, scriptSchemaOf(scenario)));
   const { anomalies, open } = playTo(run, endOf(payments) / SECOND);
-  expect(script).toMatch(/\nat 10\S*s crash api\.\d\nat 20.09s crash db\.1\n/);
+  expect(script).toMatch(/\nat 10\S*s crash api\.\d\nat 20\S*s crash db\.1\n/);
   expect(open).toBe(0);
   expect(results.slice(0, 2)).toMatchObject(
     [anomalies["double-charges"], anomalies["lost-writes"]].map(({ count, first }) => ({

@@ -70,10 +70,11 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
         `${RAFT}; ${gateway("fans", "lb", "limit=49 burst=5")}`,
         "served",
       ],
-      "timing out just before 300 ms": [
-        `${ATOMIC}; ${RAFT}; set fans>lb.timeout 100ms`,
-        "unanswered",
+      "selling in bursts that end before the crash": [
+        `${ATOMIC}; ${gateway("fans", "lb", "limit=210 limiter=window")}`,
+        "lost-writes",
       ],
+      "timing out before 300 ms": [`${ATOMIC}; ${RAFT}; set fans>lb.timeout 100ms`, "unanswered"],
     },
   },
   payments: {
@@ -127,7 +128,13 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       "a CDN that skips misses, with R = W = 1": [cdn("missing=skip"), "not-found"],
       "writing to every node": [`${cdn("missing=skip")}; set db.w 3`, "error-rate"],
     },
-    loopholes: { "rejecting everything": [gateway("visitors", "lb", CLOSED), "error-rate"] },
+    loopholes: {
+      "rejecting everything": [gateway("visitors", "lb", CLOSED), "error-rate"],
+      "losing links that nobody asks for": [
+        `${cdn("")}; remove db; add links sql; wire api links retries=2`,
+        "lost-writes",
+      ],
+    },
   },
   "group-chat": {
     reference: `${log(16)}; ${ONCE}`,
@@ -188,6 +195,10 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
       "scaling at 90%": [`${scaling("90%")}; ${CACHED}`, "error-rate"],
       "asking the registry before every call": [
         `${scaling("50%")}; set lb>api.retries 1`,
+        "error-rate",
+      ],
+      "four fixed instances that never block": [
+        `set api.instances 4; set api.blocking no; set lb.algorithm least-connections; ${CACHED}`,
         "error-rate",
       ],
       "four fixed instances": [`set api.instances 4; ${CACHED}`, "error-rate"],

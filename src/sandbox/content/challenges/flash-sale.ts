@@ -6,7 +6,7 @@ export const flashSale: Challenge = {
   title: "Flash sale",
   task: "Sell 500 tickets, and not one more",
   story:
-    "A concert has 500 tickets, and thousands of fans click “Buy” at the same moment. It’s fine to tell a fan to try later, but you can’t sell a seat that doesn’t exist.",
+    "A concert has 500 tickets, and thousands of fans click “Buy” at the same moment. “Try later” counts as an answer, but you can’t sell a seat that doesn’t exist.",
   schedule: [
     "From 2 s to 12 s, fans try to buy 5,000 tickets per second.",
     "Just after the sale opens, the store’s leader crashes.",
@@ -36,6 +36,13 @@ export const flashSale: Challenge = {
       lesson: "isolation",
     },
     {
+      measure: "lost-writes",
+      label: "No confirmed sale is lost",
+      atMost: 0,
+      why: "An asynchronous primary confirms a sale before any replica has it. If the primary crashes, the sale is forgotten.",
+      lesson: "primary-backup",
+    },
+    {
       measure: "sold",
       label: "At least 490 tickets are sold",
       atLeast: 490,
@@ -44,14 +51,14 @@ export const flashSale: Challenge = {
     },
     {
       measure: "served",
-      label: "2,000 fans get a ticket or hear “sold out”",
+      label: "2,000 fans get a ticket or “sold out”",
       atLeast: 2_000,
       why: "A rate limit should turn away only the requests that the system can’t handle.",
       lesson: "api-gateway",
     },
     {
       measure: "unanswered",
-      label: "99% get an answer within 300 ms, even if it’s “try later”",
+      label: "99% get an answer within 300 ms",
       atMost: 0.01,
       within: 300 * MILLISECOND,
       why: "When more requests arrive than the system can serve, its queues fill up, and every request that gets in has to wait.",

@@ -8,12 +8,12 @@ export const morningRush: Challenge = {
   story:
     "Your app tells people when their bus is coming. It’s quiet at night and eight times busier in the morning. You can afford four instances on average, and a new one takes five seconds to start.",
   schedule: [
-    "From 30 s to 50 s, traffic rises from 300 to 2,400 requests per second. It stays there until 60 s.",
-    "At 52 s, an instance crashes.",
-    "At 54 s, the registry crashes.",
+    "From 40 s to 60 s, traffic rises from 325 to 2,600 requests per second. It stays there until 70 s.",
+    "At 62 s, an instance crashes.",
+    "At 64 s, the registry crashes.",
   ],
   start: [
-    'add riders users rate=300 writes=0% ramp=20s label="Riders"',
+    'add riders users rate=325 writes=0% ramp=20s label="Riders"',
     'add lb balancer label="Balancer"',
     'add registry registry label="Registry"',
     'add api service instances=5 boot=5s label="Bus times"',
@@ -23,11 +23,11 @@ export const morningRush: Challenge = {
     "wire lb api",
     "wire api buses",
   ],
-  duration: 60,
+  duration: 70,
   events: [
-    { at: 30, type: "set", setting: "riders.rate", value: "2400" },
-    { at: 52, type: "crash", victim: { instanceOf: "api" } },
-    { at: 54, type: "crash", victim: { instanceOf: "registry" } },
+    { at: 40, type: "set", setting: "riders.rate", value: "2600" },
+    { at: 62, type: "crash", victim: { instanceOf: "api" } },
+    { at: 64, type: "crash", victim: { instanceOf: "registry" } },
   ],
   routes: [["lb", "api", "buses"]],
   keepsWires: [["lb", "registry"]],

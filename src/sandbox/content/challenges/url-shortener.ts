@@ -11,7 +11,7 @@ export const urlShortener: Challenge = {
     "For 20 s, visitors follow 4,000 links per second and create 40 new ones.",
     "From 6 s to 8 s, one store node hears from the others 300 ms late.",
     "At 7 s, the newest link starts to get half of the traffic.",
-    "At 11 s, the busiest store node crashes.",
+    "At 11 s, a store node crashes. If the store has a leader, it’s that one.",
   ],
   start: [
     'add visitors users rate=4000 writes=1% action=create keys=500 reread=100% label="Visitors"',
@@ -36,6 +36,13 @@ export const urlShortener: Challenge = {
       atMost: 0,
       why: "Unless R + W is greater than N, a read can miss every node that has the new link. A CDN that caches that answer repeats it to everyone.",
       lesson: "quorum",
+    },
+    {
+      measure: "lost-writes",
+      label: "No confirmed link is lost",
+      atMost: 0,
+      why: "An asynchronous primary confirms a link before any replica has it. If the primary crashes, the link is gone.",
+      lesson: "primary-backup",
     },
     {
       measure: "error-rate",

@@ -1,8 +1,9 @@
 import { Lightbulb } from "lucide-react";
-import { useState } from "react";
+import { useContext, useState } from "react";
 import { findLesson } from "../../../../lessons/catalog/lessons.ts";
 import { goalsOf, type Challenge } from "../../../../sandbox/content/challenges/challenge.ts";
 import { Button } from "../../../components/Button.tsx";
+import { asWritten, NamesContext } from "../../../components/names-context.ts";
 import { linkTo } from "../../../store/routes.ts";
 import styles from "./Challenges.module.css";
 import { Goals } from "./Goals.tsx";
@@ -14,13 +15,26 @@ interface Props {
   readonly challenge: Challenge;
 }
 
+interface Named {
+  /** Puts display names in place of the node IDs in a checker's sentence. */
+  readonly rename: (text: string) => string;
+}
+
 /** Shows the open challenge's story, goals, results, and hints. */
 export function ChallengePane() {
   const challenge = useChallenge();
-  return challenge && <Pane key={challenge.id} challenge={challenge} />;
+  const rename = useContext(NamesContext);
+  // A story's words, such as “bank,” must not be mistaken for the names of nodes.
+  return (
+    challenge && (
+      <NamesContext value={asWritten}>
+        <Pane key={challenge.id} challenge={challenge} rename={rename} />
+      </NamesContext>
+    )
+  );
 }
 
-function Pane({ challenge }: Props) {
+function Pane({ challenge, rename }: Props & Named) {
   const test = useTest(challenge);
   return (
     <section aria-label="Challenge" className={styles.pane}>
@@ -28,7 +42,7 @@ function Pane({ challenge }: Props) {
       <p>{challenge.story}</p>
       <Goals challenge={challenge} test={test} />
       <TestControls challenge={challenge} test={test} />
-      <LearnWhy challenge={challenge} test={test} />
+      <LearnWhy challenge={challenge} test={test} rename={rename} />
       <div>
         <h3>What the test does</h3>
         <ul className={styles.schedule}>
@@ -43,7 +57,11 @@ function Pane({ challenge }: Props) {
 }
 
 /** Explains the first goal that the design missed. It stays after an edit, so that the user can work from it. */
-function LearnWhy({ challenge, test: { verdicts } }: Props & { readonly test: Test }) {
+function LearnWhy({
+  challenge,
+  test: { verdicts },
+  rename,
+}: Props & Named & { readonly test: Test }) {
   const index = verdicts?.findIndex(({ isMet }) => !isMet) ?? -1;
   const goal = goalsOf(challenge)[index];
   if (!goal) return null;
@@ -52,7 +70,7 @@ function LearnWhy({ challenge, test: { verdicts } }: Props & { readonly test: Te
   return (
     <div className={styles.why}>
       <h3>Learn why</h3>
-      {example !== null && <p>{example}</p>}
+      {example !== null && <p>{rename(example)}</p>}
       <p>{goal.why}</p>
       {lesson && <a href={linkTo(lesson.id, null)}>{`Lesson: ${lesson.title}`}</a>}
     </div>

@@ -35,19 +35,9 @@ export function TestControls({ challenge, test }: Props) {
     : (problem ?? (why === null ? summaryOf(test) : `The test stopped working (${why}).`));
   return (
     <div className={styles.controls}>
-      <p
-        role="status"
-        data-tone={
-          hasPassed ? "passed" : !isRunning && (problem ?? why) !== null ? "wrong" : "plain"
-        }
-      >
-        {status}
-      </p>
-      {isRunning && <progress aria-label="Test progress" value={fraction} />}
-      {hasPassed && <NextChallenge challenge={challenge} />}
       <div className={styles.buttons}>
         <Button
-          variant={isRunning || hasPassed ? "outlined" : "act"}
+          data-primary={!isRunning && !hasPassed}
           disabled={!isRunning && problem !== null}
           onClick={isRunning ? grading.cancel : test.start}
         >
@@ -61,6 +51,16 @@ export function TestControls({ challenge, test }: Props) {
           <Button onClick={() => void getDesigns(lab).restart()}>Stop watching</Button>
         )}
       </div>
+      <p
+        role="status"
+        data-tone={
+          hasPassed ? "passed" : !isRunning && (problem ?? why) !== null ? "wrong" : "plain"
+        }
+      >
+        {status}
+      </p>
+      {isRunning && <progress aria-label="Test progress" value={fraction} />}
+      {hasPassed && <NextChallenge challenge={challenge} />}
       {watchedSeed !== undefined && (
         <small>{`The canvas shows run ${watchedSeed} of ${SEEDS.length}, with the test’s load and faults.`}</small>
       )}
