@@ -9,7 +9,6 @@ const LONG_TIMEOUT = { timeout: 60_000 };
 test("a visitor fails the payments challenge, replays the loss, and then solves it", async ({
   page,
 }) => {
-  test.slow();
   const sandbox = new SandboxEditor(page);
   const pane = page.getByRole("region", { name: "Challenge" });
   const status = pane.getByRole("status");
@@ -17,6 +16,8 @@ test("a visitor fails the payments challenge, replays the loss, and then solves 
     pane.getByRole("list", { name: "Goals" }).getByRole("listitem").filter({ hasText: text });
   const choose = (name: string, label: string) =>
     sandbox.details.getByRole("combobox", { name }).selectOption({ label });
+  const select = (part: string) =>
+    page.getByRole("button", { name: new RegExp(`^${part}`) }).press("Enter");
   const statusOf = async (node: string) =>
     (await sandbox.state()).nodes.find(({ id }) => id === node)?.status;
 
@@ -38,23 +39,18 @@ test("a visitor fails the payments challenge, replays the loss, and then solves 
   await expect.poll(() => statusOf("db.1"), LONG_TIMEOUT).toBe("crashed");
   await expect(status).toContainText("met 2 of 4 goals");
 
-  await page
-    .getByRole("button", { name: /^Customers/ })
-    .first()
-    .click();
+  await select("Node Customers");
   await expect(
     sandbox.details.getByRole("img", { name: "Locked by the challenge" }).first(),
   ).toBeVisible();
   await expect(sandbox.field("Traffic")).toHaveCount(0);
-  await sandbox.details.getByRole("button", { name: "Customers → Balancer" }).click();
+  await select("Wire from Customers to Balancer");
   await choose("Idempotency key", "On");
   // The edit leaves the graded run, so its faults are gone.
   await expect.poll(() => statusOf("db.1")).toBe("up");
-  for (const name of ["Go to Balancer", "Balancer → Checkout", "Go to Checkout", "Checkout → Bank"])
-    await sandbox.details.getByRole("button", { name }).click();
+  await select("Wire from Checkout to Bank");
   await choose("Idempotency key", "On");
-  for (const name of ["Go to Checkout", "Checkout → Orders", "Go to Orders"])
-    await sandbox.details.getByRole("button", { name }).click();
+  await select("Node Orders 1");
   await choose("Replication", "Semi-synchronous");
   await sandbox.type("Replicas", "2");
   await expect.poll(() => sandbox.nodeIds()).toContain("db.3");
