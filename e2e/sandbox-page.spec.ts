@@ -91,6 +91,10 @@ test("a bad value changes nothing, a drag is one line, and a store’s size rest
   await sandbox.button(/^Undo/).click();
   await expect.poll(() => sandbox.saved()).toBe(before);
   expect((await sandbox.state()).time).toBe(3_000_000);
+  await sandbox.button(/^Undo add raft/).click();
+  await expect.poll(() => sandbox.nodeIds()).not.toContain("raft.1");
+  await sandbox.button(/^Redo/).click();
+  await expect.poll(() => sandbox.saved()).toBe(before);
 
   const { x, y } = await sandbox.centerOf(
     page.getByRole("slider", { name: "Traffic", exact: true }),

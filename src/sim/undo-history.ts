@@ -1,5 +1,6 @@
 import type { TimedIntervention } from "./intervention.ts";
 import { ActionError, sameSteps, type Run } from "./run.ts";
+import { formatIntervention } from "./script-text.ts";
 import type { Micros } from "./time.ts";
 
 type Steps = readonly TimedIntervention[];
@@ -12,8 +13,8 @@ interface Change {
   /** The playhead's time before and after the action. */
   readonly from: Micros;
   readonly to: Micros;
-  /** The run's step count just after the action. */
-  readonly step: number;
+  /** The run's step count just after the action, or null if it's unknown. */
+  readonly step: number | null;
 }
 
 /** The maximum number of changes that can be undone. */
@@ -47,6 +48,23 @@ export class UndoHistory {
         if (this.done.length > MAX_UNDO_STEPS) this.done.shift();
         this.undone.length = 0;
       }
+    }
+  }
+
+  /** Makes the interventions that the run was opened with undoable. Those that share a time count as one change. */
+  includeScript(): void {
+    const { steps } = this.run.branch;
+    let start = Math.max(0, steps.length - MAX_UNDO_STEPS);
+    for (let end = start + 1; end <= steps.length; end++) {
+      const { at } = steps[start]!;
+      if (steps[end]?.at === at) continue;
+      const what = steps
+        .slice(start, end)
+        .map((step) => formatIntervention(step.what))
+        .join("; ");
+      const [before, after] = [steps.slice(0, start), steps.slice(0, end)];
+      this.done.push({ what, before, after, from: at, to: at, step: null });
+      start = end;
     }
   }
 
@@ -93,7 +111,7 @@ export class UndoHistory {
     const change = this.toRedo;
     if (!change) throw new ActionError("there is nothing to redo");
     this.run.adopt(change.after, change.to, `redo ${change.what}`);
-    this.run.seekStep(change.step);
+    if (change.step !== null) this.run.seekStep(change.step);
     this.undone.pop();
   }
 }

@@ -142,7 +142,13 @@ export class Host {
     return this.read(counterpart, {});
   }
 
-  private async open({ script: given, from, changes, withTraffic }: Opened): Promise<Reply> {
+  private async open({
+    script: given,
+    from,
+    changes,
+    withTraffic,
+    undoable,
+  }: Opened): Promise<Reply> {
     const { scenario, script: read, print } = await this.read(given, changes);
     const script = from === "start" ? withoutEnd(read) : read;
     const run = new Run(scenario, script);
@@ -164,6 +170,7 @@ export class Host {
       }
     }
     const undoHistory = new UndoHistory(run);
+    if (undoable) undoHistory.includeScript();
     const frames = new Frames(run, undoHistory);
     this.session = {
       run,

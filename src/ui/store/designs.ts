@@ -5,10 +5,11 @@ import { NEW_DESIGN, STARTER_DESIGN } from "../../sandbox/content/starter.ts";
 import { componentNamed, labelOf, type Design, type Place } from "../../sandbox/design/design.ts";
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
-import { quote } from "../../sandbox/design/text.ts";
+import { quote, wordsOf } from "../../sandbox/design/text.ts";
 import {
   builtDesign,
   designIn,
+  labelsIn,
   scheduleIn,
   scriptFor,
   stepsOf,
@@ -62,7 +63,7 @@ function createDesigns(lab: Lab) {
   let hasWarned = false;
   let queue: Promise<unknown> = Promise.resolve();
 
-  const keyOf = ({ at, text }: TimedLine): string => `${at} ${text.split(" ", 2).join(" ")}`;
+  const keyOf = ({ at, text }: TimedLine): string => `${at} ${wordsOf(text).join(" ")}`;
   const schedule = (): TimedLine[] => scheduleIn(originalOf(page.getState().designSource) ?? "");
   const homeNow = (): DesignHome => {
     const { designSource, isDesignCopy } = page.getState();
@@ -341,7 +342,7 @@ function createDesigns(lab: Lab) {
       const previous = last && how === "replaced" && isSameHome(last.home, home) ? last : null;
       page.setState({
         ...home,
-        ...(!previous && { selectedPart: null, panel: null, sheet: null }),
+        ...(!previous && { selectedPart: null, panel: null, sheet: null, toast: null }),
       });
       for (const step of schedule()) scripted.add(keyOf(step));
       const script = scriptOf(current());
@@ -349,7 +350,8 @@ function createDesigns(lab: Lab) {
       const own = { ...home, isDesignCopy: false };
       if (how === "shared" && savedDesign(own) === script) page.setState(own);
       last = { script, home: homeNow() };
-      if (previous) save(previous.script);
+      // Undoing a new design has no Redo, so a design with other components moves to the earlier designs.
+      if (previous) save(labelsIn(previous.script) === labelsIn(script) ? previous.script : null);
       const { embed, presenter } = page.getState();
       if (embed !== null || presenter) lab.sandbox.setMode("break");
       else if (how === "saved" && home.designSource && savedDesign(home) !== null)

@@ -388,6 +388,8 @@ export function createRunLoader({
       script,
       ...(from && { from }),
       ...(changes && { changes }),
+      // A design that Undo brings back keeps its own edits to undo.
+      ...(home && !from && { undoable: true }),
     });
     if (reply.type !== "opened") {
       const rejection = getRejection(reply) ?? { why: "couldn’t open the script", line: 0 };

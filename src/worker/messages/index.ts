@@ -25,6 +25,8 @@ export type Request =
       readonly from?: "start";
       readonly changes?: ScriptChanges;
       readonly withTraffic?: true;
+      /** Lets Undo take back the script's own interventions. */
+      readonly undoable?: true;
     }
   /**
    * Plays forward to a time. It stops early at a violation or an error, or if computing it takes too long. The reply is

@@ -65,6 +65,7 @@ export function EventLog() {
   const selected = usePage((page) => (page.selected?.type === "event" ? page.selected.id : null));
   const pointed = usePage((page) => page.pointed);
   const chosen = selected === null ? null : rows.find(selected);
+  const isDesign = usePage((page) => page.manifest?.design !== undefined);
   // Start in verbose mode if the event selected in another view is a low-level one.
   const [details, setDetails] = useState(chosen?.weight === "detail");
   const shownWhy = why === null ? null : rows.find(why);
@@ -146,9 +147,11 @@ export function EventLog() {
   return (
     <div className={styles.events}>
       <div className={styles.bar}>
-        <Switch on={details} onChange={setDetails}>
-          Verbose
-        </Switch>
+        {!isDesign && (
+          <Switch on={details} onChange={setDetails}>
+            Verbose
+          </Switch>
+        )}
         <Switch on={follow} onChange={setFollow}>
           Auto-scroll
         </Switch>
@@ -171,9 +174,11 @@ export function EventLog() {
           <p className={styles.none}>
             {isFiltering(filter) && rows.all.length > 0
               ? "No events match. Try a shorter search or clear the filters."
-              : rows.all.length === 0
-                ? "Nothing has happened yet. Press Space to start."
-                : "There are only low-level events so far. Turn on “Verbose” to see them."}
+              : isDesign
+                ? "Edits, faults, and failovers appear here. Single requests don’t."
+                : rows.all.length === 0
+                  ? "Nothing has happened yet. Press Space to start."
+                  : "There are only low-level events so far. Turn on “Verbose” to see them."}
           </p>
         )}
         <ol
