@@ -167,7 +167,7 @@ test("damaged links and damaged or full storage leave a working system", async (
 
 test("the tools, a comparison, and a presentation work with a design", async ({ page }) => {
   await sandbox.open("cap");
-  await page.getByRole("link", { name: "Sandbox" }).click();
+  await page.getByRole("link", { name: "Sandbox", exact: true }).click();
   await sandbox.ready("sandbox");
   await sandbox.pause();
   await sandbox.goTo(2);

@@ -545,6 +545,9 @@ export class Frames {
     const key = `${run.branch.id}/${run.branches.map((branch) => `${branch.id}:${branch.steps.length}:${branch.name ?? ""}`).join()}/${run.trace.interventions.length}`;
     if (key === this.branches) return null;
     this.branches = key;
+    // A placement leaves no trace event, but the page needs it to save the design.
+    const traced = run.branch.steps.filter(({ what }) => !isPlacement(what));
+    const events = new Map(traced.map((step, i) => [step, run.trace.interventions[i]]));
     return run.branches.map((branch) => ({
       id: branch.id,
       label: run.labelOf(branch),
@@ -553,14 +556,12 @@ export class Frames {
       from: branch.from,
       end: branch.end,
       current: branch === run.branch,
-      interventions: branch.steps
-        .filter(({ what }) => !isPlacement(what))
-        .map(({ at, what }, i) => ({
-          at,
-          text: formatIntervention(what),
-          type: what.type,
-          event: branch === run.branch ? (run.trace.interventions[i] ?? null) : null,
-        })),
+      interventions: branch.steps.map((step) => ({
+        at: step.at,
+        text: formatIntervention(step.what),
+        type: step.what.type,
+        event: (branch === run.branch ? events.get(step) : null) ?? null,
+      })),
     }));
   }
 }

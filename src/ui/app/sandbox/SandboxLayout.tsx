@@ -12,6 +12,7 @@ import { DesignActions } from "../../features/sandbox/DesignActions.tsx";
 import app from "../App.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { RunBar } from "../RunBar.tsx";
+import { MachineNames } from "./MachineNames.tsx";
 import { DesignLinks, SandboxHeader } from "./SandboxHeader.tsx";
 import styles from "./SandboxLayout.module.css";
 import { SandboxPane } from "./SandboxPane.tsx";
@@ -52,7 +53,9 @@ function Desktop() {
         </div>
         {moreTools && (
           <LazyBoundary>
-            <Drawer />
+            <MachineNames>
+              <Drawer />
+            </MachineNames>
             <SandboxTools phone={false} />
           </LazyBoundary>
         )}
@@ -116,7 +119,9 @@ function Phone() {
       </div>
       {(sheet === "views" || sheet === "hold") && (
         <LazyBoundary>
-          <OpenSheet key={sheet} sheet={sheet} />
+          <MachineNames>
+            <OpenSheet key={sheet} sheet={sheet} />
+          </MachineNames>
         </LazyBoundary>
       )}
     </main>

@@ -17,6 +17,7 @@ import { SettingList } from "../../features/sandbox/inspector/SettingList.tsx";
 import { WireInspector } from "../../features/sandbox/inspector/WireInspector.tsx";
 import { Overview } from "../../features/sandbox/overview/Overview.tsx";
 import { PanelContent } from "../lazy-panels.tsx";
+import { MachineNames } from "./MachineNames.tsx";
 import styles from "./SandboxLayout.module.css";
 
 /** Explains the run, or else shows the open panel or the selected part. */
@@ -90,7 +91,9 @@ function useInspector(design: Design): ReactNode {
     return (
       <>
         <InspectorFrame title={panel.label} onClose={close} />
-        <PanelContent panel={panel.id} />
+        <MachineNames>
+          <PanelContent panel={panel.id} />
+        </MachineNames>
       </>
     );
   if (part?.type === "component") {
