@@ -42,6 +42,8 @@ test("the search loses a write, plays that run, and stops finding it after the f
   await search.getByRole("button", { name: "Try to break it again" }).click();
   await expect(search).toContainText(/Trying (two|three) faults/, LONG_TIMEOUT);
   await search.getByRole("button", { name: "Stop searching" }).click();
-  await expect(search).toContainText(/One at a time: (\d+) of \1 faults.*This isn’t a proof/);
+  await expect(search).toContainText(
+    /No confirmed write is lost.*One at a time: (\d+) of \1 faults.*This isn’t a proof/,
+  );
   expect(lab.consoleErrors).toEqual([]);
 });

@@ -22,6 +22,8 @@ export interface FaultSearchState {
   readonly goals: readonly Goal[];
   /** The labels of the goals that the user has turned off. */
   readonly ignored: readonly string[];
+  /** The goals of the latest search. */
+  readonly sought: readonly Goal[];
   readonly isSearching: boolean;
   /** It's null while the search runs the design without faults. */
   readonly progress: FaultSearchProgress | null;
@@ -51,6 +53,7 @@ function createFaultSearch(lab: Lab) {
   const state = createStore<FaultSearchState>(() => ({
     ...IDLE,
     goals: [],
+    sought: [],
     ignored: [],
     isSearching: false,
   }));
@@ -110,7 +113,7 @@ function createFaultSearch(lab: Lab) {
     const known = isSame ? before : [];
     const controller = (running = new AbortController());
     const { signal } = controller;
-    state.setState({ ...IDLE, known, isSearching: true });
+    state.setState({ ...IDLE, known, sought: goals, isSearching: true });
     try {
       const problem = { ...now, goals, known, maxFaults: 3 };
       const result = await findFaults(startSearchers(problem, lab.searchers.cores, signal), {

@@ -12,7 +12,7 @@ import type { FaultSearchState } from "../../../store/fault-search.ts";
 import { linkTo } from "../../../store/routes.ts";
 import styles from "./FaultSearch.module.css";
 
-interface SearchResultProps extends Pick<FaultSearchState, "known" | "isOutdated"> {
+interface SearchResultProps extends Pick<FaultSearchState, "known" | "sought" | "isOutdated"> {
   readonly result: FaultSearchResult;
   readonly onPlay: () => void;
   readonly onClose: () => void;
@@ -26,9 +26,16 @@ const TITLES = [
 ];
 
 /** Says what the search found. If it found nothing, the text lists what was tried and doesn't call the design safe. */
-export function SearchResult({ result, known, isOutdated, onPlay, onClose }: SearchResultProps) {
+export function SearchResult({
+  result,
+  known,
+  sought,
+  isOutdated,
+  onPlay,
+  onClose,
+}: SearchResultProps) {
   const { finding, tried, stopped } = result;
-  const nothing = known.length > 0 ? "No other way was found" : "No way to break it was found";
+  const nothing = known.length > 0 ? "No other way was found" : "No violation was found";
   const lesson = finding?.lesson ? findLesson(finding.lesson) : null;
   const minimality = describeMinimality(result);
   return (
@@ -46,8 +53,13 @@ export function SearchResult({ result, known, isOutdated, onPlay, onClose }: Sea
         <Violation finding={finding} />
       ) : (
         <>
-          {tried.length > 0 && <p>Here’s what the search tried:</p>}
-          <ul className={styles.quiet}>
+          <p>The search tried to violate:</p>
+          <ul className={styles.list}>
+            {sought.map(({ label }) => (
+              <li key={label}>{label}</li>
+            ))}
+          </ul>
+          <ul className={`${styles.tried} ${styles.quiet}`}>
             {tried.map((level) => (
               <li key={level.faults}>{describeTried(level)}</li>
             ))}
