@@ -73,11 +73,7 @@ test("a crashed primary loses writes, and the first one can be replayed and trac
   await expect.poll(async () => (await lab.state()).time).toBeLessThan(2_500_000);
 
   await expect(trace).toHaveAttribute("aria-busy", "false", { timeout: 30_000 });
-  await expect(trace.locator("ol > li")).toHaveText([
-    /web/,
-    /api.*working/i,
-    /(db|Database).1.*working/i,
-  ]);
+  await expect(trace.locator("ol > li")).toHaveText([/web/, /API.*Working/, /Database 1.*Working/]);
   expect(await axeViolations(page, { within: "aside" })).toEqual([]);
   const { time, playing } = await lab.state();
   expect(playing).toBe(false);

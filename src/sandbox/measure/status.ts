@@ -8,7 +8,7 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import { isBroker, type ServerSettings } from "../design/kinds.ts";
+import type { ServerSettings } from "../design/kinds.ts";
 import { memoryOf } from "../parts/component.ts";
 import type { NodeConfig } from "../parts/config.ts";
 import type { Store } from "../stores/store.ts";
@@ -16,6 +16,7 @@ import { REASONS } from "../text.ts";
 import type { Anomaly, AnomalyCount } from "./anomalies.ts";
 import { percentileOf } from "./histogram.ts";
 import type { MessageFigures } from "./messages.ts";
+import { saturationOf } from "./saturation.ts";
 import {
   costNow,
   isProvisioned,
@@ -93,6 +94,11 @@ export interface Status {
   readonly open: number;
   /** The name of the component that limits the system right now, or null if none is near its capacity. */
   readonly bottleneck: string | null;
+  /**
+   * The components that are at or near their capacity, each with the root cause: the component where its threads spend
+   * most of their time. That's the component itself, unless they're mostly waiting for another one.
+   */
+  readonly saturated: Readonly<Record<string, string>>;
   /** The running nodes that act as the leader or primary of their store. In a partition, a store can have two. */
   readonly leaders: readonly NodeId[];
   readonly anomalies: Readonly<Record<Anomaly, AnomalyCount>>;
@@ -101,9 +107,6 @@ export interface Status {
   /** What became of the messages in all queues and logs during the whole run. Null if the run has had neither. */
   readonly messages: MessageFigures | null;
 }
-
-/** A component counts as saturated from this utilization on. */
-const SATURATED = 0.85;
 
 export function statusOf(world: World): Status {
   const tally = tallyOf(world);
@@ -115,7 +118,7 @@ export function statusOf(world: World): Status {
     total: figuresBetween(START, now, world),
     cost: costNow(world),
     open: world.counters.calls - world.counters.returns,
-    bottleneck: bottleneckOf(recent, world),
+    ...saturationOf(recent, world),
     leaders: world.nodes.filter(isLeader).map(({ spec }) => spec.id),
     anomalies: tally.anomalies.counts,
     lostWrites: { ...tally.lostWrites.counts, ...tally.messages.lost },
@@ -231,32 +234,6 @@ function isLeader(node: NodeState): boolean {
   const { removed } = node.spec.config as NodeConfig;
   const authority = (memoryOf(node) as Store<ServerSettings> | null)?.authority;
   return node.status === "up" && !removed && Boolean(authority);
-}
-
-/** A saturated component also fills the threads of its callers, so the bottleneck is the one that is farthest along. */
-function bottleneckOf({ components }: Figures, { nodes }: World): string | null {
-  const callees = new Map(
-    nodes
-      .map(({ spec }) => spec.config as NodeConfig)
-      .filter(({ removed }) => !removed)
-      // A queue or a log answers immediately, so the workers behind it don't hold up its callers.
-      .map(({ component, kind, wires }) => [
-        component,
-        isBroker(kind) ? [] : wires.map(({ to }) => to),
-      ]),
-  );
-  const utilization = (name: string) => components[name]?.utilization ?? 0;
-  const saturated = Object.keys(components).filter((name) => utilization(name) >= SATURATED);
-  const isHeldUp = (name: string): boolean => {
-    const behind = new Set(callees.get(name));
-    for (const callee of behind) for (const next of callees.get(callee) ?? []) behind.add(next);
-    return saturated.some((other) => behind.has(other));
-  };
-  return (
-    saturated
-      .filter((name) => !isHeldUp(name))
-      .sort((a, b) => utilization(b) - utilization(a))[0] ?? null
-  );
 }
 
 /** Returns how much a counter has grown. If it's lower than before, its node restarted and counted from zero. */

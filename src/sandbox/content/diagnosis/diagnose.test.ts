@@ -113,7 +113,7 @@ const CASES: readonly Case[] = [
 
   { title: "api is down", healthy: SHOP, cause: "at 2s crash api.1", leads: true, cured: "live" },
   {
-    title: "api.2 is down",
+    title: "api 2 is down",
     healthy: `${SHOP}; set api.instances 2`,
     cause: "at 2s crash api.2",
     leads: true,
@@ -128,20 +128,20 @@ const CASES: readonly Case[] = [
   },
   { title: "hot is down", healthy: CACHED, cause: "at 2s crash hot.1", says: "counts as a miss" },
   {
-    title: "db.operator is down",
+    title: "db’s operator is down",
     healthy: SHOP,
     cause: "at 2s crash db.operator",
     says: "no replica is promoted",
   },
   { title: "db has no primary", healthy: SHOP, cause: "at 2.7s crash db.1", leads: true },
   {
-    title: "db.1 is down",
+    title: "db 1 is down",
     healthy: SHOP,
     cause: "at 1s crash db.1",
-    says: "db.2 is the primary now",
+    says: "db 2 is the primary now",
   },
   {
-    title: "db.2 is down",
+    title: "db 2 is down",
     healthy: store("sql replication=semi-sync"),
     cause: "at 1s crash db.2",
     says: "can therefore block writes",
@@ -168,7 +168,7 @@ const CASES: readonly Case[] = [
     says: "every side keeps answering",
   },
   { title: "A link is losing messages", healthy: SHOP, cause: "at 1s cut api.1-db.1" },
-  { title: "api.1 is slow", healthy: SHOP, cause: "at 1s slow api.1 1ms" },
+  { title: "api is slow", healthy: SHOP, cause: "at 1s slow api.1 1ms" },
 
   {
     title: "Confirmed writes were lost",
@@ -331,6 +331,22 @@ describe("the diagnosis", () => {
     const problems = findingsAt(run, 4).filter(isProblem);
     expect(statusOf(run.world).recent.components["api"]!.utilization).toBeGreaterThan(0.97);
     expect(problems.map(({ topic }) => topic)).toEqual(["load db"]);
+  });
+
+  it("agrees with the status about a slow callee that has threads to spare", () => {
+    const run = open(`${PAY}; set pay.work 300ms; set api>pay.timeout 5s`);
+    expect(findingsAt(run, 3)[0]!.topic).toBe("load pay");
+    expect(statusOf(run.world).bottleneck).toBe("pay");
+  });
+
+  it("never blames the caller while a sudden overload builds up", () => {
+    const run = open(`${SHOP}; set web.rate 300; at 2s set db.work 200ms`);
+    const topics = [2.25, 2.5, 2.75, 3, 3.5, 4].flatMap((seconds) =>
+      findingsAt(run, seconds)
+        .filter(isProblem)
+        .map(({ topic }) => topic),
+    );
+    expect(new Set(topics)).toEqual(new Set(["load db"]));
   });
 
   it("finds no problem with the first design, and suggests a step that works", () => {

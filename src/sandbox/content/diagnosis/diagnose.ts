@@ -5,6 +5,7 @@ import {
   componentNamed,
   componentOfNode,
   labelOf,
+  nodeName,
   nodesOf,
   settingsOf,
 } from "../../design/design.ts";
@@ -139,8 +140,8 @@ function nextStep({ design, status }: Situation): Suggestion | null {
   return victim === undefined
     ? null
     : action(
-        `Put ${victim} to sleep. Does everything still work?`,
-        `Crash ${victim}. Does the system lose anything?`,
+        `Put ${nodeName(design, victim)} to sleep. Does everything still work?`,
+        `Crash ${nodeName(design, victim)}. Does the system lose anything?`,
         [`crash ${victim}`],
       );
 }

@@ -164,12 +164,15 @@ const EXPLANATIONS: Readonly<Record<Reason, Explain>> = {
   }),
 };
 
+/** The reasons that come from one event, such as a crash, instead of from a rate that can hover around a threshold. */
+const PASSING: ReadonlySet<Reason> = new Set(["refused", "reset", "not-ready", "not-leader"]);
+
 /** Explains why requests fail for a reason at the component with this name, which may have been removed. */
 export function explainFailure(design: Design, reason: Reason, component: string): Finding {
   return {
     topic: `${reason} ${component}`,
     rank: "failures",
-    isMeasured: true,
+    ...(!PASSING.has(reason) && { isMeasured: true }),
     ...EXPLANATIONS[reason](nameOf(design, component), component, design),
   };
 }

@@ -3,6 +3,7 @@ import { SECOND } from "../../../sim/time.ts";
 import {
   componentOfNode,
   labelOf,
+  nodeName,
   nodesOf,
   settingsOf,
   type Component,
@@ -30,12 +31,14 @@ export function faultFindings(situation: Situation): Finding[] {
   ];
 }
 
-/** Returns the nodes that act as a store's leader. The status can be a moment older than the faults. */
-function leadersOf({ status, faults }: Situation, { name }: Component): string[] {
-  return status.leaders.filter(
-    (id) =>
-      componentOfNode(id) === name && !faults.crashed.includes(id) && !faults.paused.includes(id),
-  );
+/** Returns the display names of the nodes that act as a store's leader. The status can be a moment older than the faults. */
+function leadersOf({ design, status, faults }: Situation, { name }: Component): string[] {
+  return status.leaders
+    .filter(
+      (id) =>
+        componentOfNode(id) === name && !faults.crashed.includes(id) && !faults.paused.includes(id),
+    )
+    .map((id) => nodeName(design, id));
 }
 
 /** Returns whether a store needs a leader and has none. A store that has just started gets a moment to elect one. */
@@ -66,7 +69,8 @@ function stoppedNodes(situation: Situation, component: Component): Finding[] {
       (paused.length > 0 && awaitedFrom(design, failure.component).has(component.name)),
   );
   const isAll = running.length === 0;
-  const who = `${isAll ? labelOf(component) : listOf(stopped)} ${isAll || stopped.length === 1 ? "is" : "are"}`;
+  const names = listOf(stopped.map((id) => nodeName(design, id)));
+  const who = `${isAll ? labelOf(component) : names} ${isAll || stopped.length === 1 ? "is" : "are"}`;
   const title =
     paused.length === 0
       ? { five: `${who} asleep`, student: `${who} down` }
@@ -80,9 +84,7 @@ function stoppedNodes(situation: Situation, component: Component): Finding[] {
       topic: `nodes ${component.name}`,
       rank: isFailing ? "outage" : "fault",
       suggestion:
-        stopped.length === 0
-          ? null
-          : action(`Wake up ${listOf(stopped)}.`, `Bring ${listOf(stopped)} back.`, repair),
+        stopped.length === 0 ? null : action(`Wake up ${names}.`, `Bring ${names} back.`, repair),
       ...(isAll
         ? allStopped(outage)
         : running.length === members.length && !isLeaderless(situation, component)
@@ -341,9 +343,9 @@ function splitStore(situation: Situation, store: Component): Leveled {
       };
 }
 
-function slowNodes({ faults: { slow } }: Situation): Finding[] {
+function slowNodes({ design, faults: { slow } }: Situation): Finding[] {
   if (slow.length === 0) return [];
-  const who = `${listOf(slow)} ${slow.length === 1 ? "is" : "are"} slow`;
+  const who = `${listOf(slow.map((id) => nodeName(design, id)))} ${slow.length === 1 ? "is" : "are"} slow`;
   return [
     {
       topic: "slow",

@@ -24,16 +24,19 @@ import {
 } from "./facts.ts";
 import { edit, type Finding, type Situation, type Suggestion } from "./finding.ts";
 
-/** A component is near its limit from this utilization on, as it is for `Status.bottleneck`. */
-const BUSY = 0.85;
+/** A saturated component has nothing to spare from this utilization on. */
 const FULL = 0.97;
-/** A cache counts as cold for this long after it starts, unless it already has a good hit rate. */
+/** A cache counts as cold for this long after a restart, unless it already has a good hit rate. */
 const WARM_UP = 4 * SECOND;
 const MOST = { instances: 32, threads: 1_024, keys: 100_000 };
 
 export function loadFindings(situation: Situation): Finding[] {
-  const { design } = situation;
-  const busy = busyComponents(situation).map((one) => ({ one, root: rootOf(situation, one) }));
+  const { design, status } = situation;
+  // The status can be a moment older than the design, which may no longer have the root cause.
+  const busy = busyComponents(situation).map((one) => ({
+    one,
+    root: componentNamed(design, status.saturated[one.name]!) ?? one,
+  }));
   const roots = new Set(busy.map(({ root }) => root));
   return [
     ...retryStorm(situation),
@@ -56,25 +59,16 @@ export function loadFindings(situation: Situation): Finding[] {
 
 /** Returns the components whose threads are nearly all occupied, whether by work or by waiting. */
 export function busyComponents({ design, status }: Situation): Component[] {
-  return design.components.filter(
-    ({ name }) => (status.recent.components[name]?.utilization ?? 0) >= BUSY,
-  );
+  return design.components.filter(({ name }) => Object.hasOwn(status.saturated, name));
 }
 
-/** Follows the calls that a busy component mostly waits for, and returns the component where the time is spent. */
-function rootOf({ design, status }: Situation, start: Component): Component {
-  for (let component = start; ;) {
-    const figures = status.recent.components[component.name];
-    if (!figures || isBroker(component.kind)) return component;
-    const wires = Object.entries(figures.wires).sort(([, a], [, b]) => b.open - a.open);
-    const next = wires[0] && componentNamed(design, wires[0][0]);
-    const waiting = wires.reduce((sum, [, { open }]) => sum + open, 0);
-    const blocks = isService(component.kind) && settingsOf(component, "service").blocking === "yes";
-    const working = blocks ? figures.busy - waiting : figures.busy;
-    const isOwnLimit = !blocks && (figures.utilization ?? 0) >= BUSY;
-    if (!next || isOwnLimit || waiting <= working) return component;
-    component = next;
-  }
+/** Returns whether a saturated component is past its limit, as opposed to near it. */
+function isOverloaded(situation: Situation, component: Component): boolean {
+  const { utilization, waiting } = situation.status.recent.components[component.name]!;
+  const { threads } = settingsOf(component, component.kind as "service");
+  // A worker's line forms in its queue or log instead.
+  const hasLine = component.kind === "worker" || waiting >= 2 * threads;
+  return shedBy(situation, component) > 0 || (utilization! >= FULL && hasLine);
 }
 
 /** Counts the recent requests that failed for lack of room or time, at a component or on the way to it. */
@@ -88,12 +82,17 @@ function shedBy({ design, status }: Situation, root: Component): number {
 }
 
 function overload(situation: Situation, root: Component, waiters: readonly Component[]): Finding {
-  const { status } = situation;
+  const { design, status } = situation;
   const name = labelOf(root);
   const figures = status.recent.components[root.name]!;
   const { threads, work } = settingsOf(root, root.kind as "service");
-  const isBottleneck = status.bottleneck === root.name;
-  const isHurting = shedBy(situation, root) > 0;
+  const rivals = busyComponents(situation).filter(
+    (one) => one !== root && status.saturated[one.name] === one.name,
+  );
+  const isLast = !rivals.some((one) => awaitedFrom(design, root.name).has(one.name));
+  // Equally busy peers, such as shards, take turns as the status's bottleneck, so none of them gets the title.
+  const isBottleneck =
+    isLast && rivals.every((one) => awaitedFrom(design, one.name).has(root.name));
   const common = {
     topic: `load ${root.name}`,
     isMeasured: true,
@@ -104,17 +103,15 @@ function overload(situation: Situation, root: Component, waiters: readonly Compo
     work === 0
       ? ""
       : ` Its threads and work time allow at most ${numeral(Math.round((threads * SECOND) / work))} calls per second per node.`;
-  // A worker's line forms in its queue or log instead.
-  const hasLine = root.kind === "worker" || figures.waiting >= 2 * threads;
-  if (!isHurting && !(figures.utilization! >= FULL && hasLine))
+  if (!isOverloaded(situation, root))
     return {
       ...common,
       rank: "strain",
       title: { five: `${name} is very busy`, student: `${name} is near its limit` },
       text: {
         five: `${name} hardly gets a break. If more people come, they’ll have to wait in line.`,
-        student: `${name} has a node whose threads are almost always busy. Latency climbs steeply from here, because even a short burst has to wait in line.`,
-        expert: `${name}’s busiest node is above 85% utilization, where queueing delay grows like 1/(1 − ρ).${capacity}`,
+        student: `${name} has a node with hardly any threads to spare. Latency climbs steeply from here, because even a short burst has to wait in line.`,
+        expert: `${name}’s busiest node is close to saturation, where queueing delay grows with utilization ρ like 1/(1 − ρ).${capacity}`,
       },
     };
   const others = listOf(waiters.map(labelOf));
@@ -122,7 +119,7 @@ function overload(situation: Situation, root: Component, waiters: readonly Compo
   const also = (text: string) => (waiters.length > 0 ? ` ${text}` : "");
   return {
     ...common,
-    rank: isBottleneck ? "bottleneck" : "overload",
+    rank: isLast ? "bottleneck" : "overload",
     title: {
       five: `${name} can’t keep up`,
       student: `${name} is ${isBottleneck ? "the bottleneck" : "overloaded"}`,
@@ -195,9 +192,9 @@ function raise(
 }
 
 /** Describes a service whose threads are all waiting for a component that has threads to spare. */
-function blocked({ status }: Situation, waiter: Component, root: Component): Finding {
+function blocked(situation: Situation, waiter: Component, root: Component): Finding {
   const [name, cause] = [labelOf(waiter), labelOf(root)];
-  const isFull = status.recent.components[waiter.name]!.utilization! >= FULL;
+  const isFull = isOverloaded(situation, waiter);
   return {
     topic: `load ${root.name}`,
     rank: isFull ? "bottleneck" : "strain",
@@ -275,7 +272,8 @@ function misses(situation: Situation, cache: Component): Finding[] {
   );
   const common = { topic: `cache ${cache.name}`, isMeasured: true, lesson: "caching" } as const;
   const isRestarted = uptime < status.time - SECOND;
-  if (uptime < WARM_UP && hitRate < 0.8 && (isRestarted || origin))
+  const isCold = isRestarted ? uptime < WARM_UP : origin !== undefined && uptime < WARM_UP / 2;
+  if (isCold && hitRate < 0.8)
     return [
       {
         ...common,
@@ -328,7 +326,7 @@ function backlog({ design, status }: Situation, broker: Component): Finding[] {
   const worker = design.wires
     .filter(({ from }) => from === broker.name)
     .map(({ to }) => componentNamed(design, to)!)
-    .find((one) => (status.recent.components[one.name]?.utilization ?? 0) >= BUSY);
+    .find((one) => Object.hasOwn(status.saturated, one.name));
   const isLog = broker.kind === "log";
   const limit = isLog
     ? " A consumer group handles one message at a time per partition, however many threads it has."

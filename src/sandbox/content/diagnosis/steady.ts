@@ -19,17 +19,19 @@ export function steady(
   findings: readonly Finding[],
   time: Micros,
 ): readonly Shown[] {
+  const added = findings
+    .filter(({ topic }) => !shown.some((old) => old.topic === topic))
+    .map((finding) => ({ ...finding, seen: time }));
   const kept = shown.flatMap((old): Shown | [] => {
     const now = findings.find(({ topic }) => topic === old.topic);
     const lingers = old.isMeasured && time >= old.seen && time - old.seen < LINGER;
+    // Failures that a new finding explains are no longer listed on their own.
+    if (!now && old.rank === "failures" && added.some(isProblem)) return [];
     // A finding that has become more important doesn't wait.
     const isUrgent = now && byImportance([old, now])[0] === now;
     if (lingers && !isUrgent && !(now && hasSameWords(old, now))) return old;
     return now ? { ...now, seen: time } : [];
   });
-  const added = findings
-    .filter(({ topic }) => !shown.some((old) => old.topic === topic))
-    .map((finding) => ({ ...finding, seen: time }));
   const all = byImportance([...kept, ...added]) as Shown[];
   return all.some(isProblem) ? all.filter(({ topic }) => topic !== "summary") : all;
 }

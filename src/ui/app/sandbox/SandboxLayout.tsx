@@ -1,6 +1,8 @@
-import { lazy, useEffect, useRef } from "react";
+import { lazy, useEffect, useMemo, useRef } from "react";
+import { withNodeNames } from "../../../sandbox/design/design.ts";
 import { usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { HoldBar } from "../../features/hold/HoldBar.tsx";
 import { HoldDock } from "../../features/hold/HoldDock.tsx";
 import { HealButton, MoreToolsButton } from "../../features/lab/LabActions.tsx";
@@ -27,10 +29,15 @@ const SandboxTools = lazy(() =>
 
 /** The Sandbox's page. */
 export function SandboxLayout({ phone }: { readonly phone: boolean }) {
+  const design = usePage((page) => page.manifest?.design);
+  const rename = useMemo(
+    () => (design ? (text: string) => withNodeNames(design, text) : asWritten),
+    [design],
+  );
   return (
     <>
       <SandboxHeader phone={phone} />
-      {phone ? <Phone /> : <Desktop />}
+      <NamesContext value={rename}>{phone ? <Phone /> : <Desktop />}</NamesContext>
     </>
   );
 }

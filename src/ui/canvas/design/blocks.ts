@@ -4,6 +4,7 @@
  */
 import {
   labelOf,
+  nodeLabel,
   nodesOf,
   regionOf,
   settingsOf,
@@ -56,11 +57,6 @@ const NAME_LENGTHS: Readonly<Record<Detail, number>> = {
   brief: 15,
   small: 12,
 };
-
-/** Returns a node's display name, such as `API 2`. The only node of a component has no number. */
-export function nodeLabel(component: Component, id: string, label = labelOf(component)): string {
-  return nodesOf(component).length > 1 ? `${label} ${id.slice(id.indexOf(".") + 1)}` : label;
-}
 
 export function shortLabel(component: Component, detail: Detail): string {
   const letters = Array.from(labelOf(component));

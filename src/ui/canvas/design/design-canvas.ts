@@ -3,7 +3,9 @@ import {
   componentNamed,
   componentOfNode,
   labelOf,
+  nodeName,
   nodesOf,
+  withNodeNames,
   type Design,
   type Place,
 } from "../../../sandbox/design/design.ts";
@@ -11,13 +13,13 @@ import type { Status } from "../../../worker/messages/frame.ts";
 import type { CanvasExtension, Decor, ExtensionHost } from "../extension.ts";
 import { centerOf, distanceToBox, grow, type Point } from "../geometry.ts";
 import type { Handle } from "../handles.ts";
+import { isPairHighlighted, type Highlight } from "../highlight.ts";
 import { pointOn } from "../link-paths.ts";
 import { computeBoundary } from "../partition.ts";
 import type { Plan } from "../plan.ts";
 import type { Scene, Target } from "../scene.ts";
 import { Arranger, toPlace, type Arrangement } from "./arranger.ts";
 import { drawCards, drawRegions, drawReplicationLabels } from "./backdrop.ts";
-import { nodeLabel } from "./blocks.ts";
 import { completeLine, shownNodes } from "./design-scene.ts";
 import { Editor, type DesignHandlers, type EditorHost } from "./editor.ts";
 import { drawNoteMark, drawNotes, notesOf, type Note } from "./notes.ts";
@@ -71,6 +73,7 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
     picture: memo<Picture>(),
     paths: memo<Plan["paths"]>(),
     links: memo<Omit<Plan, "decor">>(),
+    lit: memo<readonly Stream[]>(),
     notes: memo<readonly Note[]>(),
     plan: memo<Plan>(),
   };
@@ -160,9 +163,13 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
     this.streams = streamsOf(picture, links.states, nodes, status.recent.flows, this.streams);
     const notes = notesOf(design, status, this.runNodes);
     this.notes = cache.notes([JSON.stringify(notes)], () => notes);
-    return cache.plan([links, this.streams, this.notes], () => ({
+    const { highlight } = scene;
+    const lit = cache.lit([this.streams, highlight], () =>
+      onlyHighlighted(this.streams, picture, highlight),
+    );
+    return cache.plan([links, lit, this.notes], () => ({
       ...links,
-      decor: this.decorOf(picture, this.streams, this.notes),
+      decor: this.decorOf(picture, lit, this.notes),
     }));
   }
 
@@ -264,12 +271,24 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
 }
 
 function namesOf(design: Design): Pick<Scene, "nameOf" | "rename"> {
-  const names = new Map(
-    design.components.flatMap((one) => nodesOf(one).map((id) => [id, nodeLabel(one, id)] as const)),
+  return { nameOf: (id) => nodeName(design, id), rename: (text) => withNodeNames(design, text) };
+}
+
+/** Reduces the streams that aren't highlighted to faint lines, so that one request's path stands out. */
+function onlyHighlighted(
+  streams: readonly Stream[],
+  { links }: Picture,
+  highlight: Highlight | null,
+): readonly Stream[] {
+  if (highlight === null) return streams;
+  const lit = links.filter(({ pairs }) =>
+    pairs.some(({ a, b }) => isPairHighlighted(highlight, a, b)),
   );
-  const nameOf = (id: string): string => names.get(id) ?? id;
-  // An ID without a number, such as `users`, could be an ordinary word.
-  return { nameOf, rename: (text) => text.replaceAll(/\b[A-Za-z]\w*\.\d+\b/g, nameOf) };
+  return streams.map((stream) =>
+    stream.look === "dead" || lit.some(({ path }) => path === stream.path)
+      ? stream
+      : { ...stream, look: "spare", rate: 0 },
+  );
 }
 
 /** Returns text that is equal for two designs if they differ only in their settings and places. */

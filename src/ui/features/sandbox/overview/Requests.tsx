@@ -1,7 +1,7 @@
 import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { explainFailure } from "../../../../sandbox/content/diagnosis/failures.ts";
-import { componentOfNode, type Design } from "../../../../sandbox/design/design.ts";
+import { componentOfNode, nodeName, type Design } from "../../../../sandbox/design/design.ts";
 import { numeral } from "../../../../sim/text/plural.ts";
 import type { Status } from "../../../../worker/messages/frame.ts";
 import { Button } from "../../../components/Button.tsx";
@@ -52,7 +52,11 @@ export function Requests({ design, status }: { readonly design: Design; readonly
                       {isChild
                         ? explainFailure(design, reason, componentOfNode(node)).title.five
                         : label}
-                      <small>{isChild ? `It happened at ${node}.` : `${node} ${text}.`}</small>
+                      <small>
+                        {isChild
+                          ? `It happened at ${nodeName(design, node)}.`
+                          : `${nodeName(design, node)} ${text}.`}
+                      </small>
                     </span>
                     <b>{numeral(count)}</b>
                     <ChevronRight aria-hidden="true" />

@@ -3,7 +3,7 @@ import { useEffect, useRef } from "react";
 import { explainFailure } from "../../../../sandbox/content/diagnosis/failures.ts";
 import type { Leveled } from "../../../../sandbox/content/diagnosis/finding.ts";
 import { explainAnomaly } from "../../../../sandbox/content/diagnosis/wrong-results.ts";
-import { componentOfNode, type Design } from "../../../../sandbox/design/design.ts";
+import { componentOfNode, nodeName, type Design } from "../../../../sandbox/design/design.ts";
 import { plural } from "../../../../sim/text/plural.ts";
 import type { Anomaly, RequestTrace } from "../../../../worker/messages/index.ts";
 import { textFor } from "../../../../worker/messages/level.ts";
@@ -74,7 +74,11 @@ export function TraceView({
           Back
         </Button>
       </header>
-      {subject.type === "anomaly" && <p className={styles.example}>{subject.text}</p>}
+      {subject.type === "anomaly" && (
+        <p className={styles.example}>
+          {subject.text.replace(/^\w+(?= (?:confirmed|charged) )/, (id) => nodeName(design, id))}
+        </p>
+      )}
       {phase !== "ready" ? (
         <p role="status" className={styles.quiet}>
           {phase === "loading" ? "Finding the request…" : "Replaying it in slow motion…"}
@@ -128,7 +132,7 @@ function Path({ design, trace, subject }: PathProps) {
         {isAhead && " The playhead isn’t there yet, so this is how it ends if you change nothing."}
       </p>
       <div className={styles.waterfall}>
-        <Spans figure={waterfallOf(trace, isChild)} format={duration} />
+        <Spans figure={waterfallOf(design, trace, isChild)} format={duration} />
         {omitted > 0 && (
           <p className={styles.quiet}>
             {plural(omitted, "And {n} more call", "And {n} more calls")}

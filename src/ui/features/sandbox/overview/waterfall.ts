@@ -1,4 +1,5 @@
 /** Turns a request's trace into the bars and notes of a waterfall chart. */
+import { nodeName, type Design } from "../../../../sandbox/design/design.ts";
 import type { Color } from "../../../../worker/messages/frame.ts";
 import type { Reason, RequestTrace, Span } from "../../../../worker/messages/index.ts";
 import type { DrawnSpan } from "../../scenes/figures/Spans.tsx";
@@ -45,13 +46,13 @@ export function duration(micros: number): string {
   return `${(micros / 1_000).toFixed(micros < 9_950 ? 1 : 0)}\u00a0ms`;
 }
 
-export function waterfallOf({ spans }: RequestTrace, isChild: boolean) {
+export function waterfallOf(design: Design, { spans }: RequestTrace, isChild: boolean) {
   const origin = spans[0]!.start;
   const ends = spans.flatMap(({ end, phases }) => [end, ...phases.map((phase) => phase.end)]);
   return {
     length: Math.max(1, Math.max(...ends) - origin),
     spans: spans.map((span, i): DrawnSpan => ({
-      label: span.node,
+      label: nodeName(design, span.node),
       depth: span.depth,
       start: span.start - origin,
       duration: span.end - span.start,
@@ -61,13 +62,13 @@ export function waterfallOf({ spans }: RequestTrace, isChild: boolean) {
         start: start - origin,
         duration: end - start,
       })),
-      note: noteOf(span, spans.slice(0, i), isChild),
+      note: noteOf(design, span, spans.slice(0, i), isChild),
     })),
   };
 }
 
 /** Says in words what a span's bar shows. Only the span at which a failure began gives its reason. */
-function noteOf(span: Span, earlier: readonly Span[], isChild: boolean): string {
+function noteOf(design: Design, span: Span, earlier: readonly Span[], isChild: boolean): string {
   const say = ([five, other]: Words): string => (isChild ? five : other);
   const { node, start, retries, outcome, failure, marks, phases, outlives } = span;
   const previous = earlier.findLast(({ depth }) => depth <= span.depth);
@@ -77,7 +78,9 @@ function noteOf(span: Span, earlier: readonly Span[], isChild: boolean): string 
     retries > 0 &&
       `${say(["asking again", `retry ${retries}`])}${backoff > 0 ? ` after ${duration(backoff)}` : ""}`,
     failure?.node === node && say(FAILURES[failure.reason]),
-    failure && failure.node !== node && `${say(["went wrong", "failed"])} at ${failure.node}`,
+    failure &&
+      failure.node !== node &&
+      `${say(["went wrong", "failed"])} at ${nodeName(design, failure.node)}`,
     ...marks.map((mark) => say(MARKS[mark])),
     outcome === "open" && !marks.includes("redirected") && "no answer",
     outlives &&
