@@ -85,3 +85,27 @@ test("a crashed primary loses writes, and the first one can be replayed and trac
   await expect(lab.button("Replay it: Lost writes")).toBeHidden();
   expect(lab.consoleErrors).toEqual([]);
 });
+
+test("a selected message shows its request’s trace, and the event log offers no “Why?”", async ({
+  page,
+}) => {
+  const lab = await open(
+    page,
+    ["set web.rate 10", "set web.shape even", "set web>api.latency 60ms"],
+    0.53,
+  );
+  await page.getByRole("radio", { name: "Break" }).click();
+  await lab.message((await lab.messages()).at(-1)!).click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Trace its request" }).click();
+  const trace = region(page, "Trace");
+  await expect(trace).toContainText("how it ends if you change nothing");
+  await expect(trace.locator("ol > li")).toHaveCount(3);
+  expect((await lab.state()).time).toBe(530_000);
+
+  await lab.button("Back").click();
+  await page.evaluate(() => window.netsplit.do("crash db.2"));
+  await lab.button(/More tools/).click();
+  await page.getByRole("tab", { name: "Event log" }).click();
+  await expect(page.getByRole("tabpanel")).toContainText("Database 2");
+  await expect(lab.button(/^Why\?/)).toHaveCount(0);
+});

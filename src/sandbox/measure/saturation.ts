@@ -73,5 +73,7 @@ function stuckOnNow(nodes: readonly NodeState[], service: string): string | unde
     for (const channel of (memory as { readonly caller?: Caller } | null)?.caller?.channels ?? [])
       open.set(channel.config.to, (open.get(channel.config.to) ?? 0) + channel.open.size);
   }
-  return busy < ENOUGH_THREADS ? undefined : [...open].find(([, calls]) => calls >= 0.8 * busy)?.[0];
+  return busy < ENOUGH_THREADS
+    ? undefined
+    : [...open].find(([, calls]) => calls >= 0.8 * busy)?.[0];
 }

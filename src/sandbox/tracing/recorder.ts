@@ -88,7 +88,8 @@ export class Recorder implements Probe {
       previous.marks.add("redirected");
       previous.end = this.now();
     }
-    const { kind } = attempt.route.targets.find(({ id }) => id === to)!.channel.config;
+    const { kind } = (attempt.target ?? attempt.route.targets.find(({ id }) => id === to)!).channel
+      .config;
     const parent = envelope
       ? this.storer(from, envelope.message.id)
       : this.byCall.get(keyOf(call.from, call.id, from));

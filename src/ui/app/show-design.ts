@@ -17,6 +17,7 @@ import { actionsFor } from "../store/menu-actions.ts";
 import type { Run } from "../store/run.ts";
 import type { DesignPart } from "../store/slices/sandbox.ts";
 import type { MenuItem } from "../store/slices/selection.ts";
+import { getTraces } from "../store/traces.ts";
 import { isTyping } from "./keyboard.ts";
 
 export type ShownDesign = ReturnType<typeof showDesign>;
@@ -127,6 +128,20 @@ export function showDesign(lab: Lab, isMain: boolean, handlers: CanvasHandlers) 
       return { ...action, description: `${verb} ${named(rest.join(" "), target)}` };
     },
     menu(target, at) {
+      if (target.type === "message" && canEdit()) {
+        const { id } = target;
+        const looks: MenuItem[] = [
+          {
+            type: "trace",
+            label: "Trace its request",
+            run: () => void getTraces(lab).showMessage(id),
+          },
+          { type: "inspect", label: "Inspect", run: () => lab.selection.inspect(target) },
+        ];
+        const title = lab.live.getState().packets.get(id)?.view.label ?? "Message";
+        const custom = { title, groups: [looks, faults(target)] };
+        return page.setState({ selected: target, menu: { target, at, custom } });
+      }
       const part = drawing.partOf(target);
       if (!isMain || !part) return handlers.menu(target, at);
       const title = target.type === "link" ? `${target.from} – ${target.to}` : `${target.id}`;

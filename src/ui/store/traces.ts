@@ -35,12 +35,12 @@ function createTraces(lab: Lab) {
   const isShowing = (subject: TraceSubject): boolean => page.getState().traced?.subject === subject;
   const branchOf = ({ branches }: Run) => branches.find(({ current }) => current)?.id;
 
-  function close(): void {
+  const close = (): void => {
     const { traced } = page.getState();
     if (traced === null) return;
     page.setState({ traced: null });
     if (traced.phase === "replaying") playbackControls.pause();
-  }
+  };
 
   // A trace describes one branch of one run.
   page.subscribe((now, before) => {

@@ -101,7 +101,7 @@ const EXPLANATIONS: Readonly<Record<Reason, Explain>> = {
     title: { five: `${name} fell asleep on the job`, student: `${name} crashed during calls` },
     text: {
       five: `${name} fell asleep in the middle of some jobs, so nobody knows if they got done.`,
-      student: `A node of ${name} crashed while these calls were in progress. They may or may not have taken effect.`,
+      student: `A node of ${name} crashed while these calls were in progress. Nobody knows whether they took effect.`,
       expert: `A crash of a node of ${name} reset its open connections. Their outcomes are unknown, so retries need an idempotency key.`,
     },
     lesson: "exactly-once",
@@ -111,7 +111,7 @@ const EXPLANATIONS: Readonly<Record<Reason, Explain>> = {
     title: { five: `${name} isn’t ready yet`, student: `${name} wasn’t ready for calls` },
     text: {
       five: `${name} was still getting ready or was packing up, so it couldn’t help.`,
-      student: `These calls reached a node of ${name} that was booting or shutting down, and the caller knew of no other.`,
+      student: `These calls reached a node of ${name} that was booting or shutting down, and the caller had no other node to try.`,
       expert: `${name} had no ready node as far as its callers knew. Spare instances are needed to cover the boot time.`,
     },
     lesson: "load-balancing",

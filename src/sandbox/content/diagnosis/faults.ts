@@ -242,7 +242,7 @@ function replicasStopped(situation: Situation, outage: Outage): Account {
     return {
       title,
       text: {
-        five: `More than half of the group is still awake, so ${name} carries on with ${leader} as the boss.`,
+        five: `More than half of the group is still awake, so ${name} keeps going with ${leader} as the boss.`,
         student: `A majority of ${name}’s nodes is still running, and ${leader} is the leader. Every committed write is on at least one of them.`,
       },
       lesson: "raft-replication",
@@ -272,7 +272,7 @@ function replicasStopped(situation: Situation, outage: Outage): Account {
           student: `${leader} is the primary, but it confirms a write only once ${replication === "sync" ? "every replica" : "a replica"} has it. A missing replica can therefore block writes.`,
         }
       : {
-          five: `${leader} is the boss of ${name} right now, so it carries on with fewer copies of the notebook.`,
+          five: `${leader} is the boss of ${name} right now, so it keeps going with fewer copies of the notebook.`,
           student: `${leader} is the primary now, and ${name} is running with fewer copies of its data.`,
         },
     lesson: "primary-backup",
@@ -327,7 +327,7 @@ function splitStore(situation: Situation, store: Component): Leveled {
           student: `${lead} In CP mode, a node that can’t reach its quorum refuses the request, giving up availability.`,
         }
       : {
-          five: `Both sides of ${name} keep answering, even though they may not agree.`,
+          five: `Both sides of ${name} keep answering, even though they might disagree.`,
           student: `${lead} In AP mode, every side keeps answering, so reads can be stale, and the last write wins once the network heals.`,
         };
   const leaders = leadersOf(situation, store);
@@ -335,7 +335,7 @@ function splitStore(situation: Situation, store: Component): Leveled {
     ? {
         five: `${listOf(leaders)} each think they’re the boss of ${name}.`,
         student: `${listOf(leaders)} each act as ${name}’s primary, which is called split brain. Any write that the old primary confirms now is lost.`,
-        expert: `Split brain: ${listOf(leaders)} each act as ${name}’s primary. The old one is fenced only when it hears of the new epoch, and its divergent writes are then discarded.`,
+        expert: `Split brain: ${listOf(leaders)} each act as ${name}’s primary. The old one is fenced only when it learns about the new epoch, and its divergent writes are then discarded.`,
       }
     : {
         five: `Some of ${name}’s helpers can’t copy the boss’s notebook.`,

@@ -182,7 +182,7 @@ function doubleCharges({ design }: Evidence): Explanation {
   return {
     title: { five: "Somebody paid twice", student: "Users were charged twice" },
     text: {
-      five: "The payment worked, but it was sent again to be safe. The store couldn’t tell that it was the same one.",
+      five: "The payment worked, but it was sent again to be safe. The shop couldn’t tell that it was the same one.",
       student:
         "A payment took effect and was then sent again, as happens after a timeout or a redelivery. The provider recognizes a repeat only if it carries the same idempotency key.",
       expert:
@@ -190,7 +190,7 @@ function doubleCharges({ design }: Evidence): Explanation {
     },
     lesson: "exactly-once",
     suggestion: edit(
-      "Put a number on each payment, so the store can spot a repeat.",
+      "Put a number on each payment, so the shop can spot a repeat.",
       "Turn on the idempotency key on every wire that leads to the provider.",
       setOnWires(design, [...new Set(wires)], "idempotency", "on"),
     ),
@@ -202,14 +202,14 @@ function oversold({ design, status }: Evidence): Explanation {
   const racy = design.components.filter(
     (one) => isService(one.kind) && settingsOf(one, "service").take === "read-write",
   );
-  const [culprit] = [...racy, ...ofKind(design, "quorum")];
-  if (culprit)
+  const [seller] = [...racy, ...ofKind(design, "quorum")];
+  if (seller)
     return {
       title,
       text: {
         five: "Two people looked at the shelf at the same time and saw the same ticket. Both of them got to buy it.",
-        student: `${labelOf(culprit)} reads the stock and then writes it back in a separate step. Two buyers can read the same number, so two sales lower it by only one.`,
-        expert: `${labelOf(culprit)} sells with a read-modify-write that isn’t atomic, so concurrent sales cause lost updates.`,
+        student: `${labelOf(seller)} reads the stock and then writes it back in a separate step. Two buyers can read the same number, so two sales lower it by only one.`,
+        expert: `${labelOf(seller)} sells with a read-modify-write that isn’t atomic, so concurrent sales cause lost updates.`,
       },
       lesson: "isolation",
       suggestion: edit(

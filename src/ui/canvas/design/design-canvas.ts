@@ -284,11 +284,11 @@ function onlyHighlighted(
   const lit = links.filter(({ pairs }) =>
     pairs.some(({ a, b }) => isPairHighlighted(highlight, a, b)),
   );
-  return streams.map((stream) =>
-    stream.look === "dead" || lit.some(({ path }) => path === stream.path)
-      ? stream
-      : { ...stream, look: "spare", rate: 0 },
-  );
+  return streams.map((stream) => {
+    if (!lit.some(({ path }) => path === stream.path)) return { ...stream, look: "spare", rate: 0 };
+    // A link without traffic, such as one to a node that has since crashed, gets the strongest plain line.
+    return stream.rate > 0 ? stream : { ...stream, look: "replication" };
+  });
 }
 
 /** Returns text that is equal for two designs if they differ only in their settings and places. */

@@ -1,4 +1,4 @@
-import { ScanSearch, SlidersHorizontal, Spline } from "lucide-react";
+import { ChartGantt, ScanSearch, SlidersHorizontal, Spline } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { actionsFor } from "../../store/menu-actions.ts";
 import type { Menu, MenuItem } from "../../store/slices/selection.ts";
@@ -8,7 +8,13 @@ import { ACTION_ICONS } from "../../components/action-icons.ts";
 import { positionPopover } from "../../components/position-popover.ts";
 import styles from "./CanvasMenu.module.css";
 
-const ICONS = { ...ACTION_ICONS, configure: SlidersHorizontal, wire: Spline, inspect: ScanSearch };
+const ICONS = {
+  ...ACTION_ICONS,
+  configure: SlidersHorizontal,
+  wire: Spline,
+  inspect: ScanSearch,
+  trace: ChartGantt,
+};
 
 /** The canvas's context menu, which lists the actions for a node, link, or message. */
 export function CanvasMenu() {

@@ -13,7 +13,7 @@ export interface Menu {
 }
 
 export interface MenuItem {
-  readonly type: MenuAction["type"] | "configure" | "wire" | "inspect";
+  readonly type: MenuAction["type"] | "configure" | "wire" | "inspect" | "trace";
   readonly label: string;
   readonly help?: string | undefined;
   readonly run: () => void;

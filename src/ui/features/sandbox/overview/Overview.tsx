@@ -1,8 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { Design } from "../../../../sandbox/design/design.ts";
 import type { Status } from "../../../../worker/messages/frame.ts";
-import { useLab, usePage, useRun } from "../../../components/lab-context.ts";
-import { getTraces } from "../../../store/traces.ts";
+import { usePage, useRun } from "../../../components/lab-context.ts";
 import { Checkers } from "./Checkers.tsx";
 import { Diagnosis } from "./Diagnosis.tsx";
 import styles from "./Overview.module.css";
@@ -17,14 +16,7 @@ export function Overview() {
 }
 
 function Explanation({ design, status }: { readonly design: Design; readonly status: Status }) {
-  const lab = useLab();
   const traced = usePage((page) => page.traced);
-  const message = usePage(({ selected, panel }) =>
-    selected?.type === "message" && panel === null ? selected.id : null,
-  );
-  useEffect(() => {
-    if (message !== null) void getTraces(lab).showMessage(message);
-  }, [lab, message]);
   // The rest stays mounted behind a trace, so that the focus can return to the button that opened it.
   const opener = useRef<HTMLElement | null>(null);
   const isTracing = traced !== null;

@@ -54,10 +54,6 @@ export function TraceView({
   useEffect(() => {
     section.current?.scrollIntoView({ block: "start" });
   }, [subject, phase]);
-  const close = (): void => {
-    if (subject.type === "message") lab.selection.select(null);
-    getTraces(lab).close();
-  };
   return (
     <section
       ref={section}
@@ -69,7 +65,7 @@ export function TraceView({
         <h2 tabIndex={-1}>
           {textFor(level, TITLES[subject.type === "anomaly" ? subject.anomaly : subject.type])}
         </h2>
-        <Button onClick={close}>
+        <Button onClick={getTraces(lab).close}>
           <ArrowLeft aria-hidden="true" />
           Back
         </Button>
