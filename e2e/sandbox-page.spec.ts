@@ -171,6 +171,10 @@ test("the tools, a comparison, and a presentation work with a design", async ({ 
   await sandbox.ready("sandbox");
   await sandbox.pause();
   await sandbox.goTo(2);
+  await page.getByRole("radio", { name: "Break" }).click();
+  await sandbox.node("db.2").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Inspect" }).click();
+  await expect(sandbox.details.getByRole("heading", { name: "Database 2" })).toBeVisible();
   await sandbox.button("More tools").click();
   for (const name of ["Faults", "Inspector", "Settings"]) await sandbox.button(name).click();
   await sandbox.type("Network latency", "2ms");

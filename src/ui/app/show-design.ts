@@ -106,6 +106,14 @@ export function showDesign(lab: Lab, isMain: boolean, handlers: CanvasHandlers) 
     }));
   }
 
+  /** Offers the lab's inspector for one machine or one link. A rack or a bundle of links has no state of its own. */
+  function inspection(target: Target): MenuItem[] {
+    const { nodes } = lab.live.getState();
+    const ids = target.type === "link" ? [target.from, target.to] : [String(target.id)];
+    if (!ids.every((id) => nodes.has(id))) return [];
+    return [{ type: "inspect", label: "Inspect", run: () => lab.selection.inspect(target) }];
+  }
+
   /** Replaces the node IDs in text about a target. A link to a rack is named after its components. */
   function named(text: string, target: Target): string {
     const design = page.getState().manifest!.design!;
@@ -145,7 +153,9 @@ export function showDesign(lab: Lab, isMain: boolean, handlers: CanvasHandlers) 
       const part = drawing.partOf(target);
       if (!isMain || !part) return handlers.menu(target, at);
       const title = target.type === "link" ? `${target.from} – ${target.to}` : `${target.id}`;
-      const groups = canEdit() ? [edits(part), faults(target)] : [faults(target)];
+      const groups = canEdit()
+        ? [edits(part), [...faults(target), ...inspection(target)]]
+        : [faults(target)];
       if (!isBuilding()) groups.reverse();
       page.setState({ menu: { target, at, custom: { title: named(title, target), groups } } });
     },
