@@ -2,7 +2,8 @@
  * Makes the page work offline after one visit. A Workbox service worker caches everything that a lesson needs: the
  * page, the simulation worker, the lessons and their text, and the fonts.
  *
- * From Mermaid, it caches only the code for the types of diagram that the page draws or imports.
+ * From Mermaid, it caches only the code for the types of diagram that the page draws or imports. The
+ * exception is architecture diagrams, whose parser and layout engine would add over a megabyte for every visitor.
  */
 import type { Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
@@ -20,8 +21,7 @@ export interface EmittedFile {
 const MERMAID = /[\\/]node_modules[\\/](mermaid|@mermaid-js)[\\/]/;
 
 /** The Mermaid lazy chunks that the page needs: its types of diagram and their layout engine. */
-const USED_MERMAID_CHUNKS =
-  /\/(stateDiagram-v2|sequenceDiagram|flowDiagram|c4Diagram|architecture(?:Diagram)?|dagre)-/;
+const USED_MERMAID_CHUNKS = /\/(stateDiagram-v2|sequenceDiagram|flowDiagram|c4Diagram|dagre)-/;
 
 /** Returns the names of the chunks that are reachable only through unused parts of Mermaid. */
 export function neverFetched(bundle: readonly EmittedFile[]): ReadonlySet<string> {

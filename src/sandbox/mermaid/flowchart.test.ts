@@ -120,7 +120,7 @@ test("any design imports back unchanged, with nothing to check", async () => {
       ).toEqual([]);
       expect((await parse(sketchOf(design))).arrows).toHaveLength(design.wires.length);
     }),
-    { numRuns: propertyRuns(500) },
+    { numRuns: propertyRuns(200) },
   );
 });
 

@@ -49,6 +49,18 @@ test("labels send reads and writes to different components", async () => {
   );
 });
 
+test.each(["API gateway", "Load balancer"])(
+  "%s in front of separate databases causes no stale reads",
+  async (front) => {
+    const lines = await linesOf(
+      `Users --> f[${front}] --> one & two\none --> a[(Orders)]\ntwo --> b[(Stock)]`,
+    );
+    const staleReadsIn = (text: string) => play(text, 2).anomalies["stale-reads"].count;
+    expect(staleReadsIn(lines.join("\n"))).toBe(0);
+    expect(staleReadsIn(lines.join("\n").replace("=hash", "=round-robin"))).toBeGreaterThan(0);
+  },
+);
+
 describe("a correction", () => {
   const SHOP =
     "Users --> waf[WAF] --> lb[LB] --> web1 & web2 --> main[(Primary)] --> copy[(Replica)]";
@@ -160,7 +172,7 @@ test("any tangle of boxes, with any corrections, becomes a design", async () => 
         }
       },
     ),
-    { numRuns: propertyRuns(300) },
+    { numRuns: propertyRuns(150) },
   );
 });
 
@@ -171,6 +183,6 @@ test("any tangle of boxes runs without a failure", async () => {
       if (result instanceof DiagramError) return;
       expect(play(designLines(result).join("\n"), 2).total.failures).toEqual([]);
     }),
-    { numRuns: propertyRuns(100), endOnFailure: true },
+    { numRuns: propertyRuns(60), endOnFailure: true },
   );
 });

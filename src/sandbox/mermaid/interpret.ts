@@ -8,6 +8,7 @@ import { partsOf } from "./parts.ts";
 import { planOf } from "./plan.ts";
 import { questionsOf } from "./questions.ts";
 import type { Corrections, Question } from "./review.ts";
+import { routed } from "./routing.ts";
 import { sized } from "./sizing.ts";
 
 export interface Reading {
@@ -36,7 +37,9 @@ export function interpret(diagram: Diagram, corrections: Corrections = new Map()
     const built = build(diagram, parts, plan);
     const nameOf = (id: string) => built.names.get(id)!;
     const guessed = plan.components.filter(({ stated }) => !stated);
-    const { design, notes } = sized(built.design, new Set(guessed.map(({ id }) => nameOf(id))));
+    const adjustable = new Set(guessed.map(({ id }) => nameOf(id)));
+    const routing = routed(built.design, adjustable);
+    const { design, notes } = sized(routing.design, adjustable);
     const warnings = warningsOf(design).map(
       ({ component, text }) => `${labelOf(componentNamed(design, component)!)} ${text}`,
     );
@@ -46,7 +49,9 @@ export function interpret(diagram: Diagram, corrections: Corrections = new Map()
       sources: new Map(
         plan.components.map(({ id, boxes }) => [nameOf(id), boxes.map((box) => box.id)]),
       ),
-      notes: [...new Set([...diagram.notes, ...built.notes, ...notes, ...warnings])],
+      notes: [
+        ...new Set([...diagram.notes, ...built.notes, ...routing.notes, ...notes, ...warnings]),
+      ],
     };
   } catch (error) {
     if (!(error instanceof DiagramError)) throw error;

@@ -87,7 +87,8 @@ export function planOf(
     arrows.some(({ to, link }) => to === id && link.directed);
   const users = components.filter(({ kind }) => kind === "users");
   const uncalled = guessed.filter(
-    ({ id, kind }) => callersOf(id).length === 0 && wiringProblem("users", kind) === null,
+    ({ id, kind }) =>
+      callersOf(id).length === 0 && kind !== "registry" && wiringProblem("users", kind) === null,
   );
   const entrances = uncalled
     .filter(
@@ -124,21 +125,24 @@ export function planOf(
       connect(add("added users", "users", users.length === 0 ? "Users" : "Other users"), front);
 
   for (const { id, kind, title } of guessed) {
-    if (calleesOf(id).length > 0 || callersOf(id).length === 0) continue;
+    if (calleesOf(id).length > 0 || (callersOf(id).length === 0 && kind !== "users")) continue;
     if (
       isBroker(kind) &&
       offer(id, `A worker behind ${title}`, "Without a consumer, its messages would pile up.")
     )
       connect(id, add(`added worker ${id}`, "worker", `${title} worker`));
     if (
-      isProxy(kind) &&
+      (isProxy(kind) || (kind === "users" && fronts.length === 0)) &&
       offer(
         id,
         `A service behind ${title}`,
         "With nothing behind it, all of its requests would fail.",
       )
     )
-      connect(id, add(`added service ${id}`, "service", `${title} origin`));
+      connect(
+        id,
+        add(`added service ${id}`, "service", kind === "users" ? "Service" : `${title} origin`),
+      );
   }
   return { components, wires, additions };
 }

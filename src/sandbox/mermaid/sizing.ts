@@ -113,9 +113,11 @@ function estimatesFor(design: Design) {
       const incoming = design.wires.filter((wire) => wire.to === component.name && carries(wire));
       return incoming.reduce((sum, { from }) => {
         const caller = named(from);
-        // A balancer may send everything to its own region, so only the others split their requests evenly.
+        // A caller that prefers its own region or routes by key may send almost everything over one wire.
+        const byKey =
+          caller.values["algorithm"] === "hash" || wiresFrom(caller)[0]?.values["pick"] === "hash";
         const splits =
-          !isService(caller.kind) && caller.kind !== "log" && caller.regions.length === 0;
+          !isService(caller.kind) && caller.kind !== "log" && caller.regions.length === 0 && !byKey;
         return (
           sum +
           rateOf(caller) / (splits ? Math.max(1, wiresFrom(caller).filter(carries).length) : 1)

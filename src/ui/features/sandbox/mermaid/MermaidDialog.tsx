@@ -17,9 +17,9 @@ const DIRECTIONS = [
 /** Imports a Mermaid diagram as a design, or exports the open design. */
 export function MermaidDialog() {
   const lab = useLab();
-  const { step, diagram } = useStore(importer);
+  const { step, diagram, direction } = useStore(importer);
   const hasDesign = usePage((page) => Boolean(page.manifest?.design));
-  const isExport = step === "export" && hasDesign;
+  const isExport = direction === "export" && hasDesign;
   const close = (): void => lab.overlays.setOverlay(null);
   return (
     // A diagram's words aren't the open design's node IDs, so they must not be renamed.

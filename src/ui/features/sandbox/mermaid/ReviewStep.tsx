@@ -59,6 +59,7 @@ export function ReviewStep({ diagram, onDone }: ReviewStepProps) {
     if (refused) return setRejection(withoutLine(refused));
     importer.setState({ step: "text" });
     onDone();
+    lab.playbackControls.play();
     lab.notifications.toast("Imported the diagram.");
   };
 

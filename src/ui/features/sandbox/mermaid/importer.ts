@@ -10,7 +10,8 @@ interface Importer {
   /** The parsed text, or null if it has changed since. */
   readonly diagram: Diagram | null;
   readonly corrections: Corrections;
-  readonly step: "text" | "parsing" | "review" | "export";
+  readonly step: "text" | "parsing" | "review";
+  readonly direction: "import" | "export";
   /** Why the text can't be reviewed. */
   readonly error: DiagramError | "load" | null;
 }
@@ -23,6 +24,7 @@ export const importer = createStore<Importer>(() => ({
   diagram: null,
   corrections: new Map(),
   step: "text",
+  direction: "import",
   error: null,
 }));
 
@@ -32,11 +34,8 @@ export function setText(text: string): void {
   importer.setState({ text, diagram: null, corrections: new Map(), step: "text", error: null });
 }
 
-/** Switches between exporting and the step that the import had reached. */
-export function setDirection(direction: "import" | "export"): void {
-  importer.setState(({ diagram }) => ({
-    step: direction === "export" ? "export" : diagram ? "review" : "text",
-  }));
+export function setDirection(direction: Importer["direction"]): void {
+  importer.setState({ direction });
 }
 
 export function correct(key: string, answer: string): void {
@@ -56,6 +55,7 @@ export function review(): Promise<void> {
 }
 
 export async function reviewFile(file: File): Promise<void> {
+  setDirection("import");
   const text = file.size > MAX_FILE_BYTES ? null : await file.text().catch(() => null);
   if (text === null) {
     const why =
