@@ -9,7 +9,7 @@ const PRIMARY_REPLICAS: Example = {
   design: `
     add web users rate=100 writes=40% reread=50% skew=0 label="Members"
     add api service threads=128 work=5ms label="Forum"
-    add db sql replicas=2 ship=500ms label="Posts"
+    add db sql replicas=2 ship=500ms label="Post DB"
     wire web api
     wire api db`,
   claims: ["3s db.nodes = 3"],
@@ -61,7 +61,7 @@ const QUORUM: Example = {
   design: `
     add web users rate=100 writes=40% reread=50% keys=50 skew=0 label="Shoppers"
     add api service threads=64 work=5ms label="Cart"
-    add db quorum nodes=5 n=3 r=2 w=2 work=2ms label="Carts"
+    add db quorum nodes=5 n=3 r=2 w=2 work=2ms label="Cart DB"
     wire web api
     wire api db`,
   claims: ["3s db.nodes = 5"],
@@ -89,7 +89,7 @@ const QUORUM: Example = {
       text: "The write with the latest timestamp wins. A few of that node’s writes now look older than the ones before them, so they’re confirmed and then lost.",
       claims: ["3s lost-writes = 0", "7s lost-writes > 0", "7s failed = 0"],
       fix: {
-        lines: ["remove db", 'add db raft work=2ms label="Carts"', "wire api db"],
+        lines: ["remove db", 'add db raft work=2ms label="Cart DB"', "wire api db"],
         text: "Use a Raft store, which orders writes by their position in a log instead of by a clock. Nothing is lost.",
         claims: ["7s lost-writes = 0", "7s stale-reads = 0"],
       },

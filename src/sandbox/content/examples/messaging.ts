@@ -9,8 +9,8 @@ const IDEMPOTENCY: Example = {
   design: `
     add web users rate=60 writes=100% action=append label="Customers"
     add api service threads=64 work=5ms label="Checkout"
-    add db sql replicas=0 label="Orders"
-    add bank external work=100ms timing=fixed label="Payments"
+    add db sql replicas=0 label="Order DB"
+    add bank external work=100ms timing=fixed label="Provider"
     wire web api
     wire api db
     wire api bank timeout=400ms retries=5`,
@@ -55,10 +55,10 @@ const JOB_QUEUE: Example = {
     "Uploads return as soon as they’re queued, and workers resize the photos in the background.",
   design: `
     add web users rate=60 writes=100% action=append label="Uploaders"
-    add api service work=5ms label="Uploads"
-    add jobs queue label="Jobs"
+    add api service work=5ms label="Upload API"
+    add jobs queue label="Job queue"
     add resize worker instances=2 threads=8 work=150ms label="Resizer"
-    add db sql replicas=0 label="Photos"
+    add db sql replicas=0 label="Photo DB"
     wire web api
     wire api jobs
     wire jobs resize
@@ -103,12 +103,12 @@ const EVENT_STREAM: Example = {
   summary: "Each order is published once, and two consumer groups read it at their own pace.",
   design: `
     add web users rate=80 writes=100% action=append keys=200 skew=0 label="Customers"
-    add api service work=5ms label="Orders"
-    add events log partitions=4 retention=40 label="Events"
+    add api service work=5ms label="Order API"
+    add events log partitions=4 retention=40 label="Event log"
     add ship worker work=10ms label="Shipping"
     add stats worker work=10ms label="Analytics"
-    add parcels sql replicas=0 work=3ms label="Parcels"
-    add reports sql replicas=0 work=3ms label="Reports"
+    add parcels sql replicas=0 work=3ms label="Parcel DB"
+    add reports sql replicas=0 work=3ms label="Report DB"
     wire web api
     wire api events
     wire events ship
@@ -152,7 +152,7 @@ const TICKETS: Example = {
     add web users rate=40 writes=100% action=take keys=1 stock=200 label="Fans"
     add lb balancer label="Balancer"
     add api service instances=2 label="Booking"
-    add db sql replicas=2 ship=500ms label="Seats"
+    add db sql replicas=2 ship=500ms label="Seat DB"
     wire web lb
     wire lb api
     wire api db`,

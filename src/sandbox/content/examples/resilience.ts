@@ -51,8 +51,8 @@ const MICROSERVICES: Example = {
     add web users rate=150 writes=0% label="Shoppers"
     add front service threads=24 work=5ms label="Storefront"
     add catalog service work=10ms label="Catalog"
-    add recs service threads=64 work=20ms label="Suggestions"
-    add db sql replicas=0 label="Products"
+    add recs service threads=64 work=20ms label="Suggestion API"
+    add db sql replicas=0 label="Product DB"
     add history sql replicas=0 label="History"
     wire web front
     wire front catalog
@@ -140,10 +140,10 @@ const DISCOVERY: Example = {
   summary: "A ride-hailing app asks a registry which pricing servers are alive before every call.",
   design: `
     add web users rate=150 writes=0% label="Riders"
-    add api service threads=32 work=5ms label="Trips"
+    add api service threads=32 work=5ms label="Trip API"
     add reg registry lease=3s label="Registry"
     add price service instances=3 threads=8 label="Pricing"
-    add db sql replicas=0 label="Fares"
+    add db sql replicas=0 label="Fare DB"
     wire web api
     wire api reg refresh=0s
     wire api price

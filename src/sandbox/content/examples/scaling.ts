@@ -67,7 +67,7 @@ const CACHE_ASIDE: Example = {
     add web users rate=400 writes=1% keys=200 skew=1.2 label="Shoppers"
     add api service threads=64 work=5ms label="Catalog"
     add hot cache size=100 ttl=60s label="Cache"
-    add db sql replicas=0 threads=4 work=20ms label="Products"
+    add db sql replicas=0 threads=4 work=20ms label="Product DB"
     wire web api
     wire api hot
     wire api db`,
@@ -110,7 +110,7 @@ const CDN: Example = {
     add web users rate=300 writes=0% keys=50 region=eu label="Readers"
     add edge cdn ttl=30s region=eu label="CDN"
     add api service threads=8 work=30ms region=us label="Origin"
-    add db sql replicas=0 region=us label="Articles"
+    add db sql replicas=0 region=us label="Article DB"
     wire web edge
     wire edge api
     wire api db`,
@@ -166,7 +166,7 @@ const AUTOSCALING: Example = {
     add web users rate=60 keys=200 label="Diners"
     add lb balancer algorithm=least-connections label="Balancer"
     add api service threads=8 work=45ms queue=40 autoscale=70% max=5 boot=2s label="Server"
-    add db sql replicas=0 threads=16 work=5ms label="Orders"
+    add db sql replicas=0 threads=16 work=5ms label="Order DB"
     wire web lb
     wire lb api
     wire api db`,
@@ -206,7 +206,7 @@ const SHARDING: Example = {
     "A router hashes each key to one of three databases, so each one handles about a third of the traffic.",
   design: `
     add web users rate=330 writes=2% keys=3000 skew=0 label="Followers"
-    add api service threads=256 work=2ms label="Profiles"
+    add api service threads=256 work=2ms label="Profile API"
     add router balancer algorithm=hash checks=off label="Router"
     add a sql replicas=0 threads=4 work=20ms queue=40 label="Shard A"
     add b sql replicas=0 threads=4 work=20ms queue=40 label="Shard B"
