@@ -128,7 +128,7 @@ function Layout() {
       </a>
       {!isSandbox && <Header phone={phone} />}
       <LazyBoundary key={`${phone} ${isSandbox}`}>
-        {isSandbox ? <SandboxLayout phone={phone} /> : phone ? <PhoneLayout /> : <DesktopLayout />}
+        {isSandbox ? <SandboxLayout /> : phone ? <PhoneLayout /> : <DesktopLayout />}
       </LazyBoundary>
       <Overlays />
       <DropTarget />

@@ -16,7 +16,7 @@ import boardStyles from "../features/scenes/figures/Board.module.css";
 import styles from "./App.module.css";
 import { designInsets } from "./design-insets.ts";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
-import { PHONE, useMedia } from "./use-media.ts";
+import { NARROW_SANDBOX, PHONE, useMedia } from "./use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 
 // The drawing code loads alongside the lesson, which it has to wait for anyway.
@@ -54,9 +54,10 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const isLab = !presenter && !compared && !embedded && !recording;
   const isDesign = usePage((page) => page.manifest?.design !== undefined);
   const phone = useMedia(PHONE);
+  const narrow = useMedia(NARROW_SANDBOX);
   const touch = useMedia("(pointer: coarse)");
   const labInsets = isLab ? INSETS[roomy ? "roomy" : "compact"] : undefined;
-  const insets = isDesign ? designInsets(phone) : labInsets;
+  const insets = isDesign ? designInsets(narrow) : labInsets;
   const side = usePage(({ manifest, shown }) => {
     const board = isLab ? manifest?.board : undefined;
     const type = board && shown.figures[board.figure]?.type;
@@ -87,7 +88,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
         {isDesign && (
           <div className={styles.overlay}>
             <LazyBoundary>
-              <DesignOverlay hasSwitch={!phone && isLab} hasHint={isLab} touch={touch} />
+              <DesignOverlay hasSwitch={!narrow && isLab} hasHint={isLab} touch={touch} />
             </LazyBoundary>
           </div>
         )}

@@ -14,3 +14,6 @@ export function useMedia(query: string): boolean {
 
 /** The media query for the lab's phone layout. */
 export const PHONE = "(max-width: 760px)";
+
+/** The Sandbox also has a palette, so it uses its phone layout on small tablets and on a phone held sideways. */
+export const NARROW_SANDBOX = "(max-width: 1000px)";

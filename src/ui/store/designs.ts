@@ -339,6 +339,7 @@ function createDesigns(lab: Lab) {
      *   home holds.
      */
     opened(home: DesignHome, how: "shared" | "saved" | "replaced"): void {
+      const isElsewhere = how !== "replaced" || (last !== null && !isSameHome(last.home, home));
       const previous = last && how === "replaced" && isSameHome(last.home, home) ? last : null;
       page.setState({
         ...home,
@@ -353,6 +354,7 @@ function createDesigns(lab: Lab) {
       // Undoing a new design has no Redo, so a design with other components moves to the earlier designs.
       if (previous) save(labelsIn(previous.script) === labelsIn(script) ? previous.script : null);
       const { embed, presenter } = page.getState();
+      if (isElsewhere) lab.sandbox.setMode("build");
       if (embed !== null || presenter) lab.sandbox.setMode("break");
       else if (how === "saved" && home.designSource && savedDesign(home) !== null)
         toast("Restored your changes. “My designs” lets you start over.");

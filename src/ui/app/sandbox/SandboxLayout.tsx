@@ -14,6 +14,7 @@ import { DesignActions } from "../../features/sandbox/DesignActions.tsx";
 import app from "../App.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { RunBar } from "../RunBar.tsx";
+import { NARROW_SANDBOX, useMedia } from "../use-media.ts";
 import { MachineNames } from "./MachineNames.tsx";
 import { DesignLinks, SandboxHeader } from "./SandboxHeader.tsx";
 import styles from "./SandboxLayout.module.css";
@@ -28,7 +29,8 @@ const SandboxTools = lazy(() =>
 );
 
 /** The Sandbox's page. */
-export function SandboxLayout({ phone }: { readonly phone: boolean }) {
+export function SandboxLayout() {
+  const phone = useMedia(NARROW_SANDBOX);
   const design = usePage((page) => page.manifest?.design);
   const rename = useMemo(
     () => (design ? (text: string) => withNodeNames(design, text) : asWritten),
@@ -95,10 +97,12 @@ function Phone() {
   }, [inspected]);
   return (
     <main className={styles.phone} data-compared={isCompared}>
-      <RunBar narrow />
-      <NewVersion />
-      <Notice />
-      <Canvases />
+      <div className={styles.above}>
+        <RunBar narrow />
+        <NewVersion />
+        <Notice />
+        <Canvases />
+      </div>
       <div ref={scroller} className={styles.below}>
         <HoldBar />
         <div className={app.playbackBar}>
