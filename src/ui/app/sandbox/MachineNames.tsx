@@ -1,7 +1,6 @@
 import { useMemo, type ReactNode } from "react";
-import { nodesOf } from "../../../sandbox/design/design.ts";
+import { nodeLabel, nodesOf } from "../../../sandbox/design/design.ts";
 import { createRename } from "../../../sim/text/rename.ts";
-import { nodeLabel } from "../../canvas/design/blocks.ts";
 import { usePage } from "../../components/lab-context.ts";
 import { NamesContext } from "../../components/names-context.ts";
 
