@@ -83,6 +83,9 @@ test("dropping a component in or out of a region sets its region", async () => {
   });
   await expect(canvas.announcement).toHaveText("Moved Cache out of East.");
   expect(await canvas.script()).toContain("set hot.region none");
+  const palette = await canvas.centerOf(canvas.page.getByRole("button", { name: /Quorum store/ }));
+  await canvas.dragMouse(palette, await canvas.centerOf(canvas.node("db.1")));
+  await expect.poll(async () => (await canvas.script()).match(/\.region east/g)).toHaveLength(3);
 });
 
 test("an edit keeps the zoom", async ({ page }) => {

@@ -2,7 +2,7 @@
 import { challengeScript } from "../../sandbox/content/challenges.ts";
 import { exampleScript } from "../../sandbox/content/examples.ts";
 import { NEW_DESIGN, STARTER_DESIGN } from "../../sandbox/content/starter.ts";
-import { componentNamed, labelOf, type Design, type Place } from "../../sandbox/design/design.ts";
+import { componentNamed, labelOf, type Design } from "../../sandbox/design/design.ts";
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
 import { quote, wordsOf } from "../../sandbox/design/text.ts";
@@ -21,7 +21,7 @@ import { callerFor, nameFor } from "./new-component.ts";
 import { errorText, withoutLine, type Rejection } from "./rejection.ts";
 import { linkToDesign, type Address } from "./routes.ts";
 import { isSameHome, savedDesign, saveDesign } from "./saved-designs.ts";
-import type { DesignHome, DesignPart, DesignSource } from "./slices/sandbox.ts";
+import type { DesignHome, DesignPart, DesignSource, DropSpot } from "./slices/sandbox.ts";
 
 /** A script that a URL could open. */
 interface Choice {
@@ -266,7 +266,7 @@ function createDesigns(lab: Lab) {
     },
 
     /** Adds a component and selects it. Without a place, it also wires the component from the selected one. */
-    add(kind: Kind, place?: Place): Promise<Rejection | null> {
+    add(kind: Kind, place?: DropSpot): Promise<Rejection | null> {
       return inTurn(async () => {
         const { manifest, selectedPart: part } = page.getState();
         const design = manifest?.design;
@@ -277,6 +277,7 @@ function createDesigns(lab: Lab) {
         const rejection = await applyLines([
           `add ${name} ${kind} label=${quote(label)}`,
           ...(caller ? [`wire ${caller.name} ${name}`] : []),
+          ...(place?.region && kind !== "region" ? [`set ${name}.region ${place.region}`] : []),
           ...(place ? [`place ${name} ${Math.round(place.x)} ${Math.round(place.y)}`] : []),
         ]);
         if (rejection) return reported(rejection);

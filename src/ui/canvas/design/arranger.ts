@@ -7,7 +7,7 @@ import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 import { boxAround, distanceToBox, union, type Box, type Point } from "../geometry.ts";
 import { blocksOf, type Block, type Level } from "./blocks.ts";
 import { inColumns } from "./columns.ts";
-import { pack, type Wish } from "./packing.ts";
+import { pack, type Hint } from "./packing.ts";
 import { seatsFor, type Seats } from "./seats.ts";
 
 export interface Arrangement {
@@ -38,6 +38,7 @@ const LEVELS = (
     ["tight", 3, 1, "wrapped"],
     ["tight", 1, 1, "wrapped"],
     ["brief", 1, 1, "wrapped"],
+    ["tight", 3, 3, "folded"],
     ["tight", 1, 1, "folded"],
     ["brief", 1, 1, "folded"],
     ["small", 1, 3, "wrapped"],
@@ -101,8 +102,8 @@ export class Arranger {
     const isManual = design.components.some(({ place }) => place);
     const columnOf = ({ component }: Block, seats = this.seats) =>
       seats.get(component.name)?.column;
-    const kept: Wish[] = [];
-    const changed: Wish[] = [];
+    const kept: Hint[] = [];
+    const changed: Hint[] = [];
     for (const block of blocks) {
       const { name, place, regions } = block.component;
       const old =
@@ -112,7 +113,7 @@ export class Arranger {
           : undefined);
       if (old && (isManual || columnOf(block) === columnOf(block, before))) {
         const isMoved = old.component.name === name && !isSame(old.component.place, place);
-        const at = isMoved ? wishOf(block, last, place ? old.at : usual.get(block.key)!) : old.at;
+        const at = isMoved ? hintOf(block, last, place ? old.at : usual.get(block.key)!) : old.at;
         const isKept = !isMoved && old.key === block.key && isSame(old.extent, block.extent);
         (isKept ? kept : changed).push({ block, at });
         continue;
@@ -124,7 +125,7 @@ export class Arranger {
       if (!isManual && (old || !above)) return null;
       const at = above ? behind(above, block, turned) : usual.get(block.key)!;
       if (!isManual && !contains(area, block.extent, at)) return null;
-      changed.push({ block, at: wishOf(block, last, at) });
+      changed.push({ block, at: hintOf(block, last, at) });
     }
     const centers = pack([...kept, ...changed], area, level.scale, isManual ? Infinity : 1);
     return centers && { ...last, blocks: positioned(blocks, centers) };
@@ -138,11 +139,11 @@ export class Arranger {
       const blocks = blocksOf(design, nodes, level, turned);
       const { centers: usual, fits } = inColumns(blocks, this.seats, area, level, turned);
       if (!fits && limit < Infinity && !(isAllPlaced && usesPlaces)) return null;
-      const wishes = blocks.map((block) => {
+      const hints = blocks.map((block) => {
         const at = usual.get(block.key)!;
-        return { block, at: usesPlaces ? wishOf(block, view, at) : at };
+        return { block, at: usesPlaces ? hintOf(block, view, at) : at };
       });
-      const centers = pack(wishes, area, level.scale, limit);
+      const centers = pack(hints, area, level.scale, limit);
       return centers && { ...view, level, blocks: positioned(blocks, centers) };
     };
     const isManual = design.components.some(({ place }) => place);
@@ -162,7 +163,7 @@ export class Arranger {
 }
 
 /** Returns where a block should go. A component that's in several regions only moves along its lanes. */
-function wishOf({ component }: Block, view: View, otherwise: Point): Point {
+function hintOf({ component }: Block, view: View, otherwise: Point): Point {
   if (!component.place) return otherwise;
   const at = toPoint(view, component.place);
   if (component.regions.length < 2) return at;

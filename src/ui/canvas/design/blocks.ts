@@ -120,7 +120,7 @@ function scaled(block: Block, scale: number): Block {
 function rack(component: Component, ids: readonly string[], detail: Detail): Shape {
   const name = estimateWidth(shortLabel(component, detail), 14) + 18;
   const fitting = Math.max(Math.floor((name - 10) / TILE), Math.ceil(Math.sqrt(ids.length * 2.4)));
-  const columns = Math.min(ids.length, fitting);
+  const columns = Math.min(ids.length, Math.max(5, fitting));
   const rows = Math.ceil(ids.length / columns);
   const width = Math.max(name, columns * TILE + 10);
   const card = boxAround({ x: 0, y: 0 }, width, RACK_HEADER + rows * TILE + 10);

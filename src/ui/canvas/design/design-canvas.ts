@@ -261,12 +261,14 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
     return completeLine(line, this.picture, [...this.runNodes.keys()]);
   }
 
-  /** Converts client coordinates to a place, or to null outside the canvas. */
-  placeAt(x: number, y: number): Place | null {
+  /** Converts client coordinates to a place and the region there, or to null outside the canvas. */
+  placeAt(x: number, y: number): (Place & { region?: string }) | null {
     const picture = this.picture as Picture | undefined;
     if (!picture || distanceToBox({ x, y }, this.canvas.root.getBoundingClientRect()) > 0)
       return null;
-    return toPlace(picture.arrangement, this.canvas.toCanvasPoint(x, y));
+    const at = this.canvas.toCanvasPoint(x, y);
+    const region = picture.regions.find(({ box }) => distanceToBox(at, box) === 0)?.component.name;
+    return { ...toPlace(picture.arrangement, at), ...(region !== undefined && { region }) };
   }
 }
 

@@ -44,19 +44,19 @@ export function nearestFree(box: Box, taken: readonly Box[], area: Box): Box | n
 }
 
 /** A block and where its center should be. */
-export interface Wish {
+export interface Hint {
   readonly block: Block;
   readonly at: Point;
 }
 
 /**
  * Returns the center of each block by its key, or null if they don't fit in the area. No two blocks overlap, and a
- * region's outline touches only its own blocks. Earlier wishes take precedence, and regions come before other blocks.
+ * region's outline touches only its own blocks. Earlier hints take precedence, and regions come before other blocks.
  *
  * @param limit - How far a block can be pushed by others, in px.
  */
 export function pack(
-  wishes: readonly Wish[],
+  hints: readonly Hint[],
   area: Box,
   scale: number,
   limit: number,
@@ -70,11 +70,11 @@ export function pack(
     }
     return taken.map(({ x, y }, i) => ({ x: x - boxes[i]!.x, y: y - boxes[i]!.y }));
   };
-  const shifted = ({ block, at }: Wish, by: Point): Wish => ({
+  const shifted = ({ block, at }: Hint, by: Point): Hint => ({
     block,
     at: { x: at.x + by.x, y: at.y + by.y },
   });
-  const extentOf = ({ block, at }: Wish): Box => placeBox(block.extent, at, 1);
+  const extentOf = ({ block, at }: Hint): Box => placeBox(block.extent, at, 1);
   const margin = regionAround([{ x: 0, y: 0, width: 0, height: 0 }], scale);
   const inner = {
     x: area.x - margin.x,
@@ -82,19 +82,19 @@ export function pack(
     width: area.width - margin.width,
     height: area.height - margin.height,
   };
-  const units: { readonly box: Box; readonly members: readonly Wish[] }[] = [];
-  for (const region of new Set(wishes.flatMap(({ block }) => block.region ?? []))) {
-    const own = wishes.filter(({ block }) => block.region === region);
+  const units: { readonly box: Box; readonly members: readonly Hint[] }[] = [];
+  for (const region of new Set(hints.flatMap(({ block }) => block.region ?? []))) {
+    const own = hints.filter(({ block }) => block.region === region);
     const members = settle(own.map(extentOf), inner)?.map((by, i) => shifted(own[i]!, by));
     if (!members) return null;
     units.push({ box: regionAround(members.map(extentOf), scale), members });
   }
-  for (const wish of wishes)
-    if (wish.block.region === null) units.push({ box: extentOf(wish), members: [wish] });
+  for (const hint of hints)
+    if (hint.block.region === null) units.push({ box: extentOf(hint), members: [hint] });
   const moves = settle(
     units.map(({ box }) => box),
     area,
   );
-  const packed = moves?.flatMap((by, i) => units[i]!.members.map((wish) => shifted(wish, by)));
+  const packed = moves?.flatMap((by, i) => units[i]!.members.map((hint) => shifted(hint, by)));
   return packed ? new Map(packed.map(({ block, at }) => [block.key, at])) : null;
 }

@@ -53,8 +53,9 @@ const FACING = 10;
 export function linksOf(
   design: Design,
   figures: readonly Figure[],
-  { turned, area, level: { scale } }: Arrangement,
+  arrangement: Arrangement,
 ): DesignLink[] {
+  const { turned, area, level } = arrangement;
   const all = figures.flatMap(({ ends }) => ends);
   const endsOf = (name: string): End[] =>
     figures.flatMap(({ component, ends }) => (component.name === name ? ends : []));
@@ -67,7 +68,7 @@ export function linksOf(
   };
   const wires = design.wires.flatMap((wire) =>
     endsOf(wire.from).flatMap((from) =>
-      endsOf(wire.to).map((to) => link(wire, from, to, wireCurves(from, to, turned, scale))),
+      endsOf(wire.to).map((to) => link(wire, from, to, wireCurves(from, to, turned, level.scale))),
     ),
   );
   const replication = design.components
@@ -76,7 +77,7 @@ export function linksOf(
       const axis = turned ? "x" : "y";
       const ends = endsOf(name).toSorted((a, b) => a.box[axis] - b.box[axis]);
       return ends.flatMap((from, i) =>
-        ends.slice(i + 1).map((to, k) => link(null, from, to, [arc(from, to, k, turned, scale)])),
+        ends.slice(i + 1).map((to, k) => link(null, from, to, [arc(from, to, k, arrangement)])),
       );
     });
   return [...wires, ...replication];
@@ -114,11 +115,17 @@ function wireCurves(a: End, b: End, turned: boolean, scale: number): Curve[] {
 }
 
 /** Returns the curve between two replicas. It's on the side where no wires arrive, and clears `skipped` replicas. */
-function arc(a: End, b: End, skipped: number, turned: boolean, scale: number): Curve {
+function arc(
+  a: End,
+  b: End,
+  skipped: number,
+  { turned, area, level: { scale } }: Arrangement,
+): Curve {
   if (turned && skipped === 0) return wireCurves(a, b, false, scale)[0]!;
   const [one, other] = [a.box, b.box];
   if (turned) {
-    const y = Math.max(one.y + one.height, other.y + other.height) + (36 + 10 * skipped) * scale;
+    const bottom = Math.max(one.y + one.height, other.y + other.height);
+    const y = Math.min(area.y + area.height + 4, bottom + (36 + 10 * skipped) * scale);
     const from = { x: one.x + one.width - 8 * scale, y: one.y + one.height - 6 * scale };
     const to = { x: other.x + 8 * scale, y: other.y + other.height - 6 * scale };
     return [from, { x: from.x + 10, y }, { x: to.x - 10, y }, to];

@@ -101,12 +101,12 @@ function OpenMenu({ target, at, custom }: Menu) {
       {groups
         .filter((items) => items.length > 0)
         .flatMap((items, i) => [
-          ...(i > 0 ? [<hr key={`before ${items[0]!.label}`} />] : []),
-          ...items.map(({ type, label, help, run: act }) => {
+          ...(i > 0 ? [<hr key={i} />] : []),
+          ...items.map(({ type, label, help, run: act }, k) => {
             const Icon = ICONS[type];
             return (
               <button
-                key={label}
+                key={`${i} ${k}`}
                 type="button"
                 role="menuitem"
                 tabIndex={-1}

@@ -41,6 +41,9 @@ export interface Traced {
   readonly light: SceneView["light"];
 }
 
+/** Where a new component was dropped, with the name of the region there, if any. */
+export type DropSpot = Place & { readonly region?: string };
+
 /** The Sandbox's state on the page. The design itself is `manifest.design`. */
 export interface SandboxSlice extends DesignHome {
   readonly sandboxMode: SandboxMode;
@@ -48,7 +51,7 @@ export interface SandboxSlice extends DesignHome {
   readonly selectedPart: DesignPart | null;
   readonly traced: Traced | null;
   /** Converts client coordinates to a place in the design, or to null outside the canvas. The canvas supplies it. */
-  readonly placeAt: ((x: number, y: number) => Place | null) | null;
+  readonly placeAt: ((x: number, y: number) => DropSpot | null) | null;
 }
 
 export function initialSandbox(): SandboxSlice {
