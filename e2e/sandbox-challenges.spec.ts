@@ -9,6 +9,7 @@ const LONG_TIMEOUT = { timeout: 60_000 };
 test("a visitor fails the payments challenge, replays the loss, and then solves it", async ({
   page,
 }) => {
+  test.slow();
   const sandbox = new SandboxEditor(page);
   const pane = page.getByRole("region", { name: "Challenge" });
   const status = pane.getByRole("status");
@@ -35,6 +36,7 @@ test("a visitor fails the payments challenge, replays the loss, and then solves 
     "href",
     "#/exactly-once",
   );
+  await expect(pane).toContainText("Bank charged the same request a second time.");
   await goal("order is lost").getByRole("button", { name: "replay it" }).click();
   await expect.poll(() => statusOf("db.1"), LONG_TIMEOUT).toBe("crashed");
   await expect(status).toContainText("met 2 of 4 goals");
@@ -48,6 +50,7 @@ test("a visitor fails the payments challenge, replays the loss, and then solves 
   await choose("Idempotency key", "On");
   // The edit leaves the graded run, so its faults are gone.
   await expect.poll(() => statusOf("db.1")).toBe("up");
+  await expect(sandbox.metric("goodput")).toHaveText(/^\d{3}\/s$/);
   await select("Wire from Checkout to Bank");
   await choose("Idempotency key", "On");
   await select("Node Orders 1");

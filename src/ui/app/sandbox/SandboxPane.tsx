@@ -60,7 +60,11 @@ function Pane({ design }: { readonly design: Design }) {
         </div>
         <ScrollRegion label="Explanation" className={styles.body}>
           <LazyBoundary>
-            {isChallenge && <ChallengePane />}
+            {isChallenge && (
+              <MachineNames>
+                <ChallengePane />
+              </MachineNames>
+            )}
             <ExampleCard />
             {source && <NextStop here={source} className={styles.next} />}
             <Overview />
