@@ -80,7 +80,7 @@ export function errorCount(id: string, label: string, count: number): MetricValu
 }
 
 /** Returns the nearest-rank percentile of an ascending list, or null if the list is empty. `fraction` is from 0 to 1. */
-export function percentile(sorted: readonly number[], fraction: number): number | null {
+export function percentile(sorted: ArrayLike<number>, fraction: number): number | null {
   return sorted[Math.max(0, Math.ceil(fraction * sorted.length) - 1)] ?? null;
 }
 

@@ -61,15 +61,17 @@ export const onDisk = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(ro
 export const inMemory = (...rows: readonly (Row | Rows)[]): Field[] => fieldsOf(rows, false);
 
 function fieldsOf(rows: readonly (Row | Rows)[], durable: boolean): Field[] {
-  const flat = rows.flatMap((row): readonly Row[] => (isRow(row) ? [row] : Object.entries(row)));
-  return flat
-    .filter(([, value]) => value !== null)
-    .map(([name, value, help]) => ({
-      name,
-      value: String(value),
-      durable,
-      ...(help === undefined ? {} : { help }),
-    }));
+  const fields: Field[] = [];
+  const add = (name: string, given: Value, help?: string) => {
+    if (given === null) return;
+    const value = String(given);
+    fields.push(help === undefined ? { name, value, durable } : { name, value, durable, help });
+  };
+  for (const row of rows) {
+    if (isRow(row)) add(...row);
+    else for (const name in row) add(name, row[name]!);
+  }
+  return fields;
 }
 
 function isRow(row: Row | Rows): row is Row {
@@ -160,7 +162,12 @@ export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRendere
     stateStyles[stateName] ??
     (stateName.includes(".") ? styleOf(stateName.slice(0, stateName.lastIndexOf("."))) : undefined);
   const withHelp = (fields: readonly Field[]): Field[] =>
-    fields.map((field) => ({ ...(field.name in help && { help: help[field.name]! }), ...field }));
+    fields.map((field) => {
+      const { name, value, durable } = field;
+      return field.help === undefined && name in help
+        ? { help: help[name]!, name, value, durable }
+        : field;
+    });
   return {
     body,
     room,

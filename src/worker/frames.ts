@@ -4,7 +4,7 @@
  *
  * A scenario with heavy traffic (one with a `retention`) gets light frames, whose cost doesn't grow with its traffic.
  * They have a sample of the messages and only the milestones of the trace. During playback, they also update nodes and
- * measurements less often. Building a frame never changes the run.
+ * measurements less often, as do the frames of a very busy lesson. Building a frame never changes the run.
  */
 import { NOTHING } from "../sim/byzantine.ts";
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
@@ -18,6 +18,7 @@ import { formatIntervention } from "../sim/script-text.ts";
 import type { Branch, Run } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
+import { SECOND } from "../sim/time.ts";
 import type { EventId, TraceEvent } from "../sim/trace.ts";
 import { readFigures, readMetricValues } from "../sdk/view/read-metrics.ts";
 import type { NodeView } from "../sdk/view/view.ts";
@@ -56,9 +57,11 @@ const STORY_TIME = 2_000_000;
 const METRICS_INTERVAL = 200_000;
 /** If a network has more directed links than this, frames include conditions only for links that the user changed. */
 const MAX_DIRECTIONS = 400;
-/** During playback, light frames update the nodes this often. Whichever limit is reached first applies. */
+/** A lesson is busy if it averages more trace events than this per simulated second. */
+const BUSY_RATE = 1_000;
+/** During playback, a busy run updates its nodes this often. Whichever limit is reached first applies. */
 const NODE_PACE: Pace = { frames: 4, time: 60_000 };
-/** During playback, light frames update the measurements this often. */
+/** During playback, a busy run updates its measurements this often. */
 const METRICS_PACE: Pace = { frames: 12, time: METRICS_INTERVAL };
 /** A light frame lists at most this many of a node's unanswered requests. */
 const MAX_WAITING = 40;
@@ -86,7 +89,7 @@ interface SentNode {
 export class Frames {
   private number = 0;
   private readonly isLight: boolean;
-  /** When light frames last updated the nodes and the measurements. */
+  /** When frames last updated the nodes and the measurements. */
   private readonly updated = new Map<Pace, Pace>();
   /** The scenario that the page's manifest describes. */
   private scenario: LessonScenario;
@@ -122,7 +125,7 @@ export class Frames {
   /**
    * Builds the next frame.
    * @param whole Send the full state instead of a delta, because the playhead jumped.
-   * @param playing Whether another frame follows soon, so that a light frame can leave some updates to it.
+   * @param playing Whether another frame follows soon, so that a busy run can leave some updates to it.
    */
   make(whole: boolean, breakReason: BreakReason | null, playing = false): Frame {
     const { run } = this;
@@ -138,8 +141,9 @@ export class Frames {
       this.nodes = [];
       this.packets = new Map();
     }
-    const mayLag = playing && !whole;
-    const hasNodes = !this.isLight || this.isDue(NODE_PACE, mayLag);
+    const isBusy = this.isLight || world.lastEvent > BUSY_RATE * Math.max(1, world.time / SECOND);
+    const mayLag = playing && !whole && isBusy;
+    const hasNodes = this.isDue(NODE_PACE, mayLag);
     if (!this.isLight) this.outcomes.advance(run.trace, world.lastEvent, whole);
     else if (hasNodes) this.outcomes.replace(world);
     const landed = whole ? [] : this.landings(world);
@@ -165,13 +169,14 @@ export class Frames {
       undo: this.undoHistory.next,
       breakReason: breakReason && this.describeBreakReason(breakReason),
       counters: { ...world.counters },
+      ...(mayLag && { mayLag }),
       ...(isEdited && { manifest: manifestOf(run.scenario) }),
     };
     this.lastEvent = world.lastEvent;
     return frame;
   }
 
-  /** Returns whether this light frame makes an update that has the given pace, and records it if so. */
+  /** Returns whether this frame makes an update that has the given pace, and records it if so. */
   private isDue(pace: Pace, mayLag: boolean): boolean {
     const now = { frames: this.number, time: this.run.time };
     const last = this.updated.get(pace);
@@ -419,12 +424,13 @@ export class Frames {
     whole: boolean,
     mayLag: boolean,
   ): Pick<Frame, "metricValues" | "figures" | "status"> {
-    const isDue = this.isLight
-      ? this.isDue(METRICS_PACE, mayLag)
-      : whole ||
-        this.metrics.some((state, i) => state !== world.metrics[i]) ||
-        world.time - this.readAt >= METRICS_INTERVAL;
-    if (!isDue) return { metricValues: null, figures: null };
+    const mayDiffer =
+      whole ||
+      this.isLight ||
+      this.metrics.some((state, i) => state !== world.metrics[i]) ||
+      world.time - this.readAt >= METRICS_INTERVAL;
+    if (!mayDiffer || !this.isDue(METRICS_PACE, mayLag))
+      return { metricValues: null, figures: null };
     this.readAt = world.time;
     this.metrics = world.metrics.slice();
     const { scenario } = this.run;

@@ -198,7 +198,7 @@ export class Host {
     if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
     switch (request.type) {
       case "advance":
-        return this.advance(clampTime(request.to));
+        return this.advance(clampTime(request.to), request.exact === true);
       case "refresh":
         return this.frame(false, null);
       case "step": {
@@ -286,7 +286,7 @@ export class Host {
   }
 
   /** Plays forward to time `to`. In chaos mode, it also injects random faults, unless it's replaying after a rewind. */
-  private advance(to: number): Reply {
+  private advance(to: number, exact: boolean): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.startSlice();
     for (;;) {
@@ -296,7 +296,7 @@ export class Host {
           : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
       const breakReason = run.advance(fault === null ? to : Math.min(to, fault.at), enough);
       if (breakReason || fault === null || fault.at > to || run.time < fault.at)
-        return this.frame(false, breakReason, { playing: breakReason === null });
+        return this.frame(false, breakReason, { playing: !exact && breakReason === null });
       for (const what of fault.what(run.world)) {
         const text = formatIntervention(what);
         const raised = undoHistory.doing(text, () => this.tryIntervene({ at: run.time, what }));

@@ -28,6 +28,7 @@ type RowDescription = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
       | "cut"
       | "control"
       | "glyph"
+      | "messageType"
       | "carries"
       | "tone"
       | "at"
@@ -106,6 +107,7 @@ const VERDICTS: Readonly<Record<CheckResult["verdict"], string>> = {
 
 /** Converts one scenario's trace events to the rows of the event log. */
 export class Rows {
+  private readonly timerNames = new Map<string, string>();
   private readonly kinds: ReadonlyMap<string, NodeRenderer | undefined>;
   private readonly messages = new WeakMap<Message, MessageView>();
 
@@ -130,19 +132,11 @@ export class Rows {
 
   row(event: TraceEvent): TraceRow {
     const { id, time, node, peer, message, cause } = event;
-    const kind = isInitial(event) ? "initial" : event.type;
-    const row: TraceRow = {
-      id,
-      time,
-      type: kind,
-      node,
-      peer,
-      message,
-      cause,
-      ...this.describe(event),
-    };
-    const carries = event.type === "send" || event.type === "deliver";
-    return carries ? { ...row, messageType: event.data.message.type } : row;
+    const type = isInitial(event) ? "initial" : event.type;
+    return Object.assign(
+      { id, time, type, node, peer, message, cause } as const,
+      this.describe(event),
+    );
   }
 
   private describe(event: TraceEvent): RowDescription {
@@ -184,10 +178,14 @@ export class Rows {
         };
       }
       case "timer": {
-        const name = timerName(event.data.label);
+        const { label } = event.data;
+        let name = this.timerNames.get(label);
+        if (name === undefined) this.timerNames.set(label, (name = timerName(label)));
         return {
-          ...plain(`${name} fires`, `${node}’s ${name} fired.`),
+          label: `${name} fires`,
           eli5: `${node}’s timer went off.`,
+          expert: `${node}’s ${name} fired.`,
+          weight: "detail",
         };
       }
       case "stateName": {
@@ -315,24 +313,22 @@ export class Rows {
     const sender = event.type === "deliver" ? event.peer! : event.node!;
     const receiver = event.type === "deliver" ? event.node! : event.peer!;
     const { label, mark, control, glyph, tone } = this.messageView(sender, event.data.message);
-    const sentence = {
-      send: `${sender} sent ${label} to ${receiver}.`,
-      duplicate: `The network made a copy of ${sender}’s ${label} to ${receiver}.`,
-      deliver: `${receiver} got ${label} from ${sender}.`,
-      held: `${sender}’s ${label} reached ${receiver} and is waiting for you to deliver it.`,
-    }[event.type];
-    const copied = event.type === "duplicate" ? { of: event.data.of } : {};
-    const marked = event.type === "send" && mark !== undefined ? { mark } : {};
-    const description = { eli5: sentence, expert: sentence, weight: "detail" } as const;
-    return {
+    const sentence = MESSAGE_SENTENCES[event.type](sender, label, receiver);
+    // Most rows are about messages, and adding fields one by one is several times faster than spreading them.
+    const description: { -readonly [K in keyof RowDescription]: RowDescription[K] } = {
       label,
-      ...description,
+      eli5: sentence,
+      expert: sentence,
+      weight: "detail",
       glyph,
       tone,
-      ...copied,
-      ...marked,
-      ...(control && { control }),
     };
+    if (event.type === "duplicate") description.of = event.data.of;
+    if (event.type === "send" && mark !== undefined) description.mark = mark;
+    if (control) description.control = control;
+    if (event.type === "send" || event.type === "deliver")
+      description.messageType = event.data.message.type;
+    return description;
   }
 
   private describeWaiting(event: TraceEventOf<"stalled"> | TraceEventOf<"resent">): RowDescription {
@@ -415,6 +411,15 @@ export class Rows {
     }
   }
 }
+
+const MESSAGE_SENTENCES = {
+  send: (sender, label, receiver) => `${sender} sent ${label} to ${receiver}.`,
+  duplicate: (sender, label, receiver) =>
+    `The network made a copy of ${sender}’s ${label} to ${receiver}.`,
+  deliver: (sender, label, receiver) => `${receiver} got ${label} from ${sender}.`,
+  held: (sender, label, receiver) =>
+    `${sender}’s ${label} reached ${receiver} and is waiting for you to deliver it.`,
+} satisfies Record<string, (sender: string, label: string, receiver: string) => string>;
 
 /**
  * Describes a user's action. A crash, restart, pause, or resume gets only a short sentence, because the next entry in

@@ -60,12 +60,17 @@ const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[v
 async function speedOf(name: Case): Promise<number> {
   const [script, seconds] = CASES[name];
   // Under overload, many requests are still open at the end, although they've caused their share of the work.
-  const counter = OVERLOADS.some(([overload]) => overload === name) ? "calls" : "returns";
+  const isOverloaded = OVERLOADS.some(([overload]) => overload === name);
+  const counter = isOverloaded ? "calls" : "returns";
   const rates: number[] = [];
   for (const share of [0.5, 1, 1, 1]) {
     const start = cpuTime();
     const { frame } = await Playback.play(script, share * seconds * SECOND);
     rates.push(frame.counters[counter]! / (cpuTime() - start));
+    // Failing is cheaper than serving, so a case that fails by accident would look too fast.
+    const served = frame.counters["ok"]! / frame.counters["returns"]!;
+    if (share === 1 && served > 0.85 === isOverloaded)
+      throw new Error(`The case "${name}" served ${Math.round(100 * served)}% of its requests.`);
   }
   return median(rates.slice(1));
 }

@@ -26,6 +26,7 @@ import type { BalancerMessage } from "./messages.ts";
 import {
   HEALTH_CHECK,
   initialContext,
+  hasServer,
   healthyIndexes,
   REDISPATCH,
   REQUEST_TIMEOUT,
@@ -123,8 +124,8 @@ function sendProbes(node: BalancerNode): void {
 const { machine, action } = protocol<BalancerMessage, typeof logEvents, BalancerContext>()({
   initialContext,
   guards: {
-    "a server is up": (balancer) => healthyIndexes(balancer).length > 0,
-    "no server is up": (balancer) => healthyIndexes(balancer).length === 0,
+    "a server is up": hasServer,
+    "no server is up": (balancer) => !hasServer(balancer),
   },
   delays: { healthInterval: ({ config }) => config.interval },
 });

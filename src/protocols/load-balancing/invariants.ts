@@ -243,8 +243,8 @@ const noPhantoms = defineInvariant<null>({
     const balancer = node === balancerIn(world) ? balancerOf(world) : null;
     // Only a request that has outlived the timeout can be a phantom.
     const phantom = balancer?.requests.find(
-      ({ round, ...request }) =>
-        balancer.round - 1 - round > balancer.config.timeout && !exists(world, request),
+      (request) =>
+        balancer.round - 1 - request.round > balancer.config.timeout && !exists(world, request),
     );
     if (phantom === undefined) return null;
     const { id, server } = phantom;

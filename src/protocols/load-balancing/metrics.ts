@@ -69,12 +69,27 @@ interface Latencies {
   readonly answeredAt: Micros | null;
 }
 
-function settingOf({ settings: { parameters } }: World): string {
-  return [parameters["load"], parameters["speed"], parameters["weight"]].join(" ");
+/** Wraps a function of the settings so that it runs once per change of settings instead of once per step. */
+function perSettings(describe: (world: World) => string): (world: World) => string {
+  const cache = new WeakMap<World["settings"], string>();
+  return (world) => {
+    let text = cache.get(world.settings);
+    if (text === undefined) cache.set(world.settings, (text = describe(world)));
+    return text;
+  };
 }
 
-function ordered(taken: readonly number[] | undefined): readonly number[] {
-  return (taken ?? []).toSorted((a, b) => a - b);
+const settingOf = perSettings(({ settings: { parameters } }) =>
+  [parameters["load"], parameters["speed"], parameters["weight"]].join(" "),
+);
+
+/** Caches the sorted latencies, because the page reads them far more often than they change. */
+const sortCache = new WeakMap<readonly number[], ArrayLike<number>>();
+
+function ordered(taken: readonly number[] = []): ArrayLike<number> {
+  let sorted = sortCache.get(taken);
+  if (sorted === undefined) sortCache.set(taken, (sorted = new Float64Array(taken).sort()));
+  return sorted;
 }
 
 /** Creates a percentile's value. It has no number if the request at that rank failed. */
@@ -201,9 +216,9 @@ interface Queues {
   readonly arrivals: number;
 }
 
-function queueSetting(world: World): string {
-  return `${algorithmIn(world)} ${settingOf(world)} ${world.settings.parameters["workload"]}`;
-}
+const queueSetting = perSettings(
+  (world) => `${algorithmIn(world)} ${settingOf(world)} ${world.settings.parameters["workload"]}`,
+);
 
 /** A queue of this length counts as long. */
 const LONG = 12;

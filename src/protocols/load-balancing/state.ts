@@ -104,5 +104,10 @@ export function weightOf({ parameters, config }: BalancerContext, id: NodeId): n
 
 /** Returns the indexes of the servers in rotation. */
 export function healthyIndexes(context: BalancerContext): readonly number[] {
-  return context.servers.flatMap((server, index) => (isUp(context, server) ? [index] : []));
+  return context.servers.map((_, index) => index).filter((i) => isUp(context, context.servers[i]!));
+}
+
+/** Returns whether any server is in rotation. */
+export function hasServer(context: BalancerContext): boolean {
+  return context.servers.some((server) => isUp(context, server));
 }

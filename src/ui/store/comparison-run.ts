@@ -85,7 +85,7 @@ export class ComparisonRun {
     const { time } = this.live.getState();
     if (to === time) return;
     const near = to > time && to - time < 2_000_000;
-    const request: Request = near ? { type: "advance", to } : { type: "seek", to };
+    const request: Request = near ? { type: "advance", to, exact: true } : { type: "seek", to };
     let before = time;
     for (;;) {
       const reply = await this.#port.request(request);

@@ -42,8 +42,6 @@ export function createPlaybackControls(
     // During playback, the worker omits the run's hash for a large cluster. Seek to the current time to get a full
     // update that includes the hash.
     if (playing && page.getState().manifest?.links === "all") void seek(live.getState().time);
-    // During playback, a design's nodes and measurements lag a few frames behind the playhead.
-    if (playing && page.getState().manifest?.design) void simulation.request({ type: "refresh" });
   };
 
   /** Seeks to a time in simulated µs. If several calls arrive during a seek, only the latest one is carried out. */

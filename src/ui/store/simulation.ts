@@ -63,6 +63,8 @@ export class Simulation {
   #replacedAt = -Infinity;
   /** The number of `open` requests that are waiting for a reply. */
   #opening = 0;
+  /** Whether the latest frame left some updates to a later one. */
+  #mayLag = false;
 
   /** @param now returns the wall time in ms. */
   constructor(
@@ -73,6 +75,7 @@ export class Simulation {
   ) {
     this.#port = this.#connect();
     this.playback.store.subscribe(() => taps.after(this.#updatePanels));
+    this.playback.store.subscribe(() => this.#catchUp());
   }
 
   get playing(): boolean {
@@ -157,6 +160,16 @@ export class Simulation {
       if (!this.playing || this.now() - this.#shownAt >= interval)
         this.taps.after(this.#updatePanels);
     }
+    if (!("frame" in reply)) return;
+    this.#mayLag = reply.frame.mayLag === true;
+    this.#catchUp();
+  }
+
+  /** Once playback stops, asks for the updates that no later frame will bring. */
+  #catchUp(): void {
+    if (!this.#mayLag || this.playback.phase !== "paused") return;
+    this.#mayLag = false;
+    void this.request({ type: "refresh" });
   }
 
   #checkBreakReason(frame: Frame): void {

@@ -90,6 +90,8 @@ export interface Frame {
    * unchanged.
    */
   readonly followed?: AttemptStatus;
+  /** Present if the nodes and measurements can be a few frames old. A `refresh` request brings them up to date. */
+  readonly mayLag?: true;
   /** The new manifest, if an edit or a jump in time has changed the scenario. */
   readonly manifest?: Manifest;
   /** The Sandbox's measurements. They come whenever `metricValues` does. */

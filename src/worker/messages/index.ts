@@ -30,10 +30,10 @@ export type Request =
     }
   /**
    * Plays forward to a time. It stops early at a violation or an error, or if computing it takes too long. The reply is
-   * `frame`.
+   * `frame`. With `exact`, that frame leaves no updates to a later one.
    */
-  | { readonly type: "advance"; readonly to: Micros }
-  /** Requests whatever the frames of a run with heavy traffic left out while it played. The reply is `frame`. */
+  | { readonly type: "advance"; readonly to: Micros; readonly exact?: true }
+  /** Requests whatever the frames of a busy run left out while it played. The reply is `frame`. */
   | { readonly type: "refresh" }
   /** Seeks to a past or future time. The reply is `frame`. */
   | { readonly type: "seek"; readonly to: Micros }
