@@ -222,3 +222,14 @@ test("a design survives a crash of its worker, and an embedded one saves nothing
   await expect(sandbox.metric("per hour")).toHaveText("$2");
   expect(await sandbox.saved("copy")).toBe("");
 });
+
+test("the Back button returns from the Sandbox to a lesson", async ({ page }) => {
+  await page.goto("./#/cap");
+  await sandbox.ready("cap");
+  await expect(page.locator("[data-node]").first()).toBeAttached();
+  await sandbox.visit();
+  await expect(sandbox.node("db.1")).toBeAttached();
+  await page.goBack();
+  await sandbox.ready("cap");
+  await expect(page.locator("[data-node]").first()).toBeAttached();
+});

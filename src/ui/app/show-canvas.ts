@@ -123,8 +123,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   // The manifest and the run are in separate stores, so one of them is briefly ahead when a design replaces a lesson.
   if ((manifest.design === undefined) !== (run.status === null)) return null;
   const inLesson = page.route.type === "scenes";
-  // The scene's run is still loading.
-  if (inLesson && page.staged === null) return null;
+  // The scene's run is still loading. Coming back from the Sandbox, the open run is still a design.
+  if (inLesson && (page.staged === null || manifest.design)) return null;
   const staged = inLesson ? page.staged : null;
   const since = staged?.since ?? null;
   // If the user selected an event in another view, highlight its node or message as if hovered. Don't select that node
