@@ -13,7 +13,7 @@ import {
   trialScript,
 } from "./examples.ts";
 
-/** The page always plays seed 1. The other seeds show that the text doesn't depend on luck. */
+/** The page always plays seed 1. The other seeds show that the text holds for other random draws. */
 const SEEDS = testSize([1], [1, 2, 3]);
 const UNTIL = testSize("3s", "12s");
 const HEALTHY = [

@@ -3,7 +3,7 @@ import { MILLISECOND, SECOND, type Micros, type Outcome, type TraceEvent } from 
 import type { Goal } from "../content/goals.ts";
 
 /** How long a request can be open at the end of a run before it counts as never answered, in simulated µs. */
-const PATIENCE = 3 * SECOND;
+const DEFAULT_DEADLINE = 3 * SECOND;
 
 interface Request {
   readonly began: Micros;
@@ -58,7 +58,7 @@ export class Requests {
   fractionWithout(outcomes: readonly Outcome[], { from = 0, within }: Goal, now: Micros): Reading {
     const due = this.all.filter(
       ({ began, outcome }) =>
-        began >= from && (outcome !== null || now - began >= (within ?? PATIENCE)),
+        began >= from && (outcome !== null || now - began >= (within ?? DEFAULT_DEADLINE)),
     );
     const bad = due.filter(
       ({ outcome, latency }) =>

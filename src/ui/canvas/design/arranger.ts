@@ -162,7 +162,7 @@ export class Arranger {
   }
 }
 
-/** Returns where a block should go. A component that's in several regions only moves along its lanes. */
+/** Returns where a block should go. A component that's in several regions only moves along its rows. */
 function hintOf({ component }: Block, view: View, otherwise: Point): Point {
   if (!component.place) return otherwise;
   const at = toPoint(view, component.place);

@@ -167,13 +167,13 @@ function anatomyIn(component: Component, info: NodeInfo, detail: Detail, turned:
   const anatomy = anatomyOf({ ...info, kind, body, room }, name, detail);
   const { queue, status } = anatomy.slots;
   const narrowed = (box: Box, width: number, x: number): Box => ({ ...box, x, width });
-  const lane = detail === "full" ? 54 : 40;
+  const queueLength = detail === "full" ? 54 : 40;
   const line =
     status &&
     Math.min(status.width, Math.max(isStore(component.kind) ? 150 : 116, anatomy.body.width));
   const slots = {
     ...anatomy.slots,
-    ...(queue && { queue: narrowed(queue, lane, anatomy.body.x - lane) }),
+    ...(queue && { queue: narrowed(queue, queueLength, anatomy.body.x - queueLength) }),
     ...(line && { status: narrowed(status, line, -line / 2) }),
   };
   const top = isStore(component.kind) && detail === "full" ? 19 : 15;
@@ -195,7 +195,7 @@ function roomIn(component: Component, room: Room, detail: Detail, turned: boolea
   return {
     ...rest,
     ...(threads && { threads: 8 }),
-    // Bodies that stand side by side have no room for a lane, so their status line has the queue's length.
+    // Bodies that stand side by side have no room to draw a queue, so their status line has the queue's length.
     ...(queue && !turned && { queue }),
     ...(tapes && {
       tapes: {

@@ -1,5 +1,5 @@
 /**
- * Turns seats into positions. The columns run left to right, and regions that share a column get separate lanes. The
+ * Turns seats into positions. The columns run left to right, and regions that share a column get separate rows. The
  * code works as if the canvas were in landscape, and turns its boxes for a portrait one.
  */
 import type { Box, Point } from "../geometry.ts";
@@ -14,9 +14,9 @@ const BLOCK_GAP = { least: 2, most: 28 };
 /** The kinds that stand between the users and the services. */
 const FRONT: ReadonlySet<string> = new Set(["users", "cdn", "gateway", "balancer"]);
 
-/** The blocks that stand above each other in one column and one lane. Lane -1 spans all the others. */
+/** The blocks that stand above each other in one column and one row. Row -1 spans all the others. */
 interface Cell {
-  readonly lane: number;
+  readonly row: number;
   readonly stack: readonly Block[];
 }
 
@@ -45,54 +45,51 @@ export function inColumns(
     stack.reduce((sum, block) => sum + extentOf(block).height + gap, -gap);
   const sorted = blocks.toSorted((a, b) => seatOf(a).rank - seatOf(b).rank);
   const columns = [...new Set(blocks.map((block) => seatOf(block).column))].sort((a, b) => a - b);
-  const lanes = lanesOf(sorted, (block) => seatOf(block).column);
+  const rows = rowsOf(sorted, (block) => seatOf(block).column);
   const isBoxed = (block: Block): boolean => block.region !== null;
-  const paddings = lanes.map((lane) => (lane.some(isBoxed) ? margin.height + 6 * scale : 0));
+  const paddings = rows.map((row) => (row.some(isBoxed) ? margin.height + 6 * scale : 0));
 
-  const roomIn = (lane: number): number =>
-    lane < 0 ? area.height : area.height / lanes.length - paddings[lane]!;
+  const roomIn = (row: number): number =>
+    row < 0 ? area.height : area.height / rows.length - paddings[row]!;
   const wraps = style === "wrapped" || style === "folded";
   const separate: Cell[][] = columns.flatMap((column) => {
     const own = sorted.filter((block) => seatOf(block).column === column);
-    const laneOf = (block: Block) => lanes.findIndex((lane) => lane.includes(block));
-    const cells = [...new Set(own.map(laneOf))].map((lane) => {
+    const rowOf = (block: Block) => rows.findIndex((row) => row.includes(block));
+    const cells = [...new Set(own.map(rowOf))].map((row) => {
       const stacks: Block[][] = [[]];
-      for (const block of own.filter((other) => laneOf(other) === lane)) {
+      for (const block of own.filter((other) => rowOf(other) === row)) {
         const stack = stacks.at(-1)!;
         const isFull =
-          stack.length > 0 && heightOf([...stack, block], BLOCK_GAP.least) > roomIn(lane);
+          stack.length > 0 && heightOf([...stack, block], BLOCK_GAP.least) > roomIn(row);
         if (wraps && isFull) stacks.push([block]);
         else stack.push(block);
       }
-      return { lane, stacks };
+      return { row, stacks };
     });
     return Array.from({ length: Math.max(...cells.map(({ stacks }) => stacks.length)) }, (_, i) =>
-      cells.flatMap(({ lane, stacks }) => (stacks[i] ? { lane, stack: stacks[i] } : [])),
+      cells.flatMap(({ row, stacks }) => (stacks[i] ? { row, stack: stacks[i] } : [])),
     );
   });
 
-  const slices = folded(separate, ({ lane, stack }) => {
+  const slices = folded(separate, ({ row, stack }) => {
     const isFront = turned && wraps && stack.every(({ component }) => FRONT.has(component.kind));
     const gap = (isFront ? BLOCK_GAP.least : BLOCK_GAP.most) * scale;
-    return (isFront || style === "folded") && heightOf(stack, gap) <= roomIn(lane);
+    return (isFront || style === "folded") && heightOf(stack, gap) <= roomIn(row);
   });
 
-  const thickness = (lane: number, gap: number): number =>
-    Math.max(
-      0,
-      ...slices.flat().map((cell) => (cell.lane === lane ? heightOf(cell.stack, gap) : 0)),
-    );
-  const lanesHeight = (gap: number): number =>
-    paddings.reduce((sum, padding, lane) => sum + padding + thickness(lane, gap), 0);
-  const heightAt = (gap: number): number => Math.max(lanesHeight(gap), thickness(-1, gap));
+  const thickness = (row: number, gap: number): number =>
+    Math.max(0, ...slices.flat().map((cell) => (cell.row === row ? heightOf(cell.stack, gap) : 0)));
+  const rowsHeight = (gap: number): number =>
+    paddings.reduce((sum, padding, row) => sum + padding + thickness(row, gap), 0);
+  const heightAt = (gap: number): number => Math.max(rowsHeight(gap), thickness(-1, gap));
   const gap = [BLOCK_GAP.most, 12].find((one) => heightAt(one) <= area.height) ?? BLOCK_GAP.least;
   const height = Math.max(area.height, heightAt(gap));
-  const spare = lanes.length > 1 ? Math.min(24, (height - lanesHeight(gap)) / lanes.length) : 0;
-  let top = (height - lanesHeight(gap) - spare * (lanes.length - 1)) / 2;
-  const bands = paddings.map((padding, lane) => {
+  const spare = rows.length > 1 ? Math.min(24, (height - rowsHeight(gap)) / rows.length) : 0;
+  let top = (height - rowsHeight(gap) - spare * (rows.length - 1)) / 2;
+  const bands = paddings.map((padding, row) => {
     const band = {
       y: top + (padding > 0 ? 3 * scale - margin.y : 0),
-      height: thickness(lane, gap),
+      height: thickness(row, gap),
     };
     top += padding + band.height + spare;
     return band;
@@ -119,8 +116,8 @@ export function inColumns(
   slices.forEach((slice, i) => {
     const x = area.x + ((left + reaches[i]!.before) * area.width) / width;
     left += reaches[i]!.before + reaches[i]!.after + step;
-    for (const { lane, stack } of slice) {
-      const band = bands[lane] ?? { y: 0, height };
+    for (const { row, stack } of slice) {
+      const band = bands[row] ?? { y: 0, height };
       const total = heightOf(stack, gap);
       const [first, last] = [extentOf(stack[0]!), extentOf(stack.at(-1)!)];
       // Centering the bodies instead of the extents keeps the wires of a plain chain straight.
@@ -144,7 +141,7 @@ function folded(columns: readonly Cell[][], allows: (joined: Cell) => boolean): 
     const [last, next] = [result.at(-1)?.[0], column[0]!];
     const isChain = columns[i - 1]?.flatMap(({ stack }) => stack).length === 1;
     const joined = last && { ...last, stack: [...last.stack, ...next.stack] };
-    const isAlike = column.length === 1 && last?.lane === next.lane;
+    const isAlike = column.length === 1 && last?.row === next.row;
     const regions = new Set(joined?.stack.map(({ region }) => region));
     if (joined && isChain && isAlike && regions.size === 1 && allows(joined)) {
       result[result.length - 1] = [joined];
@@ -161,8 +158,8 @@ function folded(columns: readonly Cell[][], allows: (joined: Cell) => boolean): 
   });
 }
 
-/** Lists the blocks of each lane. A block that's in no region needs a lane only if a region spans its column. */
-function lanesOf(blocks: readonly Block[], columnOf: (block: Block) => number): Block[][] {
+/** Lists the blocks of each row. A block that's in no region needs a row only if a region spans its column. */
+function rowsOf(blocks: readonly Block[], columnOf: (block: Block) => number): Block[][] {
   const groupOf = (members: readonly Block[]): Group => ({
     first: Math.min(...members.map(columnOf)),
     last: Math.max(...members.map(columnOf)),
@@ -176,11 +173,11 @@ function lanesOf(blocks: readonly Block[], columnOf: (block: Block) => number): 
   const outside = [...new Set(free.map(columnOf))]
     .map((column) => groupOf(free.filter((block) => columnOf(block) === column)))
     .filter((group) => regions.some((region) => meet(region, group)));
-  const lanes: Group[][] = [];
+  const rows: Group[][] = [];
   for (const group of [...regions, ...outside]) {
-    const lane = lanes.find((others) => !others.some((other) => meet(other, group)));
-    if (lane) lane.push(group);
-    else lanes.push([group]);
+    const row = rows.find((others) => !others.some((other) => meet(other, group)));
+    if (row) row.push(group);
+    else rows.push([group]);
   }
-  return lanes.map((lane) => lane.flatMap((group) => group.blocks));
+  return rows.map((row) => row.flatMap((group) => group.blocks));
 }

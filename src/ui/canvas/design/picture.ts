@@ -81,7 +81,7 @@ export function pictureOf(
         1,
       );
     const ends = card
-      ? [{ ids: own.map(({ id }) => id), box: card, solid: card, lane: 0 }]
+      ? [{ ids: own.map(({ id }) => id), box: card, solid: card, queueLength: 0 }]
       : own.map(({ id, box, solid, anatomy, ...center }) => {
           const { outcomes, queue } = anatomy!.slots;
           const below = outcomes ? [placeBox(outcomes, center, scale)] : [];
@@ -89,7 +89,7 @@ export function pictureOf(
             ids: [id],
             box,
             solid: union([solid, ...below]),
-            lane: (queue?.width ?? 0) * scale,
+            queueLength: (queue?.width ?? 0) * scale,
           };
         });
     return {

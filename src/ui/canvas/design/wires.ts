@@ -30,8 +30,8 @@ export interface End {
   readonly ids: readonly string[];
   readonly box: Box;
   readonly solid: Box;
-  /** The length of the queue's lane on its left, or 0. */
-  readonly lane: number;
+  /** The length of the queue on its left, or 0. */
+  readonly queueLength: number;
 }
 
 export interface DesignLink {
@@ -102,7 +102,7 @@ function wireCurves(a: End, b: End, turned: boolean, scale: number): Curve[] {
     const [aside, lead] = [detour * scale, detour === 0 ? 0.5 : 0.22];
     const [dx, dy] = [(to.x - from.x) * lead, (to.y - from.y) * lead];
     // A wire levels off early, so that it runs along the callee's queue.
-    const early = detour === 0 && dx > 0 ? Math.min(b.lane, dx) : 0;
+    const early = detour === 0 && dx > 0 ? Math.min(b.queueLength, dx) : 0;
     return vertical
       ? [from, { x: from.x + aside, y: from.y + dy }, { x: to.x + aside, y: to.y - dy }, to]
       : [

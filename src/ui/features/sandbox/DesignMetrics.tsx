@@ -50,7 +50,7 @@ const CARDS: readonly Card[] = [
   },
   {
     label: "errors",
-    child: "no luck",
+    child: "went wrong",
     help: "The fraction of requests that failed in the last two seconds",
     of: ({ recent }) => recent.errorRate,
     format: formatShare,
