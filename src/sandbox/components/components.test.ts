@@ -32,6 +32,17 @@ describe("users", () => {
   });
 });
 
+test.each(["round-robin", "random", "least-connections", "two-choices", "hash"])(
+  "a balancer that uses %s follows its wires' weights",
+  (algorithm) => {
+    const { components } = play(
+      `add web users rate=1000 skew=0; add lb balancer algorithm=${algorithm}; add small service threads=unlimited work=100ms; add big service threads=unlimited work=100ms; wire web lb; wire lb small; wire lb big weight=2`,
+      2,
+    ).total;
+    expect(components["big"]!.calls / components["web"]!.calls).toBeCloseTo(2 / 3, 1);
+  },
+);
+
 describe("every failed request has a reason", () => {
   test.each([
     ["add web users", "no-route at web"],

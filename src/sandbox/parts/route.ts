@@ -1,5 +1,7 @@
 /** How a caller chooses the node that gets a call. */
 import {
+  drawAt,
+  exponential,
   fingerprint,
   fraction,
   mix,
@@ -74,6 +76,7 @@ export class Route extends Mutable {
     const { targets, weights, algorithm } = this;
     if (targets.length === 1) return targets[0]!;
     const indexes = this.candidates(operation, tried, now);
+    if (algorithm === "hash" && this.isWeighted) return this.weightedOwner(operation.key, indexes);
     if (algorithm === "hash")
       return ownerOf(
         operation.key,
@@ -85,7 +88,7 @@ export class Route extends Mutable {
     }
     const pool = {
       indexes,
-      active: targets.map(({ open }) => open),
+      active: targets.map(({ open }, i) => (this.isWeighted ? open / weights[i]! : open)),
       weight: (i: number) => weights[i]!,
     };
     const weighted = algorithm === "round-robin" && this.isWeighted;
@@ -97,6 +100,16 @@ export class Route extends Mutable {
     );
     this.rotation = rotation;
     return targets[index]!;
+  }
+
+  /** Weighted rendezvous hashing is a race of exponential delays (Schindelhauer and Schomaker 2005). */
+  private weightedOwner(key: string, indexes: readonly number[]): Target {
+    const { targets, weights } = this;
+    const hash = fingerprint(key);
+    const delays = indexes.map(
+      (i) => exponential(drawAt(targets[i]!.affinity(hash), 0, 0)) / weights[i]!,
+    );
+    return targets[indexes[delays.indexOf(Math.min(...delays))]!]!;
   }
 
   /** Returns the indexes of the targets with the fewest drawbacks. Each drawback outweighs all those after it. */
