@@ -1,5 +1,5 @@
 /** Turns a challenge's events into ordinary script lines, by looking at the run when each one is due. */
-import { formatDuration, MILLISECOND, SECOND, type NodeState, type World } from "#sdk";
+import { formatDuration, MILLISECOND, SECOND, type Micros, type NodeState, type World } from "#sdk";
 import type { Service } from "../components/service.ts";
 import type { TestEvent, Victim } from "../content/challenges/challenge.ts";
 import { isService, isStore, NETWORK, type Kind, type ServerSettings } from "../design/kinds.ts";
@@ -12,6 +12,8 @@ import type { Trial } from "./trial.ts";
 
 /** How long a fault waits for its worst moment, so that a design can't pass by being idle at the right time. */
 const MAX_WAIT = SECOND;
+/** The wait for unshipped writes is longer, because a circuit breaker can keep a store idle for seconds at a time. */
+const MAX_WAIT_FOR_WRITES = 5 * SECOND;
 /** A leader crashes once it's this many writes ahead of its followers. */
 const LEAD = 3;
 
@@ -83,19 +85,23 @@ function victimOf(trial: Trial, victim: Victim): NodeState | undefined {
     );
   const [first] = instances();
   if (first === undefined || !isService(specOf(first).config.kind)) return first;
-  waitFor(trial, () => instances().some(isMidway));
+  waitFor(trial, MAX_WAIT, () => instances().some(isMidway));
   return busiest(instances().filter(isMidway), "calls") ?? busiest(instances(), "calls");
 }
 
-function waitFor(trial: Trial, isDue: () => boolean): void {
-  const latest = trial.world.time + MAX_WAIT;
+function waitFor(trial: Trial, limit: Micros, isDue: () => boolean): void {
+  const latest = trial.world.time + limit;
   while (trial.world.time < latest && !isDue()) trial.playTo(trial.world.time + MILLISECOND);
 }
 
 /** A lead that lasts for a millisecond can't be one whose writes are already on their way to a replica. */
 function waitForUnshippedWrites(trial: Trial): void {
   let streak = 0;
-  waitFor(trial, () => (streak = leadOf(trial.world) >= LEAD ? streak + 1 : 0) > 1);
+  waitFor(
+    trial,
+    MAX_WAIT_FOR_WRITES,
+    () => (streak = leadOf(trial.world) >= LEAD ? streak + 1 : 0) > 1,
+  );
 }
 
 /** Returns how many more writes a SQL primary has applied than any of its replicas. */

@@ -74,6 +74,10 @@ export const ATTEMPTS: Readonly<Record<string, Attempts>> = {
         `${ATOMIC}; ${gateway("fans", "lb", "limit=210 limiter=window")}`,
         "lost-writes",
       ],
+      "hiding from the crash behind an open circuit breaker": [
+        `${ATOMIC}; set fans>lb.breaker 70%; set fans>lb.cooldown 1.36s; set api.instances 7; set api.queue 5; set api.blocking no`,
+        "lost-writes",
+      ],
       "timing out before 300 ms": [`${ATOMIC}; ${RAFT}; set fans>lb.timeout 100ms`, "unanswered"],
     },
   },

@@ -17,7 +17,7 @@ export interface ChallengeGoal extends Goal {
 /**
  * The node that a fault hits. It's chosen during the run, so names and spare nodes can't attract or avoid the fault.
  *
- * - `leader`: The store's leader, or its busiest node if it has none. The fault waits up to a second for an
+ * - `leader`: The store's leader, or its busiest node if it has none. The fault waits up to five seconds for an
  *   asynchronous primary to have writes that its replicas don't.
  * - `cache`: The cache node with the most hits. Without a cache, the fault is skipped.
  * - `instanceOf`: That component's busiest node. For a service, the fault waits up to a second for an instance

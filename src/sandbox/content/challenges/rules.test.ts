@@ -82,6 +82,11 @@ test.each([
     "unwire api db",
     "Every write from Fans must go through Box office, then Tickets.",
   ],
+  [
+    "payments",
+    "remove db; add solo quorum nodes=2 n=1 r=1 w=1 mode=AP; wire api solo",
+    "solo keeps only one copy of each key",
+  ],
   ["flash-sale", "wire fans db", "Every write from Fans must go through Box office, then Tickets."],
   [
     "flash-sale",

@@ -107,6 +107,7 @@ export function problemWith(challenge: Challenge, design: Design): string | null
     missingPart(challenge, design) ??
     extraPart(challenge, design) ??
     homelessPart(challenge, design) ??
+    singleCopy(challenge, design) ??
     bypass(challenge, design)
   );
 }
@@ -158,6 +159,19 @@ function homelessPart(challenge: Challenge, { components }: Design): string | nu
   );
   return homeless
     ? `${labelOf(homeless)} has to run somewhere. Put it in at least one region.`
+    : null;
+}
+
+/** The checker counts a write on a crashed node's disk as safe, which it isn't if the node never comes back. */
+function singleCopy({ events }: Challenge, { components }: Design): string | null {
+  const store = components.find(({ kind }) => kind === "quorum");
+  const losesNode = events.some(
+    (event) => event.type === "crash" && event.victim === "leader" && event.until === undefined,
+  );
+  if (!store || !losesNode) return null;
+  const { nodes, n } = settingsOf(store, "quorum");
+  return Math.min(nodes, n) === 1
+    ? `${labelOf(store)} keeps only one copy of each key, and one of its nodes will crash for good. Give it at least two nodes, and set N to at least 2.`
     : null;
 }
 
