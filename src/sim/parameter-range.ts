@@ -104,8 +104,11 @@ export function parseParameterValue(
   if (nearest === number) return { value: formatInRange(number, range) };
   const others = listed.filter((value) => !(numberOf(value) >= min && numberOf(value) <= max));
   const accepted = describeRange(range) + (others.length > 0 ? `, or ${others.join(", ")}` : "");
+  const inMilliseconds = notation === "duration" && DECIMAL.test(text) ? numberOf(`${text}ms`) : -1;
+  const withUnit =
+    inMilliseconds >= min && inMilliseconds <= max ? `; did you mean “${text}ms”?` : "";
   const advice = Number.isNaN(number)
-    ? ""
+    ? withUnit
     : `; the nearest valid value is ${formatInRange(nearest, range)}`;
   return { error: `${id} can’t be “${text.slice(0, 40)}”: it takes ${accepted}${advice}` };
 }

@@ -60,6 +60,12 @@ describe("edits", () => {
   });
 
   test.each([
+    ["add x redis", "did you mean “cache”?"],
+    ["add x kafka", "did you mean “log”?"],
+    ["add x postgres", "did you mean “sql”?"],
+    ["set api.lable x", "did you mean “label”?"],
+    ["set db.timeout 1s", "“timeout” is a wire’s setting; did you mean “api>db.timeout”?"],
+    ["set api.work 20", "from 0s to 10s; did you mean “20ms”?"],
     ["add x servce", "did you mean “service”?"],
     ["add api service", "already a component named api"],
     ["add my-api service", "“my-api” can’t be a name"],

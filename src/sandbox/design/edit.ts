@@ -1,6 +1,7 @@
 /** Applies one script line to a design. This is the only way that a design changes. */
 import { EditError } from "../../sim/edit.ts";
 import { unknownWord } from "../../sim/suggest.ts";
+import { termsIn } from "../mermaid/vocabulary.ts";
 import {
   componentNamed,
   EMPTY_DESIGN,
@@ -89,14 +90,21 @@ function add(design: Design, name: string, kind: string, assignments: Assignment
     );
   if (componentNamed(design, name))
     throw new EditError(`there is already a component named ${name}`);
-  if (!isKind(kind))
-    throw new EditError(unknownWord("kind of component", kind, Object.keys(KINDS)));
+  if (!isKind(kind)) throw new EditError(unknownKind(kind));
   if (design.components.length >= LIMITS.components)
     throw new EditError(
       `${name} doesn’t fit; a design can have at most ${LIMITS.components} components`,
     );
   const component: Component = { name, kind, regions: [], values: {} };
   return configure({ ...design, components: [...design.components, component] }, name, assignments);
+}
+
+/** A product or a synonym, such as “redis,” suggests the kind that it means instead of the one that it looks like. */
+function unknownKind(word: string): string {
+  const meant = termsIn(word.slice(0, 40)).findLast(({ role }) => isKind(role))?.role;
+  return meant
+    ? `there is no kind of component “${word.slice(0, 40)}”; did you mean “${meant}”?`
+    : unknownWord("kind of component", word, Object.keys(KINDS));
 }
 
 function remove(design: Design, name: string): Design {
@@ -169,11 +177,12 @@ function configure(before: Design, name: string, assignments: Assignments): Desi
       const regions = value === "none" ? [] : [...new Set(value.split("+"))];
       for (const region of regions) design = withRegion(design, region);
       component = { ...component, regions };
-    } else
+    } else if (Object.hasOwn(settings, id))
       component = {
         ...component,
         values: withValues(name, settings, component.values, [[id, value]]),
       };
+    else throw new EditError(`${name}: ${unknownSetting(design, component, id)}`);
   }
   checkQuorums(component);
   design = replace(design, component);
@@ -183,6 +192,17 @@ function configure(before: Design, name: string, assignments: Assignments): Desi
       `with ${name}, the design would have ${nodes} nodes; the limit is ${LIMITS.nodes}`,
     );
   return design;
+}
+
+function unknownSetting(design: Design, { name, kind }: Component, id: string): string {
+  const owner = design.wires.find(
+    ({ from, to }) =>
+      (from === name || to === name) &&
+      Object.hasOwn(wireSettings(find(design, from).kind, find(design, to).kind), id),
+  );
+  if (owner) return `“${id}” is a wire’s setting; did you mean “${owner.from}>${owner.to}.${id}”?`;
+  const common = kind === "region" ? ["label"] : ["label", "region"];
+  return unknownWord("setting", id, [...Object.keys(KINDS[kind].settings), ...common]);
 }
 
 function withLabel({ label: _, ...component }: Component, label: string): Component {
