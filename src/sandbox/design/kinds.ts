@@ -118,7 +118,7 @@ const cached = {
   ),
   eviction: choice(
     "Eviction",
-    "Which entry makes room for a new one. LRU is exact here. Redis samples a few entries, which gives nearly the same hit rate.",
+    "Which entry makes room for a new one. LRU is exact here. Redis samples a few entries, which gives nearly the same hit rate unless the whole cache turns over within a second.",
     { lru: "Least recently used", lfu: "Least frequently used", fifo: "Oldest first" },
   ),
 };
@@ -237,7 +237,7 @@ export const KINDS = {
   },
   gateway: {
     label: "API gateway",
-    help: "Admits requests up to a rate limit and tells the rest to try later.",
+    help: "Admits requests up to a rate limit and tells the rest to try later. It never delays a request, as nginx can.",
     name: "gateway",
     cost: 1,
     lesson: "api-gateway",
@@ -270,12 +270,12 @@ export const KINDS = {
   },
   balancer: {
     label: "Load balancer",
-    help: "Spreads requests over the instances behind it. Under least connections and best of two, an instance that fails fast attracts extra traffic, as it does in real balancers.",
+    help: "Spreads requests over the instances behind it. Under least connections and best of two, an instance that fails fast attracts extra traffic, as it does in real balancers. It keeps no idle connections, over which nginx, Traefik, and Caddy can repeat a read without being asked to.",
     name: "lb",
     cost: 1,
     lesson: "load-balancing",
     settings: {
-      algorithm: choice("Algorithm", "How the next instance is chosen.", ALGORITHMS, BASIC),
+      algorithm: choice("Algorithm", "How the next instance is chosen. Best of two can draw the same instance twice, which nginx never does. Connection counts are exact, whereas nginx's workers each keep their own by default.", ALGORITHMS, BASIC),
       checks: amount(
         "Health checks",
         "The time between checks. An instance is removed after missing two and returns after passing two, so recovery outlasts the fault.",
@@ -322,7 +322,7 @@ export const KINDS = {
   },
   cache: {
     label: "Cache",
-    help: "Keeps recent reads in memory. Keys are spread over the instances by hash, and a crash empties an instance. A real cache also evicts any locks or idempotency keys that you keep in it.",
+    help: "Keeps recent reads in memory. Keys are spread over the instances by hash, and a crash empties an instance. A real cache also evicts any locks or idempotency keys that you keep in it. All values are the same size here, whereas memcached can miss for many seconds after their sizes change.",
     name: "cache",
     cost: 1,
     lesson: "caching",
@@ -415,7 +415,7 @@ export const KINDS = {
   },
   sql: {
     label: "SQL database",
-    help: "A primary that ships its log to replicas, with automatic failover. Requests wait in order here. In PostgreSQL, a hot row goes to a random waiter, which lengthens the tail.",
+    help: "A primary that ships its log to replicas, with automatic failover. Requests wait in order here. In PostgreSQL, a hot row goes to a random waiter, which lengthens the tail. There are no row locks, old row versions, or connection pools here. A pool such as PgBouncer can turn a one-second outage into 15 seconds of errors.",
     name: "db",
     cost: 3,
     lesson: "primary-backup",

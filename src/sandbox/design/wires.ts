@@ -43,7 +43,7 @@ const WIRE = {
   ),
   avoid: choice(
     "A retry goes to",
-    "nginx skips the instance that failed. Traefik and Caddy just take the next turn, which can be the same instance.",
+    "nginx skips the instance that failed. Traefik and Caddy just take the next turn, which can be the same instance. By default, HAProxy stays with the same one, which isn't modeled.",
     { yes: "Another instance", no: "Any instance" },
   ),
   breaker: amount(
@@ -87,7 +87,7 @@ const WIRE = {
   }),
   weight: amount(
     "Weight",
-    "This wire's share of the traffic, relative to the caller's other wires.",
+    "This wire's share of the traffic, relative to the caller's other wires. Behind a load balancer, each instance gets this weight. Least connections and best of two divide the open calls by it, so it matters only under load.",
     "1",
     integerRange(1, 100),
   ),
