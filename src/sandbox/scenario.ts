@@ -15,6 +15,7 @@ import { applyEdit, structuralChange } from "./design/edit.ts";
 import { isStore, NETWORK } from "./design/kinds.ts";
 import { resolve } from "./design/settings.ts";
 import { measurements } from "./measure/metric.ts";
+import { runaway } from "./measure/runaway.ts";
 import { statusOf, type Status } from "./measure/status.ts";
 import { isMilestone } from "./milestones.ts";
 import { nodesFor, type SandboxNode } from "./nodes.ts";
@@ -48,6 +49,7 @@ const BASE = lesson({
     checkpointWords: 3_000_000,
     backlog: 10_000,
     isMilestone,
+    runaway,
   },
 });
 

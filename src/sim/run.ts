@@ -11,7 +11,7 @@ import { formatIntervention, formatStep } from "./script-text.ts";
 import type { Scenario } from "./scenario.ts";
 import { startingSettings, type Settings } from "./settings.ts";
 import { numeral } from "./text/plural.ts";
-import type { Micros } from "./time.ts";
+import { formatSeconds, type Micros } from "./time.ts";
 import type { EventId, TraceEvent } from "./trace.ts";
 import { isClientEvent, TraceLog } from "./trace-log.ts";
 import { scenarioAt } from "./variant.ts";
@@ -54,6 +54,16 @@ export interface SideRun {
 /** Thrown when an action isn't possible at the current time. The run is unchanged. The message is one sentence. */
 export class ActionError extends Error {
   override readonly name = "ActionError";
+}
+
+/** Thrown when a run has become too large to continue. Unlike other failed actions, it has moved the playhead. */
+export class RunawayError extends ActionError {}
+
+/** Call this after every step. It checks only now and then. @throws RunawayError if a run has become too large. */
+export function stopRunaway(world: World): void {
+  if (world.steps % 4_096 !== 0) return;
+  const why = world.network.scenario.retention?.runaway(world);
+  if (why) throw new RunawayError(`the run stopped at ${formatSeconds(world.time)} because ${why}`);
 }
 
 function sharedSteps(a: readonly TimedIntervention[], b: readonly TimedIntervention[]): number {
@@ -202,12 +212,14 @@ export class Run<S extends Scenario = Scenario> {
   /**
    * Plays forward to the time `to` (simulated µs). If a step violates an invariant or throws, stops there and returns
    * the reason. The `enough` callback is called every 64 steps and can return true to stop early.
+   * @throws RunawayError if the run becomes too large. It stays where it has stopped.
    */
   advance(to: Micros, enough?: () => boolean): BreakReason | null {
     this.engine.breakReason = null;
     let since = 0;
     while (this.stepWithin(to)) {
       if (this.engine.breakReason) return this.engine.breakReason;
+      stopRunaway(this.world);
       if (enough && ++since % 64 === 0 && enough()) return null;
     }
     this.rest(to);
@@ -218,11 +230,16 @@ export class Run<S extends Scenario = Scenario> {
    * Moves the playhead to the time `to` and processes all events due at that time. Doesn't stop for invariant
    * violations. The `enough` callback is called every 64 steps and can return true to stop early. In that case, `seek`
    * returns false, and you can call it again to continue.
+   * @throws RunawayError if the run becomes too large. It stays where it has stopped.
    */
   seek(to: Micros, enough?: () => boolean): boolean {
     const checkpoint = this.branch.checkpoints.beforeTime(to);
     if (to < this.time || checkpoint.step > this.world.steps) this.restore(checkpoint);
-    while (this.stepWithin(to)) if (enough && this.world.steps % 64 === 0 && enough()) return false;
+    while (this.stepWithin(to)) {
+      // The steps that have been played before can always be played again.
+      if (this.world.steps === this.branch.endStep) stopRunaway(this.world);
+      if (enough && this.world.steps % 64 === 0 && enough()) return false;
+    }
     this.rest(to);
     this.engine.breakReason = null;
     return true;

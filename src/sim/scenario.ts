@@ -45,6 +45,8 @@ export interface Retention {
   readonly backlog: number;
   /** Returns whether an event is rare and important enough to be stored. */
   isMilestone(event: TraceEvent): boolean;
+  /** Returns a clause that says why the run has become too large to continue and what to change, or null if it hasn't. */
+  runaway(world: World): string | null;
 }
 
 /** Groups node IDs by kind, in order, for the `members` field of {@link Boot}. */

@@ -3,7 +3,7 @@ import type { BreakReason } from "../sim/journal.ts";
 import { UndoHistory } from "../sim/undo-history.ts";
 import { emptyScript, type Script, type TimedIntervention } from "../sim/intervention.ts";
 import { UNCHANGEABLE } from "../sim/driver.ts";
-import { ActionError, Run } from "../sim/run.ts";
+import { ActionError, Run, RunawayError } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { Attempt, type AttemptStatus } from "../sdk/teaching/attempt.ts";
 import { formatIntervention, formatScript } from "../sim/script-text.ts";
@@ -89,6 +89,8 @@ export class Host {
       await this.seek(this.session.run, clampTime(request.to));
       return this.frame(true, null);
     } catch (error) {
+      if (error instanceof RunawayError && (request.type === "advance" || request.type === "seek"))
+        return { ...this.frame(true, null), stopped: error.message };
       if (error instanceof ScriptError)
         return { type: "refused", why: error.what, line: error.line };
       const why = error instanceof Error ? error.message : String(error);
@@ -272,7 +274,7 @@ export class Host {
     whole: boolean,
     breakReason: BreakReason | null,
     { notice = null, playing = false }: { notice?: string | null; playing?: boolean } = {},
-  ): Reply {
+  ): Extract<Reply, { readonly type: "frame" }> {
     const session = this.session!;
     const frame = session.frames.make(whole, breakReason, playing);
     const status = session.following?.status() ?? null;

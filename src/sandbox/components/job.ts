@@ -111,7 +111,7 @@ export class Job extends Mutable implements Requester {
     } else if (this.sale === "reading")
       this.sell(node, this.plan.routes[step.callees[0]!]!, result);
     else if (this.result.outcome === "ok" && this.result.version === NO_VERSION)
-      this.result = this.sale === null ? result : success(this.sale, result.version);
+      this.result = this.sale === null ? result : { ...result, value: this.sale };
     if (--this.pending === 0) this.proceed(node);
   }
 

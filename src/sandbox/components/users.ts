@@ -9,7 +9,7 @@ import { drawKey, popularity, type Popularity } from "../parts/zipf.ts";
 type Settings = SettingsOf<"users">;
 
 /** What the trace records about the end of a request, in the `data` of its `return` event. */
-export type RequestData = Pick<Result, "version" | "reason" | "failedAt"> & {
+export type RequestData = Pick<Result, "version" | "reason" | "failedAt" | "source"> & {
   /** If an author was reading their own write, this is that write's version. Otherwise, it's 0. */
   readonly ownVersion: number;
 };
@@ -125,8 +125,8 @@ export class Users extends Forwarder<Settings> {
   }
 
   override onResult(node: Node, { id, request, operation }: Incoming, result: Result): void {
-    const { outcome, value, version, reason, failedAt } = result;
-    const data: RequestData = { version, reason, failedAt, ownVersion: id };
+    const { outcome, value, version, reason, failedAt, source } = result;
+    const data: RequestData = { version, reason, failedAt, source, ownVersion: id };
     node.return({ op: request, outcome, value, data });
     if (outcome !== "ok") this.stats.failed++;
     if (outcome !== "ok" || operation.f !== "write") return;

@@ -2,6 +2,7 @@
 import { MILLISECOND, type Micros, type TraceEvent, type World } from "#sdk";
 import { Engine } from "../../sim/engine.ts";
 import type { Script, TimedIntervention } from "../../sim/intervention.ts";
+import { stopRunaway } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { startingSettings } from "../../sim/settings.ts";
@@ -99,7 +100,7 @@ export class Trial {
     return fork;
   }
 
-  /** Plays forward to a time in simulated µs. @throws Error if a node's code throws. */
+  /** Plays forward to a time in simulated µs. @throws Error if a node's code throws, or the run becomes too large. */
   playTo(end: Micros): void {
     const { engine, steps } = this;
     do {
@@ -107,7 +108,7 @@ export class Trial {
       const to = Math.max(from, Math.min(end, from + CHECK_INTERVAL));
       for (;;) {
         const step = steps[this.applied];
-        while (engine.next(Math.min(to, step?.at ?? to))) continue;
+        while (engine.next(Math.min(to, step?.at ?? to))) stopRunaway(engine.world);
         if (step === undefined || step.at > to) break;
         engine.apply(step.at, step.what);
         this.applied++;

@@ -15,7 +15,8 @@ import { isBroker, isService, isStore, KINDS, type Kind } from "../design/kinds.
 import type { Caller } from "../parts/caller.ts";
 import { memoryOf, statsOf } from "../parts/component.ts";
 import type { NodeConfig } from "../parts/config.ts";
-import type { Reason } from "../parts/contract.ts";
+import { CREATED, type Reason } from "../parts/contract.ts";
+import type { SandboxScenario } from "../scenario.ts";
 import { REASONS, type LOGS } from "../text.ts";
 import { Anomalies, type Example } from "./anomalies.ts";
 import { AnswerChecker, type Returned } from "./answers.ts";
@@ -95,6 +96,10 @@ export class Tally extends Mutable {
   readonly samples: Sample[] = [START];
   /** The IDs of the latest requests that got a wrong answer. */
   readonly wrongAnswers: { readonly client: NodeId; readonly op: number }[] = [];
+  /** The number of keys that users may have created. */
+  createdKeys = 0;
+  /** The step at which the latest sample was taken. */
+  sampledStep = 0;
   /** What had been spent when the cost per hour last changed. */
   private cost = { spent: 0, rate: 0, since: 0 };
   private nextSampleAt = INTERVAL;
@@ -104,7 +109,7 @@ export class Tally extends Mutable {
   observe({ node, events }: StepView, world: World): void {
     const kind = node?.spec.kind;
     if (kind === "users") {
-      for (const event of events) if (event.type === "return") this.count(event);
+      for (const event of events) if (event.type === "return") this.count(event, world);
     } else if (kind === "external") {
       for (const event of events) {
         const charge = logged(event, "charged-again");
@@ -122,6 +127,7 @@ export class Tally extends Mutable {
     if (node === null || changesState(events)) this.updateCost(world);
     if (world.time < this.nextSampleAt) return;
     this.nextSampleAt = (Math.floor(world.time / INTERVAL) + 1) * INTERVAL;
+    this.sampledStep = world.steps;
     this.samples.push(this.sample(world));
     while (this.samples[1]!.time < this.nextSampleAt - WINDOW * INTERVAL) this.samples.shift();
   }
@@ -152,11 +158,17 @@ export class Tally extends Mutable {
       this.cost = { spent: this.spentBy(world.time), rate, since: world.time };
   }
 
-  private count(event: Returned): void {
-    const { op, outcome, began, data } = event.data;
+  private count(event: Returned, { network }: World): void {
+    const { op, outcome, began, data, operation } = event.data;
+    if (operation.f === "write" && outcome !== "fail" && operation.key!.startsWith(CREATED))
+      this.createdKeys++;
     if (outcome === "ok") {
       this.latencies[bucketOf(event.time - began)]!++;
-      if (this.answers.check(event) && this.wrongAnswers.push({ client: event.node!, op }) > 40)
+      const { design } = network.scenario as SandboxScenario;
+      if (
+        this.answers.check(event, design) &&
+        this.wrongAnswers.push({ client: event.node!, op }) > 40
+      )
         this.wrongAnswers.shift();
       return;
     }

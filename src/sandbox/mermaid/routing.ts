@@ -2,9 +2,10 @@
  * Routes requests by key where a diagram fans out to services that keep different data. A real gateway routes by path.
  * Taking turns instead would write a key to one database and read it from another.
  */
+import { storesBehind } from "../design/data-sets.ts";
 import { componentNamed, labelOf, type Design } from "../design/design.ts";
 import { applyEdit } from "../design/edit.ts";
-import { isProxy, isService, isStore, type Role } from "./roles.ts";
+import { isProxy, isService, type Role } from "./roles.ts";
 
 /** @param adjustable - The names of the components that may change. A setting that has a value never changes. */
 export function routed(
@@ -17,14 +18,6 @@ export function routed(
   };
   const wiresFrom = (name: string) =>
     start.wires.filter(({ from, to }) => from === name && kindOf(to) !== "registry");
-  const storesBehind = (name: string): string => {
-    const reached = new Set([name]);
-    for (const next of reached) for (const { to } of wiresFrom(next)) reached.add(to);
-    return [...reached]
-      .filter((one) => isStore(kindOf(one)))
-      .toSorted()
-      .join(" ");
-  };
 
   let design = start;
   const notes: string[] = [];
@@ -34,7 +27,7 @@ export function routed(
     if (!adjustable.has(name) || !(kind === "users" || isProxy(kind)) || "algorithm" in values)
       continue;
     if (wires.some((wire) => "on" in wire.values || "pick" in wire.values)) continue;
-    if (new Set(wires.map(({ to }) => storesBehind(to))).size < 2) continue;
+    if (new Set(wires.map(({ to }) => storesBehind(start, to).join())).size < 2) continue;
     // The first wire's choice applies to all of a caller's wires, and only a wire to a service has one.
     const { to } = wires[0]!;
     if (kind !== "balancer" && !isService(kindOf(to))) continue;

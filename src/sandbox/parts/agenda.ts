@@ -23,6 +23,10 @@ export class Agenda extends Mutable {
   /** When the timer is due, on the node's monotonic clock. It's -Infinity while alarms ring, so that none sets it. */
   private due = Infinity;
 
+  get size(): number {
+    return this.times.length;
+  }
+
   /** Rings an alarm after `delay` simulated µs. */
   add(node: Node, delay: Micros, name: AlarmName, alarm: Alarm): void {
     const time = node.monotonic + delay;

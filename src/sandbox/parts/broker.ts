@@ -6,8 +6,9 @@ import { Caller, CALLER_HANDLERS } from "./caller.ts";
 import { Component, type Handlers, type Load, type Node } from "./component.ts";
 import type { NodeConfig } from "./config.ts";
 import {
-  DONE,
   failure,
+  NO_VERSION,
+  success,
   type Arrived,
   type Envelope,
   type Incoming,
@@ -133,11 +134,12 @@ export abstract class Broker<S extends BrokerSettings = BrokerSettings> extends 
   onCall(node: Node, call: Incoming): void {
     const { request, operation, idempotencyKey } = call;
     const { data } = this;
-    if (data.keys.get(idempotencyKey)) return this.reply(node, call, DONE);
+    const stored = success(null, NO_VERSION, this.config.component);
+    if (data.keys.get(idempotencyKey)) return this.reply(node, call, stored);
     if (!this.store(node, { id: ++data.lastId, request, operation, storedAt: node.monotonic }))
       return this.reply(node, call, failure("backlog-full", this.config.id));
     if (idempotencyKey !== 0) data.keys.set(idempotencyKey, true);
-    this.reply(node, call, DONE);
+    this.reply(node, call, stored);
   }
 
   override configure(node: Node): void {

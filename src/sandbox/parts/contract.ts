@@ -90,6 +90,8 @@ export interface Result {
   readonly reason: Reason | null;
   /** The node that failed, which may be several hops away. */
   readonly failedAt: NodeId | null;
+  /** The name of the store, queue, or log that a success came from, or null if it came from none. */
+  readonly source: string | null;
   /** With `not-leader`, the node to try next, if the sender knows it. */
   readonly leader?: NodeId | null;
   /** In a registry's answer, the instances that are running. */
@@ -155,8 +157,12 @@ export type Arrived<T extends SandboxMessage["type"]> = Received<
   Extract<SandboxMessage, { readonly type: T }>
 >;
 
-export function success(value: number | null, version: number): Result {
-  return { outcome: "ok", value, version, reason: null, failedAt: null };
+export function success(
+  value: number | null,
+  version: number,
+  source: string | null = null,
+): Result {
+  return { outcome: "ok", value, version, reason: null, failedAt: null, source };
 }
 
 /** A success that carries no data. */
@@ -168,7 +174,7 @@ export function failure(
   failedAt: NodeId,
   outcome: "fail" | "unknown" = "fail",
 ): Result {
-  return { outcome, value: null, version: NO_VERSION, reason, failedAt };
+  return { outcome, value: null, version: NO_VERSION, reason, failedAt, source: null };
 }
 
 export function replyTo({ id, request }: Pick<Call, "id" | "request">, result: Result): Reply {

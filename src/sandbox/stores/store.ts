@@ -2,7 +2,7 @@
 import type { Boot, ClientReply, ClientRequest, NodeEvent, NodeId, Operation } from "#sdk";
 import type { ServerSettings } from "../design/kinds.ts";
 import type { Node } from "../parts/component.ts";
-import type { Incoming } from "../parts/contract.ts";
+import { success, type Incoming, type Result } from "../parts/contract.ts";
 import { Server } from "../parts/server.ts";
 import { Mounted, type Drive, type Host, type Protocol } from "./mounted.ts";
 import type { ConfirmedWrite } from "./operations.ts";
@@ -54,6 +54,15 @@ export abstract class Store<S extends ServerSettings> extends Server<S> implemen
     this.inner.configure(node);
     this.afterStep(node);
     super.configure(node);
+  }
+
+  override reply(node: Node, call: Incoming, result: Result): void {
+    const { outcome, value, version } = result;
+    super.reply(
+      node,
+      call,
+      outcome === "ok" ? success(value, version, this.config.component) : result,
+    );
   }
 
   receive(node: Node, event: NodeEvent): void {

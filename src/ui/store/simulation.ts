@@ -6,7 +6,7 @@ import type { Reply, Request } from "../../worker/messages/index.ts";
 import { FrameRate } from "./frame-rate.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
-import { getRejection, type Rejection } from "./rejection.ts";
+import { capitalized, getRejection, type Rejection } from "./rejection.ts";
 import { emptyRun, applyFrame, type Run } from "./run.ts";
 import type { ChallengeSlice } from "./slices/challenge.ts";
 import type { ExplanationsSlice } from "./slices/explanations.ts";
@@ -154,6 +154,10 @@ export class Simulation {
       if (manifest) this.page.setState({ manifest });
       this.live.setState(applyFrame(this.live.getState(), reply.frame, this.now()), true);
       this.#checkBreakReason(reply.frame);
+      if (reply.stopped !== undefined) {
+        this.playback.send({ type: "PAUSE" });
+        this.page.setState({ notice: `${capitalized(reply.stopped)}.` });
+      }
       if (reply.frame.followed)
         for (const follower of this.followers) follower(reply.frame.followed);
       const interval = this.frameRate.low ? SLOW_PANEL_INTERVAL : PANEL_INTERVAL;

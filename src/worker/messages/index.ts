@@ -128,7 +128,13 @@ export type Reply =
       readonly notice: string | null;
     }
   /** The updated state of the run. If part of the request was rejected, `notice` explains why. */
-  | { readonly type: "frame"; readonly frame: Frame; readonly notice: string | null }
+  | {
+      readonly type: "frame";
+      readonly frame: Frame;
+      readonly notice: string | null;
+      /** If the run became too large to continue, this says why, and playback must pause. */
+      readonly stopped?: string;
+    }
   /**
    * The request set parameters that can't change mid-run, so nothing was applied and the page needs to start a new run.
    */
