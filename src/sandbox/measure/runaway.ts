@@ -20,7 +20,7 @@ export interface RunLimits {
 const RUN_LIMITS: RunLimits = {
   calls: 1_000_000,
   jobs: 2_000_000,
-  keys: 1_000_000,
+  keys: 500_000,
   steps: 750_000,
 };
 
