@@ -275,7 +275,12 @@ export const KINDS = {
     cost: 1,
     lesson: "load-balancing",
     settings: {
-      algorithm: choice("Algorithm", "How the next instance is chosen. Best of two can draw the same instance twice, which nginx never does. Connection counts are exact, whereas nginx's workers each keep their own by default.", ALGORITHMS, BASIC),
+      algorithm: choice(
+        "Algorithm",
+        "How the next instance is chosen. Best of two can draw the same instance twice, which nginx never does. Connection counts are exact, whereas nginx's workers each keep their own by default.",
+        ALGORITHMS,
+        BASIC,
+      ),
       checks: amount(
         "Health checks",
         "The time between checks. An instance is removed after missing two and returns after passing two, so recovery outlasts the fault.",
