@@ -83,6 +83,17 @@ describe("a design's frames", () => {
     expect(expected.caption!.time).toBe(1_100_000);
   });
 
+  test("draw a queue's jobs until they're acknowledged", async () => {
+    const page = new Page();
+    await page.open(
+      "add web users rate=20/s writes=100%\nadd q queue\nadd w worker work=2s timing=fixed threads=100\nwire web q\nwire q w timeout=9s",
+    );
+    await page.request({ type: "seek", to: END });
+    const { caption, tapes } = page.nodes.get("q")!.view;
+    expect(caption).toMatch(/^\d\d jobs$/);
+    expect(tapes![0]!.entries.map(({ state }) => state)).toEqual(Array(4).fill("pending"));
+  });
+
   test("carry a small sample of the messages that are really in flight", async () => {
     const lines =
       "add web users rate=5000/s\nadd api service\nwire web api latency=100ms\nat 0.3s crash api";

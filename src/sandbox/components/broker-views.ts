@@ -24,22 +24,26 @@ function brokerRenderer<D extends BrokerData>(
   };
 }
 
-function entryOf({ operation: { f, key } }: StoredMessage, text: string = f) {
+function entryOf({ operation: { f, key } }: StoredMessage, text = "job") {
   return { text, ink: key, title: `${f} ${key}` };
+}
+
+/** Returns the jobs that are next in line, after as many unacknowledged ones as still fit. Those are hollow. */
+function drawnJobs(fresh: QueueData["fresh"], taken: QueueData["taken"]) {
+  const waiting = Math.min(DRAWN_ENTRIES, fresh.length);
+  const entries = [];
+  for (const { envelope } of taken.values()) {
+    if (entries.length + waiting === DRAWN_ENTRIES) break;
+    entries.push({ ...entryOf(envelope.message), state: "pending" as const });
+  }
+  return [...entries, ...Array.from({ length: waiting }, (_, i) => entryOf(fresh.at(i)!.message))];
 }
 
 export const queueRenderer = brokerRenderer<QueueData>(
   "queue",
   { tapes: { count: 1, entries: DRAWN_ENTRIES, wide: true } },
   ({ fresh, taken, size, deadLetters }) => ({
-    tapes: [
-      {
-        first: 0,
-        entries: Array.from({ length: Math.min(DRAWN_ENTRIES, fresh.length) }, (_, i) =>
-          entryOf(fresh.at(i)!.message),
-        ),
-      },
-    ],
+    tapes: [{ first: 0, entries: drawnJobs(fresh, taken) }],
     caption: `${numeral(size)} ${size === 1 ? "job" : "jobs"}${deadLetters > 0 ? ` · ${numeral(deadLetters)} dead` : ""}`,
     fields: onDisk({
       "not delivered yet": fresh.length,

@@ -4,7 +4,6 @@ import {
   inMemory,
   onDisk,
   plural,
-  type Badge,
   type Message,
   type NodeRenderer,
   type NodeView,
@@ -95,10 +94,6 @@ const LEADER = { tone: "leader", shape: "hexagon", isLeader: true } as const;
 const FOLLOWER = { tone: "follower", shape: "circle" } as const;
 const CANDIDATE = { tone: "candidate", shape: "dashed" } as const;
 
-function badge(name: "epoch" | "term", epoch: number): Badge {
-  return { text: `${name[0]}${epoch}`, epoch, title: `${name} ${epoch}` };
-}
-
 function primaryStatus({ server }: SqlNode): Partial<NodeView> {
   const acked = Object.values(server.progress).map((progress) => progress.acked);
   const joined = acked.filter((length) => length >= 0).length;
@@ -146,7 +141,6 @@ export const sqlRenderer = storeRenderer<SqlNode>({ ...backup, message: sqlMessa
   const { epoch, primary } = self.server;
   return {
     ...sqlRole(self),
-    badge: badge("epoch", epoch),
     fields: onDisk({
       epoch,
       primary: primary ?? "unknown",
@@ -166,7 +160,11 @@ export const operatorRenderer = withProtocol(
 
 function raftRole({ inner, server, term }: RaftNode): Partial<NodeView> {
   if (inner.stateName === "leader")
-    return { role: "leader", ...LEADER, ...(term === null && { caption: "taking over" }) };
+    return {
+      role: "leader",
+      ...LEADER,
+      caption: term === null ? "taking over" : `elected in term ${server.currentTerm}`,
+    };
   if (inner.stateName !== "follower")
     return { role: "candidate", ...CANDIDATE, caption: "asking for votes", severity: "warning" };
   return {
@@ -180,7 +178,6 @@ export const raftRenderer = storeRenderer<RaftNode>(serverRenderer, (self) => {
   const { currentTerm, votedFor, leader, commitIndex } = self.server;
   return {
     ...raftRole(self),
-    badge: badge("term", currentTerm),
     fields: [
       ...onDisk({ currentTerm, votedFor: votedFor ?? "nobody" }),
       ...inMemory({ leader: leader ?? "none known", commitIndex }),

@@ -30,7 +30,7 @@ describe("a change to a node", () => {
     );
   });
 
-  it.each([{ playing: false }, { reducedMotion: true }, { lagging: true }])(
+  it.each([{ playing: false }, { reducedMotion: true }, { lagging: true }, { extension: {} }])(
     "is immediate with %o",
     (more) => {
       const { layer, changed } = changeAt1s({ caption: "idle" }, { caption: "busy" }, more);

@@ -48,7 +48,9 @@ export class NodeLayer {
   ): { changed: Set<string>; fading: string[] } {
     const { dots } = plan.layout;
     const moving = scene.playing || scene.scrubbing === true;
-    const animated = moving && !scene.reducedMotion && !scene.lagging && !dots && !everything;
+    // A design's figures change in almost every frame, so a fade would always show two of them on top of each other.
+    const isInstant = scene.reducedMotion || scene.lagging || scene.extension !== undefined;
+    const animated = moving && !isInstant && !dots && !everything;
     // A dragged playhead can jump. Counting from where it was makes a long jump land on the settled state.
     const began = scene.playing ? time : this.time;
     const duration = TRANSITION * scene.speed * (time < began ? -1 : 1);
