@@ -232,3 +232,10 @@ describe("a lesson's preset", () => {
     expect(worker.opened).toHaveLength(1);
   });
 });
+
+test("a seek during playback updates the panels immediately", async () => {
+  const { lab } = await opened();
+  lab.playbackControls.play();
+  await lab.playbackControls.seek(7_000_000);
+  expect(lab.page.getState().shown).toBe(lab.live.getState());
+});

@@ -84,6 +84,7 @@ export class Simulation {
 
   /** Sends a request to the worker. If the worker has crashed, an `open` request starts a new one. */
   request(request: Request): Promise<Reply> {
+    if (request.type === "seek") return this.#seek(request);
     if (request.type !== "open") return this.#port.request(request);
     if (this.#port.broken) this.#port = this.#connect();
     this.stop();
@@ -101,6 +102,13 @@ export class Simulation {
   /** Sends a request to the worker. Returns null on success, or the reason why the request was rejected. */
   async attempt(request: Request): Promise<Rejection | null> {
     return getRejection(await this.request(request));
+  }
+
+  /** The panels skip frames during playback, but after a jump they must not go on showing the old time. */
+  #seek(request: Request): Promise<Reply> {
+    const reply = this.#port.request(request);
+    void reply.then(() => this.taps.after(this.#updatePanels));
+    return reply;
   }
 
   #connect(): Port {
