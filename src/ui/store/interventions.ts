@@ -1,4 +1,5 @@
 import type { StoreApi } from "zustand/vanilla";
+import { describeEdit } from "./describe-edit.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { ChaosLevel } from "../../worker/messages/index.ts";
 import type { RunLoader } from "./load-run.ts";
@@ -87,15 +88,28 @@ export function createInterventions(
     succeeded(await simulation.attempt({ type: "chaos", level }));
   };
 
+  /** Carries out an undo or a redo, and says which change it was. Returns whether it worked. */
+  const revise = async (
+    done: "Undone" | "Redone",
+    change: string,
+    attempt: () => Promise<Rejection | null>,
+  ): Promise<boolean> => {
+    const before = page.getState().manifest?.design;
+    if (!succeeded(await attempt())) return false;
+    toast(`${done}: ${describeEdit(change, [before, page.getState().manifest?.design])}`);
+    return true;
+  };
+
   /** Returns to the run that the current one replaced. */
   const restoreReplacedRun = async (): Promise<void> => {
     const { replacedRuns } = page.getState();
     const last = replacedRuns.at(-1);
     if (!last) return;
     const { script, home } = last;
-    if (!succeeded(await open({ script, home, plays: simulation.playing }))) return;
-    page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
-    toast(`Undone: ${last.change}`);
+    if (
+      await revise("Undone", last.change, () => open({ script, home, plays: simulation.playing }))
+    )
+      page.setState({ replacedRuns: replacedRuns.slice(0, -1) });
   };
 
   return {
@@ -122,7 +136,7 @@ export function createInterventions(
         await setChaosLevel(0);
         toast("Chaos mode is off.");
       } else if (undo !== null) {
-        if (succeeded(await simulation.attempt({ type: "undo" }))) toast(`Undone: ${undo}`);
+        await revise("Undone", undo, () => simulation.attempt({ type: "undo" }));
       } else if (replacedRuns.length > 0) await restoreReplacedRun();
       else toast("Nothing to undo.");
     },
@@ -130,7 +144,7 @@ export function createInterventions(
     async redo(): Promise<void> {
       const { redo } = simulation.live.getState().undo;
       if (redo === null) toast("Nothing to redo.");
-      else if (succeeded(await simulation.attempt({ type: "redo" }))) toast(`Redone: ${redo}`);
+      else await revise("Redone", redo, () => simulation.attempt({ type: "redo" }));
     },
 
     async preset(id: string): Promise<void> {
