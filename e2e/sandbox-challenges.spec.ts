@@ -60,8 +60,10 @@ test("a visitor fails the payments challenge, replays the loss, and then solves 
   await sandbox.details.getByRole("button", { name: /^Close/ }).click();
 
   await expect(status).toContainText("out of date");
+  await sandbox.button("Test my design").evaluate((button) => button.scrollIntoView());
   await sandbox.button("Test my design").click();
   await expect(status).toContainText("Solved!", LONG_TIMEOUT);
+  await expect(goal("charged twice")).toBeInViewport();
   expect(await axeViolations(page)).toEqual([]);
 
   await pane.getByRole("link", { name: "Next challenge: News feed" }).click();

@@ -59,7 +59,7 @@ export const payments: Challenge = {
   budget: 16,
   hints: [
     "You need the retries, because 3% of the bank’s replies are lost. How could the bank recognize a payment that it has already seen?",
-    "When an instance crashes, the balancer retries on another one, which would make up a new idempotency key. Have the customers create the key instead.",
+    "When an instance crashes, the balancer retries on another one, which would make up a new idempotency key. Have the customers create the key, and have the checkout pass it on. Both are settings on wires.",
     "Semi-synchronous replication waits for one replica. After a failover, the new primary needs a replica too.",
     "Turn on the idempotency key on the wires from the customers and to the bank. Give the database two replicas and semi-synchronous replication.",
   ],

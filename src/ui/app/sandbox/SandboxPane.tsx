@@ -71,7 +71,7 @@ function Pane({ design }: { readonly design: Design }) {
           </LazyBoundary>
         </ScrollRegion>
         <div className={styles.footer}>
-          <FaultSearchButton />
+          <FaultSearchButton isPrimary={!isChallenge} />
         </div>
       </div>
     </>

@@ -1,5 +1,5 @@
 import { Lightbulb } from "lucide-react";
-import { useContext, useState } from "react";
+import { useContext, useEffect, useRef, useState } from "react";
 import { findLesson } from "../../../../lessons/catalog/lessons.ts";
 import { goalsOf, type Challenge } from "../../../../sandbox/content/challenges/challenge.ts";
 import { Button } from "../../../components/Button.tsx";
@@ -9,7 +9,7 @@ import styles from "./Challenges.module.css";
 import { Goals } from "./Goals.tsx";
 import { TestControls } from "./TestControls.tsx";
 import { useChallenge } from "./use-challenge.ts";
-import { useTest, type Test } from "./use-test.ts";
+import { grading, useTest, type Test } from "./use-test.ts";
 
 interface Props {
   readonly challenge: Challenge;
@@ -36,12 +36,24 @@ export function ChallengePane() {
 
 function Pane({ challenge, rename }: Props & Named) {
   const test = useTest(challenge);
+  const results = useRef<HTMLDivElement>(null);
+  // The goals are above the button and the hints, so a test's results could otherwise arrive out of view.
+  useEffect(
+    () =>
+      grading.store.subscribe(({ grades }, before) => {
+        if (grades[challenge.id] !== before.grades[challenge.id])
+          requestAnimationFrame(() => results.current?.scrollIntoView({ block: "nearest" }));
+      }),
+    [challenge.id],
+  );
   return (
     <section aria-label="Challenge" className={styles.pane}>
       <h2>{challenge.task}</h2>
       <p>{challenge.story}</p>
-      <Goals challenge={challenge} test={test} />
-      <TestControls challenge={challenge} test={test} />
+      <div ref={results} className={styles.results}>
+        <Goals challenge={challenge} test={test} />
+        <TestControls challenge={challenge} test={test} />
+      </div>
       <LearnWhy challenge={challenge} test={test} rename={rename} />
       <div>
         <h3>What the test does</h3>
@@ -83,6 +95,7 @@ function Hints({ challenge: { hints } }: Props) {
   const next = shown === 0 ? "Show a hint" : left > 1 ? "Show another hint" : "Show a solution";
   return (
     <div className={styles.hints}>
+      {shown > 0 && <h3>Hints</h3>}
       <ol aria-label="Hints" aria-live="polite">
         {hints.slice(0, shown).map((hint) => (
           <li key={hint}>{hint}</li>

@@ -8,7 +8,7 @@ import { GoalChoice } from "./GoalChoice.tsx";
 import { SearchResult } from "./SearchResult.tsx";
 
 /** The button that searches for a way to break the design, with the search's goals, progress, and result. */
-export function FaultSearchButton() {
+export function FaultSearchButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const search = getFaultSearch(useLab());
   const state = useStore(search.state);
   const { goals, ignored, isSearching, progress, result, notice } = state;
@@ -58,6 +58,7 @@ export function FaultSearchButton() {
         type="button"
         className={styles.start}
         data-searching={isSearching}
+        data-primary={isPrimary}
         aria-disabled={!hasGoal}
         onClick={act}
       >

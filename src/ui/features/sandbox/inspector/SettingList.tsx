@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { valueOf, type SettingTable, type Values } from "../../../../sandbox/design/settings.ts";
 import { useFixedSettings } from "../challenges/use-challenge.ts";
 import styles from "./Inspector.module.css";
@@ -14,13 +14,16 @@ interface SettingListProps {
   readonly children?: ReactNode;
 }
 
-/** Shows the common settings of a table, with the rest under “More settings.” */
+/** Shows the common settings of a table and those that the design has changed, with the rest under “More settings.” */
 export function SettingList({ owner, table, values, children }: SettingListProps) {
   const fixed = useFixedSettings(owner);
   const ids = Object.keys(table);
   const hasCommon = ids.some((id) => table[id]!.basic);
-  const rest = ids.filter((id) => hasCommon && !table[id]!.basic);
-  const changed = rest.filter((id) => valueOf(table, values, id) !== valueOf(table, {}, id));
+  const isChanged = (id: string): boolean => valueOf(table, values, id) !== valueOf(table, {}, id);
+  // This is decided once, so that a field doesn't move while it's being edited.
+  const [notable] = useState(() => ids.filter((id) => isChanged(id) && !(id in fixed)));
+  const rest = ids.filter((id) => hasCommon && !table[id]!.basic && !notable.includes(id));
+  const changed = rest.filter(isChanged);
   const field = (id: string) =>
     id in fixed ? (
       <LockedField
