@@ -18,3 +18,8 @@ test("a finger builds and configures a system while the canvas stays in view", a
   expect(await axeViolations(page)).toEqual([]);
   expect(sandbox.consoleErrors).toEqual([]);
 });
+
+test("a challenge opens with its task in view", async ({ page }) => {
+  await new SandboxEditor(page).visit("?challenge=payments");
+  await expect(page.getByRole("heading", { name: /^Charge each/ })).toBeInViewport({ ratio: 1 });
+});

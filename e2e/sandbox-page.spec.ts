@@ -41,6 +41,10 @@ test("a visitor builds a system with the mouse, and finds it after a reload", as
 test("the keyboard adds, wires, configures, and deletes", async ({ page }) => {
   await sandbox.visit();
   await sandbox.button("Add Cache").press("Enter");
+  await sandbox.button("API → Cache").press("Enter");
+  await sandbox.button("Delete this wire").press("Enter");
+  await expect(sandbox.details).toBeHidden();
+  await sandbox.button(/^Node Cache/).press("Enter");
   await expect(sandbox.details).toContainText("gets no requests");
   await sandbox.button("Connect from…").press("Enter");
   await page
@@ -232,4 +236,20 @@ test("the Back button returns from the Sandbox to a lesson", async ({ page }) =>
   await page.goBack();
   await sandbox.ready("cap");
   await expect(page.locator("[data-node]").first()).toBeAttached();
+});
+
+test("a cycle is refused by name, and an emptied design says what it needs", async ({ page }) => {
+  await sandbox.visit();
+  await sandbox.pause();
+  await sandbox.button(/^Node API 1/).press("Enter");
+  await sandbox.button("Connect to…").click();
+  await page.getByRole("group", { name: "Connect to…" }).getByText("Balancer").click();
+  await expect(page.getByText("cycle of calls: API → Balancer → API")).toBeVisible();
+  await sandbox.button(/^Node Users/).press("Enter");
+  await sandbox.button("Delete Users").click();
+  await expect(page.getByRole("heading", { name: "There’s no traffic" })).toBeVisible();
+  await sandbox.button("Find a way to break my design").click();
+  await expect(page.getByText("There’s nothing to break yet.")).toBeVisible();
+  await sandbox.button(/^Undo/).click();
+  await expect(page.getByText("Undone: deleting Users")).toBeVisible();
 });

@@ -95,26 +95,6 @@ export function labelOf({ label, name }: Component): string {
   return label ?? name;
 }
 
-/** Returns a node's display name, such as `API 2`. The only node of a component has no number. */
-export function nodeLabel(component: Component, id: string, label = labelOf(component)): string {
-  return nodesOf(component).length > 1 ? `${label} ${id.slice(id.indexOf(".") + 1)}` : label;
-}
-
-/** Returns the display name of any node, including a component's operator or autoscaler. A removed node keeps its ID. */
-export function nodeName(design: Design, id: string): string {
-  const component = componentNamed(design, componentOfNode(id));
-  if (component && nodesOf(component).includes(id)) return nodeLabel(component, id);
-  const helper = /\.(operator|scaler)$/.exec(id)?.[1];
-  return component && helper
-    ? `${labelOf(component)}’s ${helper.replace("scaler", "autoscaler")}`
-    : id;
-}
-
-/** Replaces the node IDs in a text with display names. An ID without a dot, such as `users`, could be an ordinary word. */
-export function withNodeNames(design: Design, text: string): string {
-  return text.replaceAll(/\b[A-Za-z]\w*\.(?:\d+|operator|scaler)\b/g, (id) => nodeName(design, id));
-}
-
 /** Returns a design's cost before any autoscaling, in dollars per hour. */
 export function costOf(design: Design): number {
   return design.components.reduce((sum, one) => sum + KINDS[one.kind].cost * sizeOf(one), 0);

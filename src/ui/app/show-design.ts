@@ -3,11 +3,11 @@ import {
   componentNamed,
   componentOfNode,
   labelOf,
-  nodeLabel,
   nodesOf,
   regionOf,
   type Design,
 } from "../../sandbox/design/design.ts";
+import { nodeLabel } from "../../sandbox/design/names.ts";
 import { DesignCanvas } from "../canvas/design/design-canvas.ts";
 import { canCall } from "../canvas/design/parts.ts";
 import type { CanvasHandlers, Scene, Target } from "../canvas/scene.ts";

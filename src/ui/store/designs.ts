@@ -3,6 +3,7 @@ import { challengeScript } from "../../sandbox/content/challenges.ts";
 import { exampleScript } from "../../sandbox/content/examples.ts";
 import { NEW_DESIGN, STARTER_DESIGN } from "../../sandbox/content/starter.ts";
 import { componentNamed, labelOf, type Design } from "../../sandbox/design/design.ts";
+import { renameFor } from "../../sandbox/design/names.ts";
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
 import { quote, wordsOf } from "../../sandbox/design/text.ts";
@@ -17,7 +18,7 @@ import {
 } from "./design-scripts.ts";
 import type { Lab } from "./lab.ts";
 import { LinkError, unpack } from "./link.ts";
-import { callerFor, nameFor } from "./new-component.ts";
+import { nameFor, wiringFor } from "./new-component.ts";
 import { errorText, withoutLine, type Rejection } from "./rejection.ts";
 import { linkToDesign, type Address } from "./routes.ts";
 import { isSameHome, savedDesign, saveDesign } from "./saved-designs.ts";
@@ -204,7 +205,12 @@ function createDesigns(lab: Lab) {
    * Applies edit lines, either all or none. If they can't apply during a run, it restarts the run and says so. Returns
    * null on success. A rejection also appears in a toast.
    */
-  const edit = async (lines: string | readonly string[]) => reported(await attempt(lines));
+  async function edit(lines: string | readonly string[]): Promise<Rejection | null> {
+    const rejection = await attempt(lines);
+    if (rejection)
+      reported({ ...rejection, why: renameFor(current(), "generated")(rejection.why) });
+    return rejection;
+  }
 
   return {
     current,
@@ -265,24 +271,23 @@ function createDesigns(lab: Lab) {
       );
     },
 
-    /** Adds a component and selects it. Without a place, it also wires the component from the selected one. */
+    /** Adds a component and selects it. Without a place, it also wires the component in. */
     add(kind: Kind, place?: DropSpot): Promise<Rejection | null> {
       return inTurn(async () => {
         const { manifest, selectedPart: part } = page.getState();
         const design = manifest?.design;
         if (!design) return null;
         const { name, label } = nameFor(design, kind);
-        const caller =
-          !place && part?.type === "component" ? callerFor(design, kind, part.name) : undefined;
+        const wiring = place ? null : wiringFor(design, kind, name, part);
         const rejection = await applyLines([
           `add ${name} ${kind} label=${quote(label)}`,
-          ...(caller ? [`wire ${caller.name} ${name}`] : []),
+          ...(wiring?.lines ?? []),
           ...(place?.region && kind !== "region" ? [`set ${name}.region ${place.region}`] : []),
           ...(place ? [`place ${name} ${Math.round(place.x)} ${Math.round(place.y)}`] : []),
         ]);
         if (rejection) return reported(rejection);
         select(name);
-        toast(caller ? `Added ${label}, wired from ${labelOf(caller)}.` : `Added ${label}.`);
+        toast(wiring ? `Added ${label}, ${wiring.where}.` : `Added ${label}.`);
         return null;
       });
     },

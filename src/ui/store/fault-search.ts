@@ -107,6 +107,8 @@ function createFaultSearch(lab: Lab) {
     const { ignored, known: before } = state.getState();
     const goals = now.goals.filter(({ label }) => !ignored.includes(label));
     if (running || goals.length === 0) return;
+    if (!designs.current().components.some(({ kind }) => kind === "users"))
+      return abandon("There’s nothing to break yet. Add users, and wire them to a service.");
     const isSame = versionOf(now) === searched;
     if (!isSame) cleared = new Map();
     searched = versionOf(now);

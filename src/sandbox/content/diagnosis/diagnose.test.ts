@@ -128,7 +128,7 @@ const CASES: readonly Case[] = [
   },
   { title: "hot is down", healthy: CACHED, cause: "at 2s crash hot.1", says: "counts as a miss" },
   {
-    title: "db’s operator is down",
+    title: "db operator is down",
     healthy: SHOP,
     cause: "at 2s crash db.operator",
     says: "no replica is promoted",
@@ -393,4 +393,18 @@ describe("a steadied diagnosis", () => {
       "The system is keeping up",
     ]);
   });
+});
+
+it("keeps its sentences grammatical when a label is plural", () => {
+  const run = open(`${SHOP}; set db.label "Orders"; set db.threads 1; set db.work 14ms`);
+  const finding = findingsAt(run, 4).find(({ topic }) => topic === "load db")!;
+  expect(finding.title.student).toBe("The Orders database is the bottleneck");
+  expect(finding.text.expert).toMatch(/^The Orders database’s busiest node/);
+});
+
+it("doesn’t call a design healthy once its users are deleted", () => {
+  const run = open(SHOP);
+  playTo(run, 2);
+  act(run, "remove web");
+  expect(findingsAt(run, 2)[0]!.title.student).toBe("There’s no traffic");
 });

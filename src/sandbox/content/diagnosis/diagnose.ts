@@ -1,14 +1,8 @@
 /** Says what is going wrong in a run and why. */
 import { numeral } from "../../../sim/text/plural.ts";
 import { SECOND } from "../../../sim/time.ts";
-import {
-  componentNamed,
-  componentOfNode,
-  labelOf,
-  nodeName,
-  nodesOf,
-  settingsOf,
-} from "../../design/design.ts";
+import { componentNamed, componentOfNode, nodesOf, settingsOf } from "../../design/design.ts";
+import { phraseFor, phraseForNode } from "../../design/names.ts";
 import { KINDS } from "../../design/kinds.ts";
 import { warningsOf } from "../../design/warnings.ts";
 import { awaitedFrom, isCongestion, notableFailures, ofKind, type Failure } from "./facts.ts";
@@ -19,6 +13,7 @@ import {
   byImportance,
   edit,
   isProblem,
+  polished,
   type Finding,
   type Situation,
   type Suggestion,
@@ -39,7 +34,7 @@ export function diagnose(situation: Situation): Finding[] {
       .filter((failure) => !isSymptom(situation, failure))
       .map(({ reason, component }) => explainFailure(design, reason, component)),
     ...looseEnds(situation),
-  ];
+  ].map(polished);
   return byImportance(findings.some(isProblem) ? findings : [summary(situation), ...findings]);
 }
 
@@ -62,7 +57,7 @@ function isSymptom(situation: Situation, { reason, component }: Failure): boolea
 function looseEnds({ design }: Situation): Finding[] {
   return warningsOf(design).map(({ component, text }) => {
     const one = componentNamed(design, component)!;
-    const name = labelOf(one);
+    const name = phraseFor(one);
     const isUnused = one.kind !== "users" && !design.wires.some(({ to }) => to === component);
     return {
       topic: `warning ${component}`,
@@ -86,7 +81,7 @@ function summary(situation: Situation): Finding {
   const { design, status } = situation;
   const { served, failed } = status.recent;
   const common = { topic: "summary", rank: "idle", lesson: null, suggestion: null } as const;
-  if (!ofKind(design, "users").some((one) => settingsOf(one, "users").rate > 0) && served === 0)
+  if (!ofKind(design, "users").some((one) => settingsOf(one, "users").rate > 0))
     return {
       ...common,
       title: { five: "Nobody is here yet", student: "There’s no traffic" },
@@ -140,8 +135,8 @@ function nextStep({ design, status }: Situation): Suggestion | null {
   return victim === undefined
     ? null
     : action(
-        `Put ${nodeName(design, victim)} to sleep. Does everything still work?`,
-        `Crash ${nodeName(design, victim)}. Does the system lose anything?`,
+        `Put ${phraseForNode(design, victim)} to sleep. Does everything still work?`,
+        `Crash ${phraseForNode(design, victim)}. Does the system lose anything?`,
         [`crash ${victim}`],
       );
 }

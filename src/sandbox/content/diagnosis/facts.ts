@@ -2,7 +2,6 @@
 import {
   componentNamed,
   componentOfNode,
-  labelOf,
   type Component,
   type Design,
   type Wire,
@@ -18,12 +17,6 @@ export interface Failure {
   readonly reason: Reason;
   readonly component: string;
   readonly count: number;
-}
-
-/** Returns the label of a component, or its name if it has been removed. */
-export function nameOf(design: Design, name: string): string {
-  const component = componentNamed(design, name);
-  return component ? labelOf(component) : name;
 }
 
 /** Joins a few names with “and” or “or,” and counts any beyond the first three. */

@@ -1,8 +1,9 @@
 /** Explains each reason why a request can fail. */
 import { componentNamed, settingsOf, type Design } from "../../design/design.ts";
+import { phraseForNode } from "../../design/names.ts";
 import type { Reason } from "../../parts/contract.ts";
-import { nameOf, setOnWires, settingsOfWire, wiresInto } from "./facts.ts";
-import { edit, type Explanation, type Finding, type Suggestion } from "./finding.ts";
+import { setOnWires, settingsOfWire, wiresInto } from "./facts.ts";
+import { edit, polished, type Explanation, type Finding, type Suggestion } from "./finding.ts";
 
 /** `name` is the label of the component where requests fail, and `at` is its name in scripts. */
 type Explain = (name: string, at: string, design: Design) => Explanation;
@@ -11,7 +12,7 @@ function retry(design: Design, at: string): Suggestion | null {
   const wires = wiresInto(design, at).filter((wire) => settingsOfWire(design, wire).retries === 0);
   return edit(
     "If it doesn’t work, ask one more time.",
-    `Retry a failed call to ${nameOf(design, at)} once.`,
+    `Retry a failed call to ${phraseForNode(design, at)} once.`,
     setOnWires(design, wires, "retries", "1"),
   );
 }
@@ -21,7 +22,7 @@ function longerQueue(design: Design, at: string): Suggestion | null {
   const isShort = component && settingsOf(component, component.kind as "service").queue < 100;
   return edit(
     "Make room for a longer line.",
-    `Raise ${nameOf(design, at)}’s queue limit to 100.`,
+    `Raise ${phraseForNode(design, at)}’s queue limit to 100.`,
     isShort ? [`set ${at}.queue 100`] : [],
   );
 }
@@ -169,10 +170,10 @@ const PASSING: ReadonlySet<Reason> = new Set(["refused", "reset", "not-ready", "
 
 /** Explains why requests fail for a reason at the component with this name, which may have been removed. */
 export function explainFailure(design: Design, reason: Reason, component: string): Finding {
-  return {
+  return polished({
     topic: `${reason} ${component}`,
     rank: "failures",
     ...(!PASSING.has(reason) && { isMeasured: true }),
-    ...EXPLANATIONS[reason](nameOf(design, component), component, design),
-  };
+    ...EXPLANATIONS[reason](phraseForNode(design, component), component, design),
+  });
 }

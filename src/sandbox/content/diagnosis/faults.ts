@@ -1,13 +1,7 @@
 /** Diagnoses the faults that are in effect, and what they do to this design. */
 import { SECOND } from "../../../sim/time.ts";
-import {
-  componentOfNode,
-  labelOf,
-  nodeName,
-  nodesOf,
-  settingsOf,
-  type Component,
-} from "../../design/design.ts";
+import { componentOfNode, nodesOf, settingsOf, type Component } from "../../design/design.ts";
+import { phraseFor, phraseForNode } from "../../design/names.ts";
 import { isService, isStore, KINDS } from "../../design/kinds.ts";
 import {
   awaitedFrom,
@@ -38,7 +32,7 @@ function leadersOf({ design, status, faults }: Situation, { name }: Component): 
       (id) =>
         componentOfNode(id) === name && !faults.crashed.includes(id) && !faults.paused.includes(id),
     )
-    .map((id) => nodeName(design, id));
+    .map((id) => phraseForNode(design, id));
 }
 
 /** Returns whether a store needs a leader and has none. A store that has just started gets a moment to elect one. */
@@ -69,8 +63,8 @@ function stoppedNodes(situation: Situation, component: Component): Finding[] {
       (paused.length > 0 && awaitedFrom(design, failure.component).has(component.name)),
   );
   const isAll = running.length === 0;
-  const names = listOf(stopped.map((id) => nodeName(design, id)));
-  const who = `${isAll ? labelOf(component) : names} ${isAll || stopped.length === 1 ? "is" : "are"}`;
+  const names = listOf(stopped.map((id) => phraseForNode(design, id)));
+  const who = `${isAll ? phraseFor(component) : names} ${isAll || stopped.length === 1 ? "is" : "are"}`;
   const title =
     paused.length === 0
       ? { five: `${who} asleep`, student: `${who} down` }
@@ -110,7 +104,7 @@ interface Outage {
 const SILENCE = "A paused node doesn’t refuse calls, so its callers have to wait for a timeout.";
 
 function allStopped({ component, title, isSilent }: Outage): Account {
-  const name = labelOf(component);
+  const name = phraseFor(component);
   const { kind } = component;
   if (kind === "users")
     return {
@@ -144,7 +138,7 @@ function allStopped({ component, title, isSilent }: Outage): Account {
 }
 
 function helperStopped({ component, title }: Outage): Account {
-  const name = labelOf(component);
+  const name = phraseFor(component);
   return component.kind === "sql"
     ? {
         title,
@@ -166,7 +160,7 @@ function helperStopped({ component, title }: Outage): Account {
 
 function instancesStopped({ design }: Situation, outage: Outage): Account {
   const { component, title, isSilent, isFailing } = outage;
-  const name = labelOf(component);
+  const name = phraseFor(component);
   const silence = isSilent ? ` ${SILENCE}` : "";
   if (!isService(component.kind))
     return {
@@ -199,7 +193,7 @@ function instancesStopped({ design }: Situation, outage: Outage): Account {
 
 function replicasStopped(situation: Situation, outage: Outage): Account {
   const { component, title, running } = outage;
-  const name = labelOf(component);
+  const name = phraseFor(component);
   if (component.kind === "quorum")
     return {
       title,
@@ -313,7 +307,7 @@ function partition(situation: Situation): Finding[] {
 }
 
 function splitStore(situation: Situation, store: Component): Leveled {
-  const name = labelOf(store);
+  const name = phraseFor(store);
   const lead = `The partition separates ${name}’s nodes.`;
   if (store.kind === "raft")
     return {
@@ -345,7 +339,7 @@ function splitStore(situation: Situation, store: Component): Leveled {
 
 function slowNodes({ design, faults: { slow } }: Situation): Finding[] {
   if (slow.length === 0) return [];
-  const who = `${listOf(slow.map((id) => nodeName(design, id)))} ${slow.length === 1 ? "is" : "are"} slow`;
+  const who = `${listOf(slow.map((id) => phraseForNode(design, id)))} ${slow.length === 1 ? "is" : "are"} slow`;
   return [
     {
       topic: "slow",

@@ -1,5 +1,6 @@
 /** What a diagnosis reads and what it produces. */
 import type { Design } from "../../design/design.ts";
+import { sentenceCase } from "../../design/names.ts";
 import type { Status } from "../../measure/status.ts";
 
 /** The faults that are in effect. Nodes are given by ID. */
@@ -77,6 +78,16 @@ export function isProblem({ rank }: Finding): boolean {
 /** Sorts findings, most important first. Those of equal rank keep their order. */
 export function byImportance(findings: readonly Finding[]): Finding[] {
   return findings.toSorted((a, b) => RANKS.indexOf(a.rank) - RANKS.indexOf(b.rank));
+}
+
+/** Capitalizes the sentences of a finding that start with a component's phrase. */
+export function polished<T extends Explanation>(finding: T): T {
+  const cased = ({ five, student, expert }: Leveled): Leveled => ({
+    five: sentenceCase(five),
+    student: sentenceCase(student),
+    ...(expert !== undefined && { expert: sentenceCase(expert) }),
+  });
+  return { ...finding, title: cased(finding.title), text: cased(finding.text) };
 }
 
 /** Suggests changing the design. Returns null if there is nothing to change. */

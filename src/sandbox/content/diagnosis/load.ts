@@ -4,18 +4,17 @@ import { SECOND } from "../../../sim/time.ts";
 import {
   componentNamed,
   isAutoscaled,
-  labelOf,
   settingsOf,
   sizeOf,
   type Component,
 } from "../../design/design.ts";
+import { phraseFor, phraseForNode } from "../../design/names.ts";
 import { isBroker, isService, isStore, KINDS } from "../../design/kinds.ts";
 import type { ComponentFigures } from "../../measure/status.ts";
 import {
   awaitedFrom,
   isCongestion,
   listOf,
-  nameOf,
   notableFailures,
   ofKind,
   setOnWires,
@@ -83,7 +82,7 @@ function shedBy({ design, status }: Situation, root: Component): number {
 
 function overload(situation: Situation, root: Component, waiters: readonly Component[]): Finding {
   const { design, status } = situation;
-  const name = labelOf(root);
+  const name = phraseFor(root);
   const figures = status.recent.components[root.name]!;
   const { threads, work } = settingsOf(root, root.kind as "service");
   const rivals = busyComponents(situation).filter(
@@ -114,7 +113,7 @@ function overload(situation: Situation, root: Component, waiters: readonly Compo
         expert: `${name}’s busiest node is close to saturation, where queueing delay grows with utilization ρ like 1/(1 − ρ).${capacity}`,
       },
     };
-  const others = listOf(waiters.map(labelOf));
+  const others = listOf(waiters.map(phraseFor));
   const [is, its] = waiters.length === 1 ? ["looks", "its"] : ["look", "their"];
   const also = (text: string) => (waiters.length > 0 ? ` ${text}` : "");
   return {
@@ -138,7 +137,7 @@ function moreCapacity(
   figures: ComponentFigures,
 ): Suggestion | null {
   const { design } = situation;
-  const name = labelOf(root);
+  const name = phraseFor(root);
   const callers = wiresInto(design, root.name).map(({ from }) => componentNamed(design, from)!);
   const hashing = callers.find(
     (one) => one.kind === "balancer" && settingsOf(one, "balancer").algorithm === "hash",
@@ -147,7 +146,7 @@ function moreCapacity(
   if (hashing && figures.busy < 0.7 * threads * figures.nodes)
     return edit(
       "Send each job to whoever has the fewest.",
-      `Switch ${labelOf(hashing)} to least connections, because hashing sends a popular key to one instance.`,
+      `Switch ${phraseFor(hashing)} to least connections, because hashing sends a popular key to one instance.`,
       [`set ${hashing.name}.algorithm least-connections`],
     );
   // The factor is a power of two, so that the suggestion doesn't change with every sample.
@@ -185,15 +184,15 @@ function raise(
   const next = Math.min(factor * now, id === "threads" ? MOST.threads : MOST.instances);
   const words = id === "max" ? "maximum instances" : id;
   return edit(
-    `Give ${labelOf(component)} more helpers.`,
-    `Raise ${labelOf(component)}’s ${words} from ${now} to ${numeral(next)}.`,
+    `Give ${phraseFor(component)} more helpers.`,
+    `Raise ${phraseFor(component)}’s ${words} from ${now} to ${numeral(next)}.`,
     next > now ? [`set ${component.name}.${id} ${next}`] : [],
   );
 }
 
 /** Describes a service whose threads are all waiting for a component that has threads to spare. */
 function blocked(situation: Situation, waiter: Component, root: Component): Finding {
-  const [name, cause] = [labelOf(waiter), labelOf(root)];
+  const [name, cause] = [phraseFor(waiter), phraseFor(root)];
   const isFull = isOverloaded(situation, waiter);
   return {
     topic: `load ${root.name}`,
@@ -227,7 +226,7 @@ function retryStorm(situation: Situation): Finding[] {
     return retries >= Math.max(20, attempts / 4) && busy.some(({ name }) => behind.has(name));
   });
   if (!wire) return [];
-  const [from, to] = [nameOf(design, wire.from), nameOf(design, wire.to)];
+  const [from, to] = [phraseForNode(design, wire.from), phraseForNode(design, wire.to)];
   const unlimited = design.wires.filter((one) => {
     const { retries, budget } = settingsOfWire(design, one);
     return retries > 0 && budget > 0.1;
@@ -262,7 +261,7 @@ function misses(situation: Situation, cache: Component): Finding[] {
   const { design, status } = situation;
   const { hitRate = null, uptime = null } = status.recent.components[cache.name] ?? {};
   if (hitRate === null || uptime === null) return [];
-  const name = labelOf(cache);
+  const name = phraseFor(cache);
   const users =
     cache.kind === "cdn" ? [cache.name] : wiresInto(design, cache.name).map(({ from }) => from);
   const origin = busyComponents(situation).find(
@@ -297,9 +296,9 @@ function misses(situation: Situation, cache: Component): Finding[] {
       rank: "cache",
       title: { five: `${name} rarely has the answer`, student: `${name} misses most reads` },
       text: {
-        five: `${name} is supposed to save ${labelOf(origin)} some work, but it usually doesn’t have what people ask for.`,
-        student: `Fewer than half of the reads find their key in ${name}, so it does little to protect ${labelOf(origin)}.`,
-        expert: `${name}’s hit rate is below 50% while ${labelOf(origin)} is near saturation. Capacity, time to live, key skew, and invalidations bound the hit rate.`,
+        five: `${name} is supposed to save ${phraseFor(origin)} some work, but it usually doesn’t have what people ask for.`,
+        student: `Fewer than half of the reads find their key in ${name}, so it does little to protect ${phraseFor(origin)}.`,
+        expert: `${name}’s hit rate is below 50% while ${phraseFor(origin)} is near saturation. Capacity, time to live, key skew, and invalidations bound the hit rate.`,
       },
       suggestion:
         size * sizeOf(cache) < keys
@@ -321,7 +320,7 @@ function misses(situation: Situation, cache: Component): Finding[] {
 function backlog({ design, status }: Situation, broker: Component): Finding[] {
   const figures = status.recent.components[broker.name];
   if (!figures || figures.waiting < Math.max(20, figures.rate / 2)) return [];
-  const name = labelOf(broker);
+  const name = phraseFor(broker);
   const isShrinking = figures.growth < 0;
   const worker = design.wires
     .filter(({ from }) => from === broker.name)

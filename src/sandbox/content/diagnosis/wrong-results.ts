@@ -3,17 +3,12 @@
  * the current design allows.
  */
 import { SECOND } from "../../../sim/time.ts";
-import {
-  componentNamed,
-  labelOf,
-  settingsOf,
-  type Component,
-  type Design,
-} from "../../design/design.ts";
+import { componentNamed, settingsOf, type Component, type Design } from "../../design/design.ts";
+import { phraseFor } from "../../design/names.ts";
 import { isService } from "../../design/kinds.ts";
 import type { Anomaly } from "../../measure/anomalies.ts";
 import { listOf, ofKind, setOnWires, wiresLeadingTo } from "./facts.ts";
-import { edit, type Explanation, type Finding, type Situation } from "./finding.ts";
+import { edit, polished, type Explanation, type Finding, type Situation } from "./finding.ts";
 
 type Evidence = Pick<Situation, "design" | "status">;
 
@@ -31,7 +26,7 @@ const EXPLANATIONS: Readonly<Record<Anomaly, (evidence: Evidence) => Explanation
 
 /** Explains one kind of wrong result that the run has had. */
 export function explainAnomaly(evidence: Evidence, anomaly: Anomaly): Explanation {
-  return EXPLANATIONS[anomaly](evidence);
+  return polished(EXPLANATIONS[anomaly](evidence));
 }
 
 export function wrongResultFindings(situation: Situation): Finding[] {
@@ -60,7 +55,7 @@ function lostWrites({ design, status }: Evidence): Explanation {
     (one) => one.kind === "sql" && settingsOf(one, "sql").replication === "async",
   );
   if (sql) {
-    const name = labelOf(sql);
+    const name = phraseFor(sql);
     const needsReplicas = settingsOf(sql, "sql").replicas < 2;
     return {
       title,
@@ -85,15 +80,15 @@ function lostWrites({ design, status }: Evidence): Explanation {
     const hasty = consumersOf(design, [broker]).filter(
       (one) => one.kind === "worker" && settingsOf(one, "worker").ack === "before",
     );
-    const names = listOf(hasty.map(labelOf));
+    const names = listOf(hasty.map(phraseFor));
     return {
       title: { five: "Some jobs never got done", student: "Confirmed messages were lost" },
       text: {
-        five: `${labelOf(broker)} promised that some jobs would get done, but they came off its list before anyone finished them.`,
+        five: `${phraseFor(broker)} promised that some jobs would get done, but they came off its list before anyone finished them.`,
         student:
           hasty.length > 0
-            ? `A message is acknowledged by ${names} before it’s processed. If the work then fails, ${labelOf(broker)} never delivers it again.`
-            : `${labelOf(broker)} confirmed messages and then dropped them unprocessed. That happens after an early acknowledgment, at a log’s retention limit, or when its disk is gone.`,
+            ? `A message is acknowledged by ${names} before it’s processed. If the work then fails, ${phraseFor(broker)} never delivers it again.`
+            : `${phraseFor(broker)} confirmed messages and then dropped them unprocessed. That happens after an early acknowledgment, at a log’s retention limit, or when its disk is gone.`,
       },
       lesson: "message-queue",
       suggestion: edit(
@@ -134,12 +129,13 @@ function staleReads({ design, status }: Evidence): Explanation {
   const hasLostWrites = status.anomalies["lost-writes"].count > 0;
   const causes = [
     ...(hasLostWrites ? ["a lost write leaves the older value in place"] : []),
-    ...cdns.map((one) => `${labelOf(one)} serves its copy until it expires`),
-    ...lagging.map((one) => `${labelOf(one)} answers from replicas that can lag`),
-    ...small.map(({ one }) => `${labelOf(one)}’s read and write quorums don’t have to overlap`),
-    ...available.map(({ one }) => `${labelOf(one)} answers without a quorum in AP mode`),
+    ...cdns.map((one) => `${phraseFor(one)} serves its copy until it expires`),
+    ...lagging.map((one) => `${phraseFor(one)} answers from replicas that can lag`),
+    ...small.map(({ one }) => `${phraseFor(one)}’s read and write quorums don’t have to overlap`),
+    ...available.map(({ one }) => `${phraseFor(one)} answers without a quorum in AP mode`),
     ...caches.map(
-      (one) => `a slow read can put an old value back in ${labelOf(one)} after a write removed it`,
+      (one) =>
+        `a slow read can put an old value back in ${phraseFor(one)} after a write removed it`,
     ),
   ];
   const why =
@@ -164,7 +160,7 @@ function staleReads({ design, status }: Evidence): Explanation {
     suggestion:
       edit(
         "Always ask the boss.",
-        `Send the reads of ${listOf(lagging.map(labelOf))} to the leader.`,
+        `Send the reads of ${listOf(lagging.map(phraseFor))} to the leader.`,
         lagging.map(
           ({ name, kind }) => `set ${name}.reads ${kind === "sql" ? "primary" : "leader"}`,
         ),
@@ -208,13 +204,13 @@ function oversold({ design, status }: Evidence): Explanation {
       title,
       text: {
         five: "Two people looked at the shelf at the same time and saw the same ticket. Both of them got to buy it.",
-        student: `${labelOf(seller)} reads the stock and then writes it back in a separate step. Two buyers can read the same number, so two sales lower it by only one.`,
-        expert: `${labelOf(seller)} sells with a read-modify-write that isn’t atomic, so concurrent sales cause lost updates.`,
+        student: `${phraseFor(seller)} reads the stock and then writes it back in a separate step. Two buyers can read the same number, so two sales lower it by only one.`,
+        expert: `${phraseFor(seller)} sells with a read-modify-write that isn’t atomic, so concurrent sales cause lost updates.`,
       },
       lesson: "isolation",
       suggestion: edit(
         "Look and take in one move.",
-        `Make ${listOf(racy.map(labelOf))} sell with an atomic update.`,
+        `Make ${listOf(racy.map(phraseFor))} sell with an atomic update.`,
         racy.map(({ name }) => `set ${name}.take atomic`),
       ),
     };

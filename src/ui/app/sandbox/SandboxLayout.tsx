@@ -1,8 +1,6 @@
-import { lazy, useEffect, useMemo, useRef } from "react";
-import { withNodeNames } from "../../../sandbox/design/design.ts";
+import { lazy, useEffect, useRef } from "react";
 import { usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
-import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { HoldBar } from "../../features/hold/HoldBar.tsx";
 import { HoldDock } from "../../features/hold/HoldDock.tsx";
 import { HealButton, MoreToolsButton } from "../../features/lab/LabActions.tsx";
@@ -28,18 +26,16 @@ const SandboxTools = lazy(() =>
   import("./SandboxTools.tsx").then((file) => ({ default: file.SandboxTools })),
 );
 
+/** The height of the palette, the level switch, and a challenge's story, in px. */
+const CHALLENGE_ROOM = 280;
+
 /** The Sandbox's page. */
 export function SandboxLayout() {
   const phone = useMedia(NARROW_SANDBOX);
-  const design = usePage((page) => page.manifest?.design);
-  const rename = useMemo(
-    () => (design ? (text: string) => withNodeNames(design, text) : asWritten),
-    [design],
-  );
   return (
     <>
       <SandboxHeader phone={phone} />
-      <NamesContext value={rename}>{phone ? <Phone /> : <Desktop />}</NamesContext>
+      <MachineNames text="prose">{phone ? <Phone /> : <Desktop />}</MachineNames>
     </>
   );
 }
@@ -92,9 +88,15 @@ function Phone() {
   const sheet = usePage((page) => page.sheet);
   const scroller = useRef<HTMLDivElement>(null);
   const editor = useRef<HTMLDivElement>(null);
+  const challenge = usePage(({ designSource }) =>
+    designSource?.type === "challenge" ? designSource.id : null,
+  );
+  // A challenge's task would be below the edge of a small screen, so it starts at the palette, as the inspector does.
   useEffect(() => {
-    scroller.current?.scrollTo({ top: inspected ? (editor.current?.offsetTop ?? 0) : 0 });
-  }, [inspected]);
+    const top = editor.current?.offsetTop ?? 0;
+    const isCramped = (scroller.current?.clientHeight ?? 0) < top + CHALLENGE_ROOM;
+    scroller.current?.scrollTo({ top: inspected || (challenge && isCramped) ? top : 0 });
+  }, [inspected, challenge]);
   return (
     <main className={styles.phone} data-compared={isCompared}>
       <div className={styles.above}>

@@ -4,13 +4,13 @@
  */
 import {
   labelOf,
-  nodeLabel,
   nodesOf,
   regionOf,
   settingsOf,
   type Component,
   type Design,
 } from "../../../sandbox/design/design.ts";
+import { nodeLabel } from "../../../sandbox/design/names.ts";
 import { isService, isStore } from "../../../sandbox/design/kinds.ts";
 import type { Room } from "../../../worker/messages/frame.ts";
 import type { NodeInfo } from "../../../worker/messages/manifest.ts";

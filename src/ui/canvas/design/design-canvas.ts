@@ -3,12 +3,11 @@ import {
   componentNamed,
   componentOfNode,
   labelOf,
-  nodeName,
   nodesOf,
-  withNodeNames,
   type Design,
   type Place,
 } from "../../../sandbox/design/design.ts";
+import { nodeName, renameFor } from "../../../sandbox/design/names.ts";
 import type { Status } from "../../../worker/messages/frame.ts";
 import type { CanvasExtension, Decor, ExtensionHost } from "../extension.ts";
 import { centerOf, distanceToBox, grow, type Point } from "../geometry.ts";
@@ -273,7 +272,7 @@ export class DesignCanvas implements CanvasExtension, EditorHost {
 }
 
 function namesOf(design: Design): Pick<Scene, "nameOf" | "rename"> {
-  return { nameOf: (id) => nodeName(design, id), rename: (text) => withNodeNames(design, text) };
+  return { nameOf: (id) => nodeName(design, id), rename: renameFor(design, "prose") };
 }
 
 /** Reduces the streams that aren't highlighted to faint lines, so that one request's path stands out. */

@@ -70,6 +70,7 @@ export function EventLog() {
   const [details, setDetails] = useState(chosen?.weight === "detail");
   const shownWhy = why === null ? null : rows.find(why);
   const rename = useContext(NamesContext);
+  const hasLongNames = usePage((page) => page.manifest?.design !== undefined);
   const [filter, setFilter] = useState(NO_FILTER);
   const [filtered] = useState(() => new FilterCache());
   // Low-level events are normally hidden. Include them in verbose mode, while filtering, or when the user asks "Why?"
@@ -145,7 +146,7 @@ export function EventLog() {
   }, [selected]);
 
   return (
-    <div className={styles.events}>
+    <div className={styles.events} data-long-names={hasLongNames}>
       <div className={styles.bar}>
         {!isDesign && (
           <Switch on={details} onChange={setDetails}>

@@ -1,5 +1,5 @@
 import { Download } from "lucide-react";
-import { useLab } from "../../components/lab-context.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
 import { Flyout } from "../controls/Flyout.tsx";
 import styles from "./Export.module.css";
 import { EXPORTS, exportNow } from "./exports.ts";
@@ -7,6 +7,7 @@ import { EXPORTS, exportNow } from "./exports.ts";
 /** The menu for exporting the run as an image or a trace. */
 export function ExportMenu() {
   const lab = useLab();
+  const hasDiagrams = usePage((page) => !page.manifest?.design);
   return (
     <Flyout
       name="Export"
@@ -35,8 +36,8 @@ export function ExportMenu() {
             </li>
           ))}
           <li className={styles.note}>
-            Export the space-time and sequence diagrams from their own tabs. To get the script, use
-            “Share.”
+            {hasDiagrams && "Export the space-time and sequence diagrams from their own tabs. "}To
+            get the script, use “Share.”
           </li>
         </ul>
       )}

@@ -1,6 +1,7 @@
 /** Exports the canvas with its caption and legend as an image for a slide. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import { renameFor } from "../../../sandbox/design/names.ts";
 import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { captionOf } from "../caption/Caption.tsx";
@@ -26,6 +27,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
   const legend = legendOf(manifest);
   const caption = currentCaption(lab);
   const names = namesAt(manifest, level);
+  const rename = manifest?.design ? renameFor(manifest.design, "generated") : names?.rename;
   // Let the browser wrap the text in a hidden element, then copy each word and legend symbol to the SVG at its
   // measured position.
   const sheet = document.body.appendChild(document.createElement("div"));
@@ -36,7 +38,7 @@ export async function renderSlide(lab: Lab, format: "svg" | "png"): Promise<Blob
     root.render(
       <>
         <p>
-          {(names?.rename(caption) ?? caption).split(" ").map((word, i) => (
+          {(rename?.(caption) ?? caption).split(" ").map((word, i) => (
             <span key={i}>{word}</span>
           ))}
         </p>

@@ -33,6 +33,8 @@ interface DesignOverlayProps {
 export function DesignOverlay({ hasSwitch, hasHint, touch }: DesignOverlayProps) {
   const run = useRun((shown) => shown);
   const mode = usePage((page) => page.sandboxMode);
+  // A toast appears in the same place as the hint.
+  const hasToast = usePage((page) => page.toast !== null);
   return (
     <>
       <div>
@@ -48,7 +50,11 @@ export function DesignOverlay({ hasSwitch, hasHint, touch }: DesignOverlayProps)
         <SlowClock />
       </div>
       {hasHint && (
-        <p className={hint.hint} data-gesture-hint>
+        <p
+          className={hint.hint}
+          style={{ opacity: hasToast ? 0 : 1, transition: "none" }}
+          data-gesture-hint
+        >
           {HINTS[mode][touch ? "touch" : "mouse"].map((text) => (
             <span key={text}>{text} </span>
           ))}

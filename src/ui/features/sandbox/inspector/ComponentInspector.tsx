@@ -1,6 +1,7 @@
 import { Trash2 } from "lucide-react";
 import { findLesson } from "../../../../lessons/catalog/lessons.ts";
 import { labelOf, type Component, type Design } from "../../../../sandbox/design/design.ts";
+import { phraseFor, sentenceCase } from "../../../../sandbox/design/names.ts";
 import { isService, KINDS } from "../../../../sandbox/design/kinds.ts";
 import { quote } from "../../../../sandbox/design/text.ts";
 import { warningsOf } from "../../../../sandbox/design/warnings.ts";
@@ -48,7 +49,9 @@ export function ComponentInspector({
       onClose={onClose}
     >
       <LiveFigures component={component} />
-      {warning && <p className={styles.warning}>{`${labelOf(component)} ${warning.text}`}</p>}
+      {warning && (
+        <p className={styles.warning}>{sentenceCase(`${phraseFor(component)} ${warning.text}`)}</p>
+      )}
       <SettingList owner={name} table={info.settings} values={values}>
         <SettingField
           target={`${name}.label`}

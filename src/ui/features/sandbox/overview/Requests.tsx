@@ -1,7 +1,8 @@
 import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { explainFailure } from "../../../../sandbox/content/diagnosis/failures.ts";
-import { componentOfNode, nodeName, type Design } from "../../../../sandbox/design/design.ts";
+import { componentOfNode, type Design } from "../../../../sandbox/design/design.ts";
+import { nodeName, phraseForNode, sentenceCase } from "../../../../sandbox/design/names.ts";
 import { numeral } from "../../../../sim/text/plural.ts";
 import type { Status } from "../../../../worker/messages/frame.ts";
 import { Button } from "../../../components/Button.tsx";
@@ -55,7 +56,7 @@ export function Requests({ design, status }: { readonly design: Design; readonly
                       <small>
                         {isChild
                           ? `It happened at ${nodeName(design, node)}.`
-                          : `${nodeName(design, node)} ${text}.`}
+                          : sentenceCase(`${phraseForNode(design, node)} ${text}.`)}
                       </small>
                     </span>
                     <b>{numeral(count)}</b>

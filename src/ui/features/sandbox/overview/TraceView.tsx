@@ -3,7 +3,8 @@ import { useEffect, useRef } from "react";
 import { explainFailure } from "../../../../sandbox/content/diagnosis/failures.ts";
 import type { Leveled } from "../../../../sandbox/content/diagnosis/finding.ts";
 import { explainAnomaly } from "../../../../sandbox/content/diagnosis/wrong-results.ts";
-import { componentOfNode, nodeName, type Design } from "../../../../sandbox/design/design.ts";
+import { componentOfNode, type Design } from "../../../../sandbox/design/design.ts";
+import { renameFor } from "../../../../sandbox/design/names.ts";
 import { plural } from "../../../../sim/text/plural.ts";
 import type { Anomaly, RequestTrace } from "../../../../worker/messages/index.ts";
 import { textFor } from "../../../../worker/messages/level.ts";
@@ -71,9 +72,7 @@ export function TraceView({
         </Button>
       </header>
       {subject.type === "anomaly" && (
-        <p className={styles.example}>
-          {subject.text.replace(/^\w+(?= (?:confirmed|charged) )/, (id) => nodeName(design, id))}
-        </p>
+        <p className={styles.example}>{renameFor(design, "generated")(subject.text)}</p>
       )}
       {phase !== "ready" ? (
         <p role="status" className={styles.quiet}>

@@ -1,5 +1,6 @@
 /** Turns a request's trace into the bars and notes of a waterfall chart. */
-import { nodeName, type Design } from "../../../../sandbox/design/design.ts";
+import type { Design } from "../../../../sandbox/design/design.ts";
+import { nodeName } from "../../../../sandbox/design/names.ts";
 import type { Color } from "../../../../worker/messages/frame.ts";
 import type { Reason, RequestTrace, Span } from "../../../../worker/messages/index.ts";
 import type { DrawnSpan } from "../../scenes/figures/Spans.tsx";
