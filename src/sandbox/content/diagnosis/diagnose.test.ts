@@ -198,6 +198,12 @@ const CASES: readonly Case[] = [
     cured: "from the start",
   },
   {
+    title: "Some reads were stale",
+    healthy: store("sql"),
+    cause: "add q queue; add w worker boot=0s; wire api q; wire q w; wire w db; set api>db.on read",
+    says: "before a worker has stored it",
+  },
+  {
     title: "Users were charged twice",
     healthy: `${PAY}; set pay.lost 5%`,
     cause: "set web>api.retries 1",

@@ -5,7 +5,7 @@
 import { SECOND } from "../../../sim/time.ts";
 import { componentNamed, settingsOf, type Component, type Design } from "../../design/design.ts";
 import { phraseFor } from "../../design/names.ts";
-import { isService } from "../../design/kinds.ts";
+import { isBroker, isService, isStore } from "../../design/kinds.ts";
 import type { Anomaly } from "../../measure/anomalies.ts";
 import { listOf, ofKind, setOnWires, wiresLeadingTo } from "./facts.ts";
 import { edit, polished, type Explanation, type Finding, type Situation } from "./finding.ts";
@@ -126,9 +126,16 @@ function staleReads({ design, status }: Evidence): Explanation {
   const quorums = ofKind(design, "quorum").map((one) => ({ one, ...settingsOf(one, "quorum") }));
   const small = quorums.filter(({ r, w, n, nodes }) => r + w <= Math.min(n, nodes));
   const available = quorums.filter(({ mode }) => mode === "AP");
+  const beforeStores = design.components
+    .filter(({ kind }) => isStore(kind))
+    .flatMap(({ name }) => wiresLeadingTo(design, name));
+  const brokers = design.components.filter(
+    ({ name, kind }) => isBroker(kind) && beforeStores.some(({ from }) => from === name),
+  );
   const hasLostWrites = status.anomalies["lost-writes"].count > 0;
   const causes = [
     ...(hasLostWrites ? ["a lost write leaves the older value in place"] : []),
+    ...brokers.map((one) => `${phraseFor(one)} confirms a write before a worker has stored it`),
     ...cdns.map((one) => `${phraseFor(one)} serves its copy until it expires`),
     ...lagging.map((one) => `${phraseFor(one)} answers from replicas that can lag`),
     ...small.map(({ one }) => `${phraseFor(one)}’s read and write quorums don’t have to overlap`),
@@ -154,9 +161,11 @@ function staleReads({ design, status }: Evidence): Explanation {
         ? "session-guarantees"
         : small.length + available.length > 0
           ? "quorum"
-          : causes.length > 0 && !hasLostWrites
-            ? "caching"
-            : "primary-backup",
+          : brokers.length > 0
+            ? "event-sourcing"
+            : causes.length > 0 && !hasLostWrites
+              ? "caching"
+              : "primary-backup",
     suggestion:
       edit(
         "Always ask the boss.",
