@@ -331,3 +331,18 @@ test("a line that starts on a node says where to start instead", async ({ page }
   await expect(lab.canvas).toContainText("start your line on empty canvas");
   await expect(lab.button("Undo")).toBeDisabled();
 });
+
+test("after a busy lesson plays with no tools open, the event log still has its messages", async ({
+  page,
+}) => {
+  await lab.open("load-balancing");
+  await page.evaluate(() =>
+    window.netsplit.open("scenario load-balancing\nset load 95%\nuntil 1s"),
+  );
+  await lab.play();
+  await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(4_000_000);
+  await lab.pause();
+  await lab.openView("Event log");
+  await page.getByRole("searchbox").fill("Request 25");
+  await expect(page.getByRole("list", { name: "Events" })).toContainText("Request 25");
+});

@@ -173,13 +173,15 @@ export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRendere
     room,
     ...(answer && { answer }),
     tone: (stateName) => styleOf(stateName)?.tone ?? "plain",
-    view(state) {
+    view(state, { skipsFields }) {
       const { value, context } = state as Snapshot<C>;
       const stateName = stateNameOf(value);
       const { legend: _, ...shown } = styleOf(stateName)!;
-      const { fields = [], ...view } = style.view(context, stateName);
-      const rows = [...fields, ...(style.fields?.(context, stateName) ?? [])];
-      return { cells: [], fields: withHelp(rows), ...shown, ...view };
+      const view = style.view(context, stateName);
+      const fields = skipsFields
+        ? []
+        : withHelp([...(view.fields ?? []), ...(style.fields?.(context, stateName) ?? [])]);
+      return Object.assign({ cells: [] }, shown, view, { fields });
     },
     summary(state) {
       const { value, context } = state as Snapshot<C>;

@@ -43,21 +43,24 @@ test("a liar's view has the labels of its claims, not their IDs", () => {
 test.each([
   [5, false],
   [50, true],
-])("a lesson with %i servers has every event and message during playback", (servers, lags) => {
-  const script = `scenario load-balancing\nset load 95%\nset servers ${servers}`;
-  const run = new Run(balancing, parseScript(script, scriptSchemaOf(balancing)));
-  const [playing, exact] = [0, 1].map(() => new Frames(run, new UndoHistory(run)));
-  const shown = new Map<string, unknown>();
-  let lagged = false;
-  for (let time = 0; time < 2_000_000; time += 16_667) {
-    run.seek(time);
-    const frame = playing!.make(false, null, true);
-    const { rows, packets, landed, caption } = exact!.make(false, null);
-    expect(frame).toMatchObject({ rows, packets, landed, caption });
-    for (const node of frame.nodes) shown.set(node.id, node);
-    lagged ||= frame.mayLag === true;
-  }
-  expect(lagged).toBe(lags);
-  for (const node of playing!.make(false, null).nodes) shown.set(node.id, node);
-  expect([...shown.values()]).toEqual(exact!.make(true, null).nodes);
-});
+])(
+  "a lesson with %i servers has every event and message during detailed playback",
+  (servers, lags) => {
+    const script = `scenario load-balancing\nset load 95%\nset servers ${servers}`;
+    const run = new Run(balancing, parseScript(script, scriptSchemaOf(balancing)));
+    const [playing, exact] = [0, 1].map(() => new Frames(run, new UndoHistory(run)));
+    const shown = new Map<string, unknown>();
+    let lagged = false;
+    for (let time = 0; time < 2_000_000; time += 16_667) {
+      run.seek(time);
+      const frame = playing!.make(false, null, { playing: true, detailed: true });
+      const { rows, packets, landed, caption } = exact!.make(false, null);
+      expect(frame).toMatchObject({ rows, packets, landed, caption });
+      for (const node of frame.nodes) shown.set(node.id, node);
+      lagged ||= frame.mayLag === true;
+    }
+    expect(lagged).toBe(lags);
+    for (const node of playing!.make(false, null).nodes) shown.set(node.id, node);
+    expect([...shown.values()]).toEqual(exact!.make(true, null).nodes);
+  },
+);

@@ -4,7 +4,10 @@
  *
  * A scenario with heavy traffic (one with a `retention`) gets light frames, whose cost doesn't grow with its traffic.
  * They have a sample of the messages and only the milestones of the trace. During playback, they also update nodes and
- * measurements less often, as do the frames of a very busy lesson. Building a frame never changes the run.
+ * measurements less often, as do the frames of a very busy lesson.
+ *
+ * A busy lesson gets brief frames while it plays and the page shows no details. They update at the same lower pace, and
+ * they leave out the inspector's fields and the text of routine events. Building a frame never changes the run.
  */
 import { NOTHING } from "../sim/byzantine.ts";
 import { formatLatency, type Latency, type LinkConditions } from "../sim/conditions.ts";
@@ -38,6 +41,7 @@ import type {
   TraceRow,
 } from "./messages/frame.ts";
 import { linksOf, manifestOf } from "./manifest.ts";
+import { isRoutine, packPlaceholder } from "./messages/placeholder-rows.ts";
 import { OutcomeTracker } from "./outcomes.ts";
 import { isSampled, landingOf, samplingStride } from "./packet-sample.ts";
 import { Rows } from "./rows.ts";
@@ -57,8 +61,9 @@ const STORY_TIME = 2_000_000;
 const METRICS_INTERVAL = 200_000;
 /** If a network has more directed links than this, frames include conditions only for links that the user changed. */
 const MAX_DIRECTIONS = 400;
-/** A lesson is busy if it averages more trace events than this per simulated second. */
-const BUSY_RATE = 1_000;
+/** A lesson is busy, or very busy, if it averages more trace events than this per simulated second. */
+const BUSY_RATE = 100;
+const VERY_BUSY_RATE = 1_000;
 /** During playback, a busy run updates its nodes this often. Whichever limit is reached first applies. */
 const NODE_PACE: Pace = { frames: 4, time: 60_000 };
 /** During playback, a busy run updates its measurements this often. */
@@ -71,6 +76,18 @@ interface Pace {
   readonly frames: number;
   readonly time: number;
 }
+
+export interface FrameOptions {
+  /** Whether another frame follows soon, so that a busy run can leave some updates to it. */
+  readonly playing?: boolean;
+  /**
+   * Whether the page shows details. If so, or if the run halts, the frame also replaces the placeholder rows of earlier
+   * frames.
+   */
+  readonly detailed?: boolean;
+}
+
+const NO_FIELDS = { fields: [] } as const;
 
 interface SentNode {
   readonly state: unknown;
@@ -89,6 +106,11 @@ interface SentNode {
 export class Frames {
   private number = 0;
   private readonly isLight: boolean;
+  /** Whether the frame that is being built, or else the latest one, is brief. */
+  private isBrief = false;
+  /** The ID from which the page can have placeholder rows, or Infinity if it has none. */
+  private placeholdersFrom = Infinity;
+  private caption: TraceRow | null = null;
   /** When frames last updated the nodes and the measurements. */
   private readonly updated = new Map<Pace, Pace>();
   /** The scenario that the page's manifest describes. */
@@ -125,9 +147,12 @@ export class Frames {
   /**
    * Builds the next frame.
    * @param whole Send the full state instead of a delta, because the playhead jumped.
-   * @param playing Whether another frame follows soon, so that a busy run can leave some updates to it.
    */
-  make(whole: boolean, breakReason: BreakReason | null, playing = false): Frame {
+  make(
+    whole: boolean,
+    breakReason: BreakReason | null,
+    { playing = false, detailed = false }: FrameOptions = {},
+  ): Frame {
     const { run } = this;
     const { world } = run;
     const isEdited = run.scenario !== this.scenario;
@@ -141,13 +166,20 @@ export class Frames {
       this.nodes = [];
       this.packets = new Map();
     }
-    const isBusy = this.isLight || world.lastEvent > BUSY_RATE * Math.max(1, world.time / SECOND);
-    const mayLag = playing && !whole && isBusy;
-    const hasNodes = this.isDue(NODE_PACE, mayLag);
+    const rate = world.lastEvent / Math.max(1, world.time / SECOND);
+    const wasBrief = this.isBrief;
+    this.isBrief = playing && !whole && !detailed && !this.isLight && rate > BUSY_RATE;
+    const mayLag = this.isBrief || (playing && !whole && (this.isLight || rate > VERY_BUSY_RATE));
+    const restoresFields = wasBrief && !this.isBrief;
+    const hasNodes = this.isDue(NODE_PACE, mayLag && !restoresFields);
     if (!this.isLight) this.outcomes.advance(run.trace, world.lastEvent, whole);
     else if (hasNodes) this.outcomes.replace(world);
     const landed = whole ? [] : this.landings(world);
-    const rows = this.newRows();
+    if (restoresFields) {
+      this.nodes = [];
+      this.packets = new Map();
+    }
+    const rows = this.newRows(detailed || breakReason !== null);
     const frame: Frame = {
       number: ++this.number,
       time: world.time,
@@ -170,6 +202,7 @@ export class Frames {
       breakReason: breakReason && this.describeBreakReason(breakReason),
       counters: { ...world.counters },
       ...(mayLag && { mayLag }),
+      ...(this.placeholdersFrom < Infinity && { hasPlaceholders: true }),
       ...(isEdited && { manifest: manifestOf(run.scenario) }),
     };
     this.lastEvent = world.lastEvent;
@@ -239,21 +272,18 @@ export class Frames {
         outcomes,
         overdue,
       };
-      frames.push({
-        ...this.nodeFrame(node),
-        ...(outcomes && { outcomes }),
-        ...(overdue > 0 && { overdue }),
-      });
+      const frame = this.nodeFrame(node, this.isBrief);
+      frames.push(Object.assign(frame, outcomes && { outcomes }, overdue > 0 && { overdue }));
     });
     return frames;
   }
 
   /** Returns the display data for every node in `world`. Calling it has no effect on the next frame. */
   nodesOf(world: World): NodeFrame[] {
-    return world.nodes.map((node) => this.nodeFrame(node));
+    return world.nodes.map((node) => this.nodeFrame(node, false));
   }
 
-  private nodeFrame(node: NodeState): NodeFrame {
+  private nodeFrame(node: NodeState, isBrief: boolean): NodeFrame {
     const { randomTimers = {} } = this.run.scenario.renderers[node.spec.kind] ?? {};
     const timers = node.timers
       .filter(({ label, waits }) => waits !== null || !Object.hasOwn(randomTimers, label))
@@ -263,7 +293,7 @@ export class Frames {
       id: node.spec.id,
       status: node.status,
       stateName: node.stateName,
-      view: this.viewOf(node),
+      view: this.viewOf(node, isBrief),
       timers,
       clock: node.clock,
       annotation: node.annotation === null ? null : node.annotation,
@@ -274,11 +304,11 @@ export class Frames {
     };
   }
 
-  private viewOf(node: NodeState): NodeView {
+  private viewOf(node: NodeState, isBrief: boolean): NodeView {
     const renderer = this.run.scenario.renderers[node.spec.kind];
     if (!renderer) throw new Error(`kind ${node.spec.kind} has no renderer`);
     if (node.status !== "crashed") {
-      const view = renderer.view(node.state, { id: node.spec.id });
+      const view = renderer.view(node.state, { id: node.spec.id, skipsFields: isBrief });
       return node.lies.length === 0 ? view : { lie: this.describeLies(node), ...view };
     }
     return {
@@ -314,12 +344,13 @@ export class Frames {
       const from = world.nodes[packet.from]!.spec.id;
       const to = world.nodes[packet.to]!.spec.id;
       const { id, sent, since, progress, arrives, waits, cause } = packet;
+      const view = this.rows.messageView(from, packet.message);
       frames.push({
         id,
         from,
         to,
         type: packet.message.type,
-        view: this.rows.messageView(from, packet.message),
+        view: this.isBrief ? Object.assign({}, view, NO_FIELDS) : view,
         sent,
         since,
         progress,
@@ -471,28 +502,35 @@ export class Frames {
 
   // ── Trace ───────────────────────────────────────────────────────────────────────────────────────────────────
 
-  private newRows(): { from: EventId; added: TraceRow[] } | null {
+  private newRows(detailed: boolean): Frame["rows"] {
     const { branch, trace } = this.run;
-    if (branch !== this.branch) {
-      const shared =
+    const isOtherBranch = branch !== this.branch;
+    if (isOtherBranch) {
+      this.lastRow =
         this.branch !== null && branch.parent === this.branch.id
           ? Math.min(this.lastRow, branch.fromEvent)
           : 0;
       this.branch = branch;
-      this.lastRow = shared;
-      return { from: shared + 1, added: this.takeRows(trace.last) };
+    }
+    if (detailed) {
+      this.lastRow = Math.min(this.lastRow, this.placeholdersFrom - 1);
+      this.placeholdersFrom = Infinity;
     }
     const from = this.lastRow + 1;
-    const added = trace.last < from ? [] : this.takeRows(trace.last);
-    return added.length === 0 ? null : { from, added };
-  }
-
-  private takeRows(last: EventId): TraceRow[] {
+    if (!isOtherBranch && trace.last < from) return null;
     const events = this.isLight
-      ? [...this.newestFirst(last, this.lastRow + 1)].reverse()
-      : this.run.events(Math.max(this.lastRow, last - MAX_ROWS) + 1, last);
-    this.lastRow = last;
-    return events.map((event) => this.rows.row(event));
+      ? [...this.newestFirst(trace.last, from)].reverse()
+      : this.run.events(Math.max(this.lastRow, trace.last - MAX_ROWS) + 1, trace.last);
+    this.lastRow = trace.last;
+    if (!isOtherBranch && events.length === 0) return null;
+    if (!this.isBrief) return { from, added: events.map((event) => this.rows.row(event)) };
+    this.placeholdersFrom = Math.min(this.placeholdersFrom, from);
+    const added: TraceRow[] = [];
+    const placeholders: number[] = [];
+    for (const event of events)
+      if (isRoutine(event)) packPlaceholder(event, placeholders);
+      else added.push(this.rows.row(event));
+    return { from, added, placeholders };
   }
 
   /** Yields the stored events that belong in the event log, from `last` back to `first`. */
@@ -523,7 +561,9 @@ export class Frames {
     }
     const { story, answer } = this;
     const chosen = answer && (!story || answer.time - story.time > STORY_TIME) ? answer : story;
-    return chosen && captionOf(chosen);
+    const isSent = this.isBrief && chosen === this.caption;
+    this.caption = chosen;
+    return chosen && !isSent ? captionOf(chosen) : null;
   }
 
   private considerForCaption(row: TraceRow): void {
@@ -536,6 +576,7 @@ export class Frames {
     const found: TraceRow[] = [];
     if (last < first) return;
     for (const event of this.newestFirst(last, first)) {
+      if (isRoutine(event)) continue;
       const row = this.rows.row(event);
       if (row.weight === "detail") continue;
       found.push(row);

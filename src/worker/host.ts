@@ -17,7 +17,7 @@ import { playsRecording } from "../recordings/detect-format.ts";
 import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "./messages/index.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
 import { applyChanges, withoutEnd } from "./change-script.ts";
-import { Frames } from "./frames.ts";
+import { Frames, type FrameOptions } from "./frames.ts";
 import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
 import { continues, startTraffic } from "./start-traffic.ts";
@@ -200,9 +200,13 @@ export class Host {
     if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
     switch (request.type) {
       case "advance":
-        return this.advance(clampTime(request.to), request.exact === true);
+        return this.advance(
+          clampTime(request.to),
+          request.exact === true,
+          request.detailed === true,
+        );
       case "refresh":
-        return this.frame(false, null);
+        return this.frame(false, null, { detailed: request.detailed === true });
       case "step": {
         if (request.by === -1) {
           run.stepBack();
@@ -273,22 +277,22 @@ export class Host {
   private frame(
     whole: boolean,
     breakReason: BreakReason | null,
-    { notice = null, playing = false }: { notice?: string | null; playing?: boolean } = {},
+    options: FrameOptions & { readonly notice?: string | null } = {},
   ): Extract<Reply, { readonly type: "frame" }> {
     const session = this.session!;
-    const frame = session.frames.make(whole, breakReason, playing);
+    const frame = session.frames.make(whole, breakReason, options);
     const status = session.following?.status() ?? null;
     const sent = status === session.lastStatus;
     session.lastStatus = status;
     return {
       type: "frame",
       frame: status && !sent ? { ...frame, followed: status } : frame,
-      notice,
+      notice: options.notice ?? null,
     };
   }
 
   /** Plays forward to time `to`. In chaos mode, it also injects random faults, unless it's replaying after a rewind. */
-  private advance(to: number, exact: boolean): Reply {
+  private advance(to: number, exact: boolean, detailed: boolean): Reply {
     const { run, undoHistory, chaosLevel } = this.session!;
     const enough = this.startSlice();
     for (;;) {
@@ -298,7 +302,10 @@ export class Host {
           : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
       const breakReason = run.advance(fault === null ? to : Math.min(to, fault.at), enough);
       if (breakReason || fault === null || fault.at > to || run.time < fault.at)
-        return this.frame(false, breakReason, { playing: !exact && breakReason === null });
+        return this.frame(false, breakReason, {
+          playing: !exact && breakReason === null,
+          detailed,
+        });
       for (const what of fault.what(run.world)) {
         const text = formatIntervention(what);
         const raised = undoHistory.doing(text, () => this.tryIntervene({ at: run.time, what }));

@@ -126,6 +126,12 @@ export interface LegendEntry {
   readonly isLeader?: boolean;
 }
 
+interface ViewedNode {
+  readonly id: NodeId;
+  /** Whether the view's `fields` can be left empty, because nothing will show them. */
+  readonly skipsFields?: boolean;
+}
+
 /** Describes how to display one kind of node, its messages, and its log events. */
 export interface NodeRenderer {
   readonly body: Body;
@@ -143,7 +149,7 @@ export interface NodeRenderer {
    * `{ mining: "find a block" }`. Their countdowns are hidden, because a real node couldn't know when they will fire.
    */
   readonly randomTimers?: Readonly<Record<string, string>>;
-  view(state: unknown, node: { readonly id: NodeId }): NodeView;
+  view(state: unknown, node: ViewedNode): NodeView;
   /**
    * A cheaper version of `view` that omits the inspector rows. The automated search for invariant violations uses it,
    * because it examines thousands of states per second.

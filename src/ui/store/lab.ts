@@ -11,6 +11,7 @@ import { createPlayer, type Display } from "./player.ts";
 import type { WorkerLike } from "./port.ts";
 import { createQueries, type Queries } from "./queries.ts";
 import type { Run } from "./run.ts";
+import { showsDetails } from "./shows-details.ts";
 import { Simulation } from "./simulation.ts";
 import { createAppearanceActions, type AppearanceActions } from "./slices/appearance.ts";
 import { createExplanationActions, type ExplanationActions } from "./slices/explanations.ts";
@@ -91,7 +92,9 @@ export interface Lab {
 export function createLab(environment: Environment): Lab {
   const page = createStore<Page>(() => firstPage(environment.dark, environment.reducedMotion));
   const taps = new Taps((callback) => environment.display.request(callback));
-  const simulation = new Simulation(page, environment.makeWorker, environment.now, taps);
+  const simulation = new Simulation(page, environment.makeWorker, environment.now, taps, () =>
+    showsDetails(page.getState()),
+  );
   const { live, playback } = simulation;
   const notifications = createNotificationActions(page);
   const panels = createPanelActions(page);
@@ -140,7 +143,7 @@ export function createLab(environment: Environment): Lab {
     waits: () => taps.answering,
     onFrame: (wall) => simulation.frameRate.count(wall),
     async advance(to) {
-      await simulation.request({ type: "advance", to });
+      await simulation.request({ type: "advance", to, detailed: showsDetails(page.getState()) });
       playbackControls.arrive();
       if (hasEnded()) playbackControls.pause();
     },

@@ -9,6 +9,7 @@ import type {
   Status,
   VerdictFrame,
 } from "../../worker/messages/frame.ts";
+import { withPlaceholders } from "../../worker/messages/placeholder-rows.ts";
 import { Rows } from "./rows.ts";
 
 /** A dropped message, which is kept briefly so that the canvas can show where it was lost. */
@@ -96,7 +97,8 @@ export function emptyRun(): Run {
  * identity. `wall` is the current wall time in ms.
  */
 export function applyFrame(run: Run, frame: Frame, wall: number): Run {
-  if (frame.rows) run.rows.replace(frame.rows.from, frame.rows.added);
+  if (frame.rows)
+    run.rows.replace(frame.rows.from, withPlaceholders(frame.rows.added, frame.rows.placeholders));
   return {
     start: run.start,
     number: frame.number,

@@ -65,17 +65,24 @@ export class Simulation {
   #opening = 0;
   /** Whether the latest frame left some updates to a later one. */
   #mayLag = false;
+  /** Whether brief frames have left placeholders among the rows. */
+  #hasPlaceholders = false;
 
-  /** @param now returns the wall time in ms. */
+  /**
+   * @param now returns the wall time in ms.
+   * @param showsDetails returns whether the page needs what brief frames leave out.
+   */
   constructor(
     private readonly page: StoreApi<State>,
     private readonly makeWorker: () => WorkerLike,
     private readonly now: () => number,
     private readonly taps: Taps,
+    private readonly showsDetails: () => boolean,
   ) {
     this.#port = this.#connect();
     this.playback.store.subscribe(() => taps.after(this.#updatePanels));
     this.playback.store.subscribe(() => this.#catchUp());
+    page.subscribe(() => this.#catchUp());
   }
 
   get playing(): boolean {
@@ -173,15 +180,20 @@ export class Simulation {
         this.taps.after(this.#updatePanels);
     }
     if (!("frame" in reply)) return;
+    this.#hasPlaceholders = reply.frame.hasPlaceholders === true;
     this.#mayLag = reply.frame.mayLag === true;
     this.#catchUp();
   }
 
   /** Once playback stops, asks for the updates that no later frame will bring. */
   #catchUp(): void {
-    if (!this.#mayLag || this.playback.phase !== "paused") return;
+    if (this.playback.phase !== "paused") return;
+    const detailed =
+      this.#hasPlaceholders && this.page.getState().route.type === "lesson" && this.showsDetails();
+    if (!this.#mayLag && !detailed) return;
     this.#mayLag = false;
-    void this.request({ type: "refresh" });
+    if (detailed) this.#hasPlaceholders = false;
+    void this.request({ type: "refresh", detailed });
   }
 
   #checkBreakReason(frame: Frame): void {

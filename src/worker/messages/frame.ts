@@ -72,13 +72,18 @@ export interface Frame {
   /** The diagrams and tables that metrics provide, by metric ID. */
   readonly figures: Readonly<Record<string, Figure | null>> | null;
   readonly verdicts: readonly VerdictFrame[] | null;
-  /** The latest notable event at or before the playhead. */
+  /** The latest notable event at or before the playhead. A brief frame has it only if it changed. */
   readonly caption: Caption | null;
   /**
    * New event log entries. Before adding them, the page drops every entry whose ID is `rows.from` or higher. A design
    * has entries only for its milestones, such as faults and elections.
    */
-  readonly rows: { readonly from: EventId; readonly added: readonly TraceRow[] } | null;
+  readonly rows: {
+    readonly from: EventId;
+    readonly added: readonly TraceRow[];
+    /** In a brief frame, the routine events in packed form (`placeholder-rows.ts`). */
+    readonly placeholders?: readonly number[];
+  } | null;
   readonly branches: readonly BranchFrame[] | null;
   /** Labels for what undo and redo would do. Each is null if that command is unavailable. */
   readonly undo: { readonly undo: string | null; readonly redo: string | null };
@@ -92,6 +97,8 @@ export interface Frame {
   readonly followed?: AttemptStatus;
   /** Present if the nodes and measurements can be a few frames old. A `refresh` request brings them up to date. */
   readonly mayLag?: true;
+  /** Present while any of the page's rows are placeholders. A `detailed` request replaces them. */
+  readonly hasPlaceholders?: true;
   /** The new manifest, if an edit or a jump in time has changed the scenario. */
   readonly manifest?: Manifest;
   /** The Sandbox's measurements. They come whenever `metricValues` does. */

@@ -30,11 +30,20 @@ export type Request =
     }
   /**
    * Plays forward to a time. It stops early at a violation or an error, or if computing it takes too long. The reply is
-   * `frame`. With `exact`, that frame leaves no updates to a later one.
+   * `frame`. With `exact`, that frame leaves no updates to a later one. Without `detailed`, a busy lesson's frame is
+   * brief.
    */
-  | { readonly type: "advance"; readonly to: Micros; readonly exact?: true }
-  /** Requests whatever the frames of a busy run left out while it played. The reply is `frame`. */
-  | { readonly type: "refresh" }
+  | {
+      readonly type: "advance";
+      readonly to: Micros;
+      readonly exact?: true;
+      readonly detailed?: boolean;
+    }
+  /**
+   * Requests whatever the frames of a busy run left out while it played. With `detailed`, that includes the full rows
+   * of routine events. The reply is `frame`.
+   */
+  | { readonly type: "refresh"; readonly detailed?: boolean }
   /** Seeks to a past or future time. The reply is `frame`. */
   | { readonly type: "seek"; readonly to: Micros }
   /** Steps forward or back by one simulation event or intervention. The reply is `frame`. */

@@ -7,6 +7,7 @@ import { headlineMetrics, type MetricCard } from "../messages/headline-metrics.t
 import type { Level } from "../messages/level.ts";
 import type { LabGuide, Manifest } from "../messages/manifest.ts";
 import type { Reply, Request } from "../messages/index.ts";
+import { withPlaceholders } from "../messages/placeholder-rows.ts";
 import { describeSituation, type Situation } from "../messages/situation.ts";
 import { Host } from "../host.ts";
 
@@ -93,7 +94,7 @@ export class LabSession {
     const before: RunSnapshot | undefined = this.run;
     const update = (rows: readonly TraceRow[] = [], added: readonly TraceRow[]) =>
       frame.rows ? rows.filter(({ id }) => id < frame.rows!.from).concat(added) : rows;
-    const added = frame.rows?.added ?? [];
+    const added = withPlaceholders(frame.rows?.added ?? [], frame.rows?.placeholders);
     const notable = added.filter(({ weight }) => weight !== "detail");
     const changed = frame.nodes.map((node) => [node.id, node] as const);
     this.run = {
