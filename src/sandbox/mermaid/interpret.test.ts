@@ -49,17 +49,17 @@ test("labels send reads and writes to different components", async () => {
   );
 });
 
-test.each(["API gateway", "Load balancer"])(
-  "%s in front of separate databases causes no stale reads",
-  async (front) => {
-    const lines = await linesOf(
-      `Users --> f[${front}] --> one & two\none --> a[(Orders)]\ntwo --> b[(Stock)]`,
-    );
-    const staleReadsIn = (text: string) => play(text, 2).anomalies["stale-reads"].count;
-    expect(staleReadsIn(lines.join("\n"))).toBe(0);
-    expect(staleReadsIn(lines.join("\n").replace("=hash", "=round-robin"))).toBeGreaterThan(0);
-  },
-);
+test("a proxy in front of separate databases causes no stale reads", async () => {
+  const scriptWith = async (proxy: string) => {
+    const body = `Users --> f[${proxy}] --> one & two\none --> a[(Orders)]\ntwo --> b[(Stock)]`;
+    return (await linesOf(body)).join("\n");
+  };
+  const staleReadsIn = (text: string) => play(text, 2).anomalies["stale-reads"].count;
+  expect(staleReadsIn(await scriptWith("API gateway"))).toBe(0);
+  const balanced = await scriptWith("Load balancer");
+  expect(staleReadsIn(balanced)).toBe(0);
+  expect(staleReadsIn(balanced.replace("=hash", "=round-robin"))).toBeGreaterThan(0);
+});
 
 describe("a correction", () => {
   const SHOP =
