@@ -253,3 +253,19 @@ test("a cycle is refused by name, and an emptied design says what it needs", asy
   await sandbox.button(/^Undo/).click();
   await expect(page.getByText("Undone: deleting Users")).toBeVisible();
 });
+
+test("editing after a rewind says what became of the later edits, and Undo restores them", async ({
+  page,
+}) => {
+  await page.goto("./#/sandbox");
+  await sandbox.ready("sandbox");
+  await sandbox.pause();
+  await sandbox.goTo(5);
+  await sandbox.button("Add Cache").click();
+  await expect.poll(() => sandbox.saved()).toMatch(/^add \S+ cache/m);
+  await sandbox.goTo(1);
+  await sandbox.button("Add Queue").click();
+  await expect(page.getByText("your later edits stayed on the old branch")).toBeVisible();
+  await sandbox.button(/^Undo/).first().click();
+  await expect.poll(() => sandbox.saved()).toMatch(/^add \S+ cache/m);
+});

@@ -111,7 +111,7 @@ const cached = {
   }),
   ttl: amount(
     "Time to live",
-    "How long an entry is served after it's stored. Hits don't extend it.",
+    "How long an entry is served after it’s stored. Hits don’t extend it.",
     "10s",
     { min: "1ms", max: "600s" },
     { ...BASIC, infinite: "none" },
@@ -125,7 +125,7 @@ const cached = {
 
 const redelivery = amount(
   "Redelivery delay",
-  "How long a message waits after a worker reports a failure. After a timeout or a crash, it's delivered again immediately.",
+  "How long a message waits after a worker reports a failure. After a timeout or a crash, it’s delivered again immediately.",
   "100ms",
   { min: "1ms", max: "60s" },
 );
@@ -202,7 +202,7 @@ export const KINDS = {
       ),
       hot: amount(
         "Viral key",
-        "The fraction of requests that go to a single key. If users create keys, it's the newest one when you set this.",
+        "The fraction of requests that go to a single key. If users create keys, it’s the newest one when you set this.",
         "0%",
         PERCENT,
       ),
@@ -222,7 +222,7 @@ export const KINDS = {
   },
   cdn: {
     label: "CDN",
-    help: "Answers reads from a cache near the users. It isn't told about writes, so an entry can be stale until it expires. It doesn't combine simultaneous misses, as Varnish does.",
+    help: "Answers reads from a cache near the users. It isn’t told about writes, so an entry can be stale until it expires. It doesn’t combine simultaneous misses, as Varnish does.",
     name: "cdn",
     cost: 1,
     lesson: "caching",
@@ -231,7 +231,7 @@ export const KINDS = {
       missing: choice(
         "“Not found” answers",
         "Caching them protects the origin, but hides a key that is created a moment later.",
-        { cache: "Cache them", skip: "Don't cache them" },
+        { cache: "Cache them", skip: "Don’t cache them" },
       ),
     },
   },
@@ -263,8 +263,8 @@ export const KINDS = {
       ),
       refused: choice(
         "Refused requests",
-        "Whether they count toward a window's limit. If they do, as in HAProxy's usual rule, steady overload locks almost everyone out.",
-        { free: "Don't count", count: "Count" },
+        "Whether they count toward a window’s limit. If they do, as in HAProxy’s usual rule, steady overload locks almost everyone out.",
+        { free: "Don’t count", count: "Count" },
       ),
     },
   },
@@ -277,7 +277,7 @@ export const KINDS = {
     settings: {
       algorithm: choice(
         "Algorithm",
-        "How the next instance is chosen. Best of two can draw the same instance twice, which nginx never does. Connection counts are exact, whereas nginx's workers each keep their own by default.",
+        "How the next instance is chosen. Best of two can draw the same instance twice, which nginx never does. Connection counts are exact, whereas nginx’s workers each keep their own by default.",
         ALGORITHMS,
         BASIC,
       ),
@@ -290,7 +290,7 @@ export const KINDS = {
       ),
       prefer: choice(
         "Regions",
-        "Whether to stay in the balancer's own region while it has a healthy instance.",
+        "Whether to stay in the balancer’s own region while it has a healthy instance.",
         { nearest: "Prefer its own", any: "Treat all alike" },
       ),
     },
@@ -319,8 +319,8 @@ export const KINDS = {
       ),
       dedupe: choice(
         "Deduplicate",
-        "Where each instance keeps the IDs of the last 10,000 messages that it finished, so that it can skip them. A crash erases memory but not the disk. Neither catches a message that was interrupted or that went to another instance. For those, turn on the idempotency key of the worker's own wires, which sends the message ID.",
-        { off: "Off", memory: "In each instance's memory", disk: "On each instance's disk" },
+        "Where each instance keeps the IDs of the last 10,000 messages that it finished, so that it can skip them. A crash erases memory but not the disk. Neither catches a message that was interrupted or that went to another instance. For those, turn on the idempotency key of the worker’s own wires, which sends the message ID.",
+        { off: "Off", memory: "In each instance’s memory", disk: "On each instance’s disk" },
         BASIC,
       ),
     },
@@ -353,7 +353,7 @@ export const KINDS = {
       ),
       deliveries: amount(
         "Delivery limit",
-        "After this many failed deliveries, a job is set aside as a dead letter. A delivery that a worker turns away because it's down or full doesn't count.",
+        "After this many failed deliveries, a job is set aside as a dead letter. A delivery that a worker turns away because it’s down or full doesn’t count.",
         "unlimited",
         integerRange(1, 100),
         { ...BASIC, infinite: "unlimited" },
@@ -377,7 +377,7 @@ export const KINDS = {
       ),
       retention: amount(
         "Retention",
-        "How many messages each partition keeps. A group that falls further behind loses the oldest ones. As with a Valkey stream, it gets no error, and its backlog doesn't include them.",
+        "How many messages each partition keeps. A group that falls further behind loses the oldest ones. As with a Valkey stream, it gets no error, and its backlog doesn’t include them.",
         "10000",
         integerRange(1, 100_000),
         BASIC,
@@ -434,7 +434,7 @@ export const KINDS = {
       ),
       replication: choice(
         "Replication",
-        "How many replicas must have a write before it's confirmed: none, one, or all.",
+        "How many replicas must have a write before it’s confirmed: none, one, or all.",
         { async: "Asynchronous", "semi-sync": "Semi-synchronous", sync: "Synchronous" },
         BASIC,
       ),
@@ -463,7 +463,7 @@ export const KINDS = {
       nodes: amount("Nodes", "How many nodes share the keys.", "3", integerRange(1, 9), STORE_SIZE),
       mode: choice(
         "In a partition",
-        "CP refuses a request that can't reach its quorum. AP answers with the nodes that it can reach.",
+        "CP refuses a request that can’t reach its quorum. AP answers with the nodes that it can reach.",
         { CP: "CP: stay consistent", AP: "AP: stay available" },
         BASIC,
       ),
@@ -501,7 +501,7 @@ export const KINDS = {
       ),
       staleness: amount(
         "Staleness limit",
-        "A follower that hasn't caught up with a leader for this long sends reads to the leader. MongoDB's maxStalenessSeconds is similar.",
+        "A follower that hasn’t caught up with a leader for this long sends reads to the leader. MongoDB's maxStalenessSeconds is similar.",
         "none",
         { min: "100ms", max: "60s" },
         { infinite: "none" },

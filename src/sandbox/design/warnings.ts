@@ -23,6 +23,7 @@ function looseEnd(design: Design, { name, kind }: Component): string | null {
     return "gets no requests, because nothing is wired to it.";
   const callees = design.wires.filter(({ from }) => from === name);
   if (callees.some(({ to }) => componentNamed(design, to)!.kind !== "registry")) return null;
+  if (kind === "worker") return "has nothing behind it, so its jobs store nothing.";
   if (isService(kind)) return "has nothing behind it, so it answers by itself and stores nothing.";
   if (isBroker(kind)) return "has no worker behind it, so its messages pile up.";
   const forwards = kind === "users" || kind === "cdn" || kind === "gateway" || kind === "balancer";

@@ -31,7 +31,7 @@ const WIRE = {
   ),
   jitter: choice(
     "Jitter",
-    "Whether each wait is a random part of the backoff, so that callers don't retry in step.",
+    "Whether each wait is a random part of the backoff, so that callers don’t retry in step.",
     { on: "On", off: "Off" },
   ),
   budget: amount(
@@ -43,7 +43,7 @@ const WIRE = {
   ),
   avoid: choice(
     "A retry goes to",
-    "nginx skips the instance that failed. Traefik and Caddy just take the next turn, which can be the same instance. By default, HAProxy stays with the same one, which isn't modeled.",
+    "nginx skips the instance that failed. Traefik and Caddy just take the next turn, which can be the same instance. By default, HAProxy stays with the same one, which isn’t modeled.",
     { yes: "Another instance", no: "Any instance" },
   ),
   breaker: amount(
@@ -61,13 +61,13 @@ const WIRE = {
   ),
   idempotency: choice(
     "Idempotency key",
-    "Sends the incoming request's key, or a new key if it has none, so that a repeated payment or sale takes effect once.",
+    "Sends the incoming request’s key, or a new key if it has none, so that a repeated payment or sale takes effect once.",
     { off: "Off", on: "On" },
     BASIC,
   ),
   session: choice(
     "Read your writes",
-    "Sends the version of the author's last write with a reread, so that caches and replicas don't answer with an older one.",
+    "Sends the version of the author’s last write with a reread, so that caches and replicas don’t answer with an older one.",
     { off: "Off", on: "On" },
   ),
   on: choice("Used for", "Which requests use this wire.", {
@@ -77,7 +77,7 @@ const WIRE = {
   }),
   share: amount(
     "Share of requests",
-    "The fraction of the service's requests that make this call.",
+    "The fraction of the service’s requests that make this call.",
     "100%",
     PERCENT,
   ),
@@ -87,21 +87,21 @@ const WIRE = {
   }),
   weight: amount(
     "Weight",
-    "This wire's share of the traffic, relative to the caller's other wires. Behind a load balancer, each instance gets this weight. Least connections and best of two divide the open calls by it, so it matters only under load.",
+    "This wire’s share of the traffic, relative to the caller’s other wires. Behind a load balancer, each instance gets this weight. Least connections and best of two divide the open calls by it, so it matters only under load.",
     "1",
     integerRange(1, 100),
   ),
   pick: choice("Instance choice", "How the caller chooses an instance.", ALGORITHMS),
   prefetch: amount(
     "Prefetch",
-    "The most unacknowledged jobs that a queue gives to one instance. By default, it's the instance's number of threads, up to 1,024.",
+    "The most unacknowledged jobs that a queue gives to one instance. By default, it’s the instance’s number of threads, up to 1,024.",
     "auto",
     integerRange(1, MAX_PREFETCH),
     { ...BASIC, infinite: "auto" },
   ),
   refresh: amount(
     "Refresh",
-    "How long the caller keeps the registry's answer. At 0s, it asks before every call.",
+    "How long the caller keeps the registry’s answer. At 0s, it asks before every call.",
     "1s",
     { min: "0s", max: "60s" },
     BASIC,

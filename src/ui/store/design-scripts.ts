@@ -18,6 +18,11 @@ export function stepsOf({ branches }: Run): readonly TimedLine[] {
   return branches.find(({ current }) => current)?.interventions ?? [];
 }
 
+/** Returns the edits that the user has rewound past. */
+export function editsAfterPlayhead(run: Run): TimedLine[] {
+  return stepsOf(run).filter(({ at, text }) => at > run.time && EDIT.test(text));
+}
+
 /** Returns the `at` lines of a script. */
 export function scheduleIn(script: string): TimedLine[] {
   return script.split("\n").flatMap((line) => {

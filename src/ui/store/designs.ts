@@ -10,6 +10,7 @@ import { quote, wordsOf } from "../../sandbox/design/text.ts";
 import {
   builtDesign,
   designIn,
+  editsAfterPlayhead,
   labelsIn,
   scheduleIn,
   scriptFor,
@@ -36,6 +37,8 @@ const MAX_REPLAYED_STEPS = 500_000;
 const OWN: DesignHome = { designSource: null, isDesignCopy: false };
 const NOT_SAVED =
   "This browser’s storage is full or blocked, so your design isn’t being saved. Use Share to keep it.";
+const EDITED_THE_PAST =
+  "You edited an earlier moment, so your later edits stayed on the old branch. Undo brings them back.";
 
 export type Designs = ReturnType<typeof createDesigns>;
 
@@ -177,7 +180,13 @@ function createDesigns(lab: Lab) {
       return { why: error instanceof Error ? error.message : errorText(error), line: 0 };
     }
     const text = lines.join("; ");
-    if (restarted === null) return lab.interventions.intervene(text);
+    if (restarted === null) {
+      const run = live.getState();
+      const dropsEdits = editsAfterPlayhead(run).some((step) => !scripted.has(keyOf(step)));
+      const refusal = await lab.interventions.intervene(text);
+      if (!refusal && dropsEdits) page.setState({ notice: EDITED_THE_PAST });
+      return refusal;
+    }
     const rejection = await replaceRun(scriptOf(restarted), homeNow(), text);
     if (!rejection)
       toast(
