@@ -1,10 +1,8 @@
-import { Link2 } from "lucide-react";
 import { challengeById } from "../../../sandbox/content/challenges.ts";
 import { exampleWithId } from "../../../sandbox/content/examples.ts";
-import { Button } from "../../components/Button.tsx";
-import { useLab, usePage } from "../../components/lab-context.ts";
+import { usePage } from "../../components/lab-context.ts";
 import { asWritten, NamesContext } from "../../components/names-context.ts";
-import { shareRun } from "../../features/files/share.ts";
+import { ShareButton } from "../../features/header/ShareButton.tsx";
 import header from "../../features/header/Header.module.css";
 import { ThemeButton } from "../../features/header/Header.tsx";
 import { Logo } from "../../features/header/Logo.tsx";
@@ -18,7 +16,6 @@ import styles from "./SandboxLayout.module.css";
 
 /** The Sandbox's header. On a phone, it holds the mode switch, and its links move below the canvas. */
 export function SandboxHeader({ phone }: { readonly phone: boolean }) {
-  const lab = useLab();
   const isCompared = usePage((page) => page.compared !== null);
   const subtitle = usePage(subtitleOf);
   return (
@@ -33,14 +30,7 @@ export function SandboxHeader({ phone }: { readonly phone: boolean }) {
         </div>
         {(phone || isCompared) && <ModeSwitch />}
         {!phone && <DesignLinks />}
-        <Button
-          variant="plain"
-          aria-haspopup="dialog"
-          aria-label="Share"
-          onClick={() => shareRun(lab)}
-        >
-          {phone ? <Link2 aria-hidden="true" /> : "Share"}
-        </Button>
+        <ShareButton phone={phone} />
         {!phone && <ThemeButton />}
       </header>
     </NamesContext>

@@ -1,8 +1,8 @@
-import { Contrast, Link2, MonitorDown, Moon, Search, Sun } from "lucide-react";
+import { Contrast, MonitorDown, Moon, Search, Sun } from "lucide-react";
 import type { MouseEvent } from "react";
 import { linkBackToLesson, linkToSandbox } from "../../store/routes.ts";
 import type { Lab } from "../../store/lab.ts";
-import { shareRun } from "../files/share.ts";
+import { ShareButton } from "./ShareButton.tsx";
 import { useLab, usePage, useRecording } from "../../components/lab-context.ts";
 import { install } from "../offline/install.ts";
 import { Button } from "../../components/Button.tsx";
@@ -63,14 +63,7 @@ export function Header({ phone }: { readonly phone: boolean }) {
             Present
           </Button>
         )}
-        <Button
-          variant="plain"
-          aria-haspopup="dialog"
-          aria-label="Share"
-          onClick={() => shareRun(lab)}
-        >
-          {phone ? <Link2 aria-hidden="true" /> : "Share"}
-        </Button>
+        <ShareButton phone={phone} />
         {!phone && <ThemeButton />}
       </div>
     </header>
