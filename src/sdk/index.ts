@@ -200,6 +200,7 @@ export {
 export { comparison } from "./comparison.ts";
 export { deadline } from "./deadline.ts";
 export { meanDelay } from "./latency.ts";
+export { liveFigure } from "./live-figure.ts";
 export { comparisonTable, tableFigure } from "./tables.ts";
 export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
 export { clientsServed } from "../checker/online/progress.ts";
@@ -268,6 +269,7 @@ export type {
   TreeBlock,
   Waterfall,
 } from "./view/figure.ts";
+export type { Bar, Bars, Card, CardRow, Cards, Token } from "./view/close-up.ts";
 export { mapLayout, type City } from "./view/cities.ts";
 export type { ClockCorrection, StoredRow, Tape, ThreadPool } from "./view/parts.ts";
 export { photoClientRenderer, photoOf } from "./view/photo-album.ts";

@@ -14,6 +14,7 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
+import { latestChoice, queueBars } from "../../protocols/load-balancing/close-ups.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
   balancedNodes,
@@ -100,7 +101,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...balancingInvariants, requestsServed(TIMES)],
-  metrics: [latencyPercentiles, queueLengths, queueHistory],
+  metrics: [latencyPercentiles, queueLengths, queueHistory, latestChoice, queueBars],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,
   timers: balancedTimers,

@@ -37,6 +37,8 @@ export const INITIAL_ROTATION: RotationState = { turn: -1, owed: [] };
 export interface Choice {
   readonly index: number;
   readonly rotation: RotationState;
+  /** The servers whose counts the algorithm read, if it read any. */
+  readonly compared?: readonly number[];
 }
 
 /** Chooses a server for the next request. */
@@ -57,12 +59,12 @@ export function choose(
     case "least-connections": {
       const fewest = Math.min(...indexes.map((index) => active[index]!));
       const idlest = indexes.filter((index) => active[index] === fewest);
-      return { index: pick(random, idlest), rotation };
+      return { index: pick(random, idlest), rotation, compared: indexes };
     }
     case "two-choices": {
       // The draws are independent, so both can pick the same server (Mitzenmacher 2001).
       const [a, b] = [pick(drawAgain(random, 1), indexes), pick(drawAgain(random, 2), indexes)];
-      return { index: active[b]! < active[a]! ? b : a, rotation };
+      return { index: active[b]! < active[a]! ? b : a, rotation, compared: [a, b] };
     }
     case "weighted":
       return weighted(pool, rotation);

@@ -62,16 +62,16 @@ function dispatch(node: BalancerNode, request: Dispatched, index: number): boole
   const random = drawAgain(node.random, index + 1_000 * numberIn(id));
   const weight = (i: number) => weightOf(balancer, servers[i]!.id);
   const algorithm = parameters["algorithm"] as Algorithm;
-  const { index: chosen, rotation } = choose(
-    algorithm,
-    { indexes, active, weight },
-    balancer.rotation,
-    random,
-  );
+  const {
+    index: chosen,
+    rotation,
+    compared = [],
+  } = choose(algorithm, { indexes, active, weight }, balancer.rotation, random);
   const server = servers[chosen]!.id;
   const attempt = request.attempt + 1;
   node.assign({
     rotation,
+    latestChoice: { id, index: chosen, compared, counts: active },
     active: active.with(chosen, active[chosen]! + 1),
     requests: [...requests, { ...request, server, attempt, round }],
   });

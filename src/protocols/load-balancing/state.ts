@@ -64,6 +64,13 @@ export interface BalancerContext extends Settings {
   /** The IDs of recently resent requests that have been answered. A second response may still arrive. */
   readonly repeated: readonly string[];
   readonly rotation: RotationState;
+  /** The latest request's ID and server, and the counts that the choice was based on. Only the picture uses it. */
+  readonly latestChoice?: {
+    readonly id: string;
+    readonly index: number;
+    readonly compared: readonly number[];
+    readonly counts: readonly number[];
+  };
   /** The current round of probes. */
   readonly round: number;
   /** Whether this round's probes were sent. They aren't while health checks are off. */

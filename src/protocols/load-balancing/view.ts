@@ -31,7 +31,7 @@ import {
 } from "./state.ts";
 
 /** The queue length that is drawn as full. A server with a longer queue is marked as overloaded. */
-const FULL_QUEUE = 6;
+export const FULL_QUEUE = 6;
 /** The most servers whose counts fit under the balancer. */
 const MAX_BARS = 5;
 

@@ -5,6 +5,7 @@
  */
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
+import type { Bars, Cards } from "./close-up.ts";
 import type { Severity } from "./parts.ts";
 import type { Tone } from "./view.ts";
 
@@ -12,6 +13,8 @@ export type Figure =
   | Outlines
   | Arrows
   | Table
+  | Cards
+  | Bars
   | Timelines
   | Intervals
   | Spacetime

@@ -30,6 +30,7 @@ export type {
   Ring,
   Waterfall,
 } from "../../sdk/view/figure.ts";
+export type { Bars, Card, CardLink, Cards, Token } from "../../sdk/view/close-up.ts";
 export type { Animal, Face } from "../../sdk/view/faces.ts";
 export type {
   Body,

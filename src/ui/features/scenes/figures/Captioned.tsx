@@ -1,5 +1,6 @@
 import type { Figure } from "../../../../worker/messages/frame.ts";
 import { ChildWords } from "../../../components/ChildWords.tsx";
+import { lazy } from "../../../components/lazy.tsx";
 import { Branches } from "./Branches.tsx";
 import { Cells } from "./Cells.tsx";
 import { DataNote } from "../../overlays/DataNote.tsx";
@@ -11,6 +12,9 @@ import { NumberLine } from "./NumberLine.tsx";
 import { Spacetime } from "./Spacetime.tsx";
 import { Spans } from "./Spans.tsx";
 import { isCanvasFigure, type CanvasFigure } from "./canvas-figure.ts";
+
+const CardRows = lazy(() => import("./CardRows.tsx").then((file) => ({ default: file.CardRows })));
+const BarChart = lazy(() => import("./BarChart.tsx").then((file) => ({ default: file.BarChart })));
 
 /** Shows a figure with its title. Renders nothing for a figure that is drawn on the canvas. */
 export function Captioned({
@@ -25,7 +29,9 @@ export function Captioned({
       <ChildWords>
         <figcaption>{figure.title}</figcaption>
         {renderFigure(figure)}
-        {"below" in figure && <p>{figure.below}</p>}
+        {"below" in figure && (
+          <p data-severity={"severity" in figure ? figure.severity : undefined}>{figure.below}</p>
+        )}
       </ChildWords>
       {figure.type === "table" && <DataNote of={figure} />}
     </figure>
@@ -36,6 +42,10 @@ function renderFigure(figure: Exclude<Figure, CanvasFigure>) {
   switch (figure.type) {
     case "table":
       return <Cells figure={figure} />;
+    case "cards":
+      return <CardRows figure={figure} />;
+    case "bars":
+      return <BarChart figure={figure} />;
     case "times":
       return <Lines figure={figure} />;
     case "intervals":
