@@ -4,6 +4,7 @@ import type { Run } from "../../../store/run.ts";
 import type { Figure, Table, Timelines } from "../../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../../worker/messages/manifest.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
+import { wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { sceneNodes, rowsSoFar, type FigureView } from "./selectors.ts";
 import { clocks, events, spacetime } from "./spacetime.ts";
 
@@ -105,6 +106,7 @@ function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines
   const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
   const { from, to } = staged.span;
   const rows = rowsSoFar(run);
+  const wrong = wrongAnswersIn(run, staged.flags ?? []);
   return {
     type: "times",
     title: "Request timeline",
@@ -112,28 +114,52 @@ function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines
     to,
     lines: clients.map(({ id }) => {
       const own = rows.filter(
-        (row) => row.node === id && (row.type === "call" || row.type === "return"),
+        ({ node, type }) =>
+          node === id && (type === "call" || type === "return" || type === "remark"),
       );
       return {
         label: id,
         spans: own.flatMap((call, i) => {
           if (call.type !== "call") return [];
-          const end = own.slice(i + 1).find(({ type }) => type === "return");
+          const at = own.findIndex(({ type }, k) => k > i && type === "return");
+          const end = own[at];
           if ((end?.time ?? run.time) <= from || call.time >= to) return [];
-          return [spanOf(call, end)];
+          if (!end) return [pendingSpan(call)];
+          // A remark, such as “stale,” is about the node's latest answer.
+          const next = own.slice(at + 1).find(({ type }) => type !== "call");
+          const remark = next?.type === "remark" ? next.label : undefined;
+          const exposed = wrong.find(({ client, op }) => client === id && op === end.op)?.note;
+          return [answeredSpan(call, end, remark, exposed)];
         }),
       };
     }),
   };
 }
 
-function spanOf(call: TraceRow, end: TraceRow | undefined): Timelines["lines"][number]["spans"][0] {
-  const failed = end !== undefined && end.outcome !== "ok";
+type Span = Timelines["lines"][number]["spans"][number];
+
+function pendingSpan({ time, label }: TraceRow): Span {
+  return {
+    from: time,
+    to: null,
+    text: label.replace(/^requests /, ""),
+    tone: "client",
+    state: "open",
+  };
+}
+
+/**
+ * Colors a finished request as the canvas colors its user: amber if the answer was partial or has a `remark`, and red
+ * if it failed or a check has `exposed` it as wrong.
+ */
+function answeredSpan(call: TraceRow, end: TraceRow, remark?: string, exposed?: string): Span {
+  const failed = end.outcome !== "ok" || end.service === "failed";
+  const degraded = remark !== undefined || end.service === "degraded";
+  const note = remark ?? exposed;
   return {
     from: call.time,
-    to: end?.time ?? null,
-    text: (end ?? call).label.replace(/^requests /, ""),
-    tone: failed ? "traitor" : "client",
-    ...(end ? {} : { state: "open" as const }),
+    to: end.time,
+    text: note === undefined ? end.label : `${end.label} (${note})`,
+    tone: failed ? "traitor" : degraded ? "leader" : exposed === undefined ? "client" : "traitor",
   };
 }

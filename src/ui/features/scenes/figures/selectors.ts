@@ -3,8 +3,8 @@ import type { SceneView } from "../../../store/slices/scene.ts";
 import type { Run } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 
-/** The part of a run that a figure shows: which nodes, which are highlighted, and over what time. */
-export type FigureView = Pick<SceneView, "places" | "light" | "span">;
+/** The part of a run that a figure shows: which nodes, which are highlighted, over what time, and which violations. */
+export type FigureView = Pick<SceneView, "places" | "light" | "span" | "flags">;
 
 /** Returns the nodes that appear in the scene. */
 export function sceneNodes<N extends { readonly id: string }>(
