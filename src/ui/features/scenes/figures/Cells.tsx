@@ -1,4 +1,4 @@
-import type { Table } from "../../../../worker/messages/frame.ts";
+import type { Color, Table } from "../../../../worker/messages/frame.ts";
 import styles from "./Cells.module.css";
 import { colors } from "./colors.ts";
 
@@ -31,7 +31,7 @@ export function Cells({ figure }: { readonly figure: Table }) {
               return (
                 <td key={i}>
                   {cell && (
-                    <span data-state={cell.state} style={colors(cell)}>
+                    <span data-state={cell.state} data-plain={isPlain(cell)} style={colors(cell)}>
                       {cell.text}
                     </span>
                   )}
@@ -44,4 +44,8 @@ export function Cells({ figure }: { readonly figure: Table }) {
       </tbody>
     </table>
   );
+}
+
+function isPlain({ tone = "plain", epoch }: Color): boolean {
+  return tone === "plain" && epoch === undefined;
 }
