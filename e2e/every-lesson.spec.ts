@@ -6,7 +6,7 @@ import { expect, test, type Page } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
-import { expectLegible, SCREENS } from "./pages/legibility.ts";
+import { expectLegible, expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -27,6 +27,7 @@ async function expectLegibleBeat(page: Page, where: string): Promise<void> {
   if (await page.evaluate(() => !document.querySelector("#stage [inert] canvas")))
     await expectLegible(page, where);
   else await expect(page.locator("#stage [data-canvas][inert]")).toHaveCSS("opacity", "0");
+  await expectLegibleCloseUps(page, where);
 }
 
 /**

@@ -29,3 +29,31 @@ export async function expectLegible(page: Page, where: string): Promise<void> {
     .soft(async () => expect(await findProblems(page)).toEqual([]), where)
     .toPass({ timeout: 10_000 });
 }
+
+/** Returns a sentence for each close-up that had to shrink until its text was too small, or that has a broken picture. */
+function findCloseUpProblems(page: Page): Promise<string[]> {
+  return page.evaluate((minFont) => {
+    const closeUps = [...document.querySelectorAll<HTMLElement>("[data-close-up]")];
+    return closeUps
+      .filter((closeUp) => closeUp.checkVisibility())
+      .flatMap((closeUp) => {
+        const scale = closeUp.getBoundingClientRect().width / closeUp.offsetWidth;
+        const sizes = [...closeUp.querySelectorAll(":not(.hidden)")]
+          .filter((part) => part.childElementCount === 0 && part.textContent !== "")
+          .map((part) => Math.round(scale * parseFloat(getComputedStyle(part).fontSize)));
+        const smallest = Math.min(...sizes);
+        const broken = [...closeUp.querySelectorAll("img")].filter((img) => img.naturalWidth === 0);
+        return [
+          ...(smallest < minFont ? [`a close-up's smallest font is ${smallest} px`] : []),
+          ...broken.map(({ src }) => `${src} didn't load`),
+        ];
+      });
+  }, MIN_FONT);
+}
+
+/** Fails the test, without ending it, if a close-up is too large for its place or has a broken picture. */
+export async function expectLegibleCloseUps(page: Page, where: string): Promise<void> {
+  await expect
+    .soft(async () => expect(await findCloseUpProblems(page)).toEqual([]), where)
+    .toPass({ timeout: 10_000, intervals: [50, 100, 250] });
+}

@@ -2,11 +2,12 @@
  * Plays a lesson's scenes and tests that every step (beat) finishes. Also tests that every exercise is solvable,
  * that doing nothing doesn't solve it, and that each hint's wrong attempts get that hint.
  */
+import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
 import { SECOND, type Intervention, type LessonScenario } from "#sdk";
 import { readLessonFile } from "../../../tools/vite/lessons.ts";
-import { readMetricValues } from "../../sdk/view/read-metrics.ts";
+import { readFigures, readMetricValues } from "../../sdk/view/read-metrics.ts";
 import { numberOf } from "../../sim/parameter-range.ts";
 import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
@@ -146,6 +147,23 @@ export function testScenes(scenario: LessonScenario): void {
           unflaggedViolations(scene, segment, stops, traces),
           "add `flag ID` to a beat, or `flag none` to the last beat if the violation is beside the point",
         ).toEqual([]);
+      },
+    );
+
+    test.each(runs)(
+      "from part %i on, every picture in a close-up exists",
+      async (_first, segment) => {
+        const stops = findStopTimes(segment, eventsOf(await playOnce(segment.script))).flat();
+        for (const script of scriptsOf(segment)) {
+          const run = await playOnce(script);
+          const end = run.time;
+          for (const time of [...stops, end]) {
+            run.seek(time);
+            const figures = JSON.stringify(readFigures(run.scenario, run.world));
+            for (const [, name] of figures.matchAll(/"emblem":"(.*?)"/g))
+              expect(existsSync(`public/emblems/${name}.svg`), name).toBe(true);
+          }
+        }
       },
     );
 
