@@ -194,6 +194,8 @@ class MountedCanvas implements CanvasView, ExtensionHost {
 
   freeze(): void {
     this.isFrozen = true;
+    // A key figure can come or go meanwhile, which would otherwise stretch the picture.
+    this.canvas.style.objectFit = "contain";
   }
 
   svg(): Promise<string> {
@@ -338,6 +340,7 @@ class MountedCanvas implements CanvasView, ExtensionHost {
   /** Catches up with a resize that happened while the canvas was frozen. */
   private thaw(): void {
     this.isFrozen = false;
+    this.canvas.style.objectFit = "";
     const { width, height } = this;
     this.measure();
     if (this.width !== width || this.height !== height) this.magnify();

@@ -133,7 +133,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
           <SceneCaption lecture={presenter ? lecture.buttons : null} />
         </main>
         <Stacked value={stacked}>
-          <KeyFigure />
+          {!finished && <KeyFigure />}
           <ScenePane
             brief={presenter && !lecture.explained}
             notes={

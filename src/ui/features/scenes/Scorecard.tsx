@@ -35,11 +35,7 @@ export function Scorecard() {
             />
           ))}
         </p>
-        <p className={styles.total}>
-          {earned === stars.length
-            ? "You earned every star!"
-            : `You earned ${earned} of ${stars.length} stars.`}
-        </p>
+        <p className={styles.total}>{summaryOf(earned, stars.length)}</p>
         <dl>
           <dt>Right on the first try</dt>
           <dd>{tally("prediction")}</dd>
@@ -59,4 +55,9 @@ export function Scorecard() {
       </div>
     </section>
   );
+}
+
+function summaryOf(earned: number, total: number): string {
+  if (earned === 0) return "You’ve finished the lesson. Ready to earn some stars?";
+  return earned === total ? "You earned every star!" : `You earned ${earned} of ${total} stars.`;
 }
