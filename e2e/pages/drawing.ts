@@ -145,6 +145,8 @@ export async function measureDrawing(page: Page): Promise<Drawing> {
     const sizes: number[] = [];
     for (const canvas of canvases) {
       const { written, painted } = layers.get(canvas)!;
+      const stretch = canvas.width / canvas.clientWidth / (canvas.height / canvas.clientHeight);
+      if (Math.abs(stretch - 1) > 0.02) overlaps.push("the picture is stretched");
       for (const { text, size, box, step: own } of written) {
         sizes.push((size * canvas.clientWidth) / canvas.width);
         if (box.left < 0 || box.top < 0 || box.right > canvas.width || box.bottom > canvas.height)

@@ -343,7 +343,11 @@ class MountedCanvas implements CanvasView, ExtensionHost {
     this.canvas.style.objectFit = "";
     const { width, height } = this;
     this.measure();
-    if (this.width !== width || this.height !== height) this.magnify();
+    if (this.width === width && this.height === height) return;
+    this.magnify();
+    // The old size can return before the observer's next check, which would then see no change. Restart the observer.
+    this.observer.disconnect();
+    this.observer.observe(this.root);
   }
 
   private resize(): void {
