@@ -109,6 +109,9 @@ export function testConformance(scenario: LessonScenario): void {
       expect(wearers).toContain(wearer);
       expect(existsSync(`public/emblems/${name}.svg`), name).toBe(true);
     }
+    for (const [key, name] of Object.entries(scenario.childNames ?? {}))
+      if (key.startsWith("emblem "))
+        expect(existsSync(`public/emblems/${name}.svg`), key).toBe(true);
   });
 
   test("the metadata, folder, and scenario have the same ID, and all prerequisites exist", () => {

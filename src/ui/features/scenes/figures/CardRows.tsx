@@ -1,6 +1,7 @@
 import { Fragment } from "react";
 import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/frame.ts";
 import { siteUrl } from "../../../components/address.ts";
+import { usePage } from "../../../components/lab-context.ts";
 import styles from "./CardRows.module.css";
 import { colors } from "./colors.ts";
 
@@ -132,5 +133,8 @@ function Meter({ value, max, threshold }: NonNullable<Card["meter"]>) {
 }
 
 function Emblem({ name }: { readonly name: string }) {
-  return <img src={siteUrl(`emblems/${name}.svg`)} alt="" draggable={false} />;
+  const file = usePage(
+    ({ manifest, level }) => (level === "five" && manifest?.childNames?.[`emblem ${name}`]) || name,
+  );
+  return <img src={siteUrl(`emblems/${file}.svg`)} alt="" draggable={false} />;
 }
