@@ -56,20 +56,13 @@ for (const lesson of [
   "sharded-transactions",
   "consistency-models",
   "autoscaling",
+  "geo-replication",
+  "content-delivery",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {
     await visit(page, host, `${site}${lesson}/`);
     expect(host.bytes).toBeLessThan(BUDGET);
   });
-
-test("the heaviest lesson, which draws a design on the world map, stays within 410 kB", async ({
-  page,
-  host,
-  site,
-}) => {
-  await visit(page, host, `${site}content-delivery/`);
-  expect(host.bytes).toBeLessThan(410_000);
-});
 
 test("the worker downloads before the text, and the text before the scenario and the canvas", async ({
   page,

@@ -7,6 +7,7 @@ import {
 } from "../sandbox/content/search-goals.ts";
 import { SANDBOX } from "../sandbox/design/id.ts";
 import { designOf } from "../sandbox/design/edit.ts";
+import { kindMeantBy } from "../sandbox/mermaid/vocabulary.ts";
 import { FaultSearch } from "../sandbox/fault-search/search.ts";
 import { scenario } from "../sandbox/scenario.ts";
 import { parseScript, scenarioOf } from "../sim/script.ts";
@@ -99,7 +100,10 @@ function readProblem(
   if (start > LATEST_START)
     throw new UsageError(`the script's last line must be at ${LATEST_START / SECOND}s or earlier`);
   const all = [...(script.initially ?? []), ...script.steps.map(({ what }) => what)];
-  const design = designOf(all.flatMap((what) => (what.type === "edit" ? what.line : [])));
+  const design = designOf(
+    all.flatMap((what) => (what.type === "edit" ? what.line : [])),
+    kindMeantBy,
+  );
   if (!design.components.some(({ kind }) => kind === "users"))
     throw new UsageError("the design has no users, so nothing can fail; try “add web users”");
   const terms = defaultTerms(design, start);

@@ -13,8 +13,8 @@ const loaded = new Set<string>();
 const styleSheets = new Map<string, Promise<void>>();
 
 /**
- * @param run Performs the native import.
- * @param files The chunk, its static imports, and their style sheets, relative to `base`.
+ * @param run Performs the native import. Its source names the chunk, so the build doesn't list that name twice.
+ * @param files The chunk's static imports and their style sheets, relative to `base`.
  * @throws DownloadError if a file is lost. The call can then be repeated.
  */
 export async function importChunk<T>(
@@ -22,7 +22,8 @@ export async function importChunk<T>(
   files: readonly string[] | undefined,
   base: string,
 ): Promise<T> {
-  const urls = (files ?? []).map((file) => new URL(file, base).href);
+  const chunk = /import\(["`](\.\/[^"`]+)/.exec(String(run))?.slice(1) ?? [];
+  const urls = [...chunk, ...(files ?? [])].map((file) => new URL(file, base).href);
   const missing = urls.filter((url) => !loaded.has(url));
   await download(missing);
   const sheets = missing.filter((url) => url.endsWith(".css")).map(addStyleSheet);

@@ -5,6 +5,7 @@ import { NODE_KINDS } from "./components/index.ts";
 import { EMPTY_DESIGN, type Design } from "./design/design.ts";
 import { SANDBOX } from "./design/id.ts";
 import { applyEdit, structuralChange } from "./design/edit.ts";
+import { kindMeantBy } from "./mermaid/vocabulary.ts";
 import { linkBetween, talksTo } from "./links.ts";
 import { measurements } from "./measure/metric.ts";
 import { runaway } from "./measure/runaway.ts";
@@ -60,7 +61,7 @@ function scenarioOf(design: Design, nodes: readonly SandboxNode[]): SandboxScena
     links: (from, to) => linkBetween(design, from, to),
     usesLink: (from, to) => talksTo(from, to) || talksTo(to, from),
     edit(line, running) {
-      const next = applyEdit(design, line);
+      const next = applyEdit(design, line, kindMeantBy);
       const fixed = running ? structuralChange(design, next) : null;
       if (fixed !== null)
         throw new EditError(

@@ -5,21 +5,20 @@ import { emptyScript, type Script, type TimedIntervention } from "../sim/interve
 import { UNCHANGEABLE } from "../sim/driver.ts";
 import { ActionError, Run, RunawayError } from "../sim/run.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
-import { Attempt, type AttemptStatus } from "../sdk/teaching/attempt.ts";
+import type { Attempt, AttemptStatus } from "../sdk/teaching/attempt.ts";
 import { formatIntervention, formatScript } from "../sim/script-text.ts";
 import { parseActions, parseScript, scenarioOf, ScriptError } from "../sim/script.ts";
 import { MAX_TIME, formatSeconds } from "../sim/time.ts";
 import { scriptSchemaOf, type ScriptSchema } from "../sim/script-schema.ts";
 import { unknownWord } from "../sim/suggest.ts";
-import { nextFault } from "../sim/live-faults.ts";
 import { historyIn } from "../checker/run-operations.ts";
 import { playsRecording } from "../recordings/detect-format.ts";
-import type { Progress, Reply, Request, ScriptChanges, ChaosLevel } from "./messages/index.ts";
+import type { Progress, Reply, Request, ScriptChanges } from "./messages/index.ts";
 import type { SandboxScenario } from "../sandbox/scenario.ts";
 import type { WorkshopScenario } from "../workshop/scenario.ts";
+import type { UpcomingFault } from "../sim/live-faults.ts";
 import { applyChanges, withoutEnd } from "./change-script.ts";
 import { Frames, type FrameOptions } from "./frames.ts";
-import { exportTrace } from "./export.ts";
 import { manifestOf } from "./manifest.ts";
 import { continues, startTraffic } from "./start-traffic.ts";
 import { readPlots } from "../sdk/view/read-metrics.ts";
@@ -34,6 +33,7 @@ export interface Library {
 
 type Seek = Extract<Request, { readonly type: "seek" }>;
 type Spans = Extract<Request, { readonly type: "spans" }>;
+type Occasional = Extract<Request, { readonly type: "export" | "chaos" | "follow" }>;
 type Opened = Extract<Request, { readonly type: "open" }>;
 
 /** A parsed script with its scenario and the function that formats it back into text. */
@@ -60,7 +60,8 @@ interface Session extends Pick<Read, "print"> {
   readonly run: Run<LessonScenario>;
   readonly undoHistory: UndoHistory;
   readonly frames: Frames;
-  chaosLevel: ChaosLevel;
+  /** Returns the next fault of chaos mode. It's null while that mode is off. */
+  chaos: (() => UpcomingFault) | null;
   /**
    * The user's attempt at a lesson task, or null if none is being tracked. `lastStatus` is the status that the page
    * last received.
@@ -88,6 +89,10 @@ export class Host {
       if (request.type === "open") return await this.open(request);
       if (!this.session) throw new ActionError("no lesson is open yet");
       if (request.type === "spans") return await this.spans(this.session.run, request);
+      if (this.session.run.scenario.recorded && CHANGES.has(request.type))
+        throw new ActionError(UNCHANGEABLE);
+      if (request.type === "export" || request.type === "chaos" || request.type === "follow")
+        return await this.answerOccasional(this.session, request);
       if (request.type !== "seek") return this.answerOpen(this.session, request);
       await this.seek(this.session.run, clampTime(request.to));
       return this.frame(true, null);
@@ -186,7 +191,7 @@ export class Host {
       undoHistory,
       frames,
       print,
-      chaosLevel: 0,
+      chaos: null,
       following: null,
       lastStatus: null,
     };
@@ -202,9 +207,31 @@ export class Host {
     };
   }
 
-  private answerOpen(session: Session, request: Exclude<Request, Opened | Seek | Spans>): Reply {
+  /** Answers the requests whose code loads on demand, because a lesson opens without it. */
+  private async answerOccasional(session: Session, request: Occasional): Promise<Reply> {
     const { run, print } = session;
-    if (run.scenario.recorded && CHANGES.has(request.type)) throw new ActionError(UNCHANGEABLE);
+    if (request.type === "export") {
+      const { exportTrace } = await import("./export.ts");
+      return { type: "export", text: exportTrace(run, request.as, print) };
+    }
+    if (request.type === "follow") {
+      session.following =
+        request.what && new (await import("../sdk/teaching/attempt.ts")).Attempt(run, request.what);
+      session.lastStatus = null;
+    } else if (request.level === 0) session.chaos = null;
+    else {
+      const { level } = request;
+      const { nextFault } = await import("../sim/live-faults.ts");
+      session.chaos = () => nextFault(run.scenario, run.script.seed, run.time, level);
+    }
+    return this.frame(false, null);
+  }
+
+  private answerOpen(
+    session: Session,
+    request: Exclude<Request, Opened | Seek | Spans | Occasional>,
+  ): Reply {
+    const { run, print } = session;
     switch (request.type) {
       case "advance":
         return this.advance(
@@ -248,19 +275,10 @@ export class Host {
       case "take-back":
         session.undoHistory.takeBack(request.margin, request.earliest);
         return this.frame(true, null);
-      case "chaos":
-        session.chaosLevel = request.level;
-        return this.frame(false, null);
-      case "follow":
-        session.following = request.what && new Attempt(run, request.what);
-        session.lastStatus = null;
-        return this.frame(false, null);
       case "before": {
         const before = run.before();
         return { type: "before", nodes: before ? session.frames.nodesOf(before) : [] };
       }
-      case "export":
-        return { type: "export", text: exportTrace(run, request.as, print) };
       case "record":
         return {
           type: "recording",
@@ -304,13 +322,10 @@ export class Host {
 
   /** Plays forward to time `to`. In chaos mode, it also injects random faults, unless it's replaying after a rewind. */
   private advance(to: number, exact: boolean, detailed: boolean): Reply {
-    const { run, undoHistory, chaosLevel, frames, following } = this.session!;
+    const { run, undoHistory, chaos, frames, following } = this.session!;
     const enough = this.startSlice();
     for (;;) {
-      const fault =
-        chaosLevel === 0 || run.branch.end > run.time
-          ? null
-          : nextFault(run.scenario, run.script.seed, run.time, chaosLevel);
+      const fault = chaos === null || run.branch.end > run.time ? null : chaos();
       const breakReason = run.advance(fault === null ? to : Math.min(to, fault.at), enough);
       if (breakReason || fault === null || fault.at > to || run.time < fault.at) {
         const playing = !exact && breakReason === null;

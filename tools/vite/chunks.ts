@@ -1,7 +1,7 @@
 /** Decides how the code is split into files, and how a lazy file is loaded. docs/internals.md explains the result. */
-import { resolve } from "node:path";
+import { relative, resolve } from "node:path";
 import type { Plugin, Rolldown } from "vite";
-import { staticFiles } from "./bundle-graph.ts";
+import { digest, staticFiles } from "./bundle-graph.ts";
 
 const source = (path: string): string => resolve("src", path).replaceAll("\\", "/");
 
@@ -11,6 +11,8 @@ const CANVAS = source("ui/app/scenes/SceneCanvas.tsx");
 /** The other lazy parts that a lab opens with. */
 const FIRST_SCREEN = ["LabLayout.tsx", "CanvasView.tsx"].map((path) => source(`ui/app/${path}`));
 const SIMULATOR = ["worker/host.ts", "worker/scenarios.ts"].map(source);
+/** What every lesson that is built from the Sandbox's components needs. */
+const COMPONENTS = ["sandbox/from-design.ts", "sandbox/components/users.ts"].map(source);
 /** The SDK's chunk gets the framework's modules that at least this many lessons use. */
 const POPULAR = 14;
 const FRAMEWORK = /\/src\/(sim|sdk|checker\/online|checker(?=\/\w+\.ts))\//;
@@ -48,8 +50,11 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     },
     { name: "simulator", test: (id) => SIMULATOR.includes(id) },
     { name: "sdk", test: FRAMEWORK, minShareCount: POPULAR },
+    { name: "design", test: (id) => id === source("sandbox/design/edit.ts") },
+    { name: "components", test: (id) => COMPONENTS.includes(id) },
     { name: "page", test: (id) => id === MAIN },
     { name: "canvas", test: (id) => id === CANVAS },
+    { name: "offline", test: (id) => id === source("ui/features/offline/start-offline.ts") },
   ];
   return list.map((group, i) => ({ ...group, priority: list.length - i }));
 }
@@ -62,6 +67,11 @@ function chunkFileNames({ facadeModuleId, moduleIds }: Rolldown.PreRenderedChunk
   return `assets/${lesson === undefined ? "[name]" : `${kind}-${lesson}`}-[hash].js`;
 }
 
+/** Names a class of a CSS module. Vite's names also have a line number, which compresses badly. */
+function generateScopedName(name: string, path: string): string {
+  return `_${name}_${digest([relative(".", path).replaceAll("\\", "/")]).slice(0, 6)}`;
+}
+
 export function chunks(): Plugin {
   let bundle: Rolldown.OutputBundle = {};
   return {
@@ -69,16 +79,15 @@ export function chunks(): Plugin {
     apply: "build",
     enforce: "pre",
     config: () => ({
+      css: { modules: { generateScopedName } },
       build: {
         modulePreload: {
           polyfill: false,
-          // Vite leaves out a chunk that has no imports, and lists files that the importer has already loaded.
+          // Vite also lists the chunk itself, and files that the importer has already loaded.
           resolveDependencies(file, imports, { hostId, hostType }) {
             if (hostType === "html") return imports;
             const loaded = staticFiles(bundle, [hostId]);
-            return [...new Set([file, ...imports])].filter(
-              (name) => bundle[name] && !loaded.has(name),
-            );
+            return imports.filter((name) => name !== file && bundle[name] && !loaded.has(name));
           },
         },
         rolldownOptions: {

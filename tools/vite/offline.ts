@@ -21,6 +21,8 @@ import { standaloneScript } from "./standalone-script.ts";
 const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
   "ui/features/scenes/ExerciseCard.tsx",
+  "sdk/teaching/attempt.ts",
+  "ui/app/scenes/press-with-tools.ts",
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",
   "ui/features/scenes/Dials.tsx",
@@ -48,6 +50,12 @@ const WORKSHOP = {
     "workshop/testing/run-tests.ts",
     "ui/app/CanvasView.tsx",
   ],
+};
+
+/** The worker loads these modules on demand, but the lab's exports, chaos mode, and challenges must work offline. */
+const LAB = {
+  page: "ui/app/LabLayout.tsx",
+  parts: ["worker/export.ts", "sim/live-faults.ts", "sdk/teaching/attempt.ts"],
 };
 
 /** Once the practice page has been opened, every type of problem must work offline. */
@@ -125,9 +133,11 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
     indexesOf(modules.map((id) => chunkWith(bundle, id)));
   const workshop = chunkWith(bundle, WORKSHOP.page);
   const practice = chunkWith(bundle, PRACTICE.page);
+  const lab = chunkWith(bundle, LAB.page);
   const engine = [...contents.keys()].filter((path) => path.endsWith(".wasm"));
   const needs = (path: string): number[] => [
     ...indexesOf(directImports(bundle, path)),
+    ...(path === lab ? parts(LAB.parts) : []),
     ...(path === practice ? parts(PRACTICE.parts) : []),
     ...(path === workshop ? [...parts(WORKSHOP.parts), ...indexesOf(engine)] : []),
   ];

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { costOf, nodesOf } from "./design.ts";
+import { kindMeantBy } from "../mermaid/vocabulary.ts";
 import { applyEdit, designOf, structuralChange } from "./edit.ts";
 import { KINDS, type Kind } from "./kinds.ts";
 import { parseValue, type SettingTable } from "./settings.ts";
@@ -87,7 +88,7 @@ describe("edits", () => {
     ["wire api db", "already wired"],
     ["place api 1e9 0", "isn’t a position for api"],
   ])("“%s” is refused", (line, message) => {
-    expect(() => applyEdit(shop, line)).toThrow(message);
+    expect(() => applyEdit(shop, line, kindMeantBy)).toThrow(message);
   });
 
   test("a design over the size limit is refused", () => {

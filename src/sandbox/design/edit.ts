@@ -1,7 +1,6 @@
 /** Applies one script line to a design. This is the only way that a design changes. */
 import { EditError } from "../../sim/edit.ts";
 import { unknownWord } from "../../sim/suggest.ts";
-import { termsIn } from "../mermaid/vocabulary.ts";
 import {
   componentNamed,
   EMPTY_DESIGN,
@@ -31,18 +30,21 @@ const MAX_COORDINATE = 10_000;
 /** Words that mean something else in scripts. */
 const RESERVED = ["network", "all", "timers", "none", "timeout"];
 
+/** Suggests a kind in place of an unknown one. Lessons do without it, because its dictionary is large. */
+type KindMeantBy = (word: string) => string | undefined;
 type Assignments = readonly (readonly [id: string, value: string])[];
 
 /**
  * Returns the design after a line such as `add hot cache size=2000`. The given design is unchanged.
  * @throws EditError with one sentence that names the component, the problem, and what would be valid.
  */
-export function applyEdit(design: Design, line: string): Design {
+export function applyEdit(design: Design, line: string, kindMeantBy?: KindMeantBy): Design {
   const [verb = "", first, second, ...rest] = wordsOf(line);
   if (verb === "remove" && first !== undefined && second === undefined)
     return remove(design, first);
   if (first !== undefined && second !== undefined) {
-    if (verb === "add") return add(design, first, second, assignmentsIn(rest));
+    if (verb === "add")
+      return add(design, first, second, assignmentsIn(rest), kindMeantBy?.(second));
     if (verb === "wire") return wire(design, first, second, assignmentsIn(rest));
     if (verb === "unwire" && rest.length === 0) return unwire(design, first, second);
     if (verb === "set" && rest.length === 0 && first.includes("."))
@@ -57,8 +59,8 @@ export function applyEdit(design: Design, line: string): Design {
 }
 
 /** Builds a design from edit lines. @throws EditError */
-export function designOf(lines: readonly string[]): Design {
-  return lines.reduce((design, line) => applyEdit(design, line), EMPTY_DESIGN);
+export function designOf(lines: readonly string[], kindMeantBy?: KindMeantBy): Design {
+  return lines.reduce((design, line) => applyEdit(design, line, kindMeantBy), EMPTY_DESIGN);
 }
 
 /**
@@ -83,14 +85,20 @@ export function isValidName(name: string): boolean {
   return /^[A-Za-z]\w{0,23}$/.test(name) && !RESERVED.includes(name) && !(name in Object.prototype);
 }
 
-function add(design: Design, name: string, kind: string, assignments: Assignments): Design {
+function add(
+  design: Design,
+  name: string,
+  kind: string,
+  assignments: Assignments,
+  meant?: string,
+): Design {
   if (!isValidName(name))
     throw new EditError(
       `“${name.slice(0, 40)}” can’t be a name; use up to 24 letters, digits, and underscores, start with a letter, and avoid keywords such as “network”`,
     );
   if (componentNamed(design, name))
     throw new EditError(`there is already a component named ${name}`);
-  if (!isKind(kind)) throw new EditError(unknownKind(kind));
+  if (!isKind(kind)) throw new EditError(unknownKind(kind, meant));
   if (design.components.length >= LIMITS.components)
     throw new EditError(
       `${name} doesn’t fit; a design can have at most ${LIMITS.components} components`,
@@ -100,8 +108,7 @@ function add(design: Design, name: string, kind: string, assignments: Assignment
 }
 
 /** A product or a synonym, such as “redis,” suggests the kind that it means instead of the one that it looks like. */
-function unknownKind(word: string): string {
-  const meant = termsIn(word.slice(0, 40)).findLast(({ role }) => isKind(role))?.role;
+function unknownKind(word: string, meant: string | undefined): string {
   return meant
     ? `there is no kind of component “${word.slice(0, 40)}”; did you mean “${meant}”?`
     : unknownWord("kind of component", word, Object.keys(KINDS));

@@ -1,4 +1,5 @@
 /** The words that reveal what a box is. */
+import { isKind } from "../design/kinds.ts";
 import type { Role } from "./roles.ts";
 
 export interface Term {
@@ -159,4 +160,9 @@ export function termsIn(text: string): Match[] {
       break;
     }
   return matches;
+}
+
+/** Returns the kind of component that a product or a synonym means, such as `cache` for “redis.” */
+export function kindMeantBy(word: string): string | undefined {
+  return termsIn(word.slice(0, 40)).findLast(({ role }) => isKind(role))?.role;
 }

@@ -1,11 +1,11 @@
 /** Resolves the theme's CSS tokens to colors that a canvas can use. */
-import { interpolateRgb, rgb } from "d3";
 import {
   valueColor,
   type Ink,
   type PacketFrame,
   type NodeFrame,
 } from "../../worker/messages/frame.ts";
+import { channelsOf, formatRgb, mix } from "./rgb.ts";
 
 export type Tone = NodeFrame["view"]["tone"];
 export type Glyph = PacketFrame["view"]["glyph"];
@@ -98,16 +98,13 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     Object.entries(TONES).map(([name, token]) => [name, read(token)]),
   ) as Record<Tone, string>;
   const body = Object.fromEntries(
-    Object.entries(tone).map(([name, color]) => [
-      name,
-      interpolateRgb(surface, color)(dark ? 0.17 : 0.13),
-    ]),
+    Object.entries(tone).map(([name, color]) => [name, mix(surface, color, dark ? 0.17 : 0.13)]),
   ) as Record<Tone, string>;
   const inks = [read("--ink"), surface, "#ffffff", "#0b0e12"];
   const color = (fill: string, strength: number): TermColor => ({
     fill,
     ink: bestContrast(fill, inks),
-    faint: interpolateRgb(surface, fill)(strength),
+    faint: mix(surface, fill, strength),
     edge: fill,
   });
   const paper = read("--paper");
@@ -115,8 +112,8 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     paper,
     sunken: read("--sunken"),
     edge: read("--edge"),
-    link: interpolateRgb(paper, ink3)(0.52),
-    shadow: interpolateRgb(paper, "#000")(dark ? 0.45 : 0.09),
+    link: mix(paper, ink3, 0.52),
+    shadow: mix(paper, "#000", dark ? 0.45 : 0.09),
     good: read("--holds"),
     warning: tone.leader,
     skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644", "#a8704a", "#f6d3b6", "#f0cfae", "#cf9566"],
@@ -141,17 +138,17 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     ink3,
     act: read("--act"),
     broken,
-    brokenSoft: interpolateRgb(paper, broken)(dark ? 0.16 : 0.12),
+    brokenSoft: mix(paper, broken, dark ? 0.16 : 0.12),
     unknown: read("--unknown"),
-    unknownSoft: interpolateRgb(surface, read("--unknown"))(dark ? 0.16 : 0.14),
+    unknownSoft: mix(surface, read("--unknown"), dark ? 0.16 : 0.14),
     tone,
     body,
-    hairline: interpolateRgb(line, ink3)(dark ? 0.28 : 0.3),
-    dot: interpolateRgb(surface, ink3)(dark ? 0.2 : 0.24),
+    hairline: mix(line, ink3, dark ? 0.28 : 0.3),
+    dot: mix(surface, ink3, dark ? 0.2 : 0.24),
     terms: Array.from({ length: 8 }, (_, i) =>
       color(dark ? read(`--term-${i + 1}`) : underWhite(read(`--term-${i + 1}`)), 0.18),
     ),
-    neutral: { ...color(interpolateRgb(surface, ink3)(dark ? 0.42 : 0.3), 0.35), edge: ink3 },
+    neutral: { ...color(mix(surface, ink3, dark ? 0.42 : 0.3), 0.35), edge: ink3 },
     text: family(element, "--font-text", "system-ui, sans-serif"),
     mono: family(element, "--font-mono", "ui-monospace, monospace"),
     opacity: 1,
@@ -202,13 +199,14 @@ export function bestContrast(background: string, inks: readonly string[]): strin
 
 /** Darkens a color just enough for white text on it to reach a contrast ratio of 4.7. */
 function underWhite(color: string): string {
-  let darker = rgb(color);
-  while (1.05 / (luminance(darker.formatRgb()) + 0.05) < 4.7) darker = darker.darker(0.05);
-  return darker.formatRgb();
+  let darker = channelsOf(color);
+  while (1.05 / (luminance(formatRgb(darker)) + 0.05) < 4.7)
+    darker = darker.map((value) => value * 0.7 ** 0.05);
+  return formatRgb(darker);
 }
 
 function luminance(color: string): number {
-  const { r, g, b } = rgb(color);
+  const [r = 0, g = 0, b = 0] = channelsOf(color);
   const part = (value: number): number => {
     const fraction = value / 255;
     return fraction <= 0.04045 ? fraction / 12.92 : ((fraction + 0.055) / 1.055) ** 2.4;

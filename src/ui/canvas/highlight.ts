@@ -1,5 +1,5 @@
 /** Tracks which nodes and link directions a lesson's scene highlights. Everything else is dimmed. */
-import { interpolateRgb } from "d3";
+import { mix } from "./rgb.ts";
 import type { Palette } from "./colors.ts";
 
 export interface Highlight {
@@ -53,7 +53,7 @@ function dimmer(amount: number): (palette: Palette) => Palette {
     const { paper } = palette;
     const fade = <T>(value: T): T =>
       typeof value === "string"
-        ? (interpolateRgb(value, paper)(amount) as T)
+        ? (mix(value, paper, amount) as T)
         : Array.isArray(value)
           ? (value.map(fade) as T)
           : (Object.fromEntries(

@@ -1,6 +1,5 @@
 /** Hit testing: finds the node, message, or link under the pointer. */
-import { quadtree } from "d3";
-import { distanceToBox, grow, type Box, type Point } from "./geometry.ts";
+import { distance, distanceToBox, grow, type Box, type Point } from "./geometry.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 import { distanceToPath, type LinkPath } from "./link-paths.ts";
 import type { Target } from "./scene.ts";
@@ -28,13 +27,13 @@ export function nearestHitPoint(
   hitPoints: readonly HitPoint[],
   reach: number,
 ): HitPoint | undefined {
-  return (
-    quadtree<HitPoint>(
-      [...hitPoints],
-      (hitPoint) => hitPoint.x,
-      (hitPoint) => hitPoint.y,
-    ).find(p.x, p.y, reach) ?? hitPoints.find(({ pill }) => pill && distanceToBox(p, pill) === 0)
-  );
+  let best: HitPoint | undefined;
+  let min = reach;
+  for (const hitPoint of hitPoints) {
+    const away = distance(p, hitPoint);
+    if (away < min) [best, min] = [hitPoint, away];
+  }
+  return best ?? hitPoints.find(({ pill }) => pill && distanceToBox(p, pill) === 0);
 }
 
 /** Returns the node nearest to a point, if the point is within `reach` pixels of its body. */

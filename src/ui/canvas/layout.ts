@@ -2,7 +2,6 @@
  * Positions and sizes the nodes. A lesson's positions are hints. The layout tries the most generous way to draw the
  * nodes first, and settles for less detail only when their footprints can't be pulled apart.
  */
-import { quadtree, type Quadtree } from "d3";
 import { isLargeCluster, type NodeInfo } from "../../worker/messages/manifest.ts";
 import { fitInto, packRows, separate, type Item } from "./arrange.ts";
 import {
@@ -420,44 +419,31 @@ function withLandmarks(
 
 /** Returns the distance between the closest pair of points. */
 function minDistance(points: readonly Point[]): number {
-  const tree = quadtree<Point>(
-    [],
-    ({ x }) => x,
-    ({ y }) => y,
-  );
+  const sorted = points.toSorted((a, b) => a.x - b.x);
   let min = Infinity;
-  for (const point of points) {
-    const near = tree.find(point.x, point.y);
-    if (near) min = Math.min(min, Math.hypot(near.x - point.x, near.y - point.y));
-    tree.add(point);
-  }
+  for (const [i, { x, y }] of sorted.entries())
+    for (let j = i - 1; j >= 0 && x - sorted[j]!.x < min; j--)
+      min = Math.min(min, Math.hypot(sorted[j]!.x - x, sorted[j]!.y - y));
   return min;
 }
 
-/** Caches a quadtree of node positions for each layout. */
-const trees = new WeakMap<Layout, Quadtree<NodePosition>>();
+/** Caches each layout's node positions from left to right. */
+const leftToRight = new WeakMap<Layout, readonly NodePosition[]>();
 
 /** Returns the nodes within `half` pixels of a point, both horizontally and vertically. */
 export function nodesNear(layout: Layout, { x, y }: Point, half: number): NodePosition[] {
-  let tree = trees.get(layout);
-  if (!tree) {
-    const positions = [...layout.positions.values()];
-    tree = quadtree(
-      positions,
-      (position) => position.x,
-      (position) => position.y,
-    );
-    trees.set(layout, tree);
+  const sorted =
+    leftToRight.get(layout) ?? [...layout.positions.values()].toSorted((a, b) => a.x - b.x);
+  leftToRight.set(layout, sorted);
+  let first = 0;
+  for (let end = sorted.length; first < end;) {
+    const middle = (first + end) >> 1;
+    if (sorted[middle]!.x < x - half) first = middle + 1;
+    else end = middle;
   }
   const found: NodePosition[] = [];
-  tree.visit((node, left, top, right, bottom) => {
-    if (left > x + half || right < x - half || top > y + half || bottom < y - half) return true;
-    if (node.length === undefined)
-      for (let leaf: typeof node | undefined = node; leaf; leaf = leaf.next)
-        if (Math.abs(leaf.data.x - x) <= half && Math.abs(leaf.data.y - y) <= half)
-          found.push(leaf.data);
-    return false;
-  });
+  for (let i = first; i < sorted.length && sorted[i]!.x <= x + half; i++)
+    if (Math.abs(sorted[i]!.y - y) <= half) found.push(sorted[i]!);
   return found;
 }
 

@@ -9,19 +9,20 @@ import type { SearchRecord } from "../../worker/messages/manifest.ts";
 import { linkToAttempt } from "./routes.ts";
 import type { Attempts } from "./attempts.ts";
 import type { RunLoader } from "./load-run.ts";
+import { repeatReporting } from "./lost-files.ts";
 import { challengeId, progress, type Progress } from "./progress.ts";
 import type { Queries } from "./queries.ts";
 import { formatRejection } from "./rejection.ts";
 import type { ChallengeSlice } from "./slices/challenge.ts";
 import type { NavigationSlice } from "./slices/navigation.ts";
-import type { NotificationActions } from "./slices/notifications.ts";
+import type { NotificationActions, NotificationsSlice } from "./slices/notifications.ts";
 import type { PanelActions } from "./slices/panels.ts";
 import type { SessionSlice } from "./slices/session.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
 
 /** The parts of the lab that challenges use. */
 export interface ChallengeDependencies {
-  readonly page: StoreApi<ChallengeSlice & NavigationSlice & SessionSlice>;
+  readonly page: StoreApi<ChallengeSlice & NotificationsSlice & NavigationSlice & SessionSlice>;
   readonly attempts: Attempts;
   readonly notifications: NotificationActions;
   readonly loader: Pick<RunLoader, "open">;
@@ -120,7 +121,10 @@ export class Challenges {
   }
 
   async #follow(rule: string): Promise<void> {
-    await this.lab.attempts.follow({ type: "record", rule });
+    const { page, attempts } = this.lab;
+    const { opened } = page.getState();
+    const follow = () => attempts.follow({ type: "record", rule });
+    await repeatReporting(page, follow, () => page.getState().opened === opened);
   }
 
   #update(status: AttemptStatus): void {

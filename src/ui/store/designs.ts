@@ -5,6 +5,7 @@ import { NEW_DESIGN, STARTER_DESIGN } from "../../sandbox/content/starter.ts";
 import { componentNamed, labelOf, type Design } from "../../sandbox/design/design.ts";
 import { renameFor } from "../../sandbox/design/names.ts";
 import { applyEdit, structuralChange } from "../../sandbox/design/edit.ts";
+import { kindMeantBy } from "../../sandbox/mermaid/vocabulary.ts";
 import type { Kind } from "../../sandbox/design/kinds.ts";
 import { quote, wordsOf } from "../../sandbox/design/text.ts";
 import {
@@ -166,7 +167,8 @@ function createDesigns(lab: Lab) {
   async function applyLines(lines: readonly string[]): Promise<Rejection | null> {
     const design = page.getState().manifest?.design;
     if (!design) return { why: "No design is open.", line: 0 };
-    const after = (start: Design) => lines.reduce((one, line) => applyEdit(one, line), start);
+    const after = (start: Design) =>
+      lines.reduce((one, line) => applyEdit(one, line, kindMeantBy), start);
     // A challenge's test chose its faults for the old design, and its traffic ends, so an edit leaves that run.
     const leavesTest =
       homeNow().designSource?.type === "challenge" &&

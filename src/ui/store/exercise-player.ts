@@ -1,6 +1,7 @@
 /** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
+import { repeatReporting } from "./lost-files.ts";
 import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 import type { SceneRuns } from "./scene-runs.ts";
@@ -70,7 +71,7 @@ export class ExercisePlayer {
     const task = lesson?.scenes[scene]?.turn;
     const { staged } = lab.page.getState();
     if (!task || !staged) return;
-    this.session.interrupt();
+    const isCurrent = this.session.interrupt();
     this.runs.forget();
     this.#starter.cancel();
     this.runs.closeSecond();
@@ -80,7 +81,10 @@ export class ExercisePlayer {
     lab.page.setState({ selected: null });
     const rejection = await lab.loader.open({ script: task.script, quiet: true });
     if (rejection) return lab.page.setState({ notice: formatRejection(rejection) });
-    await lab.attempts.follow({ type: "task", task });
+    // The worker loads the grader on demand.
+    const follow = () => lab.attempts.follow({ type: "task", task });
+    await repeatReporting(lab.page, follow, isCurrent);
+    if (!isCurrent()) return;
     const { shows, board, flags } = lesson!.scenes[scene]!;
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
     // to the side.

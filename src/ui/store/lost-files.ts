@@ -48,6 +48,20 @@ export async function repeatWhileLost<T extends object | null>(
   }
 }
 
+/** Like {@link repeatWhileLost}, but the page shows the sentence until the attempts end. */
+export async function repeatReporting<T extends object | null>(
+  page: Page,
+  attempt: () => Promise<T>,
+  isWanted: () => boolean,
+): Promise<T> {
+  let missing: string | undefined;
+  const result = await repeatWhileLost(attempt, isWanted, (sentence) =>
+    page.setState({ missing: (missing = sentence) }),
+  );
+  if (page.getState().missing === missing) page.setState({ missing: null });
+  return result;
+}
+
 function isLost(result: object | null): result is Rejection {
   return (result as Rejection | null)?.isLost === true;
 }

@@ -9,7 +9,7 @@ import { ComparisonRun } from "./comparison-run.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
-import { repeatWhileLost } from "./lost-files.ts";
+import { repeatReporting } from "./lost-files.ts";
 
 /** A scene's run, which has already been simulated to its end. */
 export interface OpenRun {
@@ -48,13 +48,11 @@ export class SceneRuns {
     lab.page.setState({ staged: null });
     const isCurrent = this.session.watch();
     this.#open = null;
-    let missing: string | undefined;
-    const rejection = await repeatWhileLost(
+    const rejection = await repeatReporting(
+      lab.page,
       () => lab.loader.open({ script: segment.script, quiet: true }),
       isCurrent,
-      (sentence) => lab.page.setState({ missing: (missing = sentence) }),
     );
-    if (lab.page.getState().missing === missing) lab.page.setState({ missing: null });
     // Give up if the learner navigated while the run was loading, because the run may be incomplete.
     if (!isCurrent()) return null;
     if (rejection) {

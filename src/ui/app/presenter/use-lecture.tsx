@@ -12,9 +12,13 @@ import { useCallback, useEffect, useRef, useState } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import type { Overlay } from "../../store/slices/overlays.ts";
-import { Blackout } from "./Blackout.tsx";
+import { lazy } from "../../components/lazy.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { usePresenterKeys, type KeyHandler } from "./keys.ts";
-import { Spotlight } from "./Spotlight.tsx";
+
+const LectureLayers = lazy(() =>
+  import("./LectureLayers.tsx").then((file) => ({ default: file.LectureLayers })),
+);
 
 /** If the spotlight key is held longer than this many wall ms, releasing it turns the spotlight off. */
 const HOLD_THRESHOLD = 500;
@@ -107,10 +111,9 @@ export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {
       </Button>
     )),
     layers: presenting && (
-      <>
-        {spotlight && <Spotlight />}
-        {black && <Blackout onEnd={endBlack} />}
-      </>
+      <LazyBoundary failure={null}>
+        <LectureLayers spotlight={spotlight} black={black} onEndBlack={endBlack} />
+      </LazyBoundary>
     ),
   };
 }

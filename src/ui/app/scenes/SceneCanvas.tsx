@@ -1,12 +1,12 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
+import { keepTrying } from "../../../loading/download.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
 import { RunStage } from "../../features/scenes/RunStage.tsx";
 import { RunTitle } from "../../features/scenes/RunTitle.tsx";
 import twoRuns from "../../features/scenes/TwoRuns.module.css";
 import { ComparisonCanvas } from "../ComparisonCanvas.tsx";
-import { actionsFor } from "../../store/menu-actions.ts";
 import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import type { Target } from "../../store/target.ts";
@@ -16,6 +16,8 @@ import { showCanvas } from "../show-canvas.ts";
 import { useStageGrowth } from "./use-stage-growth.ts";
 
 export { CanvasNotes } from "./CanvasNotes.tsx";
+
+const loadPress = () => keepTrying(() => import("./press-with-tools.ts"));
 
 interface SceneCanvasProps {
   /** Whether the canvas may take height from the text below it. */
@@ -36,6 +38,9 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   const round = usePage((page) => page.manifest?.hashRing !== undefined);
   const container = useRef<HTMLDivElement>(null);
   useStageGrowth(container, grows);
+  useEffect(() => {
+    if (turn) void loadPress();
+  }, [turn]);
   useEffect(() => {
     const element = container.current;
     if (!element) return;
@@ -89,37 +94,9 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   );
 }
 
-/**
- * Handles a click on the canvas. Normally it selects the clicked item. During an exercise, it performs the allowed
- * action on that item, or opens a menu if several are allowed.
- */
+/** Handles a click on the canvas, which selects the clicked item unless an exercise has tools for it. */
 function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
   const tools = getLessonPlayer(lab).exercise.tools;
-  const { manifest } = lab.page.getState();
-  if (!tools || !target || !manifest) return lab.page.setState({ selected: target });
-  // Leave out the “reset” action, so that clicking a link doesn't undo a setting that the learner made beside the
-  // canvas. Leave out “wipe,” so that restarting a node keeps its disk.
-  const actions = actionsFor(target, lab.live.getState(), manifest).filter(
-    ({ type, line }) =>
-      type !== "reset" &&
-      type !== "wipe" &&
-      (type !== "send" || tools.includes("fire to")) &&
-      (type !== "stall" || target.type === "link") &&
-      tools.some((tool) => line.startsWith(tool.split(" ")[0]!)),
-  );
-  const [first, ...more] = actions;
-  const offered = manifest.operations.filter(
-    ({ f }) => tools.includes("client") || tools.includes(`client ${f}`),
-  );
-  const isClient =
-    target.type === "node" &&
-    manifest.nodes.some(({ id, kind }) => id === target.id && kind === "client");
-  // If there is only one request to send, clicking a client sends it. Otherwise, the click picks the client in the form.
-  if (!first && isClient && offered.length === 1 && offered[0]!.arguments.length === 0)
-    void lab.interventions.tryIntervene(`client ${target.id} ${offered[0]!.f}`);
-  else if (!first) lab.page.setState({ selected: target });
-  // Clicking a link runs its first action without a menu, because that action applies to both directions.
-  else if (more.length === 0 || target.type === "link")
-    void lab.interventions.tryIntervene(first.line);
-  else lab.selection.openMenu(target, at);
+  if (!tools || !target) return lab.page.setState({ selected: target });
+  void loadPress().then(({ pressWithTools }) => pressWithTools(lab, tools, target, at));
 }

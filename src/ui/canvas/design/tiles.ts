@@ -1,5 +1,5 @@
 /** Draws the nodes that differ from a lesson's: the tiles of a rack, and bodies that stand on a region's tint. */
-import { interpolateRgb } from "d3";
+import { mix } from "../rgb.ts";
 import { inkColor, type Palette } from "../colors.ts";
 import { boxAround } from "../geometry.ts";
 import { drawNode, lightOf } from "../kit/draw-node.ts";
@@ -12,7 +12,7 @@ const tinted = new WeakMap<Palette, Palette>();
 /** Returns the palette whose paper is the inside of a region. */
 export function regionPalette(palette: Palette): Palette {
   if (!tinted.has(palette)) {
-    const paper = interpolateRgb(palette.paper, palette.terms[0]!.fill)(0.05);
+    const paper = mix(palette.paper, palette.terms[0]!.fill, 0.05);
     tinted.set(palette, { ...palette, paper });
   }
   return tinted.get(palette)!;

@@ -1,5 +1,5 @@
 /** The drawing primitives of the kit. A pen also records where it has written, so that other things can avoid the text. */
-import { interpolateRgb } from "d3";
+import { mix } from "../rgb.ts";
 import type { Countdown, Ink, Severity } from "../../../worker/messages/frame.ts";
 import { inkColor, type Palette } from "../colors.ts";
 import { circle, type DrawContext } from "../draw-context.ts";
@@ -66,7 +66,7 @@ export class Pen {
   /** Returns a color mixed into the surface color. `share` goes from 0 (none of it) to 1. */
   tint(color: string, share: number): string {
     const key = `${this.palette.surface}${color}${share}`;
-    if (!tints.has(key)) tints.set(key, interpolateRgb(this.palette.surface, color)(share));
+    if (!tints.has(key)) tints.set(key, mix(this.palette.surface, color, share));
     return tints.get(key)!;
   }
 

@@ -2,7 +2,8 @@
  * The world map behind nodes that have a city. It's fitted to the layout, so it never moves a node or costs it any
  * detail. The canvas loads this module with the first scene that needs it.
  */
-import { group, hsl, interpolateRgb, least, polygonHull, range } from "d3";
+import { group, least, polygonHull, range } from "d3";
+import { channelsOf, mix } from "../rgb.ts";
 import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 import {
   boxAround,
@@ -87,8 +88,8 @@ export class WorldMap {
         if (turn === 0 || points.some(({ x }) => x > 0 && x < this.layout.width))
           traceOutline(pen, points);
       }
-    const isDark = hsl(palette.paper).l < 0.5;
-    pen.paint({ fill: interpolateRgb(palette.paper, palette.ink3)(isDark ? 0.21 : 0.14) });
+    const isDark = Math.max(...channelsOf(palette.paper)) < 128;
+    pen.paint({ fill: mix(palette.paper, palette.ink3, isDark ? 0.21 : 0.14) });
     ctx.globalAlpha = 0.11;
     for (const { pin, members } of this.regions) {
       const corners = members.flatMap(({ solid }) => cornersOf(solid));

@@ -1,6 +1,6 @@
 /** Draws each node's timeline as bands that show the states it was in. */
 import type { DrawContext } from "../draw-context.ts";
-import { interpolateRgb } from "d3";
+import { mix } from "../rgb.ts";
 import { FUTURE, PAST } from "../../../worker/messages/happened-before.ts";
 import type { Palette, Tone } from "../colors.ts";
 import { findFirstIndex, type Band, type Track } from "./trace-index.ts";
@@ -133,10 +133,10 @@ function drawBars(
     const wide = width > 3 ? width - 1 : width;
     ctx.roundRect(x, y - thick / 2, wide, thick, wide > thick ? thick / 2 : 0);
   }
-  ctx.fillStyle = interpolateRgb(palette.surface, color)(SHADES[status]);
+  ctx.fillStyle = mix(palette.surface, color, SHADES[status]);
   ctx.fill();
   if (status === "up") return;
-  ctx.strokeStyle = interpolateRgb(palette.surface, color)(0.8);
+  ctx.strokeStyle = mix(palette.surface, color, 0.8);
   ctx.lineWidth = 1;
   if (status === "paused") {
     ctx.setLineDash([3, 3]);
