@@ -14,7 +14,13 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
-import { latestChoice, queueBars } from "../../protocols/load-balancing/close-ups.ts";
+import {
+  bill,
+  customerLines,
+  healthChecks,
+  latestChoice,
+  queueBars,
+} from "../../protocols/load-balancing/close-ups.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
   balancedNodes,
@@ -84,6 +90,11 @@ export const scenario = lesson({
     lb: "Waiter",
     ...Object.fromEntries(COOKS.map((name, i) => [`s${i + 1}`, name])),
     request: "pizza",
+    "Customers at each server": "Kids waiting for each cook",
+    "Failed checks in a row": "Who didn’t answer?",
+    "The balancer": "The waiter",
+    counts: "piles",
+    overcharged: "paid twice!",
     Algorithm: "How the waiter picks",
     "Round robin": "Take turns",
     "Two choices": "Look at two",
@@ -101,7 +112,16 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...balancingInvariants, requestsServed(TIMES)],
-  metrics: [latencyPercentiles, queueLengths, queueHistory, latestChoice, queueBars],
+  metrics: [
+    latencyPercentiles,
+    queueLengths,
+    queueHistory,
+    latestChoice,
+    customerLines,
+    queueBars,
+    healthChecks,
+    bill,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,
   timers: balancedTimers,

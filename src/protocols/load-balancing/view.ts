@@ -17,6 +17,7 @@ import {
 } from "#sdk";
 import type { Algorithm } from "./algorithms.ts";
 import type { ClientPoolContext } from "./client.ts";
+import { customerOf } from "./customers.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import type { BalancerMessage } from "./messages.ts";
 import { ALGORITHM_NAMES } from "./metrics.ts";
@@ -32,8 +33,6 @@ import {
 
 /** The queue length that is drawn as full. A server with a longer queue is marked as overloaded. */
 export const FULL_QUEUE = 6;
-/** The most servers whose counts fit under the balancer. */
-const MAX_BARS = 5;
 
 /** Returns the display name of the server at this index: A to Z, then AA, AB, and so on. */
 export function serverName(index: number): string {
@@ -47,16 +46,21 @@ const requestColor = ({ id }: { readonly id: string }) => ({ value: queueView.sh
 const messages: MessageStyles<BalancerMessage> = {
   Request: {
     ...queueView.requestStyles.Request,
+    label: ({ id }) => `From ${customerOf(id)}`,
     varies: (request) => ({
       ...requestColor(request),
       ...(request.attempt > 1 && { tone: "candidate" }),
     }),
   },
-  Response: { ...queueView.requestStyles.Response, varies: requestColor },
+  Response: {
+    ...queueView.requestStyles.Response,
+    label: ({ id }) => `For ${customerOf(id)}`,
+    varies: requestColor,
+  },
   Refused: {
     glyph: "cross",
     tone: "candidate",
-    label: ({ id }) => `Refused ${queueView.shortId(id)}`,
+    label: ({ id }) => `Refused ${customerOf(id)}`,
     legend: "Refused",
   },
   Probe: { glyph: "ring", tone: "plain", label: "Probe", legend: "Probe" },
@@ -73,7 +77,7 @@ const balancer = {
 
 const balancerRenderer = createRenderer<BalancerContext>({
   body: "balancer",
-  room: { ranges: true },
+  room: {},
   stateStyles: balancer,
   logEvents,
   help,
@@ -81,7 +85,6 @@ const balancerRenderer = createRenderer<BalancerContext>({
   view: (context) => ({
     caption: algorithmOf(context),
     ...healthWarning(context),
-    ranges: countBars(context),
   }),
   cells: (context) => context.servers.map((server, i) => cellOf(context, server, i)),
   fields(context) {
@@ -109,23 +112,6 @@ function healthWarning(context: BalancerContext): Pick<NodeView, "caption" | "se
   if (out[0]) return { caption: `${out[0].id} is out`, severity: "warning" };
   const late = context.servers.find(({ fails }) => fails > 0);
   return late ? { caption: `${late.id} missed a check`, severity: "warning" } : {};
-}
-
-/** Returns a bar for each server's open requests, or just the two extremes if there are too many servers. */
-function countBars(context: BalancerContext): NonNullable<NodeView["ranges"]> {
-  const { servers, active } = context;
-  const bar = (name: string, count: number) => ({
-    label: `${name} ${count}`,
-    heat: count / (FULL_QUEUE + 2),
-    title: `${name}: ${plural(count, "{n} open request", "{n} open requests")}`,
-  });
-  if (servers.length > MAX_BARS)
-    return [bar("min", Math.min(...active)), bar("max", Math.max(...active))];
-  return servers.map((server, i) =>
-    isUp(context, server)
-      ? bar(serverName(i), active[i]!)
-      : { label: `${serverName(i)} ×`, heat: 0, title: `${serverName(i)}: out of rotation` },
-  );
 }
 
 function cellOf(context: BalancerContext, health: BackendHealth, index: number): Cell {
@@ -187,7 +173,7 @@ const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>
     return {
       overloaded: queue.length > FULL_QUEUE,
       rows: served.flatMap((job) =>
-        job ? { ...requestColor(job), text: `request ${queueView.shortId(job.id)}` } : [],
+        job ? { ...requestColor(job), text: customerOf(job.id) } : [],
       ),
       queue: {
         length: queue.length,
