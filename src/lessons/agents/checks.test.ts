@@ -10,7 +10,7 @@ const all = (action: string) => TRANSLATORS.map((id) => `${action} ${id}`).join(
 test("the steps and the probabilities take any value", () => {
   const run = play(scenario, "set steps 7; set accuracy 90%; set check 30%", 3);
   expect(metricValueOf(run, "formula").value).toBe(58.8);
-  expect(figureOf(run, "steps")).toHaveProperty("rows.1.label", "6–7");
+  expect(figureOf(run, "steps")).toHaveProperty("rows.0.cards.0.tokens.length", 7);
 });
 
 test.each([2.2, 2.8])("a job that is lost in a crash at %d s counts as failed", (time) => {
@@ -50,4 +50,16 @@ test("a second final state is found however many tasks other agents finish in be
     status("a1", "t1", "canceled"),
   ];
   expect(resultAfter(play(scenario, "", 0), "one-final-state", events).verdict).toBe("violated");
+});
+
+test.each([
+  ["1-bids", 1.75, "bids", "rows.0.cards.2", { value: "$3", stamp: "hired" }],
+  ["5-race", 3.55, "life-cycle", "rows.1.cards.1", { title: "canceled", stamp: "final" }],
+  ["3-twice", 5.5, "bill", "rows.0.cards.2", { value: "$6", severity: "bad" }],
+  ["3-once", 5.5, "bill", "rows.0.cards.1", { value: "$3", severity: "good" }],
+  ["6-one-mistake", 3.55, "steps", "rows.0.cards.1", { title: "Step 13", stamp: "wrong" }],
+  ["7-corrected", 3.55, "steps", "rows.0.cards.1", { title: "Step 13", stamp: "second try" }],
+])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, card) => {
+  const figure = figureOf(play(scenario, `${run}.txt`, time), id);
+  expect(figure).toHaveProperty(path, expect.objectContaining(card));
 });

@@ -6,7 +6,7 @@ import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { play } from "../testing/play.ts";
-import { steps as stepTable, tally, type Tally } from "../../protocols/agents/metrics.ts";
+import { tally, type Tally } from "../../protocols/agents/metrics.ts";
 import { scenario } from "./scenario.ts";
 import { qualityProbabilities, qualityOf, takeStep } from "../../protocols/agents/steps.ts";
 
@@ -44,13 +44,6 @@ test.each([
   expect(count).toMatchObject({ jobs: 500, right, failed });
   const p = qualityProbabilities(count).right;
   expect(Math.abs(right / 500 - p)).toBeLessThan(3 * Math.sqrt((p * (1 - p)) / 500));
-});
-
-test.each([
-  { run: "6-one-mistake", text: "✗" },
-  { run: "7-corrected", text: "2" },
-])("$run marks step 13", ({ run, text }) => {
-  expect(stepTable.figure!(0, worldAfter(run))).toHaveProperty("rows.2.cells.2.text", text);
 });
 
 test("each step changes a metric's state, so that the page redraws the steps", () => {

@@ -7,15 +7,8 @@ import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
-import {
-  bids,
-  finalStates,
-  flaws,
-  lifeCycle,
-  organizations,
-  steps,
-  tally,
-} from "../../protocols/agents/metrics.ts";
+import { bids, bill, lifeCycle, steps } from "../../protocols/agents/close-ups.ts";
+import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { jobsEnd } from "../../protocols/agents/progress.ts";
 import { legend, renderers } from "../../protocols/agents/view.ts";
@@ -63,7 +56,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, organizations, bids, lifeCycle, steps, flaws, finalStates],
+  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

@@ -1,5 +1,6 @@
 /** The lesson's presets and its words for children. */
 import type { Preset } from "#sdk";
+import { MENU } from "../../protocols/agents/menu.ts";
 
 export const presets: readonly Preset[] = [
   {
@@ -22,21 +23,32 @@ export const presets: readonly Preset[] = [
   },
 ];
 
+/** In the child's story, each line of the menu is a step in a recipe. */
+const recipe = MENU.flatMap(({ emblem, spanish, right, wrong }): [string, string][] => [
+  [spanish, emblem === "shortcake" ? "Add sugar" : "Stir it in"],
+  [right, "Yum!"],
+  [wrong, emblem === "shortcake" ? "That’s salt!" : "Oops!"],
+]);
+
 export const childNames = {
+  ...Object.fromEntries(recipe),
   c1: "Mia",
   a1: "Fox",
   a2: "Duck",
   b1: "Bear",
   b2: "Owl",
-  Acme: "Oak Street",
-  Bolt: "Elm Street",
   job: "cake",
   jobs: "cakes",
-  "do job": "bake cake",
+  menu: "cake",
+  menus: "cakes",
+  task: "cake",
+  message: "order",
+  "The agent cards that": "The prices that",
+  "A task’s life cycle": "How’s the cake?",
+  final: "all done",
+  formula: "expected",
   translate: "cakes",
   draw: "pictures",
-  skill: "makes",
-  bid: "price",
   submitted: "ordered",
   working: "baking",
   "input-required": "question!",

@@ -7,6 +7,9 @@ export type TaskState = "submitted" | "working" | "input-required" | (typeof TER
 /** Whether a task in this state has ended. */
 export const isTerminal = (state: TaskState): boolean => TERMINAL.some((end) => end === state);
 
+/** Returns a task's name on the page, such as “task 1” for `t1`. */
+export const taskName = (taskId: string): string => `task ${taskId.slice(1)}`;
+
 /** What an agent publishes about itself. It is also its node's `config`. */
 export interface AgentCard {
   readonly skill: string;

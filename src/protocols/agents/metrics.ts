@@ -1,100 +1,24 @@
-/** Draws the lesson's figures, and compares the fraction of correct jobs with the formula. */
+/** Compares the fraction of correct jobs with the formula, and measures what goes wrong for the manager. */
 import {
   axis,
   defineChecks,
   measuredSeries,
   metricValue,
   nodeSelectors,
-  figureMetric,
   plural,
   publishedSeries,
   computedValue,
   formulaNote,
   SECOND,
-  valueColor,
   type Annotation,
-  type TableCell,
-  type TableRow,
   type Micros,
 } from "#sdk";
-import { AGENT, type Agent } from "./agent.ts";
 import { annotations, type logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
-import { isTerminal, type AgentCard } from "./messages.ts";
-import { qualityProbabilities, workOf, type Quality, type StepResult, type Work } from "./steps.ts";
+import { qualityProbabilities, workOf, type Quality, type Work } from "./steps.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-const agents = nodeSelectors<Agent>(AGENT);
 const managers = nodeSelectors<Manager>(MANAGER);
-
-export const organizations = figureMetric("organisations", (world) => ({
-  type: "outlines",
-  outlines: ["Acme", "Bolt"].map((label, i) => ({
-    label,
-    nodes: agents
-      .all(world)
-      .flatMap(({ spec }) => ((spec.config as AgentCard).organization === label ? spec.id : [])),
-    tone: i === 0 ? "read" : "write",
-    incomplete: false,
-  })),
-}));
-
-export const bids = figureMetric("bids", (world) => {
-  const manager = managers.getContext(managers.one(world));
-  if (!manager) return null;
-  const rows = Object.entries(manager.skills).map(([label, skill]) => ({
-    label,
-    cells: [
-      { text: skill, epoch: valueColor(skill) },
-      label in manager.bids ? { text: `$${manager.bids[label]}` } : null,
-    ],
-    note: label === manager.contractor ? "wins" : "",
-  }));
-  return { type: "table", title: "What c1 knows", columns: ["skill", "bid"], rows };
-});
-
-const MARKS: Record<StepResult, TableCell> = {
-  right: { text: "✓", tone: "follower" },
-  corrected: { text: "2", tone: "leader" },
-  wrong: { text: "✗", tone: "traitor" },
-  failed: { text: "!", tone: "traitor" },
-};
-
-export const steps = figureMetric("steps", (world) => {
-  const tasks = agents.all(world).flatMap((node) => agents.contextOrDisk(node).tasks ?? []);
-  const task = tasks.toSorted((a, b) => a.job - b.job).at(-1);
-  if (!task) return { type: "table", title: "No task has started yet.", rows: [] };
-  const count = task.work.steps;
-  const cells = Array.from({ length: count }, (_, i): TableCell => {
-    const result = task.results[i];
-    return result ? MARKS[result] : { text: "·", state: "open" };
-  });
-  const width = count > 50 ? 10 : 5;
-  const rows = Array.from({ length: Math.ceil(count / width) }, (_, i) => ({
-    label: `${width * i + 1}–${Math.min(count, width * (i + 1))}`,
-    cells: cells.slice(width * i, width * (i + 1)),
-  }));
-  return { type: "table", title: `Steps of job ${task.job}`, rows };
-});
-
-const SHOWN = 6;
-
-/** Lists the latest changes in the tasks' states. */
-export const lifeCycle = defineMetric<readonly TableRow[]>({
-  id: "life-cycle",
-  start: () => [],
-  on: {
-    log: {
-      stored(rows, { job, taskId, state }) {
-        const cell: TableCell = { text: state, epoch: valueColor(state) };
-        const note = isTerminal(state) ? "terminal" : "";
-        return [...rows, { label: `job ${job}, ${taskId}`, cells: [cell], note }].slice(-SHOWN);
-      },
-    },
-  },
-  read: () => [],
-  figure: (rows) => ({ type: "table", title: "Stored states, in order", rows }),
-});
 
 /** Counts the jobs that have ended since the work's parameters last changed. A job that was lost in a crash counts as failed. */
 export interface Tally extends Work, Readonly<Record<Quality | "jobs" | "lost", number>> {
@@ -103,6 +27,7 @@ export interface Tally extends Work, Readonly<Record<Quality | "jobs" | "lost", 
 }
 
 const QUALITIES = ["right", "wrong", "failed"] as const;
+const SEVERITIES = { right: "good", wrong: "bad", failed: "warning" } as const;
 const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
 const isSame = (a: Work, b: Work): boolean =>
   a.steps === b.steps && a.accuracy === b.accuracy && a.detection === b.detection;
@@ -186,22 +111,23 @@ export const tally = defineMetric<Tally | null>({
   },
   figure(count) {
     if (!count) return null;
-    const probabilities = qualityProbabilities(count);
-    const cell = (fraction: number) => ({ text: `${percent(fraction)}%` });
-    const cells = QUALITIES.map((quality) => cell(count[quality] / count.jobs));
-    const counts = QUALITIES.map((quality): TableCell => {
-      const tone = quality === "right" ? "follower" : count[quality] > 0 ? "traitor" : "plain";
-      return { text: `${count[quality]}`, tone };
-    });
-    const rows: TableRow[] = [
-      { label: "jobs", cells: counts },
-      { label: "measured", cells },
-      { label: "computed", cells: QUALITIES.map((quality) => cell(probabilities[quality])) },
-    ];
-    const title = plural(count.jobs, "{n} job", "{n} jobs");
-    const table = { type: "table", title, columns: QUALITIES, rows } as const;
+    const expected = percent(qualityProbabilities(count).right);
     const fault = faultOf(count);
-    return fault === null ? table : { ...table, rows: rows.slice(0, 2), note: formulaNote(fault) };
+    return {
+      type: "bars",
+      title: plural(count.jobs, "{n} menu", "{n} menus"),
+      direction: "rows",
+      max: 100,
+      bars: QUALITIES.map((quality) => ({
+        label: quality,
+        value: percent(count[quality] / count.jobs),
+        text: String(count[quality]),
+        severity: SEVERITIES[quality],
+      })),
+      ...(fault === null
+        ? { line: { at: expected, text: `formula: ${Math.round(expected)}% right` } }
+        : { below: formulaNote(fault) }),
+    };
   },
 });
 

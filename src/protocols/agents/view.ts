@@ -13,7 +13,7 @@ import {
 import { AGENT, isOpen, type Agent, type Task } from "./agent.ts";
 import { logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
-import type { AgentMessage } from "./messages.ts";
+import { taskName, type AgentMessage } from "./messages.ts";
 
 const manager: StateStyle = {
   role: "manager",
@@ -42,15 +42,15 @@ const messages: MessageStyles<AgentMessage> = {
     label: ({ skill }) => skill,
     varies: ({ skill }) => ({ value: skill }),
   },
-  TaskAnnouncement: { ...request, label: ({ job }) => `job ${job}?` },
+  TaskAnnouncement: { ...request, label: "your price?" },
   Bid: { ...response, label: ({ price }) => `bid $${price}` },
-  SendMessage: { ...request, label: ({ messageId }) => `do job ${messageId}` },
-  FollowUp: { ...request, label: ({ taskId }) => `input for ${taskId}` },
-  GetTask: { ...request, label: ({ taskId }) => `get ${taskId}` },
-  CancelTask: { ...request, label: ({ taskId }) => `cancel ${taskId}` },
+  SendMessage: { ...request, label: ({ messageId }) => `do menu ${messageId}` },
+  FollowUp: { ...request, label: "answer" },
+  GetTask: { ...request, label: ({ taskId }) => `get ${taskName(taskId)}` },
+  CancelTask: { ...request, label: ({ taskId }) => `cancel ${taskName(taskId)}` },
   TaskStatus: {
     ...response,
-    label: ({ taskId, state }) => `${taskId} ${state}`,
+    label: ({ state }) => state,
     varies: ({ state }) => ({ value: state }),
   },
   TaskNotCancelable: { ...error, label: "not cancelable" },
@@ -72,13 +72,13 @@ const isDuplicate = (task: Task, tasks: readonly Task[]): boolean =>
 
 /** Returns the task's progress, or what went wrong. The learner sees undetected mistakes, although the agent doesn't. */
 function statusOf(task: Task, tasks: readonly Task[]): Pick<NodeView, "caption" | "severity"> {
-  const { taskId, job, state, results, work } = task;
+  const { job, state, results, work } = task;
   const mistake = results.findIndex((result) => result === "wrong" || result === "failed");
-  if (isDuplicate(task, tasks)) return { caption: `${taskId} repeats job ${job}`, severity: "bad" };
+  if (isDuplicate(task, tasks)) return { caption: `menu ${job} again`, severity: "bad" };
   if (mistake >= 0) return { caption: `step ${mistake + 1} is wrong`, severity: "bad" };
-  if (state === "failed") return { caption: `${taskId} lost in a crash`, severity: "bad" };
-  if (state === "working" && results.length === work.steps) return { caption: `${taskId}: saving` };
-  return { caption: `${taskId}: ${results.length}/${work.steps} steps` };
+  if (state === "failed") return { caption: "lost in a crash", severity: "bad" };
+  if (state === "working" && results.length === work.steps) return { caption: "saving" };
+  return { caption: `${results.length} of ${work.steps} steps` };
 }
 
 /** Returns a row that repeats its value as text, because only text gets a child's words. */
@@ -89,7 +89,7 @@ function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | 
   const isBad = (task: Task): boolean =>
     isDuplicate(task, tasks) || task.state === "failed" || task.results.includes("wrong");
   // A ticket has no room for both the word and a long number, so all of an agent's tickets drop the word together.
-  const prefix = tasks.every(({ job }) => job < 10) ? "job " : "#";
+  const isShort = tasks.every(({ taskId }) => taskId.length <= 2);
   return {
     rows: tasks.slice(-1).map((task) => ({
       ...rowOf(task.state, cellOf(task).title),
@@ -97,7 +97,7 @@ function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | 
       conflict: isBad(task),
     })),
     tickets: tasks.map((task) => ({
-      text: `${prefix}${task.job}`,
+      text: isShort ? taskName(task.taskId) : `#${task.taskId.slice(1)}`,
       severity: isBad(task) ? "bad" : "plain",
     })),
     cells: tasks.map(cellOf),
@@ -121,7 +121,7 @@ export const renderers = {
     },
     view: ({ job, open, contractor, taskId, reported, backlog }) => ({
       ...(open && {
-        caption: contractor ? `Waiting for ${contractor}` : `Who can do job ${job}?`,
+        caption: contractor ? `Waiting for ${contractor}` : "Who can help me?",
       }),
       ...(reported.length > 0 && { caption: reported.join(" and ") }),
       fields: [...onDisk({ job, contractor, task: taskId }), ...inMemory({ backlog })],

@@ -1,0 +1,165 @@
+/** Close-ups of the agents' cards, a task's life cycle, the menu that is being translated, and the manager's bill. */
+import {
+  defineChecks,
+  figureMetric,
+  nodeSelectors,
+  valueColor,
+  type Card,
+  type NodeId,
+  type Token,
+  type World,
+} from "#sdk";
+import { AGENT, type Agent, type Task } from "./agent.ts";
+import { MANAGER, SKILL, type Manager } from "./manager.ts";
+import { dishAt } from "./menu.ts";
+import { isTerminal, taskName, type AgentMessage, type TaskState } from "./messages.ts";
+import type { StepResult } from "./steps.ts";
+import type { logEvents } from "./text.ts";
+
+const agents = nodeSelectors<Agent>(AGENT);
+const managers = nodeSelectors<Manager>(MANAGER);
+
+const latestTask = (world: World): Task | undefined =>
+  agents
+    .all(world)
+    .flatMap((node) => agents.contextOrDisk(node).tasks ?? [])
+    .toSorted((a, b) => a.job - b.job)
+    .at(-1);
+
+/** Shows the cards and the bids that the manager has received, and which agent it hired. */
+export const bids = figureMetric("bids", (world) => {
+  const manager = managers.getContext(managers.one(world));
+  if (!manager) return null;
+  const cards = manager.agents.map((title): Card => {
+    const [skill, bid] = [manager.skills[title], manager.bids[title]];
+    if (skill === undefined) return { title, value: "?", state: "open" };
+    return {
+      title,
+      epoch: valueColor(skill),
+      emblem: skill === SKILL ? "scroll" : "artist-palette",
+      tokens: [{ text: skill, epoch: valueColor(skill) }],
+      ...(bid !== undefined && { value: `$${bid}` }),
+      ...(skill !== SKILL && { state: "idle" }),
+      ...(title === manager.contractor && { state: "current", severity: "good", stamp: "hired" }),
+    };
+  });
+  return { type: "cards", title: "The agent cards that c1 has", rows: [{ cards }] };
+});
+
+const STATE_EMBLEMS: Record<TaskState, string> = {
+  submitted: "inbox-tray",
+  working: "gear",
+  "input-required": "red-question-mark",
+  completed: "check-mark-button",
+  canceled: "stop-sign",
+  failed: "collision",
+};
+
+/** Shows every state of a task, with the stored state of the latest one lit up. */
+export const lifeCycle = figureMetric("life-cycle", (world) => {
+  const task = latestTask(world);
+  const card = (state: TaskState): Card => ({
+    title: state,
+    emblem: STATE_EMBLEMS[state],
+    epoch: valueColor(state),
+    state: state === task?.state ? "current" : "idle",
+    ...(state === task?.state && isTerminal(state) && { stamp: "final" }),
+  });
+  const value = task ? `${task.results.length}/${task.work.steps}` : "";
+  const open: Card[] = [
+    card("submitted"),
+    { ...card("working"), value, link: { sign: "to" } },
+    { ...card("input-required"), link: { sign: "to" } },
+  ];
+  return {
+    type: "cards",
+    title: "A task’s life cycle",
+    rows: [{ cards: open }, { cards: [card("completed"), card("canceled"), card("failed")] }],
+  };
+});
+
+const SEVERITIES = { right: "good", corrected: "warning", wrong: "bad", failed: "bad" } as const;
+const STAMPS = { right: "right", corrected: "second try", wrong: "wrong", failed: "failed" };
+/** The most steps that have room for a picture each. */
+const MAX_PICTURES = 20;
+
+/** Shows each step of the latest task as a dish, and the translation of its worst line or else its latest one. */
+export const steps = figureMetric("steps", (world) => {
+  const task = latestTask(world);
+  const results: readonly StepResult[] = task?.results ?? [];
+  const count = task?.work.steps ?? 0;
+  if (count === 0) return { type: "cards", title: "No task has started yet.", rows: [] };
+  const tokens = Array.from({ length: count }, (_, i): Token => ({
+    ...(count <= MAX_PICTURES && { emblem: dishAt(i).emblem }),
+    ...(results[i] ? { severity: SEVERITIES[results[i]] } : { state: "open" }),
+  }));
+  const worst = [results.indexOf("wrong"), results.indexOf("failed"), results.indexOf("corrected")];
+  const step = worst.find((i) => i >= 0) ?? Math.max(0, results.length - 1);
+  const [dish, result] = [dishAt(step), results[step]];
+  const severity = result && SEVERITIES[result];
+  const line: Card = {
+    title: `Step ${step + 1}`,
+    emblem: dish.emblem,
+    tokensPerLine: 1,
+    tokens: [
+      { text: dish.spanish, tone: "plain" },
+      severity
+        ? { text: severity === "bad" ? dish.wrong : dish.right, severity }
+        : { text: "…", state: "open" },
+    ],
+    ...(result && { severity: SEVERITIES[result], stamp: STAMPS[result] }),
+  };
+  const menu = { tokens, tokensPerLine: count <= MAX_PICTURES ? 5 : 10 };
+  return { type: "cards", title: "c1’s menu", rows: [{ cards: [menu, line] }] };
+});
+
+/** The latest job's prices, and every task that an agent created for it. */
+interface Bill {
+  readonly job: number;
+  readonly prices: Readonly<Record<NodeId, number>>;
+  readonly tasks: readonly { agent: NodeId; taskId: string; state: TaskState }[];
+}
+
+/** Adds up the bids for the latest job's completed tasks. */
+export const bill = defineChecks<typeof logEvents, AgentMessage>().defineMetric<Bill>({
+  id: "bill",
+  current: true,
+  start: () => ({ job: 0, prices: {}, tasks: [] }),
+  on: {
+    call: (_, { data }) => ({ job: data.op, prices: {}, tasks: [] }),
+    send: {
+      Bid: (before, { job, price }, { node }) =>
+        job === before.job ? { ...before, prices: { [node]: price, ...before.prices } } : before,
+    },
+    log: {
+      stored(before, { job, taskId, state }, { node: agent }) {
+        if (job !== before.job) return before;
+        const i = before.tasks.findIndex((old) => old.agent === agent && old.taskId === taskId);
+        const task = { agent, taskId, state };
+        return { ...before, tasks: i < 0 ? [...before.tasks, task] : before.tasks.with(i, task) };
+      },
+    },
+  },
+  read: () => [],
+  figure({ job, prices, tasks }) {
+    const done = tasks.filter(({ state }) => state === "completed");
+    const cards = tasks.map(({ agent, taskId, state }, i): Card => ({
+      title: `${agent}, ${taskName(taskId)}`,
+      epoch: valueColor(state),
+      emblem: STATE_EMBLEMS[state],
+      value: `$${prices[agent] ?? 0}`,
+      tokens: [{ text: `message ${job}`, tone: "client" }],
+      ...(state !== "completed" && { state: "open" }),
+      ...(i > 0 && { link: { sign: "+" } }),
+    }));
+    const total: Card = {
+      title: "Total",
+      emblem: "receipt",
+      value: `$${done.reduce((sum, { agent }) => sum + (prices[agent] ?? 0), 0)}`,
+      ...(cards.length > 0 && { link: { sign: "=" } }),
+      ...(done.length === 1 && { severity: "good" }),
+      ...(done.length > 1 && { severity: "bad", stamp: "too much" }),
+    };
+    return { type: "cards", title: "c1’s bill", rows: [{ cards: [...cards, total] }] };
+  },
+});
