@@ -40,7 +40,7 @@ test.each([
   ["raft-replication", "6-an-old-entry", ["c1 write Oslo: lost", "c2 read Rome: wrong"]],
   ["raft-replication", "7-an-entry-of-its-own", []],
   ["raft-membership", "1-two-at-once", ["c1 write Oslo: lost", "c1 read Rome: wrong"]],
-  ["raft-membership", "8-joint", []],
+  ["raft-membership", "9-joint", []],
   ["session-guarantees", "6-first-wins", ["c1 write Sun: lost"]],
   ["session-guarantees", "5-no-question", []],
 ])("in %s, the run %s has the wrong answers %j", async (lesson, name, expected) => {

@@ -10,6 +10,7 @@ import type { World } from "../sim/world.ts";
 import { defineChecks } from "./invariants.ts";
 import type { StateStyle } from "./styles.ts";
 import type { LogEvents } from "./logs.ts";
+import type { Card } from "./view/close-up.ts";
 import { formulaNote, metricValue } from "./metrics.ts";
 
 /**
@@ -108,8 +109,8 @@ export function tally({ counts }: Trials) {
 }
 
 /**
- * Creates the metric that tabulates the experiment's outcomes. It starts over when the loss rate or a rule changes.
- * @param protocol - The protocol's name, for the table's title.
+ * Creates the metric that counts the experiment's outcomes. It starts over when the loss rate or a rule changes.
+ * @param protocol - The protocol's name, for the figure's title.
  * @param expected - Maps a message loss rate to the expected fraction of trials in which only the second command
  * survives. Both are from 0 to 1. If the formula doesn't apply, it returns the reason as a clause instead.
  */
@@ -117,7 +118,7 @@ export function crashExperimentMetric(
   protocol: string,
   expected: (loss: number, world: World) => number | string,
 ) {
-  const percent = (share: number) => ({ text: `${(100 * share).toFixed(1)} %` });
+  const percent = (share: number) => `${(100 * share).toFixed(1)}%`;
   return defineChecks<typeof crashExperimentLogEvents>().defineMetric<Trials>({
     id: "drill",
     start: () => NO_TRIALS,
@@ -158,18 +159,29 @@ export function crashExperimentMetric(
       if (crashes === 0) return null;
       const loss = lossOf(world);
       const computed = trials.fault ?? expected(loss, world);
+      const cards = [3, 1, 0, SECOND_ONLY].map((outcome): Card => {
+        const count = trials.counts[outcome]!;
+        return {
+          title: OUTCOMES[outcome]!,
+          value: String(count),
+          tokens: [1, 2].map((nth) => ({
+            emblem: "admission-tickets",
+            ...(!(outcome & nth) && { state: "open" }),
+          })),
+          stamp: percent(count / crashes),
+          ...(outcome === SECOND_ONLY && {
+            state: "current",
+            severity: count > 0 ? "bad" : "good",
+          }),
+        };
+      });
       return {
-        type: "table",
+        type: "cards",
         title: `${protocol}, ${Number((100 * loss).toFixed(2))}% loss: what survived`,
-        columns: ["crashes", "share", "computed"],
-        rows: [3, 1, 0, SECOND_ONLY].map((outcome) => ({
-          label: OUTCOMES[outcome]!,
-          cells: [
-            { text: String(trials.counts[outcome]) },
-            percent(trials.counts[outcome]! / crashes),
-            outcome === SECOND_ONLY && typeof computed === "number" ? percent(computed) : null,
-          ],
-        })),
+        rows: [{ cards }],
+        ...(typeof computed === "number" && {
+          below: `The formula predicts ${percent(computed)} “second only.”`,
+        }),
         ...(typeof computed === "string" && { note: formulaNote(computed) }),
       };
     },

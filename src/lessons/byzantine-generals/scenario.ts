@@ -1,10 +1,12 @@
 /** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import {
+  cost,
+  notes,
   relayedReports,
-  reportedOrders,
   signedOrders,
-} from "../../protocols/byzantine-generals/figures.ts";
+} from "../../protocols/byzantine-generals/close-ups.ts";
+import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
 import { topics } from "../../protocols/byzantine-generals/topics.ts";
@@ -54,7 +56,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: interactiveConsistency,
-  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports, signedOrders],
+  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports, signedOrders, notes, cost],
   byzantineBehaviors,
   topics,
   names: {
@@ -77,6 +79,7 @@ export const scenario = lesson({
     Generals: "Kids",
     "Relay rounds (m)": "Rounds of calls",
     "the order": "the plan",
+    "signed orders": "signed notes",
   },
   board: { figure: "told", side: "right" },
   legend: [],

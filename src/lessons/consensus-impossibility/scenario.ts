@@ -13,7 +13,14 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
 import { childNames, presetTexts } from "./text.ts";
-import { lengths, votes } from "../../protocols/consensus-impossibility/metrics.ts";
+import {
+  coins,
+  phone,
+  standoff,
+  trick,
+} from "../../protocols/consensus-impossibility/close-ups.ts";
+import { starts, tightrope } from "../../protocols/consensus-impossibility/valence.ts";
+import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
 import type { Group } from "../../protocols/consensus-impossibility/round.ts";
@@ -56,8 +63,8 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [agreement, validity],
-  metrics: [votes, lengths],
-  board: { figure: "votes", side: "right" },
+  metrics: [roundCounter, lengths, odds, trick, standoff, coins, phone, starts, tightrope],
+  board: { figure: "trick", side: "right" },
   names: {
     n1: "Alice",
     n2: "Bob",
@@ -71,7 +78,7 @@ export const scenario = lesson({
   },
   childFaces: { girl: ["Mia", "Zoe", "Ava", "Lily"], boy: ["Ben", "Leo", "Sam", "Max", "Omar"] },
   childNames,
-  dashboard: ["votes", "average"],
+  dashboard: ["trick", "average"],
   renderers: { [PEER]: renderer },
   legend,
   presets: definePresets(presetTexts, {

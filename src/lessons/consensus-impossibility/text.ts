@@ -32,5 +32,8 @@ export const childNames = {
   Immediate: "Speedy",
   Hostile: "Tricky",
   round: "try",
+  Round: "Try",
+  delayed: "late",
+  Decision: "Pick",
   decided: "picked",
 };

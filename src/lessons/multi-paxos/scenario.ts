@@ -1,6 +1,7 @@
 /** Three to nine servers replicate a log with Multi-Paxos, and two clients use it to read and write. */
 import {
   afterMs,
+  circleLayout,
   dataOperations,
   defineClient,
   nodeGroup,
@@ -27,6 +28,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
+import { jam, logs, overlap } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
 import { serverNode } from "../../protocols/multi-paxos/machine.ts";
@@ -79,9 +81,9 @@ function cluster(size: number) {
   return {
     nodes: [...nodeGroup(ids, { kind: "server", behavior: serverNode }), ...clients],
     layout: {
-      ...Object.fromEntries(ids.map((id, i) => [id, { x: 0.5, y: 0.1 + (0.8 * i) / (size - 1) }])),
-      c1: { x: 0.08, y: 0.25 },
-      c2: { x: 0.08, y: 0.75 },
+      ...circleLayout(ids, { y: 0.55, rx: 0.26, ry: 0.42 }),
+      c1: { x: 0.06, y: 0.2 },
+      c2: { x: 0.94, y: 0.2 },
     },
     // With more servers, there is no room for the seats.
     renderers: createRenderers(size === 3),
@@ -158,6 +160,14 @@ export const scenario = lesson({
     leader: "head helper",
     follower: "helper",
     slot: "line",
+    Slot: "Line",
+    "Phase 1": "Asking first",
+    ballot: "turn",
+    "no leader": "no one leads",
+    chosen: "for good",
+    blocked: "waiting",
+    "two values": "mix-up",
+    "Each server’s log": "Each helper’s list",
     "no-op": "skip",
     gap: "blank",
     partition: "wall",
@@ -170,8 +180,9 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads],
-  dashboard: ["logs", "gap", "drill"],
+  metrics: [...metrics, staleReads, logs, jam, overlap],
+  board: { figure: "logs", side: "below" },
+  dashboard: ["gap", "drill"],
   operations: dataOperations,
   // The Zab lesson borrows this scenario, and it writes plain variables.
   keys: [...SEATS, "x", "y"],

@@ -3,6 +3,7 @@
  * result.
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
+import { jars, reports } from "../../protocols/paxos/close-ups.ts";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost, decided } from "../../protocols/paxos/metrics.ts";
@@ -35,6 +36,15 @@ export const scenario = lesson({
     ballot: "number",
     "What each acceptor did in each ballot": "What each cook said to each number",
     partition: "wall",
+    "Tonight’s 10,000 jars": "The jam",
+    labels: "fruit",
+    jars: "fruit",
+    recall: "yuck",
+    "ship it": "yum",
+    Proposal: "Asks for",
+    highest: "biggest",
+    adopted: "copied",
+    "own value": "favorite",
     Agreement: "One fruit only",
     "adopt the highest accepted": "go with the slates",
     "Adopt the highest accepted": "Go with the slates",
@@ -45,7 +55,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...consensus, p2c],
-  metrics: [acceptances, cost, decided, ballots],
+  metrics: [acceptances, cost, decided, ballots, jars, reports],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

@@ -13,7 +13,9 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { conflicts, phases, replies } from "../../protocols/pbft/figures.ts";
+import { checkpoint, ladder, replies } from "../../protocols/pbft/close-ups.ts";
+import { forgery } from "../../protocols/pbft/forgery.ts";
+import { conflicts, phases } from "../../protocols/pbft/figures.ts";
 import {
   agreement,
   assumptionsFor,
@@ -23,7 +25,7 @@ import {
 import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
-import { throughput } from "../../protocols/pbft/throughput.ts";
+import { speed, throughput } from "../../protocols/pbft/throughput.ts";
 import { topics, byzantineBehaviors } from "../../protocols/pbft/byzantine-behaviors.ts";
 import { renderers } from "../../protocols/pbft/view.ts";
 import { valuesPresent } from "../../protocols/pbft/selectors.ts";
@@ -81,7 +83,7 @@ export const scenario = lesson({
       : null,
   parameters,
   rules,
-  metrics: [phases, replies, throughput, conflicts],
+  metrics: [phases, throughput, conflicts, ladder, replies, forgery, checkpoint, speed],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,
   topics,
@@ -103,6 +105,10 @@ export const scenario = lesson({
     "pre-prepare": "the wish",
     prepares: "first check",
     commits: "second check",
+    "Pre-prepare": "The call",
+    Prepares: "I heard",
+    Commits: "I’m ready",
+    Replies: "Answers",
     faulty: "fibber",
     "another order": "a fib",
     "matching replies": "double-checking",

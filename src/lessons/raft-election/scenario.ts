@@ -28,6 +28,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
+import { tally, timers } from "../../protocols/raft/close-ups/elections.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -184,7 +185,7 @@ const own = lesson({
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  metrics: [figure16, leaders],
+  metrics: [figure16, leaders, tally, timers],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],

@@ -25,6 +25,7 @@ import {
   type World,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
+import { overlap, rollCall } from "../../protocols/raft/close-ups/membership.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
@@ -204,7 +205,7 @@ const own = lesson({
     logSafety.stateMachineSafety,
     assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
   ],
-  metrics: [members, majorities, staleReads],
+  metrics: [members, majorities, staleReads, rollCall, overlap],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],
   keys: ["x"],
@@ -218,6 +219,10 @@ const own = lesson({
     "no vote": "visitor",
     "empty log": "blank",
     members: "team",
+    Voters: "The team",
+    "Old voters": "Old team",
+    "New voters": "New team",
+    "Who has the latest entry?": "Who wrote it down?",
     "Membership changes": "Team changes",
     "Joint consensus": "Both teams",
   },

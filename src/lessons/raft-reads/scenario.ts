@@ -27,6 +27,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
+import { checklist } from "../../protocols/raft/close-ups/reads.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import {
@@ -42,7 +43,7 @@ import {
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { confirmations, leases } from "../../protocols/raft/lease-figure.ts";
+import { leases } from "../../protocols/raft/lease-figure.ts";
 import { raftLegend, storeRenderer } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -142,7 +143,7 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readWriteSeries), staleReads, leases, confirmations],
+  metrics: [latencies("latency", readWriteSeries), staleReads, leases, checklist],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
@@ -150,6 +151,8 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    "answers a read": "answers",
+    "committed to": "sure up to line",
     "Lease and promises": "Egg timers",
     lease: "can answer alone",
     "no lease": "has to ask",

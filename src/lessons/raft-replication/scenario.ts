@@ -26,6 +26,7 @@ import {
   type Position,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
+import { check, copies, endings } from "../../protocols/raft/close-ups/replication.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
@@ -170,7 +171,7 @@ const own = lesson({
     assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
     storedIsCommitted,
   ],
-  metrics: [latencies("latency", readWriteSeries), lostCommits],
+  metrics: [latencies("latency", readWriteSeries), lostCommits, copies, endings, check],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
@@ -179,6 +180,13 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    index: "line",
+    term: "crayon",
+    "leads term": "uses crayon",
+    committed: "settled",
+    "The last entry in each log": "The last line in each notebook",
+    accepts: "copies",
+    rejects: "says no",
     "log matching check": "check the line before",
     "Log matching check": "Check the line before",
   },

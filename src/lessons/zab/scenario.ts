@@ -20,6 +20,7 @@ import {
   type LessonScenario,
   type World,
 } from "#sdk";
+import { frontRow, lock, takeover } from "../../protocols/zab/close-ups.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
@@ -120,6 +121,13 @@ export const scenario = lesson({
     leader: "captain",
     follower: "builder",
     gap: "hole",
+    "The front row": "Whose block is it?",
+    "sold twice": "two owners",
+    Discover: "Look",
+    Sync: "Match",
+    Broadcast: "Build",
+    "Its history is empty": "No blocks yet",
+    "Its history ends at": "The top block is",
     "no gaps": "no holes",
     "No gaps": "No holes",
     duplicate: "used twice",
@@ -131,7 +139,15 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [crashExperimentMetric("Zab", () => 0), epochs, badDeliveries, clientResults],
+  metrics: [
+    crashExperimentMetric("Zab", () => 0),
+    epochs,
+    badDeliveries,
+    clientResults,
+    frontRow,
+    takeover,
+    lock,
+  ],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),
   renderers,

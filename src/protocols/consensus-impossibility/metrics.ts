@@ -1,4 +1,4 @@
-/** Shows the votes in recent rounds, and compares the number of rounds per decision with the formula. */
+/** Counts the rounds, and compares the number of rounds per decision with the formula. */
 import {
   axis,
   defineChecks,
@@ -11,74 +11,24 @@ import {
   computedValue,
   formulaNote,
   isDisturbance,
-  valueColor,
+  type Bar,
   type ObservedEvent,
-  type NodeId,
-  type TableCell,
   type World,
   type Micros,
 } from "#sdk";
-import { formatValue, type logEvents, type RoundData } from "./text.ts";
-import type { RoundId } from "./machine.ts";
-import type { Bit, Group } from "./round.ts";
-import { escapeProbability, peers } from "./scheduler.ts";
+import { recentRounds } from "./recent-rounds.ts";
+import type { logEvents, RoundData } from "./text.ts";
+import type { Group } from "./round.ts";
+import { escapeProbability } from "./scheduler.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-interface Round extends RoundId {
-  readonly votes: Readonly<Record<NodeId, Bit>>;
-  readonly decided: Bit | null;
-  /** When the latest vote was cast. */
-  readonly at: Micros;
-}
-
-const SHOWN = 3;
-
-/** Updates one of the rounds on display, or appends a later one. */
-function updateRound(
-  rounds: readonly Round[],
-  { instance, round }: RoundId,
-  change: (round: Round) => Partial<Round>,
-): readonly Round[] {
-  const last = rounds.at(-1);
-  if (last && instance < last.instance) return rounds;
-  const kept = last?.instance === instance ? rounds : [];
-  const all =
-    round > (kept.at(-1)?.round ?? 0)
-      ? [...kept.slice(1 - SHOWN), { instance, round, votes: {}, decided: null, at: 0 }]
-      : kept;
-  return all.map((other) => (other.round === round ? { ...other, ...change(other) } : other));
-}
-
-export const votes = defineMetric<readonly Round[]>({
-  id: "votes",
-  start: () => [],
+export const roundCounter: typeof recentRounds = {
+  ...recentRounds,
+  id: "round",
   measuredAt: (rounds) => rounds.at(-1)?.at ?? null,
-  on: {
-    log: {
-      voted: (rounds, data, { node, time }) =>
-        updateRound(rounds, data, (round) => ({
-          votes: { ...round.votes, [node]: data.value },
-          at: time,
-        })),
-      decided: (rounds, data) => updateRound(rounds, data, () => ({ decided: data.value })),
-    },
-  },
   read: (rounds) => [metricValue("round", "round", rounds.at(-1)?.round ?? null)],
-  figure(rounds, world) {
-    const names = peers.names(world);
-    const cell = (vote: Bit | undefined): TableCell | null =>
-      vote === undefined ? null : { text: formatValue(vote), epoch: valueColor(formatValue(vote)) };
-    const rows = rounds.map((round) => ({
-      label: `round ${round.round}`,
-      cells: names.map((id) => cell(round.votes[id])),
-    }));
-    const none = [{ label: "round 1", cells: names.map(() => null) }];
-    const decided = rounds.find((round) => round.decided !== null)?.decided ?? null;
-    const title = decided === null ? "Votes" : `Votes (decided: ${formatValue(decided)})`;
-    return { type: "table", title, columns: names, rows: rows.length > 0 ? rows : none };
-  },
-});
+};
 
 export interface Lengths {
   /** The last instance that was counted, or during which a setting changed. */
@@ -137,6 +87,8 @@ function noteOf(state: Lengths, world: World): { readonly note?: string } {
 }
 
 const tenths = (value: number): number => Math.round(10 * value) / 10;
+/** The group sizes that the bar chart compares. Each tolerates as many crashes as it can. */
+const GROUPS: readonly Group[] = [3, 5, 7].map((n) => ({ n, f: (n - 1) / 2 }));
 const PLOTTED = Array.from({ length: 15 }, (_, i) => i + 1);
 
 export const lengths = defineMetric<Lengths>({
@@ -230,3 +182,31 @@ export const lengths = defineMetric<Lengths>({
     ];
   },
 });
+
+/** Shows the average number of rounds for three group sizes by the formula, and for this group by measurement. */
+export const odds: typeof lengths = {
+  ...lengths,
+  id: "odds",
+  read: () => [],
+  plots: () => [],
+  figure(state, world) {
+    const { count, mean } = summaryOf(state);
+    const bars = GROUPS.flatMap((group): Bar[] => {
+      const value = 1 + 1 / escapeProbability(group);
+      const bar = { label: `${group.n} hikers`, value, text: String(value), epoch: 1 };
+      if (count === 0 || group.n !== world.nodes.length) return [bar];
+      return [
+        bar,
+        { label: `${group.n}, measured`, value: mean, text: mean.toFixed(1), tone: "leader" },
+      ];
+    });
+    const max = bars.at(-1)!.value;
+    return {
+      type: "bars",
+      title: "Average rounds until the coins match",
+      direction: "columns",
+      max,
+      bars,
+    };
+  },
+};

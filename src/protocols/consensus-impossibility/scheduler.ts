@@ -7,6 +7,7 @@ import {
   power,
   type InFlightMessage,
   type Micros,
+  type Settings,
   type World,
 } from "#sdk";
 import { PEER, waitOf, type BenOrMessage, type Peer, type RoundMessage } from "./machine.ts";
@@ -47,6 +48,14 @@ function shouldDelay(
   return receiver !== proposer && hidden.includes(sender);
 }
 
+/** Returns the longest delay that the scheduler is allowed to add, in µs. */
+const limitOf = ({ parameters: { limit } }: Settings): Micros =>
+  limit === "none" ? Infinity : Number(limit) * MILLISECOND;
+
+/** Returns how long the hostile scheduler holds a message that it wants to be late, in µs. */
+export const hostileDelay = (settings: Settings): Micros =>
+  Math.min(waitOf(settings) + LATE, limitOf(settings));
+
 function desiredDelay(packet: InFlightMessage, world: World): Micros {
   const { nodes, settings } = world;
   const { scheduler } = settings.parameters;
@@ -64,16 +73,12 @@ function desiredDelay(packet: InFlightMessage, world: World): Micros {
   ];
   const all = nodes.flatMap((node) => peers.getContext(node) ?? []);
   return sender && receiver && shouldDelay(message, sender, receiver, all)
-    ? waitOf(settings) + LATE
+    ? hostileDelay(settings)
     : 0;
 }
 
 export function scheduler(packet: InFlightMessage, world: World): Micros {
-  const { limit } = world.settings.parameters;
-  return Math.min(
-    desiredDelay(packet, world),
-    limit === "none" ? Infinity : Number(limit) * MILLISECOND,
-  );
+  return Math.min(desiredDelay(packet, world), limitOf(world.settings));
 }
 
 /**

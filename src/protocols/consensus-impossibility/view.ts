@@ -19,6 +19,13 @@ const STUCK_ROUND = 4;
 
 /** Returns the word that selects a value's color. */
 const inkOf = (value: Proposed): string => (value === null ? "no majority" : formatValue(value));
+
+/** Returns the picture and color that stand for a value in a close-up. */
+export const lookOf = (value: Proposed) => ({
+  emblem: value === null ? "cloud" : value === 1 ? "house" : "bridge-at-night",
+  epoch: valueColor(inkOf(value)),
+});
+
 const colored = ({ value }: { readonly value: Proposed }) => ({ value: inkOf(value) });
 
 const stateStyles = {

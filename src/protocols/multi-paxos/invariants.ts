@@ -9,7 +9,6 @@ import {
   type NodeId,
 } from "#sdk";
 import { oneValueInfo, twoValues, type Acceptance, type logEvents } from "./text.ts";
-import { LOG_LABEL } from "./log.ts";
 import { phase2Quorum } from "./state.ts";
 
 type Vote = Acceptance & { readonly node: NodeId; readonly event: EventId };
@@ -59,7 +58,6 @@ const oneValue = defineChecks<typeof logEvents>().defineInvariant<Slots>({
           ...twoValues(chosen[0]!, vote),
           nodes: [...new Set(both.map((vote) => vote.node))],
           events: both.map((vote) => vote.event),
-          entries: [{ log: LOG_LABEL, index: slot }],
         });
       },
     },

@@ -14,9 +14,6 @@ export interface Command {
   readonly drill?: CrashExperimentCommand;
 }
 
-/** The name by which a violation refers to the servers’ logs. */
-export const LOG_LABEL = "log";
-
 export const NO_OP: Command = { id: "no-op", label: "no-op" };
 
 /** What a server has accepted for a slot, or knows to be chosen. Slots count from 1. */

@@ -1,54 +1,22 @@
-/** A table of the logs, and metrics for the slots that a gap blocks. */
+/** Metrics for the slots that a gap blocks. */
 import {
   axis,
   defineChecks,
   crashExperimentMetric,
   measuredSeries,
   metricValue,
-  figureMetric,
   power,
   SECOND,
   anyFault,
   formulaNote,
   isDisturbance,
-  type TableCell,
   type World,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { EMPTY_LOG, entryAt, lastSlot, type Log } from "./log.ts";
 import { jobRate, phase1Quorum, phase2Quorum, RESEND, servers } from "./state.ts";
-import { shortName } from "./view.ts";
 
-const COLUMNS = 5;
 /** The minimum time between two points of a curve, in seconds, and the maximum number of points. */
 const [STEP, POINTS] = [0.01, 300];
-
-function cellAt(log: Log, slot: number): TableCell | null {
-  const entry = entryAt(log, slot);
-  if (!entry) return slot <= log.base ? { text: "…" } : null;
-  const [text, epoch] = [shortName(entry.command), entry.ballot];
-  return entry.chosen ? { text, epoch } : { text: `${text} (${epoch})`, epoch, state: "open" };
-}
-
-const logs = figureMetric("logs", (world) => {
-  const all = servers.all(world).map((node) => ({
-    node,
-    log: servers.contextOrDisk(node).log ?? EMPTY_LOG,
-  }));
-  const last = Math.max(...all.map(({ log }) => lastSlot(log)));
-  if (last === 0) return null;
-  const slots = Array.from({ length: Math.min(last, COLUMNS) }, (_, i) => last - i).toReversed();
-  return {
-    type: "table",
-    title: "Logs (dashed entries aren’t known to be chosen)",
-    columns: slots.map((slot) => `slot ${slot}`),
-    rows: all.map(({ node, log }) => ({
-      label: node.spec.id,
-      cells: slots.map((slot) => cellAt(log, slot)),
-      note: node.status === "crashed" ? "down" : `${log.machine.applied} applied`,
-    })),
-  };
-});
 
 /** The highest chosen slot and the highest applied slot at a simulated time. */
 type Point = readonly [seconds: number, chosen: number, applied: number];
@@ -150,4 +118,4 @@ export const crashExperiment = crashExperimentMetric("Multi-Paxos", (loss, { set
   return missed * (1 - missed);
 });
 
-export const metrics = [gap, logs, crashExperiment];
+export const metrics = [gap, crashExperiment];

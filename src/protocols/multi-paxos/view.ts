@@ -1,4 +1,4 @@
-/** Draws each server with its log beside it, so that the slots line up. */
+/** Draws each server with its seating chart. The logs are in a close-up, so that the servers don’t have to form a column. */
 import {
   clientRenderer,
   clientStyle,
@@ -16,16 +16,7 @@ import {
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import {
-  entryAt,
-  lastSlot,
-  LOG_LABEL,
-  waiting,
-  type Command,
-  type Entry,
-  type Excerpt,
-  type Log,
-} from "./log.ts";
+import { lastSlot, waiting, type Command, type Entry, type Excerpt, type Log } from "./log.ts";
 import type { MultiPaxosMessage } from "./messages.ts";
 import { EMPTY, phase1Quorum, phase2Quorum, type Server, type Stored } from "./state.ts";
 
@@ -102,37 +93,6 @@ function cellOf(entry: Entry | null, slot: number): Cell {
   return { text: shortName(command), column, epoch: ballot, settled: chosen, title };
 }
 
-type Tape = NonNullable<NodeView["tapes"]>[number];
-
-/** Short names for the crash drill’s commands, because “second” doesn’t fit in an entry on a phone. */
-const ORDINALS = new Map([
-  ["first", "1st"],
-  ["second", "2nd"],
-]);
-
-function tapeEntry(log: Log, slot: number): Tape["entries"][number] {
-  const entry = entryAt(log, slot);
-  if (slot <= log.base)
-    return { text: "snap", ink: 0, state: "consumed", title: `slot ${slot}: in the snapshot` };
-  const id = `slot ${slot}`;
-  if (!entry) return { text: "gap", ink: 0, id, state: "consumed", title: `${id}: empty` };
-  const { text, title } = cellOf(entry, slot);
-  return {
-    text: ORDINALS.get(text) ?? text,
-    ink: text,
-    id,
-    title,
-    ...(!entry.chosen && { state: "pending" }),
-  };
-}
-
-function tapeOf(log: Log): Tape {
-  const length = Math.min(SHOWN, lastSlot(log));
-  const first = lastSlot(log) - length + 1;
-  const entries = Array.from({ length }, (_, i) => tapeEntry(log, first + i));
-  return { label: LOG_LABEL, first, entries };
-}
-
 const formatStore = ({ machine }: Log): string =>
   Object.entries(machine.store)
     .map(([key, value]) => `${key} = ${formatValue(value)}`)
@@ -146,7 +106,6 @@ function stored({ promised, log }: Stored) {
   return {
     badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
     cells: shown.map((entry, i) => cellOf(entry, lastSlot(log) - shown.length + i + 1)),
-    tapes: [tapeOf(log)],
     rows: Object.entries(log.machine.store).map(([key, stored]) => {
       const value = formatValue(stored);
       return { value, text: describeEntry(key, value) };
@@ -186,7 +145,7 @@ export const createRenderers = (showsStore: boolean) => ({
   client,
   server: createRenderer<Server, Stored>({
     body: "database",
-    room: { tapes: { count: 1, entries: 4 }, ...(showsStore && { rows: 2 }) },
+    room: showsStore ? { rows: 2 } : {},
     stateStyles,
     logEvents,
     help,

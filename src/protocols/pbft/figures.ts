@@ -1,17 +1,14 @@
-/** Shows the votes that each replica has counted, the replies that a client has, and conflicts between logs. */
+/** Shows the votes that each replica has counted, and conflicts between logs. */
 import {
   defineChecks,
   metricValue,
   valueColor,
-  formatValue,
-  nodeSelectors,
   figureMetric,
   type TableCell,
   type TableRow,
   type Figure,
   type World,
 } from "#sdk";
-import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import type { Replica, Slot } from "./state.ts";
@@ -88,27 +85,4 @@ export const conflicts = defineChecks().defineMetric<null>({
       }),
     ];
   },
-});
-
-const clients = nodeSelectors<Client>("client");
-
-export const replies = figureMetric("replies", (world) => {
-  const client = clients.getContext(clients.one(world));
-  return (
-    client && {
-      type: "table",
-      title: `Replies to ${client.id}`,
-      rows: client.replicas.map((id) => ({
-        label: id,
-        cells: [
-          id in client.results
-            ? {
-                text: formatValue(client.results[id]),
-                epoch: valueColor(formatValue(client.results[id])),
-              }
-            : null,
-        ],
-      })),
-    }
-  );
 });

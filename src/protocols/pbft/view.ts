@@ -53,7 +53,11 @@ const stateStyles = {
   },
 } satisfies Record<string, StateStyle>;
 
-const numbered = ({ seq, request }: Assignment): string => `#${seq} ${nameOf(digestOf(request))}`;
+/** Returns a value as it's drawn. Busy clients reuse a city by adding a number to it, which the canvas leaves out. */
+const placeOf = (value: unknown): string => formatValue(value).replace(/^([A-Z][a-z]+)\d+$/, "$1");
+const placeIn = (digest: string): string => placeOf(nameOf(digest));
+
+const numbered = ({ seq, request }: Assignment): string => `#${seq} ${placeIn(digestOf(request))}`;
 /** Lists only the first assignment, because a label has to fit between two nodes. */
 function listed(all: readonly Assignment[]): string {
   const [first, ...more] = all.toSorted((a, b) => a.seq - b.seq);
@@ -70,24 +74,24 @@ const messages: MessageStyles<PbftMessage> = {
     glyph: "triangle",
     tone: "leader",
     label: (message) => `pre-prepare ${numbered(message)}`,
-    varies: ({ request }) => ({ value: nameOf(digestOf(request)) }),
+    varies: ({ request }) => ({ value: placeIn(digestOf(request)) }),
   },
   Prepare: {
     glyph: "ring",
     tone: "follower",
-    label: ({ seq, digest }) => `prepare #${seq} ${nameOf(digest)}`,
-    varies: ({ digest }) => ({ value: nameOf(digest) }),
+    label: ({ seq, digest }) => `prepare #${seq} ${placeIn(digest)}`,
+    varies: ({ digest }) => ({ value: placeIn(digest) }),
   },
   Commit: {
     glyph: "square",
     tone: "follower",
-    label: ({ seq, digest }) => `commit #${seq} ${nameOf(digest)}`,
-    varies: ({ digest }) => ({ value: nameOf(digest) }),
+    label: ({ seq, digest }) => `commit #${seq} ${placeIn(digest)}`,
+    varies: ({ digest }) => ({ value: placeIn(digest) }),
   },
   Reply: {
     glyph: "circle",
     tone: "client",
-    label: ({ result }) => formatValue(result),
+    label: ({ result }) => placeOf(result),
   },
   Checkpoint: {
     glyph: "bar",
@@ -108,7 +112,7 @@ const messages: MessageStyles<PbftMessage> = {
   State: {
     glyph: "square",
     tone: "leader",
-    label: ({ stable }) => `state at ${stable.seq}: ${formatValue(stable.service.value)}`,
+    label: ({ stable }) => `state at ${stable.seq}: ${placeOf(stable.service.value)}`,
   },
 };
 
@@ -118,7 +122,7 @@ function cellsOf({ stable, done, log }: Durable): Cell[] {
   const digests: Record<string, string> = { ...Object.fromEntries(accepted), ...done };
   const entries = Object.entries(digests).map(([seq, digest]) => ({
     text: seq,
-    value: nameOf(digest),
+    value: placeIn(digest),
     column: seq,
     settled: seq in done,
     title: `#${seq} ${digest}: ${seq in done ? "executed" : log[Number(seq)]!.phase}`,
@@ -136,7 +140,7 @@ const shownCells = (disk: Durable): Cell[] =>
 
 /** Draws a log entry, which is pending until it's executed. A checkpoint shows the value that it holds. */
 function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): StoredRow {
-  const shown = value ?? formatValue(stable.service.value);
+  const shown = value ?? placeOf(stable.service.value);
   return {
     value: shown,
     text: `${value === undefined ? "" : "#"}${text} ${shown}`,
@@ -149,7 +153,7 @@ function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): Stor
 /** Returns the gold, labeled with its destination. For a child, it's a postcard of that place. */
 function goldOf({ service }: Durable): NonNullable<NodeView["photos"]> {
   if (service.value === null) return [];
-  const value = formatValue(service.value);
+  const value = placeOf(service.value);
   return [{ value, label: value, subject: "gold", childSubject: "landscape" }];
 }
 
@@ -206,8 +210,8 @@ function message(sent: Message): MessageView {
 
 /** Describes a client's request. While a read waits for matching replies, it lists the results so far. */
 function waitingText({ operation, results }: Client): string {
-  const heard = [...new Set(Object.values(results).map(formatValue))];
-  if (operation!.f !== "read") return `Ship to ${formatValue(operation!.value)} …`;
+  const heard = [...new Set(Object.values(results).map(placeOf))];
+  if (operation!.f !== "read") return `Ship to ${placeOf(operation!.value)} …`;
   return heard.length > 0 ? `${heard.join(" or ")}?` : "Where to?";
 }
 
@@ -243,7 +247,7 @@ export const renderers = {
     answer({ operation, outcome, value }) {
       if (value === MADE_UP) return { service: "failed", text: MADE_UP, note: "made up" };
       const place = operation.f === "read" ? value : operation.value;
-      return outcome === "ok" && place !== null ? { text: `${formatValue(place)} it is!` } : {};
+      return outcome === "ok" && place !== null ? { text: `${placeOf(place)} it is!` } : {};
     },
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents: {},
@@ -252,7 +256,7 @@ export const renderers = {
     view(client, stateName) {
       const caption = stateName === "busy" ? waitingText(client) : describeLastOutcome(client);
       const replies = Object.entries(client.results).map(
-        ([id, result]) => `${id}: ${formatValue(result)}`,
+        ([id, result]) => `${id}: ${placeOf(result)}`,
       );
       return {
         ...(caption !== undefined && { caption }),

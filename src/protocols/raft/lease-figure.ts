@@ -1,13 +1,11 @@
-/** Figures that show why a leader can answer a read: it holds a lease, or a majority has just confirmed it. */
+/** A figure that shows why a leader can answer a read alone: it holds a lease. */
 import {
   figureMetric,
-  majority,
   readMonotonic,
   TRUE_RATE,
   type Clock,
   type Micros,
   type NodeState,
-  type Outline,
   type Timeline,
 } from "#sdk";
 import { leaseEnd } from "./reads.ts";
@@ -63,17 +61,3 @@ function spanOf(node: NodeState, now: Micros) {
 function trueTime(clock: Clock, local: Micros, now: Micros): Micros {
   return now + ((local - readMonotonic(clock, now)) * TRUE_RATE) / clock.rate;
 }
-
-/** Outlines each leader that is serving a read, together with the followers that have confirmed it for that read. */
-export const confirmations = figureMetric("confirmations", (world) => ({
-  type: "outlines",
-  outlines: serversOf(world).flatMap((node): Outline[] => {
-    const raft = node.stateName === "leader" ? raftOf(node) : null;
-    if (!raft || raft.reads.length + raft.served.length === 0) return [];
-    const round = raft.reads[0]?.round ?? raft.round;
-    const { voters } = raft.members.configuration;
-    const nodes = voters.filter((id) => id === raft.id || (raft.answeredRound[id] ?? 0) >= round);
-    const label = `${nodes.length} of ${voters.length}`;
-    return [{ nodes, label, tone: "read", incomplete: nodes.length < majority(voters.length) }];
-  }),
-}));

@@ -74,6 +74,8 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   follower: "player",
   candidate: "“Pick me!”",
   down: "asleep",
+  "in term": "in election",
+  "election timer": "egg timer",
   partition: "wall",
   show: "game",
   Book: "Pick",

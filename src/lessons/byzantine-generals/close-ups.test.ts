@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("Adam’s notes are the same whichever general lies", () => {
+  const notes = closeUp("notes", "2-beth-lies", 2.9);
+  expect(stamps(notes)).toEqual(["attack", "retreat"]);
+  expect(closeUp("notes", "2-commander-lies", 2.9)).toEqual(notes);
+});
+
+test("every loyal lieutenant counts the same vote for Fay", () => {
+  expect(stamps(closeUp("retold", "5-seven", 4.5))).toEqual(Array(5).fill("attack"));
+});
+
+test("two signed orders expose the commander", () => {
+  expect(closeUp("signed", "6-signed-orders", 3.5).below).toBeUndefined();
+  expect(closeUp("signed", "6-signed-orders", 7.5).below).toBe("Caught! She signed both.");
+});

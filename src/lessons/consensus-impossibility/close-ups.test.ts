@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("the scheduler restores the votes by delaying three messages", () => {
+  expect(stamps(closeUp("trick", "3-hostile", 1.11))[1]).toBe("2 delayed");
+  const trick = closeUp("trick", "3-hostile", 1.26);
+  expect(stamps(trick)[1]).toBe("3 delayed");
+  expect(trick.below).toBe("Right back where they started.");
+});
+
+test("Bob’s phone looks the same whether Alice is down or slow", () => {
+  const phone = closeUp("phone", "2-crashed", 1.61);
+  expect(stamps(phone)).toEqual(["nothing", undefined, "Bridge"]);
+  expect(closeUp("phone", "2-slow", 1.61)).toEqual(phone);
+});
+
+test("the bivalent inputs are those on which the scheduler wins", () => {
+  const outcomes = (script: string) =>
+    closeUp("starts", script, 2).rows[1]!.cards.map((card) => card!.title);
+  expect(outcomes("3-hostile")).toEqual(["Bridge", "Bridge", "Either", "Cabin"]);
+  expect(outcomes("4-mirrored")).toEqual(["Bridge", "Either", "Cabin", "Cabin"]);
+});
+
+test("the hikers outwait the scheduler only if its delays are limited", () => {
+  expect(stamps(closeUp("standoff", "5-patient", 2))).toEqual([undefined, "wins"]);
+  expect(stamps(closeUp("standoff", "5-limited", 2))).toEqual(["win", undefined]);
+});
+
+test("the coins match in the round that decides", () => {
+  expect(closeUp("coins", "6-coins", 1.26).below).toBe("No match this time.");
+  expect(closeUp("coins", "6-coins", 2.3).below).toBe("They all match!");
+});

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("a slot’s card says whether it’s chosen, blocked, or chosen twice", () => {
+  expect(stamps(closeUp("logs", "4-gap", 1.45))).toEqual(["n1 leads", "gap", "blocked", "open"]);
+  expect(stamps(closeUp("logs", "1-no-phase-1", 3.05))).toEqual([
+    "skipped",
+    "two values",
+    "chosen",
+    "open",
+  ]);
+});
+
+test("the sales pile up behind slot 200 until it’s resent", () => {
+  expect(closeUp("jam", "6-both-lost", 1.615).rows[0]!.cards).toMatchObject([
+    { value: "199" },
+    { title: "Slot 200", stamp: "gap" },
+    { title: "495 chosen, but blocked" },
+  ]);
+  expect(stamps(closeUp("jam", "6-both-lost", 1.7))[1]).toBe("next");
+});
+
+test("four promises overlap the booking’s quorum, and three don’t", () => {
+  expect(closeUp("overlap", "7-two-of-five", 2.35).severity).toBe("good");
+  expect(closeUp("overlap", "7-too-few", 2.21).severity).toBe("bad");
+});

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("the jam ships only if the acceptors keep their promises", () => {
+  expect(stamps(closeUp("jars", "9-no-promise", 4.5))[2]).toBe("recall");
+  expect(stamps(closeUp("jars", "4-a-promise", 2.2))[2]).toBe("waiting");
+  expect(stamps(closeUp("jars", "4-a-promise", 4.5))[2]).toBe("ship it");
+});
+
+test("a proposer adopts the highest report, unless that rule is off", () => {
+  expect(stamps(closeUp("reports", "6-highest-ballot", 1.6))).toEqual([
+    undefined,
+    "highest",
+    undefined,
+    "adopted",
+  ]);
+  expect(stamps(closeUp("reports", "5-no-adoption", 2))[3]).toBe("ignored it");
+});

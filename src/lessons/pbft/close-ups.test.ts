@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("D counts only the prepares that match what the primary told it", () => {
+  expect(stamps(closeUp("ladder", "1-three-phases", 1.5))).toEqual([undefined, "2 of 2", "3 of 3"]);
+  expect(stamps(closeUp("ladder", "3-two-orders", 1.41))).toEqual([undefined, "1 of 2", "0 of 3"]);
+});
+
+test("a forged order is rejected only if signatures are on", () => {
+  expect(closeUp("forgery", "6-oral", 1.41).rows[0]!.cards[0]).toMatchObject({
+    value: "Atlantis",
+    stamp: "believed",
+  });
+  expect(stamps(closeUp("forgery", "6-signed", 1.25))[0]).toBe("rejected");
+  expect(closeUp("forgery", "6-certificate", 3.15).rows[0]!.cards[0]).toMatchObject({
+    title: "r0’s certificate",
+    stamp: "rejected",
+  });
+});
+
+test("a stable checkpoint replaces the log", () => {
+  expect(stamps(closeUp("checkpoint", "7-checkpoint", 3.02))).toEqual(["empty", "stable"]);
+});

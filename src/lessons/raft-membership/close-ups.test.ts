@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("majorities can be disjoint after adding two servers, but not after adding one", () => {
+  expect(closeUp("overlap", "1-two-at-once", 4.21).severity).toBe("bad");
+  expect(closeUp("overlap", "2-one-at-a-time", 4.21).severity).toBe("good");
+});
+
+test("a joint configuration is counted against both lists", () => {
+  expect(stamps(closeUp("roll-call", "5-both-majorities", 4.15))).toEqual(["1 of 3", "3 of 3"]);
+});
+
+test("a dead voter still counts toward the total", () => {
+  expect(closeUp("roll-call", "4-a-dead-server", 5.1).rows[0]!.cards).toMatchObject([
+    { stamp: "2 of 4", emblem: "locked" },
+  ]);
+});

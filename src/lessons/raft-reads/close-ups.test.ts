@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const closeUp = (id: string, script: string, seconds: number) =>
+  figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;
+const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
+
+test("a leader answers once a majority confirms it, and a deposed one keeps waiting", () => {
+  expect(closeUp("checklist", "3-do-i-still-lead", 4.436).rows[0]!.cards).toMatchObject([
+    { stamp: "yes" },
+    { stamp: "2 of 3" },
+    { value: "Oslo" },
+  ]);
+  expect(stamps(closeUp("checklist", "4-no-answer", 7.865))).toEqual(["yes", "1 of 3", "waiting"]);
+});
+
+test("a new leader isn’t up to date until its no-op is committed", () => {
+  expect(stamps(closeUp("checklist", "5-a-new-leader", 7.9))[0]).toBe("not yet");
+});

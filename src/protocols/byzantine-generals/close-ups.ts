@@ -1,0 +1,109 @@
+/** Close-ups of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
+import { liveFigure, plural, type Card, type Token } from "#sdk";
+import { messagesOf } from "./counts.ts";
+import { loyalIn, namesOf, without } from "./figures.ts";
+import type { LieutenantContext } from "./lieutenant-state.ts";
+import type { Plan } from "./messages.ts";
+import { valueOf } from "./relay-tree.ts";
+import { colorOf } from "./view.ts";
+
+const lookOf = (plan: Plan) => ({
+  emblem: plan === "attack" ? "crossed-swords" : "house",
+  epoch: colorOf(plan),
+});
+
+/** Returns a lieutenant's own order and the one that its only peer reported, as two cards that are compared. */
+function compared(
+  { tree, commander, others }: LieutenantContext,
+  draw: (plan: Plan) => Card,
+): Card[] {
+  const [own, reported] = [tree.heard, tree.reports[others[0]!]?.heard ?? null];
+  const cardOf = (plan: Plan | null): Card => (plan ? draw(plan) : { value: "?", state: "open" });
+  const sign = !own || !reported ? "vs." : own === reported ? "=" : "≠";
+  return [
+    { title: `From ${commander}`, ...cardOf(own) },
+    { title: `From ${others[0]}`, ...cardOf(reported), link: { sign } },
+  ];
+}
+
+/** Shows all that the first loyal lieutenant of three generals has to go on. */
+export const notes = liveFigure("notes", (world) => {
+  const [first] = loyalIn(world);
+  if (!first) return null;
+  const cards = compared(first, (plan) => ({ ...lookOf(plan), stamp: plan }));
+  return {
+    type: "cards",
+    title: `All that ${first.id} knows`,
+    rows: [{ cards }],
+    ...(first.obeys && { below: `${first.id} ${first.obeys}s.` }),
+  };
+});
+
+/**
+ * Presents the same two votes as signed orders. The protocol has no signatures, so this is only meaningful in a run in
+ * which no lieutenant changes an order.
+ */
+export const signedOrders = liveFigure("signed", (world) => {
+  const [first] = loyalIn(world);
+  if (!first) return null;
+  const signature: Token = { emblem: "fountain-pen", text: first.commander, tone: "leader" };
+  const cards = compared(first, (plan) => ({
+    emblem: "scroll",
+    value: plan,
+    epoch: colorOf(plan),
+    tokens: [signature],
+  }));
+  const isCaught = first.obeys !== null && cards[1]!.link!.sign === "≠";
+  return {
+    type: "cards",
+    title: `${first.id}’s signed orders`,
+    rows: [{ cards }],
+    ...(isCaught && { below: "Caught! She signed both.", severity: "bad" }),
+  };
+});
+
+/** Shows what each loyal lieutenant knows about the last lieutenant's reports. It needs two relay rounds. */
+export const relayedReports = liveFigure("retold", (world) => {
+  const all = loyalIn(world);
+  if (!all[0] || all[0].depth < 2) return null;
+  const reporter = namesOf(all[0]).at(-1)!;
+  const witnesses = without(namesOf(all[0]), reporter);
+  const cards = all
+    .filter(({ id }) => id !== reporter)
+    .map(({ id, tree, others, depth, obeys }): Card => {
+      const branch = tree.reports[reporter];
+      const tokens = witnesses.map((name): Token => {
+        const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
+        return plan ? lookOf(plan) : { state: "open" };
+      });
+      const plan = valueOf(branch, without(others, reporter), depth - 1);
+      return { title: id, tokens, ...(obeys !== null && { epoch: colorOf(plan), stamp: plan }) };
+    });
+  const half = Math.ceil(cards.length / 2);
+  return {
+    type: "cards",
+    title: `What did ${reporter} tell each of us?`,
+    rows: [{ cards: cards.slice(0, half) }, { cards: cards.slice(half) }],
+  };
+});
+
+/** Shows the messages that OM(m) sends with the fewest generals that it needs, and highlights this run's m. */
+export const cost = liveFigure("cost", (world) => {
+  const bars = [1, 2, 3].map((m) => {
+    const value = messagesOf(3 * m + 1, m);
+    const label = `${plural(m, "{n} traitor", "{n} traitors")}\n${3 * m + 1} generals\n${m + 1} rounds`;
+    return {
+      label,
+      value,
+      text: value.toLocaleString("en-US"),
+      tone: m === loyalIn(world)[0]?.depth ? "leader" : "follower",
+    } as const;
+  });
+  return {
+    type: "bars",
+    title: "Messages for one order",
+    direction: "columns",
+    max: bars.at(-1)!.value,
+    bars,
+  };
+});

@@ -1,0 +1,178 @@
+/** Close-ups of the scheduler's trick and of the two ways to beat it, and of what one node can see. */
+import { defineChecks, liveFigure, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
+import { waitOf, type BenOrMessage } from "./machine.ts";
+import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
+import type { Proposed } from "./round.ts";
+import { hostileDelay, peers } from "./scheduler.ts";
+import { formatValue, type logEvents } from "./text.ts";
+import { lookOf } from "./view.ts";
+
+const SCHEDULER = {
+  title: "Scheduler",
+  emblem: "smiling-face-with-horns",
+  tone: "candidate",
+} as const;
+/** The most nodes or messages that a card lists by name. */
+const MAX_NAMED = 3;
+/** The time that fills a meter, in ms. */
+const LONG_WAIT = 450;
+
+/** Returns a card with each node's vote in a round. */
+export function roundCard({ round, votes, decided }: Omit<Round, "instance">, world: World): Card {
+  const ids = peers.names(world);
+  const named = ids.length <= MAX_NAMED;
+  return {
+    title: `Round ${round}`,
+    tokens: ids.map((id) => ({
+      ...(named && { text: id }),
+      ...(votes[id] === undefined ? { state: "open" } : lookOf(votes[id])),
+    })),
+    tokensPerLine: named ? 1 : 3,
+    ...(Object.keys(votes).length === 0 && { state: "open" }),
+    ...(decided !== null && { severity: "good", stamp: formatValue(decided) }),
+  };
+}
+
+/** Returns a round's messages that came too late, followed by those that the scheduler is holding now. */
+function delayedIn({ round, late }: Round, { packets, nodes }: World): Round["late"] {
+  const held = packets
+    .values()
+    .filter(({ progress, message }) => progress >= 1 && (message as BenOrMessage).round === round);
+  return [
+    ...late,
+    ...held.map(({ from, to }) => ({ from: nodes[from]!.spec.id, to: nodes[to]!.spec.id })),
+  ];
+}
+
+/** Shows one round's votes, the messages that the scheduler delayed, and the votes that resulted. */
+export const trick = roundsFigure("trick", (rounds, world) => {
+  const [previous, last] = [rounds.at(-2), rounds.at(-1)!];
+  const [before, after] =
+    previous && (last.decided !== null || delayedIn(last, world).length === 0)
+      ? [previous, last]
+      : [last, { round: last.round + 1, ...EMPTY_ROUND }];
+  const delayed = delayedIn(before, world);
+  const scheduler: Card = {
+    ...SCHEDULER,
+    ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
+    link: { sign: "to" },
+    stamp: `${delayed.length} delayed`,
+    ...(delayed.length <= MAX_NAMED && {
+      tokens: delayed.map(({ from, to }) => ({ text: `${from} → ${to}`, tone: "candidate" })),
+      tokensPerLine: 1,
+    }),
+  };
+  const ids = peers.names(world);
+  const repeats = ids.every((id) => id in after.votes && after.votes[id] === before.votes[id]);
+  const cards: Card[] = [
+    roundCard(before, world),
+    scheduler,
+    { ...roundCard(after, world), link: { sign: "to" } },
+  ];
+  return {
+    type: "cards",
+    title: "Votes",
+    rows: [{ cards }],
+    ...(repeats &&
+      after.decided === null && { below: "Right back where they started.", severity: "bad" }),
+  };
+});
+
+/** Compares how long the nodes wait for a straggler with how long the hostile scheduler holds it. */
+export const standoff = liveFigure("standoff", ({ settings }) => {
+  const [wait, delay] = [waitOf(settings) / MILLISECOND, hostileDelay(settings) / MILLISECOND];
+  const amount = (ms: number) => ({
+    tokens: [{ text: `${ms} ms` }],
+    meter: { value: ms, max: LONG_WAIT },
+  });
+  const cards: Card[] = [
+    {
+      title: "Hikers wait",
+      emblem: "hourglass-not-done",
+      tone: "follower",
+      ...amount(wait),
+      ...(wait > delay && { severity: "good", stamp: "win" }),
+    },
+    {
+      ...SCHEDULER,
+      title: "Scheduler delays",
+      ...amount(delay),
+      link: { sign: wait === delay ? "=" : wait < delay ? "<" : ">" },
+      ...(wait < delay && { severity: "bad", stamp: "wins" }),
+    },
+  ];
+  return { type: "cards", title: "Who can hold out longer?", rows: [{ cards }] };
+});
+
+/** Shows the coins that the nodes flipped for the latest round, and whether they match. */
+export const coins = roundsFigure("coins", (rounds, world) => {
+  const { round, votes, flipped } = rounds.at(-1)!;
+  const ids = peers.names(world);
+  const sides = ids.map((id) => (flipped.includes(id) ? votes[id] : undefined));
+  const landed = !sides.includes(undefined);
+  const match = landed && new Set(sides).size === 1;
+  const cards = sides.map((side, i): Card => ({
+    title: ids[i]!,
+    emblem: "coin",
+    ...(side === undefined
+      ? { state: "open", tokens: [{ text: "?", state: "open" }] }
+      : { epoch: lookOf(side).epoch, tokens: [{ ...lookOf(side), text: formatValue(side) }] }),
+    ...(i > 0 && { link: { sign: !landed ? "vs." : side === sides[i - 1] ? "=" : "≠" } }),
+    ...(match && { severity: "good" }),
+  }));
+  return {
+    type: "cards",
+    title: flipped.length > 0 ? `Coin flips for round ${round}` : "Coin flips",
+    rows: [{ cards }],
+    below: match
+      ? "They all match!"
+      : landed
+        ? "No match this time."
+        : "Heads is Cabin. Tails is Bridge.",
+    ...(landed && { severity: match ? "good" : "warning" }),
+  };
+});
+
+/** The node whose phone the close-up shows, and the number of messages that it has room for. */
+const [OWNER, MAX_TEXTS] = ["n2", 8];
+
+type Texts = readonly { readonly from: NodeId; readonly value: Proposed }[];
+
+/** Shows the votes and proposals that one node has received from each peer, and what it decided. */
+export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric<Texts>({
+  id: "phone",
+  start: () => [],
+  on: {
+    receive: (texts, { node, peer, data }) => {
+      const { type, value } = data.message as BenOrMessage;
+      return node === OWNER && type !== "Decided"
+        ? [...texts.slice(1 - MAX_TEXTS), { from: peer!, value }]
+        : texts;
+    },
+  },
+  read: () => [],
+  figure(texts, world) {
+    const owner = peers.getContext(world.node(OWNER));
+    if (!owner) return null;
+    const cards = owner.peers.map((id): Card => {
+      const tokens = texts.filter(({ from }) => from === id).map(({ value }) => lookOf(value));
+      return tokens.length > 0
+        ? { title: `From ${id}`, tokens, tokensPerLine: 2 }
+        : {
+            title: `From ${id}`,
+            emblem: "open-mailbox-with-lowered-flag",
+            state: "open",
+            stamp: "nothing",
+          };
+    });
+    const decision: Card =
+      owner.step === "decided"
+        ? { ...lookOf(owner.value), severity: "good", stamp: formatValue(owner.value) }
+        : { value: "?", state: "open" };
+    return {
+      type: "cards",
+      title: `All that ${OWNER} can see`,
+      rows: [{ cards: [...cards, { title: "Decision", link: { sign: "to" }, ...decision }] }],
+    };
+  },
+});

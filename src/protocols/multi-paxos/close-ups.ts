@@ -1,0 +1,158 @@
+/** Close-ups of the log's slots, of the sales that a gap blocks, and of two quorums. */
+import { liveFigure, plural, ruleOn, valueColor, type Card, type Token, type World } from "#sdk";
+import { entryAt, lastSlot, waiting, type Entry } from "./log.ts";
+import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
+import { shortName } from "./view.ts";
+
+const SLOTS_SHOWN = 3;
+/** The most servers that a card has a line for. A larger cluster gets dots. */
+const MAX_LISTED = 5;
+/** The number of blocked slots that one ticket stands for, and the number of tickets that fit. */
+const [PER_TICKET, MAX_TICKETS] = [25, 20];
+
+/** Returns what each server has on disk, even if it's down. */
+const disksIn = (world: World) =>
+  servers.all(world).map((node) => {
+    const { promised = 0, log = EMPTY.log } = servers.contextOrDisk(node);
+    return {
+      id: node.spec.id,
+      promised,
+      log,
+      leads: node.status === "up" && node.stateName.startsWith("leader"),
+    };
+  });
+
+type Disks = ReturnType<typeof disksIn>;
+
+const perServer = (disks: Disks, tokens: readonly Token[]): Card =>
+  disks.length <= MAX_LISTED
+    ? { fields: tokens.map((token, i) => ({ ...token, label: disks[i]!.id })) }
+    : { tokens: tokens.map(({ text: _, ...dot }) => dot), tokensPerLine: 3 };
+
+function promisesCard(disks: Disks, world: World): Card {
+  const ballot = Math.max(...disks.map(({ promised }) => promised));
+  const title = "Phase 1";
+  if (!ruleOn(world.settings, PHASE_1))
+    return { title, emblem: "crown", state: "idle", stamp: "skipped" };
+  const tokens = disks.map(({ promised }): Token =>
+    promised === 0
+      ? { text: "–", state: "open" }
+      : {
+          text: `ballot ${promised}`,
+          epoch: promised,
+          ...(promised < ballot && { state: "open" }),
+        },
+  );
+  const leader = disks.find(({ leads, promised }) => leads && promised === ballot);
+  return {
+    title,
+    tone: "leader",
+    ...perServer(disks, tokens),
+    stamp: leader ? `${leader.id} leads` : "no leader",
+  };
+}
+
+function entryToken(entry: Entry | null): Token {
+  if (!entry) return { text: "–", state: "open" };
+  const text = shortName(entry.command);
+  return { text, epoch: valueColor(text), ...(!entry.chosen && { state: "open" }) };
+}
+
+function slotCard(slot: number, disks: Disks): Card {
+  const entries = disks.map(({ log }) => entryAt(log, slot));
+  const card = {
+    title: `Slot ${slot}`,
+    tone: "follower",
+    ...perServer(disks, entries.map(entryToken)),
+  } as const;
+  const chosen = new Set(entries.flatMap((entry) => (entry?.chosen ? entry.command.id : [])));
+  if (chosen.size > 1) return { ...card, severity: "bad", stamp: "two values" };
+  if (disks.some(({ log }) => log.machine.applied >= slot))
+    return { ...card, severity: "good", stamp: "chosen" };
+  if (chosen.size === 1) return { ...card, severity: "warning", stamp: "blocked" };
+  if (disks.some(({ log }, i) => !entries[i] && lastSlot(log) > slot))
+    return { ...card, severity: "warning", stamp: "gap" };
+  return { ...card, stamp: "open", ...(entries.every((entry) => !entry) && { state: "open" }) };
+}
+
+/** Shows each server's promise and its last slots. Each line across the cards is one server's log. */
+export const logs = liveFigure("logs", (world) => {
+  const disks = disksIn(world);
+  const last = Math.max(SLOTS_SHOWN, ...disks.map(({ log }) => lastSlot(log)));
+  const slots = Array.from({ length: SLOTS_SHOWN }, (_, i) =>
+    slotCard(last - SLOTS_SHOWN + 1 + i, disks),
+  );
+  return {
+    type: "cards",
+    title: "Each server’s log",
+    rows: [{ cards: [promisesCard(disks, world), ...slots] }],
+  };
+});
+
+/** Shows how far the leader has applied its log, and the chosen slots that are waiting behind the next one. */
+export const jam = liveFigure("jam", (world) => {
+  const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
+  const [{ applied }, blocked] = [log.machine, waiting(log)];
+  const tickets = Array.from({ length: MAX_TICKETS }, (_, i): Token => ({
+    emblem: "admission-tickets",
+    ...(i * PER_TICKET >= blocked && { state: "open" }),
+  }));
+  const cards: Card[] = [
+    { title: "Applied", emblem: "seat", value: String(applied), severity: "good" },
+    {
+      title: `Slot ${applied + 1}`,
+      link: { sign: "from" },
+      ...(blocked > 0
+        ? { emblem: "construction", severity: "bad", stamp: "gap" }
+        : { emblem: "admission-tickets", stamp: "next" }),
+    },
+    {
+      title: `${blocked} chosen, but blocked`,
+      link: { sign: blocked > 0 ? "broken" : "from" },
+      tokens: tickets,
+      tokensPerLine: MAX_TICKETS / 4,
+      ...(blocked > 0 ? { severity: "warning" } : { state: "idle" }),
+    },
+  ];
+  return {
+    type: "cards",
+    title: `The leader’s sales (one ticket is ${PER_TICKET})`,
+    rows: [{ cards }],
+  };
+});
+
+/** Lines up the servers that accepted slot 1 in the first ballot with those that have promised a later one. */
+export const overlap = liveFigure("overlap", (world) => {
+  const disks = disksIn(world);
+  const entries = disks.map(({ log }) => entryAt(log, 1));
+  const first = Math.min(...entries.map((entry) => entry?.ballot ?? Infinity));
+  const stored = entries.map((entry) => (entry?.ballot === first ? entry : null));
+  const promised = disks.map((disk) => disk.promised > first);
+  const shared = disks.filter((_, i) => stored[i] && promised[i]);
+  const cards = disks.map((disk, i): Card => ({
+    title: disk.id,
+    tokens: [
+      stored[i]
+        ? { text: entryToken(stored[i]).text!, epoch: entryToken(stored[i]).epoch! }
+        : entryToken(null),
+      promised[i] ? { text: "promise", epoch: disk.promised } : entryToken(null),
+    ],
+    tokensPerLine: 1,
+    ...(shared.includes(disk) && { state: "current", severity: "good", stamp: "both" }),
+  }));
+  const base = {
+    type: "cards",
+    title: "Who has the booking, and who promised?",
+    rows: [{ cards }],
+  } as const;
+  const count = promised.filter(Boolean).length;
+  if (count === 0)
+    return {
+      ...base,
+      below: `A booking needs ${plural(phase2Quorum(world.settings), "{n} server", "{n} servers")}.`,
+    };
+  if (shared.length > 0) return { ...base, below: "The quorums overlap.", severity: "good" };
+  return count >= phase1Quorum(world.settings)
+    ? { ...base, below: "No overlap, so the new leader misses it.", severity: "bad" }
+    : { ...base, below: "No overlap yet, and no new leader.", severity: "warning" };
+});

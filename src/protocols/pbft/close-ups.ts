@@ -1,0 +1,119 @@
+/** Close-ups of the votes that one replica counts, of a client's replies, and of a checkpoint. */
+import { formatValue, liveFigure, nodeSelectors, valueColor, type Card, type Token } from "#sdk";
+import type { Client } from "./client.ts";
+import { nameOf, type Vote } from "./messages.ts";
+import { matching, needed } from "./ordering.ts";
+import { replicas } from "./selectors.ts";
+import { primaryOf, type Replica, type Slot } from "./state.ts";
+
+const chip = (text: string) => ({ text, epoch: valueColor(text) });
+
+/** Returns a card with each replica's vote in one phase. A vote for another request doesn't count. */
+function votesCard(replica: Replica, type: Vote["type"], slot: Slot | undefined): Card {
+  const card = { title: `${type}s`, link: { sign: "to" } } as const;
+  const needs = needed(replica, type);
+  if (needs === 0) return { ...card, state: "idle", value: "–", stamp: "skipped" };
+  const counted = slot ? matching(replica, type, slot) : [];
+  const fields = replica.replicas
+    .filter((id) => type === "Commit" || id !== primaryOf(replica, replica.view))
+    .map((label): Token & { label: string } => {
+      const vote = replica.votes[type][1]?.[label];
+      if (slot && counted.includes(label)) return { label, ...chip(nameOf(slot.digest)) };
+      return vote?.view === replica.view
+        ? { label, ...chip(nameOf(vote.digest)), state: "gone" }
+        : { label, text: "…", state: "open" };
+    });
+  const stamp = `${Math.min(counted.length, needs)} of ${needs}`;
+  return {
+    ...card,
+    fields,
+    stamp,
+    ...(counted.length >= needs ? { severity: "good" } : counted.length === 0 && { state: "open" }),
+  };
+}
+
+/** Shows the last replica's progress through the three phases of the first request. */
+export const ladder = liveFigure("ladder", (world) => {
+  const replica = replicas.getContext(replicas.all(world).at(-1)!);
+  if (!replica) return null;
+  const slot = replica.log[1];
+  const proposal: Card = slot
+    ? { emblem: "crown", tokens: [chip(nameOf(slot.digest))], severity: "good" }
+    : { value: "?", state: "open" };
+  const cards = [
+    { title: "Pre-prepare", ...proposal },
+    votesCard(replica, "Prepare", slot),
+    votesCard(replica, "Commit", slot),
+  ];
+  const outcome = replica.done[1] === undefined ? "" : `: ${nameOf(replica.done[1])}!`;
+  return {
+    type: "cards",
+    title: `What ${replica.id} has heard about #1${outcome}`,
+    rows: [{ cards }],
+  };
+});
+
+const clients = nodeSelectors<Client>("client");
+
+/** Shows each replica's reply to the first client, and marks the replies that the client accepted. */
+export const replies = liveFigure("replies", (world) => {
+  const client = clients.getContext(clients.one(world));
+  if (!client) return null;
+  const { id, results, operation, last } = client;
+  const accepted =
+    operation === null && last?.operation.f === "read" ? formatValue(last.value) : null;
+  const cards = client.replicas.map((title): Card => {
+    if (!(title in results)) return { title, value: "?", state: "open" };
+    const text = formatValue(results[title]);
+    const verdict: Card =
+      text === accepted
+        ? { severity: "good", stamp: "believed" }
+        : { state: "idle", stamp: "alone" };
+    return {
+      title,
+      emblem: "envelope",
+      epoch: valueColor(text),
+      tokens: [chip(text)],
+      ...(accepted !== null && verdict),
+    };
+  });
+  return { type: "cards", title: `Replies to ${id}`, rows: [{ cards }] };
+});
+
+/** Shows the second replica's executed requests, and the signed checkpoint that replaces them. */
+export const checkpoint = liveFigure("checkpoint", (world) => {
+  const replica = replicas.getContext(replicas.all(world)[1]!);
+  if (!replica) return null;
+  const { id, done, stable, checkpoints, checkpointVotes } = replica;
+  const [seq, service] = Object.entries(checkpoints)[0] ?? [stable.seq, stable.service];
+  const isStable = seq === stable.seq;
+  const signers = isStable
+    ? Object.keys(stable.signatures)
+    : [id, ...Object.keys(checkpointVotes[Number(seq)] ?? {})];
+  const tokens = Object.entries(done).map(([n, digest]) => ({
+    ...chip(nameOf(digest)),
+    text: `#${n} ${nameOf(digest)}`,
+  }));
+  const log: Card =
+    tokens.length > 0
+      ? { tokens, tokensPerLine: 1 }
+      : { emblem: "wastebasket", state: "open", stamp: "empty" };
+  const summary: Card =
+    seq === 0
+      ? { value: "?", state: "open" }
+      : {
+          value: formatValue(service.value),
+          epoch: valueColor(formatValue(service.value)),
+          emblem: "scroll",
+          tokens: replica.replicas.map((text) => ({
+            text,
+            ...(signers.includes(text) ? { severity: "good" } : { state: "open" }),
+          })),
+          ...(isStable ? { severity: "good", stamp: "stable" } : { stamp: "signing" }),
+        };
+  const cards: Card[] = [
+    { title: "Log", ...log },
+    { title: "Checkpoint", link: { sign: "to" }, ...summary },
+  ];
+  return { type: "cards", title: `Inside ${id}`, rows: [{ cards }] };
+});

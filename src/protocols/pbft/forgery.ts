@@ -1,0 +1,122 @@
+/** A close-up of a Byzantine replica's latest false claim, and of the signatures that give it away. */
+import {
+  defineChecks,
+  formatValue,
+  ruleOn,
+  valueColor,
+  type Card,
+  type Message,
+  type NodeId,
+} from "#sdk";
+import {
+  assignmentText,
+  checkpointText,
+  digestOf,
+  nameOf,
+  sign,
+  stateDigest,
+  type PbftMessage,
+  type Signatures,
+} from "./messages.ts";
+import { SIGNED } from "./state.ts";
+
+interface Forgery {
+  readonly from: NodeId;
+  /** The kind of document, such as a certificate. */
+  readonly kind: string;
+  readonly place: string;
+  /** The nodes whose signatures it has, although they never signed this text. */
+  readonly victims: readonly NodeId[];
+}
+
+/** Returns the first claim in a message that its signatures don't cover, or null if there is none. */
+function forgeryIn(from: NodeId, sent: Message): Forgery | null {
+  const check = (kind: string, place: string, text: string, signatures: Signatures) => {
+    const victims = Object.keys(signatures).filter((id) => signatures[id] !== sign(id, text));
+    return victims.length > 0 ? { from, kind, place, victims } : null;
+  };
+  const message = sent as PbftMessage;
+  if (message.type === "PrePrepare" && message.request) {
+    const [{ client, signature }, digest] = [message.request, digestOf(message.request)];
+    return check("order", nameOf(digest), digest, { [client]: signature });
+  }
+  if (message.type === "State") {
+    const { seq, service, signatures } = message.stable;
+    return check(
+      "state",
+      formatValue(service.value),
+      checkpointText(seq, stateDigest(service)),
+      signatures,
+    );
+  }
+  if (message.type !== "ViewChange") return null;
+  return (
+    message.prepared
+      .map(({ view, seq, request, signatures }) =>
+        check(
+          "certificate",
+          nameOf(digestOf(request)),
+          assignmentText(view, seq, digestOf(request)),
+          signatures,
+        ),
+      )
+      .find((found) => found !== null) ?? null
+  );
+}
+
+const tracker = defineChecks().defineMetric<Forgery | null>({
+  id: "forgery",
+  start: () => null,
+  on: {
+    receive: (last, { peer, data }, world) =>
+      (world.node(peer!).traitor === null ? null : forgeryIn(peer!, data.message)) ?? last,
+  },
+  read: () => [],
+  figure(received, world) {
+    const onItsWay = world.packets
+      .values()
+      .filter(({ from }) => world.nodes[from]!.traitor !== null)
+      .map(({ from, message }) => forgeryIn(world.nodes[from]!.spec.id, message))
+      .find((found) => found !== null);
+    const claim = received ?? onItsWay;
+    const title = "Did they really sign that?";
+    if (!claim)
+      return {
+        type: "cards",
+        title,
+        rows: [{ cards: [{ emblem: "scroll", state: "open", stamp: "no lies yet" }] }],
+      };
+    const isChecked = ruleOn(world.settings, SIGNED);
+    const verdict: Card = !received
+      ? {}
+      : isChecked
+        ? { link: { sign: "≠" }, stamp: "never signed it" }
+        : { state: "idle", stamp: "not checked" };
+    const cards: Card[] = [
+      {
+        title: `${claim.from}’s ${claim.kind}`,
+        emblem: "scroll",
+        value: claim.place,
+        epoch: valueColor(claim.place),
+        ...(received &&
+          (isChecked
+            ? { state: "gone", severity: "good", stamp: "rejected" }
+            : { severity: "bad", stamp: "believed" })),
+      },
+      {
+        title: "Signatures",
+        emblem: "fountain-pen",
+        link: { sign: "+" },
+        tokens: claim.victims.map((text) => ({
+          text,
+          ...(received && isChecked && { severity: "bad" }),
+        })),
+        ...verdict,
+      },
+    ];
+    return { type: "cards", title, rows: [{ cards }] };
+  },
+});
+
+/** The figure also depends on the messages in flight, so it’s redrawn as time passes. */
+export const forgery: typeof tracker = { ...tracker, current: true };

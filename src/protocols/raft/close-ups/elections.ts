@@ -1,0 +1,95 @@
+/** Close-ups of the race between the election timers, and of the vote count. */
+import {
+  liveFigure,
+  majority,
+  SECOND,
+  valueColor,
+  type Bar,
+  type Card,
+  type NodeId,
+  type Token,
+} from "#sdk";
+import { raftOf, serversOf } from "../selectors.ts";
+
+/** Shows how long each server will wait before it starts an election. */
+export const timers = liveFigure("timers", (world) => {
+  const servers = serversOf(world);
+  const left = servers.map(({ timers }) => {
+    const timer = timers.find(({ label }) => label === "electionTimeout");
+    return timer ? Math.max(0, timer.time - world.time) / SECOND : null;
+  });
+  const longest = Math.max(1, ...servers.map((node) => raftOf(node)?.config.electionHigh ?? 0));
+  const bars = servers.map(({ spec: { id: label }, status, stateName }, i): Bar => {
+    const value = left[i] ?? null;
+    if (value === null)
+      return { label, value: 0, text: status === "up" ? "leader" : "down", state: "idle" };
+    return {
+      label,
+      value,
+      text: `${value.toFixed(1)} s`,
+      tone: stateName === "follower" ? "follower" : "candidate",
+    };
+  });
+  return {
+    type: "bars",
+    title: "Time left on each election timer",
+    direction: "rows",
+    max: longest / SECOND,
+    bars,
+  };
+});
+
+/** The most candidates that the vote count has room for. */
+const MAX_CANDIDATES = 3;
+
+/** Shows a ballot box for each candidate in the newest term. A vote that hasn't reached its candidate is dashed. */
+export const tally = liveFigure("tally", (world) => {
+  const servers = serversOf(world);
+  const running = servers.flatMap((node) => raftOf(node) ?? []);
+  const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
+  const voters = running.filter(({ currentTerm }) => currentTerm === term);
+  const candidates = voters.filter(({ id, votedFor }) => votedFor === id).slice(0, MAX_CANDIDATES);
+  const needed = majority(servers.length);
+  const votedTwice = (voter: NodeId) =>
+    candidates.filter(({ granted }) => granted.includes(voter)).length > 1;
+  const cards = candidates.map(({ id, granted }, i): Card => {
+    // The canvas colors a vote by its candidate's number.
+    const epoch = valueColor(id.slice(1));
+    const uncounted = voters.filter(
+      (voter) => voter.votedFor === id && !granted.includes(voter.id),
+    );
+    const leads = world.node(id).stateName === "leader";
+    const tokens: Token[] = [
+      ...granted.map((text): Token => ({
+        text,
+        epoch,
+        ...(votedTwice(text) && { severity: "bad", state: "current" }),
+      })),
+      ...uncounted.map((voter): Token => ({ text: voter.id, epoch, state: "open" })),
+    ];
+    return {
+      title: `For ${id}`,
+      epoch,
+      emblem: leads ? "crown" : "ballot-box-with-ballot",
+      value: String(granted.length),
+      tokens,
+      tokensPerLine: needed,
+      meter: { value: granted.length, max: servers.length, threshold: needed },
+      ...(leads && { severity: "good", stamp: "wins" }),
+      ...(i > 0 && { link: { sign: "vs." } }),
+    };
+  });
+  const empty: Card = { title: "No votes", emblem: "ballot-box-with-ballot", state: "open" };
+  const twice = servers.map(({ spec }) => spec.id).find(votedTwice);
+  const isSplit =
+    cards.length > 1 &&
+    cards.every(({ stamp }) => !stamp) &&
+    candidates.flatMap(({ granted }) => granted).length === running.length;
+  return {
+    type: "cards",
+    title: `Votes in term ${term}`,
+    rows: [{ cards: cards.length > 0 ? cards : [empty] }],
+    ...(isSplit && { below: "No votes are left, and no one has enough.", severity: "warning" }),
+    ...(twice !== undefined && { below: `${twice} voted twice!`, severity: "bad" }),
+  };
+});

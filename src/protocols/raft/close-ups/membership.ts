@@ -1,0 +1,94 @@
+/** Close-ups of the majorities that an entry needs, and of why two lists' majorities have to overlap or don't. */
+import {
+  lastIndex,
+  lastTerm,
+  liveFigure,
+  majority,
+  termAt,
+  valueColor,
+  type Card,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { leaderOf, raftOf, serversOf } from "../selectors.ts";
+
+const runningIn = (world: World) => serversOf(world).flatMap((node) => raftOf(node) ?? []);
+
+/** Returns the color that a list of voters has on the canvas. */
+const colorOf = (voters: readonly NodeId[]): number => valueColor(voters.toSorted().join("+"));
+
+/** Counts the running voters that have the last entry of the leader's log, or of the longest log if there is no leader. */
+export const rollCall = liveFigure("roll-call", (world) => {
+  const running = runningIn(world);
+  const owner =
+    running.find(({ id }) => id === leaderOf(world)) ??
+    running.toSorted((a, b) => lastIndex(b.log) - lastIndex(a.log))[0];
+  if (!owner) return null;
+  const { log, members } = owner;
+  const holders = running
+    .filter((peer) => termAt(peer.log, lastIndex(log)) === lastTerm(log))
+    .map(({ id }) => id);
+  const listCard = (title: string, voters: readonly NodeId[]): Card => {
+    const count = voters.filter((id) => holders.includes(id)).length;
+    const hasMajority = count >= majority(voters.length);
+    return {
+      title,
+      epoch: colorOf(voters),
+      emblem: hasMajority ? "unlocked" : "locked",
+      tokens: voters.toSorted().map((text) => ({
+        text,
+        ...(holders.includes(text)
+          ? { severity: "good" }
+          : { state: world.node(text).status === "crashed" ? "gone" : "open" }),
+      })),
+      severity: hasMajority ? "good" : "warning",
+      stamp: `${count} of ${voters.length}`,
+    };
+  };
+  const { voters, outgoing } = members.configuration;
+  const cards: Card[] =
+    outgoing.length === 0
+      ? [listCard("Voters", voters)]
+      : [
+          listCard("Old voters", outgoing),
+          { ...listCard("New voters", voters), link: { sign: "+" } },
+        ];
+  return { type: "cards", title: "Who has the latest entry?", rows: [{ cards }] };
+});
+
+/**
+ * Tries to pick disjoint majorities of the shortest and the longest list of voters in use. The first majority starts from
+ * the beginning of its list, and the second from the end of its own.
+ */
+export const overlap = liveFigure("overlap", (world) => {
+  const lists = runningIn(world)
+    .map(({ members }) => members.configuration.voters.toSorted())
+    .filter(({ length }) => length > 0)
+    .toSorted((a, b) => a.length - b.length);
+  const [old, next] = [lists[0], lists.at(-1)];
+  if (!old || !next) return null;
+  const picks = [old.slice(0, majority(old.length)), next.slice(-majority(next.length))] as const;
+  const all = [...new Set([...old, ...next])];
+  const shared = picks[0].filter((id) => picks[1].includes(id));
+  const rows = [old, next].map((voters, i) => ({
+    label: `${picks[i]!.length} of ${voters.length}`,
+    cards: all.map((id): Card | null => {
+      if (!voters.includes(id)) return null;
+      if (!picks[i]!.includes(id)) return { title: id, emblem: "raised-hand", state: "idle" };
+      return {
+        title: id,
+        emblem: "raised-hand",
+        epoch: colorOf(voters),
+        ...(shared.includes(id) && { state: "current", severity: "good", stamp: "in both" }),
+      };
+    }),
+  }));
+  return {
+    type: "cards",
+    title: "A majority of each list, as far apart as possible",
+    rows,
+    ...(shared.length > 0
+      ? { below: "They still share a server.", severity: "good" }
+      : { below: "They have no server in common.", severity: "bad" }),
+  };
+});

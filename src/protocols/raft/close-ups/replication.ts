@@ -1,0 +1,151 @@
+/** Close-ups of the three rules that keep the logs safe: committing, voting, and the consistency check. */
+import {
+  formatValue,
+  lastIndex,
+  lastTerm,
+  liveFigure,
+  majority,
+  replicatedLog,
+  type Card,
+  type Cards,
+  type World,
+} from "#sdk";
+import type { Entry, RaftMessage } from "../messages.ts";
+import { logMatches, messageFor } from "../replication.ts";
+import { leaderOf, logIn, raftOf, serversOf } from "../selectors.ts";
+import type { RaftContext } from "../state.ts";
+
+const nameOf = ({ command }: Entry): string => {
+  if (command.is !== "operation") return "no-op";
+  return command.operation.f === "write"
+    ? formatValue(command.operation.value)
+    : command.operation.f;
+};
+
+function leaderIn(world: World): RaftContext | null {
+  const id = leaderOf(world);
+  return id === null ? null : raftOf(world.node(id));
+}
+
+const noLeader = (title: string): Cards => ({
+  type: "cards",
+  title,
+  rows: [{ cards: [{ emblem: "crown", state: "open", stamp: "no leader" }] }],
+});
+
+/** Returns a card with the servers that the leader knows have stored one of its entries. */
+function copiesCard(leader: RaftContext, index: number, world: World): Card {
+  const { id, log, matchIndex, commitIndex, currentTerm } = leader;
+  const entry = replicatedLog.entryAt(log, index)!;
+  const ids = serversOf(world).map(({ spec }) => spec.id);
+  const holders = ids.filter((peer) => peer === id || (matchIndex[peer] ?? 0) >= index);
+  const isStuck = entry.term < currentTerm && holders.length >= majority(ids.length);
+  return {
+    title: `term ${entry.term}`,
+    epoch: entry.term,
+    value: nameOf(entry),
+    tokens: ids.map((text) => ({
+      text,
+      ...(holders.includes(text) ? { severity: "good" } : { state: "open" }),
+    })),
+    tokensPerLine: 3,
+    ...(index <= commitIndex
+      ? { severity: "good", stamp: "committed" }
+      : isStuck
+        ? { severity: "warning", stamp: "old term" }
+        : { stamp: "not yet" }),
+  };
+}
+
+/** Shows the leader's count of the copies of its last write, and of its last entry if that one is later. */
+export const copies = liveFigure("copies", (world) => {
+  const leader = leaderIn(world);
+  if (!leader || leader.log.entries.length === 0)
+    return noLeader("Copies that the leader knows about");
+  const { id, log, currentTerm } = leader;
+  const write = log.entries.findLastIndex(
+    ({ command }) => command.is === "operation" && command.operation.f === "write",
+  );
+  const indexes = new Set([...(write < 0 ? [] : [log.baseIndex + write + 1]), lastIndex(log)]);
+  return {
+    type: "cards",
+    title: `Copies that ${id} knows about`,
+    rows: [{ cards: [...indexes].map((index) => copiesCard(leader, index, world)) }],
+    below: `${id} leads term ${currentTerm}.`,
+  };
+});
+
+/** Shows the end of each log, and how each server has answered the one that is asking for votes. */
+export const endings = liveFigure("endings", (world) => {
+  const servers = serversOf(world);
+  const leader = leaderOf(world);
+  const asking = ["candidate", "preCandidate"].flatMap((name) =>
+    servers.filter(({ stateName }) => stateName === name),
+  );
+  const candidate = leader === null && asking[0] ? raftOf(asking[0]) : null;
+  const cards = servers.map((node): Card => {
+    const [{ id }, log] = [node.spec, logIn(node)];
+    const epoch = lastTerm(log);
+    const card: Card = {
+      title: id,
+      tokens: [{ text: `term ${epoch}`, epoch }, { text: `index ${lastIndex(log)}` }],
+      tokensPerLine: 1,
+    };
+    if (node.status === "crashed") return { title: id, state: "idle", stamp: "down" };
+    if (id === leader) return { ...card, state: "current", tone: "leader", stamp: "leader" };
+    if (id === candidate?.id)
+      return { ...card, state: "current", tone: "candidate", stamp: "asks" };
+    if (candidate?.granted.includes(id)) return { ...card, severity: "good", stamp: "yes" };
+    return candidate?.refused.includes(id) ? { ...card, severity: "bad", stamp: "no" } : card;
+  });
+  return {
+    type: "cards",
+    title: "The last entry in each log",
+    rows: [{ cards: cards.slice(0, 3) }, { cards: cards.slice(3) }],
+  };
+});
+
+/** Compares the entry that the leader's message builds on with what the follower that is furthest behind has there. */
+export const check = liveFigure("check", (world) => {
+  const leader = leaderIn(world);
+  const follower = serversOf(world)
+    .flatMap((node) => raftOf(node) ?? [])
+    .filter(({ id }) => id !== leader?.id)
+    .toSorted(
+      (a, b) =>
+        lastIndex(a.log) - lastIndex(b.log) ||
+        (leader?.nextIndex[a.id] ?? 0) - (leader?.nextIndex[b.id] ?? 0),
+    )[0];
+  const message = leader && follower && messageFor(leader, follower.id);
+  if (!leader || !follower || message?.type !== "AppendEntries")
+    return noLeader("The entry before the new ones");
+  const { prevLogIndex, entries } = message;
+  const cardOf = ({ id, log }: RaftContext): Card => {
+    const [title, entry] = [`${id} has`, replicatedLog.entryAt(log, prevLogIndex)];
+    if (!entry) return { title, value: "nothing", state: "open" };
+    return {
+      title,
+      value: nameOf(entry),
+      epoch: entry.term,
+      tokens: [{ text: `term ${entry.term}`, epoch: entry.term }],
+    };
+  };
+  const isOnItsWay = world.packets
+    .values()
+    .some(
+      ({ to, message: sent }) =>
+        world.nodes[to]!.spec.id === follower.id && (sent as RaftMessage).type === "AppendEntries",
+    );
+  const matches = logMatches(follower, message);
+  const verdict: Card = isOnItsWay
+    ? { link: { sign: "vs." } }
+    : matches
+      ? { link: { sign: "=" }, severity: "good", stamp: "accepts" }
+      : { link: { sign: "≠" }, severity: "bad", stamp: "rejects" };
+  return {
+    type: "cards",
+    title: `Does index ${prevLogIndex} match?`,
+    rows: [{ cards: [cardOf(leader), { ...cardOf(follower), ...verdict }] }],
+    ...(entries.length > 0 && { below: `After it: ${entries.map(nameOf).join(", ")}` }),
+  };
+});
