@@ -143,7 +143,7 @@ export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric
   id: "phone",
   start: () => [],
   on: {
-    receive: (texts, { node, peer, data }) => {
+    deliver: (texts, { node, peer, data }) => {
       const { type, value } = data.message as BenOrMessage;
       return node === OWNER && type !== "Decided"
         ? [...texts.slice(1 - MAX_TEXTS), { from: peer!, value }]

@@ -15,7 +15,13 @@ export interface Round extends RoundId {
   readonly at: Micros;
 }
 
-export const EMPTY_ROUND = { votes: {}, flipped: [], late: [], decided: null, at: 0 };
+export const EMPTY_ROUND: Omit<Round, keyof RoundId> = {
+  votes: {},
+  flipped: [],
+  late: [],
+  decided: null,
+  at: 0,
+};
 
 const KEPT = 3;
 

@@ -78,7 +78,7 @@ export const reports = liveFigure("reports", (world) => {
   });
   const verdict: Card = !highest
     ? { stamp: "own value" }
-    : highest.value === proposal.value
+    : highest.value === proposal?.value
       ? { severity: "good", stamp: "adopted" }
       : { severity: "bad", stamp: "ignored it" };
   const pick: Card = {

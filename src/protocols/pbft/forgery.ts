@@ -68,7 +68,7 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
   id: "forgery",
   start: () => null,
   on: {
-    receive: (last, { peer, data }, world) =>
+    deliver: (last, { peer, data }, world) =>
       (world.node(peer!).traitor === null ? null : forgeryIn(peer!, data.message)) ?? last,
   },
   read: () => [],
