@@ -123,6 +123,7 @@ export const scenario = lesson({
     gap: "hole",
     "The front row": "Whose block is it?",
     "sold twice": "two owners",
+    "emblem chair": "brick",
     Discover: "Look",
     Sync: "Match",
     Broadcast: "Build",

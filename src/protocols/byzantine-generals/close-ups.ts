@@ -1,5 +1,5 @@
 /** Close-ups of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
-import { liveFigure, plural, type Card, type Token } from "#sdk";
+import { figureMetric, plural, type Card, type Token } from "#sdk";
 import { messagesOf } from "./counts.ts";
 import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
@@ -27,7 +27,7 @@ function compared(
 }
 
 /** Shows all that the first loyal lieutenant of three generals has to go on. */
-export const notes = liveFigure("notes", (world) => {
+export const notes = figureMetric("notes", (world) => {
   const [first] = loyalIn(world);
   if (!first) return null;
   const cards = compared(first, (plan) => ({ ...lookOf(plan), stamp: plan }));
@@ -43,7 +43,7 @@ export const notes = liveFigure("notes", (world) => {
  * Presents the same two votes as signed orders. The protocol has no signatures, so this is only meaningful in a run in
  * which no lieutenant changes an order.
  */
-export const signedOrders = liveFigure("signed", (world) => {
+export const signedOrders = figureMetric("signed", (world) => {
   const [first] = loyalIn(world);
   if (!first) return null;
   const signature: Token = { emblem: "fountain-pen", text: first.commander, tone: "leader" };
@@ -63,7 +63,7 @@ export const signedOrders = liveFigure("signed", (world) => {
 });
 
 /** Shows what each loyal lieutenant knows about the last lieutenant's reports. It needs two relay rounds. */
-export const relayedReports = liveFigure("retold", (world) => {
+export const relayedReports = figureMetric("retold", (world) => {
   const all = loyalIn(world);
   if (!all[0] || all[0].depth < 2) return null;
   const reporter = namesOf(all[0]).at(-1)!;
@@ -88,7 +88,7 @@ export const relayedReports = liveFigure("retold", (world) => {
 });
 
 /** Shows the messages that OM(m) sends with the fewest generals that it needs, and highlights this run's m. */
-export const cost = liveFigure("cost", (world) => {
+export const cost = figureMetric("cost", (world) => {
   const bars = [1, 2, 3].map((m) => {
     const value = messagesOf(3 * m + 1, m);
     const label = `${plural(m, "{n} traitor", "{n} traitors")}\n${3 * m + 1} generals\n${m + 1} rounds`;

@@ -1,5 +1,5 @@
 /** Close-ups of the scheduler's trick and of the two ways to beat it, and of what one node can see. */
-import { defineChecks, liveFigure, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
+import { defineChecks, figureMetric, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
 import { waitOf, type BenOrMessage } from "./machine.ts";
 import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
 import type { Proposed } from "./round.ts";
@@ -79,7 +79,7 @@ export const trick = roundsFigure("trick", (rounds, world) => {
 });
 
 /** Compares how long the nodes wait for a straggler with how long the hostile scheduler holds it. */
-export const standoff = liveFigure("standoff", ({ settings }) => {
+export const standoff = figureMetric("standoff", ({ settings }) => {
   const [wait, delay] = [waitOf(settings) / MILLISECOND, hostileDelay(settings) / MILLISECOND];
   const amount = (ms: number) => ({
     tokens: [{ text: `${ms} ms` }],

@@ -1,5 +1,5 @@
 /** Close-ups for the FLP proof: which decisions are still reachable from a set of votes. */
-import { liveFigure, type Card, type World } from "#sdk";
+import { figureMetric, type Card, type World } from "#sdk";
 import { roundCard } from "./close-ups.ts";
 import { roundsFigure } from "./recent-rounds.ts";
 import type { Bit, Group } from "./round.ts";
@@ -21,7 +21,7 @@ function canDecide(value: Bit, votes: readonly Bit[], { nodes, settings }: World
 }
 
 /** Shows the inputs from all Bridge to all Cabin, one change at a time, with the decisions that each can lead to. */
-export const starts = liveFigure("starts", (world) => {
+export const starts = figureMetric("starts", (world) => {
   const ids = peers.names(world);
   const inputs = Array.from({ length: ids.length + 1 }, (_, ones) =>
     ids.map((_id, i): Bit => (i < ones ? 1 : 0)),

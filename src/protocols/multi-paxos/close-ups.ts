@@ -1,5 +1,5 @@
 /** Close-ups of the log's slots, of the sales that a gap blocks, and of two quorums. */
-import { liveFigure, plural, ruleOn, valueColor, type Card, type Token, type World } from "#sdk";
+import { figureMetric, plural, ruleOn, valueColor, type Card, type Token, type World } from "#sdk";
 import { entryAt, lastSlot, waiting, type Entry } from "./log.ts";
 import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
 import { shortName } from "./view.ts";
@@ -76,7 +76,7 @@ function slotCard(slot: number, disks: Disks): Card {
 }
 
 /** Shows each server's promise and its last slots. Each line across the cards is one server's log. */
-export const logs = liveFigure("logs", (world) => {
+export const logs = figureMetric("logs", (world) => {
   const disks = disksIn(world);
   const last = Math.max(SLOTS_SHOWN, ...disks.map(({ log }) => lastSlot(log)));
   const slots = Array.from({ length: SLOTS_SHOWN }, (_, i) =>
@@ -90,7 +90,7 @@ export const logs = liveFigure("logs", (world) => {
 });
 
 /** Shows how far the leader has applied its log, and the chosen slots that are waiting behind the next one. */
-export const jam = liveFigure("jam", (world) => {
+export const jam = figureMetric("jam", (world) => {
   const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
   const [{ applied }, blocked] = [log.machine, waiting(log)];
   const tickets = Array.from({ length: MAX_TICKETS }, (_, i): Token => ({
@@ -122,7 +122,7 @@ export const jam = liveFigure("jam", (world) => {
 });
 
 /** Lines up the servers that accepted slot 1 in the first ballot with those that have promised a later one. */
-export const overlap = liveFigure("overlap", (world) => {
+export const overlap = figureMetric("overlap", (world) => {
   const disks = disksIn(world);
   const entries = disks.map(({ log }) => entryAt(log, 1));
   const first = Math.min(...entries.map((entry) => entry?.ballot ?? Infinity));

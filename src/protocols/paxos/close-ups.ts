@@ -1,5 +1,5 @@
 /** Close-ups of the jam that two proposers make together, and of how a proposer picks its value. */
-import { liveFigure, valueColor, type Card, type Token, type World } from "#sdk";
+import { figureMetric, valueColor, type Card, type Token, type World } from "#sdk";
 import type { PaxosMessage } from "./messages.ts";
 import { binding, type ProposerContext, type Vote } from "./proposer-state.ts";
 import { proposers } from "./selectors.ts";
@@ -9,7 +9,7 @@ const JARS = 6;
 const chip = (text: string): Token => ({ text, epoch: valueColor(text) });
 
 /** Shows the first proposer's labels and the second one's jars. Each acts on the value that it believes is chosen. */
-export const jars = liveFigure("jars", (world) => {
+export const jars = figureMetric("jars", (world) => {
   const [printer, filler] = proposers.all(world).map((node) => ({
     id: node.spec.id,
     value: node.stateName === "done" ? proposers.getContext(node)?.proposal?.value : undefined,
@@ -56,7 +56,7 @@ function promisesTo({ id, number, promises }: ProposerContext, { packets, nodes 
 }
 
 /** Shows what each acceptor reported to the running proposer with the highest ballot, and what it then proposed. */
-export const reports = liveFigure("reports", (world) => {
+export const reports = figureMetric("reports", (world) => {
   const proposer = proposers
     .all(world)
     .flatMap((node) => proposers.getContext(node) ?? [])

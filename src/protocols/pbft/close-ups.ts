@@ -1,5 +1,5 @@
 /** Close-ups of the votes that one replica counts, of a client's replies, and of a checkpoint. */
-import { formatValue, liveFigure, nodeSelectors, valueColor, type Card, type Token } from "#sdk";
+import { formatValue, figureMetric, nodeSelectors, valueColor, type Card, type Token } from "#sdk";
 import type { Client } from "./client.ts";
 import { nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
@@ -33,7 +33,7 @@ function votesCard(replica: Replica, type: Vote["type"], slot: Slot | undefined)
 }
 
 /** Shows the last replica's progress through the three phases of the first request. */
-export const ladder = liveFigure("ladder", (world) => {
+export const ladder = figureMetric("ladder", (world) => {
   const replica = replicas.getContext(replicas.all(world).at(-1)!);
   if (!replica) return null;
   const slot = replica.log[1];
@@ -56,7 +56,7 @@ export const ladder = liveFigure("ladder", (world) => {
 const clients = nodeSelectors<Client>("client");
 
 /** Shows each replica's reply to the first client, and marks the replies that the client accepted. */
-export const replies = liveFigure("replies", (world) => {
+export const replies = figureMetric("replies", (world) => {
   const client = clients.getContext(clients.one(world));
   if (!client) return null;
   const { id, results, operation, last } = client;
@@ -81,7 +81,7 @@ export const replies = liveFigure("replies", (world) => {
 });
 
 /** Shows the second replica's executed requests, and the signed checkpoint that replaces them. */
-export const checkpoint = liveFigure("checkpoint", (world) => {
+export const checkpoint = figureMetric("checkpoint", (world) => {
   const replica = replicas.getContext(replicas.all(world)[1]!);
   if (!replica) return null;
   const { id, done, stable, checkpoints, checkpointVotes } = replica;

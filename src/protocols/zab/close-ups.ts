@@ -1,5 +1,5 @@
 /** Close-ups of the concert's front row, of a new leader's three phases, and of a lock made from numbered tickets. */
-import { defineChecks, liveFigure, ruleOn, type Card, type NodeId, type World } from "#sdk";
+import { defineChecks, figureMetric, ruleOn, type Card, type NodeId, type World } from "#sdk";
 import { formatZxid, lastZxid } from "./history.ts";
 import { LATEST, servers, SYNC } from "./state.ts";
 
@@ -80,7 +80,7 @@ const PHASES = [
 ];
 
 /** Shows how far the newest leader, or the server that is taking over, has gotten. */
-export const takeover = liveFigure("takeover", (world) => {
+export const takeover = figureMetric("takeover", (world) => {
   const leader = newestIn(world, ["election", ...PHASES.map(({ state }) => state)]);
   const at = PHASES.findIndex(({ state }) => leader && state === world.node(leader.id).stateName);
   const cards = PHASES.map(({ title, emblem, rule }, i): Card => ({

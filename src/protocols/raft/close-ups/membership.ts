@@ -1,5 +1,8 @@
 /** Close-ups of the majorities that an entry needs, and of why two lists' majorities have to overlap or don't. */
 import {
+  currentMetric,
+  metricValue,
+  type Cards,
   lastIndex,
   lastTerm,
   liveFigure,
@@ -60,7 +63,7 @@ export const rollCall = liveFigure("roll-call", (world) => {
  * Tries to pick disjoint majorities of the shortest and the longest list of voters in use. The first majority starts from
  * the beginning of its list, and the second from the end of its own.
  */
-export const overlap = liveFigure("overlap", (world) => {
+function majoritiesIn(world: World) {
   const lists = runningIn(world)
     .map(({ members }) => members.configuration.voters.toSorted())
     .filter(({ length }) => length > 0)
@@ -68,8 +71,15 @@ export const overlap = liveFigure("overlap", (world) => {
   const [old, next] = [lists[0], lists.at(-1)];
   if (!old || !next) return null;
   const picks = [old.slice(0, majority(old.length)), next.slice(-majority(next.length))] as const;
-  const all = [...new Set([...old, ...next])];
   const shared = picks[0].filter((id) => picks[1].includes(id));
+  return { old, next, picks, shared };
+}
+
+function drawOverlap(world: World): Cards | null {
+  const found = majoritiesIn(world);
+  if (!found) return null;
+  const { old, next, picks, shared } = found;
+  const all = [...new Set([...old, ...next])];
   const rows = [old, next].map((voters, i) => ({
     label: `${picks[i]!.length} of ${voters.length}`,
     cards: all.map((id): Card | null => {
@@ -91,4 +101,20 @@ export const overlap = liveFigure("overlap", (world) => {
       ? { below: "They still share a server.", severity: "good" }
       : { below: "They have no server in common.", severity: "bad" }),
   };
-});
+}
+
+/** Counts and draws the servers that those two majorities share, while lists of different lengths are in use. */
+export const overlap = currentMetric(
+  "overlap",
+  (world) => {
+    const found = majoritiesIn(world);
+    if (!found || found.old.length === found.next.length) return [];
+    const { length } = found.shared;
+    return [
+      metricValue("shared", "servers in both majorities", length, {
+        tone: length === 0 ? "bad" : "plain",
+      }),
+    ];
+  },
+  drawOverlap,
+);
