@@ -1,7 +1,7 @@
-import { Fragment } from "react";
+import { Fragment, useLayoutEffect, useRef } from "react";
 import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/frame.ts";
 import { siteUrl } from "../../../components/address.ts";
-import { usePage } from "../../../components/lab-context.ts";
+import { useInPhase, usePage } from "../../../components/lab-context.ts";
 import styles from "./CardRows.module.css";
 import { colors } from "./colors.ts";
 
@@ -11,10 +11,13 @@ const SIGN_NAMES: Partial<Record<CardLink["sign"], string>> = {
   broken: "has no valid link to",
 };
 
+const UNSIZED = { minWidth: "", minHeight: "" };
+
 /** Draws a `cards` figure as a grid. Column 1 holds the rows' labels, and the others alternate between cards and links. */
 export function CardRows({ figure }: { readonly figure: Cards }) {
+  const grid = useSteadyCards();
   return (
-    <div className={styles.grid} data-close-up>
+    <div ref={grid} className={styles.grid} data-close-up>
       {figure.rows.map(({ label, cards }, row) => (
         <Fragment key={row}>
           {label !== undefined && (
@@ -35,6 +38,22 @@ export function CardRows({ figure }: { readonly figure: Cards }) {
       ))}
     </div>
   );
+}
+
+/** Lets the grid's cards grow but not shrink while the run plays, so that changing contents don't shake them. */
+function useSteadyCards() {
+  const grid = useRef<HTMLDivElement>(null);
+  const isPlaying = useInPhase("playing");
+  useLayoutEffect(() => {
+    const cards = [...grid.current!.querySelectorAll<HTMLElement>("[data-card]")];
+    const sizes = cards.map((card) =>
+      isPlaying
+        ? { minWidth: `${card.offsetWidth}px`, minHeight: `${card.offsetHeight}px` }
+        : UNSIZED,
+    );
+    for (const [i, { style }] of cards.entries()) Object.assign(style, sizes[i]);
+  });
+  return grid;
 }
 
 function Link({ link, area }: { readonly link: CardLink; readonly area: string }) {
@@ -59,6 +78,7 @@ function OneCard({ card, area }: { readonly card: Card; readonly area: string })
     <div
       className={styles.card}
       style={{ ...colors(card), gridArea: area }}
+      data-card
       data-look={card.state}
       data-severity={card.severity}
     >
