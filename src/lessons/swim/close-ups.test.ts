@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("everyone suspects the crashed player before anyone declares him failed", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 6.1), "beliefs")).toMatchObject({
+    rows: [{ cards: [{ state: "idle" }, { tokens: { length: 7 } }, { state: "idle" }] }],
+  });
+});
+
+test("a refutation beats the older suspicion that arrives after it", () => {
+  expect(figureOf(play(scenario, "4-number.txt", 5.97), "dispute")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { value: "#1", stamp: "newer" },
+          { title: "n5 says", value: "#0", stamp: "old" },
+        ],
+      },
+    ],
+  });
+});
+
+test("a partition makes two hosts", () => {
+  expect(figureOf(play(scenario, "6-halves.txt", 11.3), "games")).toMatchObject({
+    rows: [{ cards: [{ value: "n1" }, { value: "n5" }] }],
+  });
+});
+
+test("all eight players pay after the partition heals", () => {
+  expect(figureOf(play(scenario, "6-halves.txt", 17.5), "games")).toMatchObject({
+    rows: [{ cards: [{ value: "n1" }, { value: "$160" }] }],
+  });
+});
