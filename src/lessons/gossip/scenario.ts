@@ -1,5 +1,6 @@
 /** A fully connected cluster of up to 1,000 nodes that spread an update by gossip. */
 import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
+import { AVATARS, cities, states } from "../../protocols/epidemic/close-ups.ts";
 import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
 import { spreading } from "../../protocols/epidemic/metrics.ts";
@@ -15,9 +16,10 @@ import { childWords, FANS, parameters, rules } from "./text.ts";
 const namesFrom = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
 
-/** Names and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
+/** Names, pictures, and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
 const SMALL_CLUSTER = {
   names: namesFrom(FANS),
+  emblems: namesFrom(AVATARS),
   childNames: { ...namesFrom(FANS), ...childWords },
   board: { figure: "told", side: "below" },
 } as const;
@@ -40,7 +42,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [everyoneHears, nothingForgotten],
-  metrics: [spreading, groups, infections],
+  metrics: [spreading, groups, infections, states, cities],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,

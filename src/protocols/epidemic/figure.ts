@@ -1,10 +1,12 @@
 /** Figures of an update's spread: who got it from whom, and how many members are in each state. */
 import {
   axis,
+  ln,
   measuredSeries,
   publishedSeries,
   SECOND,
   formulaNote,
+  type Bar,
   type Micros,
   type NodeId,
   type Series,
@@ -89,8 +91,8 @@ function expected(made: Micros | null, world: World): Series["points"] {
   );
 }
 
-/** The number of rounds that fit in the table on a phone. */
-const SHOWN_ROUNDS = 7;
+/** The number of rounds that fit in the bar chart on a phone. */
+const SHOWN_ROUNDS = 19;
 
 /** Returns how many running members had the newest update after each round, from round 0 to the latest change. */
 function informedByRound({ made, last }: Groups, world: World): number[] {
@@ -107,7 +109,7 @@ function informedByRound({ made, last }: Groups, world: World): number[] {
 }
 
 /**
- * Plots how many members lack the newest update, are spreading it, and have stopped. Its figure is a table of the latest
+ * Plots how many members lack the newest update, are spreading it, and have stopped. Its figure is a bar chart of the latest
  * rounds.
  */
 export const groups: VisualMetric<Groups> = {
@@ -128,22 +130,23 @@ export const groups: VisualMetric<Groups> = {
   read: () => [],
   figure(state, world) {
     const informed = informedByRound(state, world);
-    const rounds = [...informed.keys()].slice(-SHOWN_ROUNDS);
-    const gained = (i: number): string => {
-      const change = informed[i]! - (informed[i - 1] ?? 0);
-      return change < 0 ? `−${-change}` : `+${change}`;
-    };
+    const all = world.nodes.length;
+    // Empty places for the rounds that push usually takes keep the bars from moving.
+    const usual = 1 + Math.ceil(ln(all) / Math.LN2 + ln(all));
+    const rounds = [...Array(Math.max(informed.length, usual)).keys()].slice(-SHOWN_ROUNDS);
     return {
-      type: "table",
+      type: "bars",
       title: "Who has the update, round by round",
-      columns: rounds.map(String),
-      rows: [
-        {
-          label: "total",
-          cells: rounds.map((i) => ({ text: String(informed[i]), tone: "candidate" })),
-        },
-        { label: "new", cells: rounds.map((i) => ({ text: gained(i) })) },
-      ],
+      direction: "columns",
+      max: all,
+      bars: rounds.map((i): Bar => {
+        const value = informed[i];
+        if (value === undefined) return { label: String(i), value: 0, state: "idle" };
+        // Among many bars, only the latest has room for a long number.
+        const hasRoom = value < 100 || i === informed.length - 1;
+        const text = hasRoom ? { text: String(value) } : {};
+        return { label: String(i), value, ...text, tone: value === all ? "client" : "candidate" };
+      }),
     };
   },
   plots({ made, last, fit }, world) {

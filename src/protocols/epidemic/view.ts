@@ -23,6 +23,7 @@ function createLook(news: News) {
     value,
     description,
     rows: [{ value, text: value }],
+    stoppedRows: [{ value, text: `${value}, done` }],
   };
 }
 
@@ -95,7 +96,7 @@ const UNINFORMED = {
 // A phone has no room for 20 people with names, so the members are drawn as machines.
 const renderer = createRenderer<EpidemicContext, EpidemicDisk>({
   body: "server",
-  room: { role: true, rows: 1, status: 0 },
+  room: { rows: 1, status: 0 },
   stateStyles,
   logEvents,
   help,
@@ -106,7 +107,8 @@ const renderer = createRenderer<EpidemicContext, EpidemicDisk>({
       stateName === "infective"
         ? toneOf(news, config.first)
         : REMOVED_TONES[(news.number - 1) % REMOVED_TONES.length]!;
-    return { rows: lookOf(news).rows, tone, severity: "good" };
+    const { rows, stoppedRows } = lookOf(news);
+    return { rows: stateName === "infective" ? rows : stoppedRows, tone, severity: "good" };
   },
   fields: (member, stateName) => [
     ...newsField(member.news),

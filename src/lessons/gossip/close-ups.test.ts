@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("three fans miss the show when the rumor dies", () => {
+  expect(figureOf(play(scenario, "4-enough.txt", 4.85), "states")).toMatchObject({
+    below: "3 fans miss the show.",
+  });
+});
+
+test("no one is counted out while anti-entropy can still reach them", () => {
+  expect(figureOf(play(scenario, "5-cut-off.txt", 7.05), "cities")).toMatchObject({ below: "" });
+});
+
+test("Oslo leads while Rome is new", () => {
+  expect(figureOf(play(scenario, "7-two-updates.txt", 3.95), "cities")).toMatchObject({
+    rows: [
+      { cards: [{ value: "4" }, { title: "Oslo", value: "12" }, { title: "Rome", value: "4" }] },
+    ],
+  });
+});

@@ -1,0 +1,116 @@
+/** Close-ups that sort the members of a small cluster by their state, or by the update that they have. */
+import {
+  liveFigure,
+  plural,
+  ruleOn,
+  SECOND,
+  valueColor,
+  type Card,
+  type Cards,
+  type NodeState,
+  type World,
+} from "#sdk";
+import { isInfective, newsOf } from "./selectors.ts";
+import { ANTI_ENTROPY, limitIn } from "./state.ts";
+import { valueOf } from "./text.ts";
+
+/** Each member's profile picture, in the order of the IDs. */
+export const AVATARS = [
+  "woman-red-hair-light",
+  "man-beard-medium-dark",
+  "woman-dark",
+  "man-medium",
+  "woman-blonde-hair-light",
+  "man-red-hair-light",
+  "girl-medium",
+  "old-man-medium-light",
+  "person-medium-light",
+  "man-bald-dark",
+  "woman-with-headscarf-medium",
+  "man-blonde-hair-medium-light",
+  "old-woman-medium-dark",
+  "girl-light",
+  "woman-white-hair-medium",
+  "boy-dark",
+  "woman-medium-dark",
+  "boy-light",
+  "woman-medium-light",
+  "man-wearing-turban-medium",
+];
+
+/** A group of at most this many is listed by name. */
+const MAX_NAMED = 5;
+
+function groupCard(title: string, group: readonly NodeState[]): Card {
+  const isNamed = group.length <= MAX_NAMED;
+  return {
+    title,
+    value: String(group.length),
+    tokens: group.map(({ index, spec }) => ({
+      emblem: AVATARS[index]!,
+      ...(isNamed && { text: spec.id }),
+    })),
+    tokensPerLine: isNamed ? 1 : 5,
+    ...(group.length === 0 && { state: "idle" }),
+  };
+}
+
+const runningIn = ({ nodes }: World) => nodes.filter(({ status }) => status !== "crashed");
+
+/** Returns the conclusion if some members lack the update and nothing will bring it to them. */
+function missed(world: World): Pick<Cards, "below" | "severity"> {
+  const running = runningIn(world);
+  const lacking = running.filter(({ state }) => !newsOf(state)).length;
+  const isDead = lacking < running.length && !running.some(({ state }) => isInfective(state));
+  if (lacking === 0 || !isDead || ruleOn(world.settings, ANTI_ENTROPY)) return { below: "" };
+  const below = plural(lacking, "{n} fan misses the show.", "{n} fans miss the show.");
+  return { below, severity: "bad" };
+}
+
+/** Shows who is susceptible, infective, and removed. */
+export const states = liveFigure("states", (world) => {
+  if (world.nodes.length > AVATARS.length) return null;
+  const cardOf = (state: string) =>
+    groupCard(
+      state,
+      runningIn(world).filter(({ stateName }) => stateName === state),
+    );
+  const conclusion = missed(world);
+  const cards: Card[] = [
+    { ...cardOf("susceptible"), ...(conclusion.severity && { severity: "bad" }) },
+    { ...cardOf("infective"), tone: "candidate", link: { sign: "to" } },
+  ];
+  if (limitIn(world.settings) !== null)
+    cards.push({ ...cardOf("removed"), tone: "follower", link: { sign: "to" } });
+  return { type: "cards", title: "The life of a rumor", rows: [{ cards }], ...conclusion };
+});
+
+/** Shows who has no update, and who has each one. Competing updates are sorted by their timestamps. */
+export const cities = liveFigure("cities", (world) => {
+  if (world.nodes.length > AVATARS.length) return null;
+  const running = runningIn(world);
+  const informed = running
+    .filter(({ state }) => newsOf(state))
+    .toSorted((a, b) => newsOf(a.state)!.at - newsOf(b.state)!.at);
+  const cityOf = ({ state }: NodeState) => valueOf(newsOf(state)!);
+  const byCity = new Map(
+    informed.map(cityOf).map((city) => [city, informed.filter((one) => cityOf(one) === city)]),
+  );
+  const updates = [...byCity].slice(-2).map(([city, group], i): Card => {
+    const written = (newsOf(group[0]!.state)!.at / SECOND).toFixed(1);
+    return {
+      ...groupCard(city, group),
+      epoch: valueColor(city),
+      link: { sign: i === 0 ? "to" : "vs." },
+      ...(byCity.size > 1 && { fields: [{ label: "written", text: `${written} s` }] }),
+    };
+  });
+  const lacking = running.filter(({ state }) => !newsOf(state));
+  const conclusion = missed(world);
+  const lost: Card = {
+    ...groupCard("Wrong city", lacking),
+    ...(lacking.length > 0 && { severity: conclusion.severity ?? "warning" }),
+  };
+  const cards = [lost, ...updates];
+  return { type: "cards", title: "Where is everyone going?", rows: [{ cards }], ...conclusion };
+});
