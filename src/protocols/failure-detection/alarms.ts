@@ -13,7 +13,6 @@ import {
   computedValue,
   faultInStep,
   formatSpan,
-  formulaNote,
   numberOf,
   ruleOn,
   type Micros,
@@ -22,7 +21,8 @@ import {
   type World,
 } from "#sdk";
 import { jitterIn, lossIn, unevenLoss } from "./assumptions.ts";
-import { afterMissing, DETECTORS, PERIOD, secondsBetweenAlarms } from "./detectors.ts";
+import { drawBills } from "./close-ups.ts";
+import { DETECTORS, PERIOD, secondsBetweenAlarms } from "./detectors.ts";
 import { members, TRUST_AGAIN, watchOf } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
@@ -107,6 +107,21 @@ function plots({ gaps, scores }: Tally): Plot[] {
   ];
 }
 
+/** Compares the selected phi threshold with the two longer fixed timeouts, or else the three fixed timeouts. */
+function bills({ gaps, scores }: Tally, { settings }: World) {
+  if (gaps === 0) return null;
+  const phi = COMPARED.findIndex(
+    (id) => id.startsWith("phi") && id === settings.parameters["detector"],
+  );
+  return drawBills(
+    [Math.max(0, phi), 1, 2].map((i) => ({
+      name: i < FIXED.length ? "Fixed timeout:" : "Phi accrual: on average,",
+      wait: scores[i]!.waited / gaps,
+      count: scores[i]!.count,
+    })),
+  );
+}
+
 export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
   id: "alarms",
   start,
@@ -167,29 +182,5 @@ export const alarms = defineChecks<typeof logEvents>().defineMetric<Tally>({
     ];
   },
   plots,
-  figure(tally, world) {
-    const fault = faultFor(tally, afterMissing(1));
-    return {
-      type: "table",
-      title: "False alarms, by heartbeats missed in a row",
-      columns: ["alarms", "one every", "formula"],
-      rows: FIXED.map((_, i) => {
-        const { count } = tally.scores[i]!;
-        const { counted, computed } = intervals(tally, world, afterMissing(i + 1), {
-          count,
-          since: tally.since,
-        });
-        const times = [counted, fault === null ? computed : null].map((value) =>
-          value === null ? "–" : `${value} s`,
-        );
-        return {
-          label: `${i + 1} missed`,
-          cells: [String(count), ...times].map((text) => ({ text })),
-        };
-      }),
-      ...(fault !== null && {
-        note: `${formulaNote(fault)} This table counts an alarm only when its silence ends.`,
-      }),
-    };
-  },
+  figure: bills,
 });

@@ -36,7 +36,7 @@ const messages: MessageStyles<Heartbeat> = {
 const FEW = 2;
 
 /** The price of a false alarm in the lesson's story, in thousands of dollars. */
-const BILL = 5;
+export const BILL = 5;
 
 function rowsOf(node: Member, suspects: readonly Watch[]): StoredRow[] {
   const deadlineOf = deadlinesOf(node);

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("phi accrual waits longer for the uneven link", () => {
+  expect(figureOf(play(scenario, "6-uneven.txt", 300), "gaps")).toMatchObject({
+    bars: expect.arrayContaining([
+      expect.objectContaining({ label: "n2", text: "1.3" }),
+      expect.objectContaining({ label: "n3", text: "3.0" }),
+    ]),
+  });
+});
+
+test("phi accrual calls one helicopter where a fixed timeout calls six", () => {
+  expect(figureOf(play(scenario, "6-uneven.txt", 300), "alarms")).toMatchObject({
+    rows: [
+      { cards: [{ value: "1 alarm, $5,000" }] },
+      { cards: [{ value: "6 alarms, $30,000" }] },
+      {},
+    ],
+  });
+});

@@ -1,0 +1,105 @@
+/** Close-ups of what false alarms cost, of the odds of one, and of the gaps that phi accrual learns from. */
+import {
+  defineChecks,
+  liveFigure,
+  numeral,
+  plural,
+  power,
+  SECOND,
+  type Bar,
+  type Card,
+  type Cards,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import { lossIn } from "./assumptions.ts";
+import { members, timeoutOf, watchOf } from "./machine.ts";
+import { BILL } from "./view.ts";
+
+const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
+
+/** The most helicopters that a card has room for. */
+const MAX_HELICOPTERS = 160;
+
+/** Draws each detector's false alarms as helicopters. `wait` is its mean timeout. */
+export function drawBills(
+  detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
+): Cards {
+  let scale = 1;
+  while (detectors.some(({ count }) => count > scale * MAX_HELICOPTERS)) scale *= 10;
+  return {
+    type: "cards",
+    title: scale === 1 ? "One helicopter per false alarm" : `One helicopter per ${scale} alarms`,
+    rows: detectors.map(({ name, wait, count }, i) => ({
+      cards: [
+        {
+          title: `${name} ${seconds(wait)} s`,
+          epoch: i + 1,
+          value: `${plural(count, "{n} alarm", "{n} alarms")}, $${numeral(1_000 * BILL * count)}`,
+          tokens: Array.from({ length: Math.round(count / scale) }, () => ({
+            emblem: "helicopter",
+          })),
+          tokensPerLine: 20,
+        },
+      ],
+    })),
+  };
+}
+
+/** The number of lost heartbeats that the default timeout takes. */
+const MISSED = 3;
+
+/** Multiplies the chances of losing three heartbeats in a row on the link from n2 to n1. */
+export const odds = liveFigure("odds", (world) => {
+  const loss = lossIn(world);
+  if (loss === 0) return null;
+  const losses = Array.from({ length: MISSED }, (_, i): Card => ({
+    title: "lost",
+    emblem: "broken-heart",
+    tokens: [{ text: `${Math.round(100 * loss)}%` }],
+    ...(i > 0 && { link: { sign: "×" } }),
+  }));
+  const alarm: Card = {
+    title: "false alarm",
+    emblem: "helicopter",
+    tokens: [{ text: `1 in ${numeral(Math.round(1 / power(loss, MISSED)))}`, severity: "bad" }],
+    link: { sign: "=" },
+  };
+  return { type: "cards", title: "Three in a row", rows: [{ cards: [...losses, alarm] }] };
+});
+
+const SHOWN_GAPS = 5;
+const MAX_PEERS = 2;
+
+/** Compares the latest gaps between each peer's heartbeats with the timeout that the first node uses for that peer. */
+export const gaps = defineChecks().defineMetric<Readonly<Record<NodeId, readonly Micros[]>>>({
+  id: "gaps",
+  current: true,
+  start: () => ({}),
+  on: {
+    deliver: (arrivals, { node, peer, time }, { nodes }) =>
+      node === "n1" && nodes.length <= MAX_PEERS + 1
+        ? { ...arrivals, [peer]: [...(arrivals[peer] ?? []).slice(-SHOWN_GAPS), time] }
+        : arrivals,
+  },
+  read: () => [],
+  figure(arrivals, world) {
+    const watcher = members.getContext(world.node("n1"));
+    if (!watcher || watcher.peers.length > MAX_PEERS) return null;
+    const barOf = (label: string, value: Micros) => ({ label, value, text: seconds(value) });
+    return {
+      type: "bars",
+      title: "Seconds between heartbeats, and n1’s limit",
+      direction: "columns",
+      max: 3.2 * SECOND,
+      bars: watcher.peers.flatMap((peer, i): Bar[] => {
+        const times = arrivals[peer] ?? [];
+        const timeout = timeoutOf(watcher, watchOf(watcher, peer));
+        return [
+          ...times.slice(1).map((time, k) => ({ ...barOf("♥", time - times[k]!), epoch: i + 1 })),
+          { ...barOf(peer, timeout), epoch: i + 1, state: "open" },
+        ];
+      }),
+    };
+  },
+});
