@@ -28,6 +28,7 @@ import {
   type ClientConfig,
   type ClientContext,
 } from "../../protocols/hybrid-logical-clocks/client.ts";
+import { duel, threeTimes } from "../../protocols/hybrid-logical-clocks/close-ups.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
 import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
@@ -140,6 +141,10 @@ export const scenario = lesson({
     "True time and timestamp of each write": "When each note was really written",
     "true time": "real time",
     timestamp: "note says",
+    "The later timestamp wins": "The bigger number wins",
+    write: "plan",
+    "Wall clock": "Clock",
+    Request: "Note",
     "Hybrid clock": "Count up from notes",
   },
   ...variantOf({}),
@@ -173,7 +178,14 @@ export const scenario = lesson({
     ),
     clientsServed({ within: 2 * TIMEOUT, blockedBy }),
   ],
-  metrics: [metrics.clocksOff, metrics.clockSpread, metrics.lostWrites, timestamps],
+  metrics: [
+    metrics.clocksOff,
+    metrics.clockSpread,
+    metrics.lostWrites,
+    timestamps,
+    duel,
+    threeTimes,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,
   keys: KEYS,

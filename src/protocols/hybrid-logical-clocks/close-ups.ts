@@ -1,0 +1,107 @@
+/** Close-ups of two writes' timestamps being compared, and of a hybrid clock choosing among three times. */
+import { defineChecks, SECOND, valueColor, type Card, type Micros, type NodeId } from "#sdk";
+import { compare, describeHLC, type HLC } from "./clock.ts";
+import type { Compared, logEvents, Receipt } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+type Write = Compared & { readonly at: Micros };
+
+const keepTwo = (
+  writes: readonly Write[],
+  write: Compared,
+  { time }: { readonly time: Micros },
+): readonly Write[] => [...writes.slice(-1), { ...write, at: time }];
+
+const writeCard = ({ client, value, stamp, at }: Write): Card => ({
+  title: `${client}: ${value}`,
+  epoch: valueColor(value),
+  emblem: "alarm-clock",
+  value: describeHLC(stamp),
+  fields: [{ label: "true time", text: `${(at / SECOND).toFixed(1)} s` }],
+});
+
+const NEXT_WRITE: Card = { title: "Next write", value: "?", state: "open", link: { sign: "vs." } };
+
+/** Compares the timestamps of the latest two writes. */
+export const duel = defineMetric<readonly Write[]>({
+  id: "duel",
+  current: true,
+  start: () => [],
+  on: { log: { written: keepTwo, overruled: keepTwo } },
+  read: () => [],
+  figure([older, newer]) {
+    const title = "The later timestamp wins";
+    if (!older) return null;
+    if (!newer)
+      return { type: "cards", title, rows: [{ cards: [writeCard(older), NEXT_WRITE] }], below: "" };
+    const order = Math.sign(compare(older.stamp, newer.stamp));
+    // The replica with the higher ID wins a tie.
+    const isLost = order === 0 ? older.by > newer.by : order > 0;
+    const severity = isLost ? "bad" : "good";
+    const resultOf = (wins: boolean) =>
+      wins ? ({ severity, stamp: "wins" } as const) : ({ state: "idle", stamp: "loses" } as const);
+    const sign = (["<", "=", ">"] as const)[order + 1]!;
+    const cards = [
+      { ...writeCard(older), ...resultOf(isLost) },
+      { ...writeCard(newer), ...resultOf(!isLost), link: { sign } },
+    ];
+    const below = isLost ? "The older write wins!" : "The newer write wins.";
+    return { type: "cards", title, rows: [{ cards }], below, severity };
+  },
+});
+
+interface Stamping {
+  /** Each replica's latest receive event. */
+  readonly receipts: Readonly<Record<NodeId, Receipt>>;
+  /** The latest write that a hybrid clock stamped, and the receive event of its request. */
+  readonly latest: { readonly write: Compared; readonly receipt: Receipt } | null;
+}
+
+function afterWrite(state: Stamping, write: Compared): Stamping {
+  const receipt = state.receipts[write.by];
+  return { ...state, latest: receipt ? { write, receipt } : null };
+}
+
+/** Shows which of three times the latest write's timestamp came from. */
+export const threeTimes = defineMetric<Stamping>({
+  id: "times",
+  current: true,
+  start: () => ({ receipts: {}, latest: null }),
+  on: {
+    log: {
+      received: (state, receipt, { node }) => ({
+        ...state,
+        receipts: { ...state.receipts, [node]: receipt },
+      }),
+      "read-the-clock": (state) =>
+        Object.keys(state.receipts).length === 0 ? state : { ...state, receipts: {} },
+      written: afterWrite,
+      overruled: afterWrite,
+    },
+  },
+  read: () => [],
+  figure({ latest }) {
+    if (!latest) return null;
+    const { write, receipt } = latest;
+    const cardOf = (title: string, emblem: string, time: HLC | null): Card => ({
+      title,
+      emblem,
+      tokens: [time ? { text: describeHLC(time) } : { text: "none", state: "open" }],
+      ...(time?.l === receipt.l ? { severity: "good", stamp: "latest" } : { state: "idle" }),
+    });
+    const cards: Card[] = [
+      cardOf("Wall clock", "alarm-clock", { l: receipt.pt, c: 0 }),
+      cardOf("Memory", "brain", receipt.own),
+      cardOf("Request", "envelope", receipt.at),
+      {
+        title: write.value,
+        emblem: "label",
+        epoch: valueColor(write.value),
+        tokens: [{ text: describeHLC(write.stamp), epoch: valueColor(write.value) }],
+        link: { sign: "to" },
+      },
+    ];
+    return { type: "cards", title: `${write.by} counts up from the latest`, rows: [{ cards }] };
+  },
+});
