@@ -15,7 +15,12 @@ import {
 } from "#sdk";
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
-import { orderingCosts, updateLists } from "../../protocols/lamport-clocks/metrics.ts";
+import {
+  receiveRule,
+  safeToApplyAt,
+  updateLists,
+} from "../../protocols/lamport-clocks/close-ups.ts";
+import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
 import { processLegend, processRenderer } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/selectors.ts";
@@ -84,6 +89,10 @@ export const scenario = lesson({
   childNames: {
     counter: "number",
     stamp: "number",
+    message: "card",
+    Message: "Card",
+    larger: "bigger",
+    "Updates as they arrive": "Cards as they come",
     "Each node’s local clock": "The time on each friend’s watch",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
     "Updates in order (dashed: not applied yet)": "Cards in order (dashed: still waiting)",
@@ -94,7 +103,7 @@ export const scenario = lesson({
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
     (monitor) => assuming(monitor, disksSurvive),
   ),
-  metrics: [orderingCosts, updateLists],
+  metrics: [orderingCosts, updateLists, receiveRule, safeToApplyAt("q")],
   dashboard: ["lists"],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },

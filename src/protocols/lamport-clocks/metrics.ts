@@ -1,10 +1,8 @@
-/** Measures the cost of a total order, and shows each process's list of updates. */
+/** Measures the cost of a total order. */
 import {
   defineChecks,
   errorCount,
-  figureMetric,
   metricValue,
-  valueColor,
   durationValue,
   SECOND,
   slidingWindow,
@@ -15,10 +13,8 @@ import {
   type World,
 } from "#sdk";
 import { keyOf } from "./messages.ts";
-import { formatDollars, inkOf, operationOf, valueAfter } from "./operations.ts";
 import type { logEvents } from "./text.ts";
 import { contextOrDisk, processesOf } from "./selectors.ts";
-import { WAIT_FOR_ALL } from "./state.ts";
 
 interface Costs {
   readonly processes: number;
@@ -105,24 +101,3 @@ function disputedPositions(world: World): ReadonlySet<number> {
     });
   return disputed;
 }
-
-/** The most updates that a row of the table shows. */
-const MAX_SHOWN = 4;
-
-/** A table of each process's latest updates in order, with the resulting balance. */
-export const updateLists = figureMetric("lists", (world) => ({
-  type: "table",
-  title: "Updates in order (dashed: not applied yet)",
-  rows: processesOf(world).map((node) => {
-    const { applied = 0, log = [], queue = [] } = contextOrDisk(node);
-    const isSorted = world.settings.rules[WAIT_FOR_ALL] !== false;
-    const queued = queue.slice(0, MAX_SHOWN - 1);
-    const cells = [...log, ...queued].map((update, i) => ({
-      text: `${update.origin} ${operationOf(update)}${isSorted ? `\nstamp ${update.ts}` : ""}`,
-      epoch: valueColor(inkOf(update)),
-      ...(i >= log.length && { state: "open" as const }),
-    }));
-    const note = applied === log.length ? formatDollars(valueAfter(log)) : `${applied} applied`;
-    return { label: node.spec.id, cells: cells.slice(-MAX_SHOWN), note };
-  }),
-}));

@@ -8,7 +8,7 @@ import type { Update } from "./messages.ts";
 type Named = Update & { readonly update: string };
 
 /** `stamp` is the message's timestamp. `own` and `clock` are the receiver's clock before and after. */
-interface Receipt {
+export interface Receipt {
   readonly from: NodeId;
   readonly stamp: number;
   readonly own: number;
