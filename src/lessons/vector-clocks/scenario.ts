@@ -12,7 +12,8 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
-import { lists, lostItems } from "../../protocols/vector-clocks/metrics.ts";
+import { comparison, merge, versions } from "../../protocols/vector-clocks/close-ups.ts";
+import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { parameters, rules } from "../../protocols/vector-clocks/text.ts";
 
@@ -74,6 +75,8 @@ export const scenario = lesson({
   },
   childNames: {
     version: "numbers",
+    message: "card",
+    Message: "Card",
     "merge on receive": "copy bigger numbers",
     "Merge on receive": "Copy bigger numbers",
     "Dots are events, and arrows are messages": "Each arrow is a card in the mail",
@@ -81,7 +84,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [strongClockCondition],
-  metrics: [lostItems, lists],
+  metrics: [lostItems, merge, comparison, versions],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

@@ -1,11 +1,6 @@
 /** Measures what happens to the shopping list. */
-import { defineChecks, errorCount, figureMetric, nodeSelectors, valueColor } from "#sdk";
-import type { Process } from "./machine.ts";
-import { formatItems } from "./shopping-list.ts";
+import { defineChecks, errorCount } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { formatVector } from "./vector.ts";
-
-const processes = nodeSelectors<Process>("process");
 
 const countLost = (count: number, { lost }: { readonly lost: readonly string[] }) =>
   count + lost.length;
@@ -20,16 +15,3 @@ export const lostItems = defineChecks<typeof logEvents>().defineMetric<number>({
       ? []
       : [errorCount("lost", "list items lost", count)],
 });
-
-/** A table of each process's versions of the list. */
-export const lists = figureMetric("lists", (world) => ({
-  type: "table",
-  title: "Each list, with its version",
-  rows: processes.all(world).map((node) => ({
-    label: node.spec.id,
-    cells: (processes.contextOrDisk(node).versions ?? []).map(({ items, vector }) => ({
-      text: `${formatItems(items)} (${formatVector(vector)})`,
-      epoch: valueColor(formatItems(items)),
-    })),
-  })),
-}));
