@@ -14,7 +14,8 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { MEMBER_IDS, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { chats, overtaking } from "../../protocols/causal-broadcast/metrics.ts";
+import { concerts, deliveryRuleAt } from "../../protocols/causal-broadcast/close-ups.ts";
+import { chats, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
 import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
 import { createMemberRenderer, legend } from "../../protocols/causal-broadcast/view.ts";
@@ -43,6 +44,7 @@ export const scenario = lesson({
     held: "drawer",
     "held back": "in the drawer",
     Chats: "Walls",
+    delivered: "pinned up",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
     "Hold-back queue": "Drawer",
   },
@@ -52,7 +54,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [causalDelivery],
-  metrics: [chats, overtaking],
+  metrics: [chats, overtaking, races, deliveryRuleAt("cat"), concerts],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {

@@ -16,6 +16,7 @@ import {
   valueColor,
   wipeFault,
   withFirstFault,
+  type Card,
   type Micros,
   type NodeId,
   type TableCell,
@@ -206,3 +207,28 @@ export const overtaking = defineChecks<typeof logEvents, ChatMessage>().defineMe
     };
   },
 });
+
+/** The number of faces that stand for all of the races. */
+const FACES = 20;
+
+/** Draws the share of the races in which a member saw the answer before its question. */
+export const races: typeof overtaking = {
+  ...overtaking,
+  id: "races",
+  read: () => [],
+  figure({ delivered: { races: all, overtaken } }) {
+    if (all === 0) return null;
+    const cardOf = (title: string, emblem: string, count: number, severity: "good" | "bad"): Card => ({
+      title,
+      value: `${Math.round((100 * count) / all)}%`,
+      tokens: Array.from({ length: Math.round((FACES * count) / all) }, () => ({ emblem })),
+      tokensPerLine: count === all ? 10 : 5,
+      ...(count === 0 ? { state: "idle" } : { severity }),
+    });
+    const cards = [
+      cardOf("Question first", "slightly-smiling-face", all - overtaken, "good"),
+      cardOf("Answer first", "loudly-crying-face", overtaken, "bad"),
+    ];
+    return { type: "cards", title: "What the readers saw", rows: [{ cards }] };
+  },
+};

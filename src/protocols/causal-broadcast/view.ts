@@ -74,7 +74,7 @@ function rowsOf(member: Member) {
 }
 
 /** Returns the ticket that a member bought. It's for the old day if “Buy now!” was shown before its question. */
-function ticketsOf({ chat, early, vector }: Member): NonNullable<NodeView["tickets"]> {
+export function ticketsOf({ chat, early, vector }: Member): NonNullable<NodeView["tickets"]> {
   const index = chat.findLastIndex(({ text }) => text === BUY);
   const question = chat[index]?.answers;
   if (!question) return [];
