@@ -15,6 +15,7 @@ import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
+import { audit, history } from "../../protocols/global-snapshot/close-ups.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -45,7 +46,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram],
+  metrics: [latestSnapshot, tally, cutDiagram, audit, history],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {

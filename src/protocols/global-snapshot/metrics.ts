@@ -40,6 +40,10 @@ const banks = nodeSelectors<Bank>(BANK);
 const partsOf = (world: World) =>
   banks.all(world).map((node) => banks.contextOrDisk(node).parts ?? []);
 
+/** Returns the number of the latest snapshot that any bank has recorded, or 0 if there is none. */
+export const latestNumber = (world: World): number =>
+  Math.max(0, ...partsOf(world).flatMap((own) => own.map(({ snapshot }) => snapshot)));
+
 /** Adds up what the banks have recorded so far for the snapshot with this number. */
 export function recordedTotal(world: World, number: number) {
   const parts = partsOf(world).map((own) => own.find(({ snapshot }) => snapshot === number));
@@ -52,12 +56,7 @@ export function recordedTotal(world: World, number: number) {
 
 export const latestSnapshot = figureMetric("snapshot", (world) => {
   const names = banks.names(world);
-  const number = Math.max(
-    0,
-    ...partsOf(world)
-      .flat()
-      .map(({ snapshot }) => snapshot),
-  );
+  const number = latestNumber(world);
   if (number === 0) return null;
   const { parts, sum, isComplete } = recordedTotal(world, number);
   const senders = ruleOn(world.settings, RECORD_CHANNELS) ? names : [];
