@@ -15,7 +15,8 @@ import {
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
-import { cost, leaders, sent, takeovers } from "../../protocols/leader-election/metrics.ts";
+import { comparison, rent, sent, takeovers } from "../../protocols/leader-election/close-ups.ts";
+import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
 import { legend, renderer } from "../../protocols/leader-election/view.ts";
@@ -59,8 +60,14 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
     childNames: {
       ...(count === 6 && ANIMALS),
       $900: "Ball",
-      "Maya pays": "Balls in play",
-      "$50 late fee": "none",
+      "$1,800": "2 balls",
+      "$5,400": "6 balls",
+      $50: "No ball",
+      "Maya pays": "The team has",
+      "late fee": "no game",
+      "Whose ID is higher?": "Who is taller?",
+      Message: "Card",
+      Receiver: "Goes to",
       candidate: "trying",
       leader: "captain",
       Leader: "Captain",
@@ -93,7 +100,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, sent, takeovers, leaders],
+  metrics: [cost, sent, takeovers, leaders, rent, comparison],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

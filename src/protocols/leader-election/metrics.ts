@@ -2,6 +2,7 @@
 import {
   axis,
   badAbove,
+  currentMetric,
   defineChecks,
   errorCount,
   measuredSeries,
@@ -23,7 +24,6 @@ import {
 } from "#sdk";
 import type { ElectionMessage } from "./messages.ts";
 import { OK_SILENCES, SWALLOW_SMALLER } from "./state.ts";
-import { RENT } from "./text.ts";
 import { isRing, maxDelayIn } from "./invariants.ts";
 import type { logEvents } from "./text.ts";
 
@@ -33,7 +33,10 @@ interface Count {
   /** Whether the election has finished, so that the next candidate starts a new count. */
   readonly over: boolean;
   readonly deposed: number;
-  readonly restarts: number;
+  /** The number of `Election` messages that carried each candidate’s ID. */
+  readonly carried: Readonly<Record<NodeId, number>>;
+  /** The number of `OK` messages. */
+  readonly replies: number;
   /** Why the formulas don't apply to the latest election, or null if they do. */
   readonly fault: string | null;
 }
@@ -77,7 +80,14 @@ function formulaFault(world: World): string | null {
 function nextElection(count: Count, caller: NodeId, world: World): Count {
   const expected = isRing(world) ? "all nodes together" : "n1";
   const start = caller === expected ? null : `${caller} started this election, not ${expected}`;
-  return { ...count, messages: 0, over: false, fault: formulaFault(world) ?? start };
+  return {
+    ...count,
+    messages: 0,
+    carried: {},
+    replies: 0,
+    over: false,
+    fault: formulaFault(world) ?? start,
+  };
 }
 
 /** Making n1 notice a crash is how the user sets up the bully's worst case, so it isn't a fault. */
@@ -91,7 +101,7 @@ const SIZES = [2, 5, 10, 20, 40, 60, 80, 100];
 const curve = (f: (n: number) => number) => SIZES.map((n) => [n, Math.round(f(n))] as const);
 
 /** Creates a metric that keeps a `Count` and displays it in the given way. */
-const counting = (
+export const counting = (
   own: Pick<VisualMetric<Count>, "id" | "read" | "plots" | "figure">,
 ): VisualMetric<Count> =>
   defineChecks<typeof logEvents, ElectionMessage>().defineMetric<Count>({
@@ -100,19 +110,22 @@ const counting = (
       messages: 0,
       over: false,
       deposed: 0,
-      restarts: 0,
+      carried: {},
+      replies: 0,
       fault: isRing(world) ? formulaFault(world) : "all nodes started this election together",
     }),
     on: {
-      restart: (count) => ({ ...count, restarts: count.restarts + 1 }),
       log: {
         called: (count, _, { node }, world) =>
           count.over ? nextElection(count, node, world) : count,
         deposed: (count) => ({ ...count, deposed: count.deposed + 1 }),
       },
       send: {
-        Election: countMessage,
-        OK: countMessage,
+        Election: (count, { candidate }) => ({
+          ...countMessage(count),
+          carried: { ...count.carried, [candidate]: (count.carried[candidate] ?? 0) + 1 },
+        }),
+        OK: (count) => ({ ...countMessage(count), replies: count.replies + 1 }),
         Coordinator: (count, _, __, world) => (isRing(world) ? count : countMessage(count)),
       },
     },
@@ -134,19 +147,6 @@ const table = (title: string, rows: Readonly<Record<string, number>>, note?: str
     label,
     cells: [{ text: numeral(value), ...(i === 0 && { tone: "leader" }) }],
   })),
-});
-
-/** Shows the count without the formulas, which would give away the answer to a question. */
-export const sent = counting({
-  id: "sent",
-  read: () => [],
-  figure: ({ messages }) => table("Election messages", { "this election": messages }),
-});
-
-export const takeovers = counting({
-  id: "takeovers",
-  read: () => [],
-  figure: ({ deposed, restarts }) => table("In this run", { "leaders deposed": deposed, restarts }),
 });
 
 const publishedCurves = (world: World) =>
@@ -204,41 +204,13 @@ export const cost = counting({
   },
 });
 
-const leadersIn = ({ nodes }: World): NodeId[] =>
+/** Returns the running nodes that act as the leader. */
+export const leadersIn = ({ nodes }: World): NodeId[] =>
   nodes
     .filter(({ status, stateName }) => status !== "crashed" && stateName === "leader")
     .map(({ spec }) => spec.id);
 
-/** Lists the nodes that act as the leader, in red if there is more than one. */
-export const leaders: VisualMetric<null> = {
-  id: "leaders",
-  start: () => null,
-  observe: () => null,
-  read: (_, world) => [
-    metricValue("leaders", "leaders", leadersIn(world).length, { ...badAbove(1), kind: "current" }),
-  ],
-  figure(_, world) {
-    const ids = leadersIn(world);
-    const split = ids.length > 1;
-    return {
-      type: "table",
-      title: split ? "Split brain" : "Leader",
-      rows: [
-        {
-          label: "In charge",
-          cells: (ids.length > 0 ? ids : ["no one"]).map((text) => ({
-            text,
-            tone: ids.length === 1 ? "leader" : "traitor",
-          })),
-        },
-        {
-          label: "Maya pays",
-          cells:
-            ids.length === 0
-              ? [{ text: "$50 late fee", tone: "traitor" }]
-              : ids.map((_, i) => ({ text: RENT, tone: i === 0 ? "leader" : "traitor" })),
-        },
-      ],
-    };
-  },
-};
+/** Counts the nodes that act as the leader. */
+export const leaders = currentMetric("leaders", (world) => [
+  metricValue("leaders", "leaders", leadersIn(world).length, badAbove(1)),
+]);

@@ -8,7 +8,7 @@ const BULLY = "Garcia-Molina 1982";
 const RING = "Chang & Roberts 1979";
 
 /** The payment that a leader is responsible for in the lesson’s story. */
-export const RENT = "$900";
+export const RENT = 900;
 
 export const logEvents = {
   called: (node) => ({

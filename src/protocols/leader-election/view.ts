@@ -79,7 +79,7 @@ export const renderer = createRenderer<Elector>({
         ? { value: "none", text: WITHOUT_LEADER[stateName] ?? "no leader", pending: true }
         : { value: colorOf(leader), text: `${leader} leads` },
     ],
-    tickets: stateName === "leader" ? [{ text: RENT, severity: "good" }] : [],
+    tickets: stateName === "leader" ? [{ text: `$${RENT}`, severity: "good" }] : [],
     fields: inMemory({ leader: leader ?? "unknown" }),
   }),
 });

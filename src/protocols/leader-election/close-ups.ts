@@ -1,0 +1,145 @@
+/** Close-ups of who pays the rent, of what an election costs, and of a ring node comparing two IDs. */
+import {
+  defineChecks,
+  liveFigure,
+  numeral,
+  plural,
+  valueColor,
+  type Card,
+  type NodeId,
+} from "#sdk";
+import { isRing } from "./invariants.ts";
+import type { ElectionMessage } from "./messages.ts";
+import { counting, leadersIn } from "./metrics.ts";
+import { rankOf } from "./state.ts";
+import { RENT, type logEvents } from "./text.ts";
+
+const colorOf = (id: NodeId) => ({ epoch: valueColor(String(rankOf(id))) });
+
+/** The most crowns that a close-up has room for. */
+const MAX_CROWNS = 12;
+
+/** Shows the nodes that act as the leader, each of which pays Maya's rent. */
+export const rent = liveFigure("rent", (world) => {
+  const ids = leadersIn(world);
+  const severity = ids.length === 1 ? "good" : "bad";
+  const shown = ids.slice(0, MAX_CROWNS);
+  const leaders: Card = {
+    title: "In charge",
+    ...(ids.length === 0 && { value: "no one", state: "open" }),
+    tokens: shown.map((text) => ({ text, emblem: "crown", ...colorOf(text) })),
+    tokensPerLine: ids.length > 3 ? 3 : 1,
+  };
+  const bill: Card = {
+    title: "Maya pays",
+    emblem: ids.length === 1 ? "grinning-face" : "loudly-crying-face",
+    value: ids.length === 0 ? "$50" : `$${numeral(RENT * ids.length)}`,
+    ...(ids.length === 0 && { stamp: "late fee" }),
+    severity,
+    link: { sign: "to" },
+  };
+  const title = ids.length > 1 ? "Split brain" : "Leader";
+  return { type: "cards", title, rows: [{ cards: [leaders, bill] }] };
+});
+
+/** The most candidates that have a bar. */
+const MAX_BARS = 10;
+
+/** Counts the `Election` messages that carried each of the highest IDs. It leaves out formulas, which a question asks for. */
+export const sent = counting({
+  id: "sent",
+  read: () => [],
+  figure({ messages, carried, replies }, world) {
+    const ids = world.nodes.map(({ spec }) => spec.id).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const elections = Object.values(carried).reduce((sum, count) => sum + count, 0);
+    const others = `${replies} OK + ${messages - elections - replies} Coordinator`;
+    const total = plural(messages, "{n} message", "{n} messages");
+    return {
+      type: "bars",
+      title: isRing(world)
+        ? `Hops of ${ids.length > MAX_BARS ? "the ten highest IDs" : "each ID"}`
+        : "Election messages from each node",
+      direction: "columns",
+      max: ids.length,
+      bars: ids.slice(-MAX_BARS).map((id) => {
+        const value = carried[id] ?? 0;
+        const label = ids.length > MAX_BARS ? String(rankOf(id)) : id;
+        return { label, value, text: String(value), ...colorOf(id) };
+      }),
+      below: isRing(world) ? `${total} in all` : `${elections} + ${others} = ${messages}`,
+    };
+  },
+});
+
+/** Shows a crown for each time that a leader was deposed. */
+export const takeovers = counting({
+  id: "takeovers",
+  read: () => [],
+  figure: ({ deposed }) => {
+    const tokens = Array.from({ length: Math.min(deposed, MAX_CROWNS) }, () => ({
+      emblem: "crown",
+    }));
+    const card = { value: String(deposed), tokens, tokensPerLine: 5, severity: "warning" } as const;
+    return {
+      type: "cards",
+      title: "Crowns taken from a healthy leader",
+      rows: [{ cards: [card] }],
+    };
+  },
+});
+
+/** An `Election` message on the ring, and what its receiver did with it. */
+interface Hop {
+  readonly candidate: NodeId;
+  readonly to: NodeId;
+  readonly fate: "on its way" | "passed on" | "thrown out" | "made it back";
+}
+
+const SEVERITIES = { "passed on": "good", "thrown out": "bad", "made it back": "good" } as const;
+
+/** Compares the ID in the latest `Election` message that arrived with its receiver's ID. */
+export const comparison = defineChecks<
+  typeof logEvents,
+  ElectionMessage
+>().defineMetric<Hop | null>({
+  id: "compare",
+  current: true,
+  start: () => null,
+  on: {
+    send: {
+      Election: (hop, { candidate }, { peer }) =>
+        hop ?? { candidate, to: peer, fate: "on its way" },
+    },
+    deliver: {
+      Election: (_, { candidate }, { node: to }) => ({
+        candidate,
+        to,
+        fate: candidate === to ? "made it back" : "passed on",
+      }),
+    },
+    log: { swallowed: (hop) => hop && { ...hop, fate: "thrown out" } },
+  },
+  read: () => [],
+  figure(hop, world) {
+    if (!hop || !isRing(world)) return null;
+    const { candidate, to, fate } = hop;
+    const sign = (["<", "=", ">"] as const)[Math.sign(rankOf(candidate) - rankOf(to)) + 1]!;
+    const cards: Card[] = [
+      {
+        title: "Message",
+        emblem: fate === "made it back" ? "crown" : "envelope",
+        value: candidate,
+        ...colorOf(candidate),
+        stamp: fate,
+        ...(fate !== "on its way" && { severity: SEVERITIES[fate] }),
+      },
+      {
+        title: "Receiver",
+        value: to,
+        ...colorOf(to),
+        link: { sign: fate === "on its way" ? "vs." : sign },
+      },
+    ];
+    return { type: "cards", title: "Whose ID is higher?", rows: [{ cards }] };
+  },
+});
