@@ -12,6 +12,7 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
+import { countdowns, fence, seats } from "../../protocols/lease-lock/close-ups.ts";
 import { lockTurns } from "../../protocols/lease-lock/figure.ts";
 import { holderNode } from "../../protocols/lease-lock/holder.ts";
 import * as invariants from "../../protocols/lease-lock/invariants.ts";
@@ -101,7 +102,7 @@ export const scenario = lesson({
     invariants.boundedWait,
     assuming(turnsServed(CLIENTS.length), disksSurvive),
   ],
-  metrics: [lockTally, lockTurns],
+  metrics: [lockTally, lockTurns, seats, countdowns, fence],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   renderers: {
     [LOCK]: view.serviceRenderer,
@@ -122,6 +123,17 @@ export const scenario = lesson({
     storage: "Grandpa",
     count: "coins",
     sold: "coins",
+    Seat: "Coin",
+    "The night bus": "Grandpa’s note",
+    taken: "counted",
+    free: "not yet",
+    "sold twice": "counted as one",
+    token: "number",
+    read: "question",
+    write: "coin",
+    accepted: "okay",
+    rejected: "too late",
+    "Highest seen": "Biggest so far",
     Lease: "Turn",
     "Who thinks they hold the lock": "Who thinks it’s their turn",
     "someone else has the lock": "it’s someone else’s turn",

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("a late write sells a seat twice", () => {
+  expect(figureOf(play(scenario, "4-after-the-check.txt", 8), "seats")).toMatchObject({
+    rows: [{ cards: [{}, { title: "Seat 6", stamp: "sold twice" }, { state: "open" }] }],
+  });
+});
+
+test("a slow clock shows time left on an expired lease", () => {
+  expect(figureOf(play(scenario, "3-two-holders.txt", 5.2), "countdowns")).toMatchObject({
+    bars: [{ text: "expired" }, { label: "alice", severity: "bad" }],
+  });
+});
+
+test("the storage rejects the older token", () => {
+  expect(figureOf(play(scenario, "5-fencing-token.txt", 7.55), "fence")).toMatchObject({
+    rows: [{ cards: [{ value: "#33", stamp: "rejected" }, { value: "#34" }] }],
+  });
+});
