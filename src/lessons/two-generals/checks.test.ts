@@ -16,7 +16,9 @@ test.each([
     value: null,
     note: expect.stringContaining("doesn’t apply"),
   });
-  expect(figureOf(run, "tally")).toMatchObject({ rows: [{ label: "counted" }] });
+  const tally = figureOf(run, "tally");
+  expect(tally).toMatchObject({ below: expect.stringContaining("doesn’t apply") });
+  expect(JSON.stringify(tally)).not.toContain('"fields"');
 });
 
 test("nights with a cut link aren't mixed into the count that the formula describes", () => {

@@ -2,6 +2,7 @@
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
+import { ladder, proof, views } from "../../protocols/two-generals/close-ups.ts";
 import { battle, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
@@ -35,8 +36,8 @@ export const scenario = lesson({
   },
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
-  // The proof needs four nights, but only three fit in the lab on a phone.
-  metrics: [lastNights("nights", 4), tally, lastNights("recent", 3), battle],
+  // Only three nights fit in the lab on a phone.
+  metrics: [tally, lastNights("recent", 3), battle, ladder, views, proof],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {

@@ -10,6 +10,8 @@ import {
   computedValue,
   formulaNote,
   numberOf,
+  type Card,
+  type Figure,
   type TableRow,
   type World,
   type Micros,
@@ -24,12 +26,15 @@ import { DAY, LONGEST_NIGHT, nightLength } from "./schedule.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-const ENDS = { both: "both", alone: "one alone", nobody: "neither" } as const;
-const TONES = { both: "client", alone: "traitor", nobody: "follower" } as const;
+const ENDS = {
+  both: { title: "Both attack", emblem: "trophy", severity: "good" },
+  alone: { title: "One alone", emblem: "skull", severity: "bad" },
+  nobody: { title: "Neither", emblem: "tent", severity: "warning" },
+} as const;
 const endOf = ({ attackers }: Outcome): keyof Probabilities =>
   attackers.length === 2 ? "both" : attackers.length === 1 ? "alone" : "nobody";
 
-interface Night {
+export interface Night {
   readonly night: number;
   readonly last: number;
   readonly received: number;
@@ -66,8 +71,29 @@ function rowOf({ night, last, received, end }: Night, { packets, nodes }: World)
   return { label: `night ${night}`, cells, note: end };
 }
 
+/** Draws a table of who received each message. */
+function tableOf(nights: readonly Night[], world: World): Figure {
+  const most = Math.max(...nights.map(({ last }) => last));
+  if (most > MAX_LISTED)
+    return {
+      type: "table",
+      title: "Messages that arrived",
+      rows: nights.map(({ night, last, received, end }) => ({
+        label: `night ${night}`,
+        cells: [{ text: `${received + 1} of ${last + 1}` }],
+        note: end,
+      })),
+    };
+  return {
+    type: "table",
+    title: "Who received each message",
+    columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : `ack ${i}`)),
+    rows: nights.map((night) => rowOf(night, world)),
+  };
+}
+
 /** Creates a figure of the messages of the last `shown` nights. */
-export const lastNights = (id: string, shown: number) =>
+export const lastNights = (id: string, shown: number, draw = tableOf) =>
   defineMetric<Nights>({
     id,
     start: () => ({ ...BEFORE_DAWN, nights: [] }),
@@ -90,26 +116,7 @@ export const lastNights = (id: string, shown: number) =>
       },
     },
     read: () => [],
-    figure({ nights }, world) {
-      if (nights.length === 0) return null;
-      const most = Math.max(...nights.map(({ last }) => last));
-      if (most > MAX_LISTED)
-        return {
-          type: "table",
-          title: "Messages that arrived",
-          rows: nights.map(({ night, last, received, end }) => ({
-            label: `night ${night}`,
-            cells: [{ text: `${received + 1} of ${last + 1}` }],
-            note: end,
-          })),
-        };
-      return {
-        type: "table",
-        title: "Who received each message",
-        columns: Array.from({ length: most + 1 }, (_, i) => (i === 0 ? "plan" : `ack ${i}`)),
-        rows: nights.map((night) => rowOf(night, world)),
-      };
-    },
+    figure: ({ nights }, world) => (nights.length === 0 ? null : draw(nights, world)),
   });
 
 interface Battle extends Dawn {
@@ -268,22 +275,19 @@ export const tally = defineMetric<Tally>({
     if (!now) return null;
     const ends = ["both", "alone", "nobody"] as const;
     const probabilities = expected(now);
-    const computed = {
-      label: "computed",
-      cells: ends.map((end) => ({ text: formatProbability(probabilities[end]) })),
-    };
+    const cards = ends.map((end): Card => ({
+      ...ENDS[end],
+      value: `${percentOf(now, end)}%`,
+      meter: { value: percentOf(now, end), max: 100 },
+      ...(now.fault === null && {
+        fields: [{ label: "formula", text: formatProbability(probabilities[end]) }],
+      }),
+    }));
     return {
-      type: "table",
+      type: "cards",
       title: plural(nightsOf(now), "{n} night", "{n} nights"),
-      columns: ends.map((end) => ENDS[end]),
-      rows: [
-        {
-          label: "counted",
-          cells: ends.map((end) => ({ text: `${percentOf(now, end)}%`, tone: TONES[end] })),
-        },
-        ...(now.fault === null ? [computed] : []),
-      ],
-      ...(now.fault !== null && { note: formulaNote(now.fault) }),
+      rows: [{ cards }],
+      ...(now.fault !== null && { below: formulaNote(now.fault) }),
     };
   },
 });
