@@ -143,6 +143,7 @@ export const scenario = lesson({
     timestamp: "note says",
     "The later timestamp wins": "The bigger number wins",
     write: "plan",
+    "emblem television": "world-map",
     "Wall clock": "Clock",
     Request: "Note",
     "Hybrid clock": "Count up from notes",

@@ -15,7 +15,12 @@ test("no one is counted out while anti-entropy can still reach them", () => {
 test("Oslo leads while Rome is new", () => {
   expect(figureOf(play(scenario, "7-two-updates.txt", 3.95), "cities")).toMatchObject({
     rows: [
-      { cards: [{ value: "4" }, { title: "Oslo", value: "12" }, { title: "Rome", value: "4" }] },
+      {
+        cards: [
+          { title: "Oslo", value: "12" },
+          { title: "Rome", value: "4" },
+        ],
+      },
     ],
   });
 });

@@ -124,6 +124,7 @@ export const scenario = lesson({
     count: "coins",
     sold: "coins",
     Seat: "Coin",
+    "emblem seat": "coin",
     "The night bus": "Grandpa’s note",
     taken: "counted",
     free: "not yet",

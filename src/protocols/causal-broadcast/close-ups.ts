@@ -1,7 +1,7 @@
 /** Close-ups of the delivery rule, and of the concert that each member ends up at. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   nodeSelectors,
   valueColor,
   type Card,
@@ -70,7 +70,7 @@ export const deliveryRuleAt = (id: NodeId) =>
   });
 
 /** Sorts the members by the day on their tickets. */
-export const concerts = liveFigure("concerts", (world) => {
+export const concerts = figureMetric("concerts", (world) => {
   const cardOf = (day: string, emblem: string, severity: "good" | "bad"): Card => {
     const tokens = members
       .contexts(world)

@@ -218,7 +218,12 @@ export const races: typeof overtaking = {
   read: () => [],
   figure({ delivered: { races: all, overtaken } }) {
     if (all === 0) return null;
-    const cardOf = (title: string, emblem: string, count: number, severity: "good" | "bad"): Card => ({
+    const cardOf = (
+      title: string,
+      emblem: string,
+      count: number,
+      severity: "good" | "bad",
+    ): Card => ({
       title,
       value: `${Math.round((100 * count) / all)}%`,
       tokens: Array.from({ length: Math.round((FACES * count) / all) }, () => ({ emblem })),

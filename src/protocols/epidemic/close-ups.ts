@@ -1,6 +1,6 @@
 /** Close-ups that sort the members of a small cluster by their state, or by the update that they have. */
 import {
-  liveFigure,
+  figureMetric,
   plural,
   ruleOn,
   SECOND,
@@ -39,7 +39,7 @@ export const AVATARS = [
 ];
 
 /** A group of at most this many is listed by name. */
-const MAX_NAMED = 5;
+const MAX_NAMED = 3;
 
 function groupCard(title: string, group: readonly NodeState[]): Card {
   const isNamed = group.length <= MAX_NAMED;
@@ -50,7 +50,7 @@ function groupCard(title: string, group: readonly NodeState[]): Card {
       emblem: AVATARS[index]!,
       ...(isNamed && { text: spec.id }),
     })),
-    tokensPerLine: isNamed ? 1 : 5,
+    tokensPerLine: isNamed ? 1 : Math.ceil(group.length / 4),
     ...(group.length === 0 && { state: "idle" }),
   };
 }
@@ -68,7 +68,7 @@ function missed(world: World): Pick<Cards, "below" | "severity"> {
 }
 
 /** Shows who is susceptible, infective, and removed. */
-export const states = liveFigure("states", (world) => {
+export const states = figureMetric("states", (world) => {
   if (world.nodes.length > AVATARS.length) return null;
   const cardOf = (state: string) =>
     groupCard(
@@ -86,7 +86,7 @@ export const states = liveFigure("states", (world) => {
 });
 
 /** Shows who has no update, and who has each one. Competing updates are sorted by their timestamps. */
-export const cities = liveFigure("cities", (world) => {
+export const cities = figureMetric("cities", (world) => {
   if (world.nodes.length > AVATARS.length) return null;
   const running = runningIn(world);
   const informed = running
@@ -101,7 +101,8 @@ export const cities = liveFigure("cities", (world) => {
     return {
       ...groupCard(city, group),
       epoch: valueColor(city),
-      link: { sign: i === 0 ? "to" : "vs." },
+      ...(byCity.size === 1 && { link: { sign: "to" } }),
+      ...(i > 0 && { link: { sign: "vs." } }),
       ...(byCity.size > 1 && { fields: [{ label: "written", text: `${written} s` }] }),
     };
   });
@@ -111,6 +112,7 @@ export const cities = liveFigure("cities", (world) => {
     ...groupCard("Wrong city", lacking),
     ...(lacking.length > 0 && { severity: conclusion.severity ?? "warning" }),
   };
-  const cards = [lost, ...updates];
+  // Two updates take up all of the room.
+  const cards = updates.length > 1 ? updates : [lost, ...updates];
   return { type: "cards", title: "Where is everyone going?", rows: [{ cards }], ...conclusion };
 });

@@ -1,7 +1,7 @@
 /** Close-ups of what false alarms cost, of the odds of one, and of the gaps that phi accrual learns from. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   numeral,
   plural,
   power,
@@ -19,14 +19,13 @@ import { BILL } from "./view.ts";
 const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
 
 /** The most helicopters that a card has room for. */
-const MAX_HELICOPTERS = 160;
+const MAX_HELICOPTERS = 80;
 
 /** Draws each detector's false alarms as helicopters. `wait` is its mean timeout. */
 export function drawBills(
   detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
 ): Cards {
-  let scale = 1;
-  while (detectors.some(({ count }) => count > scale * MAX_HELICOPTERS)) scale *= 10;
+  const scale = Math.max(1, ...detectors.map(({ count }) => Math.ceil(count / MAX_HELICOPTERS)));
   return {
     type: "cards",
     title: scale === 1 ? "One helicopter per false alarm" : `One helicopter per ${scale} alarms`,
@@ -39,7 +38,7 @@ export function drawBills(
           tokens: Array.from({ length: Math.round(count / scale) }, () => ({
             emblem: "helicopter",
           })),
-          tokensPerLine: 20,
+          tokensPerLine: 14,
         },
       ],
     })),
@@ -50,7 +49,7 @@ export function drawBills(
 const MISSED = 3;
 
 /** Multiplies the chances of losing three heartbeats in a row on the link from n2 to n1. */
-export const odds = liveFigure("odds", (world) => {
+export const odds = figureMetric("odds", (world) => {
   const loss = lossIn(world);
   if (loss === 0) return null;
   const losses = Array.from({ length: MISSED }, (_, i): Card => ({
@@ -89,7 +88,7 @@ export const gaps = defineChecks().defineMetric<Readonly<Record<NodeId, readonly
     const barOf = (label: string, value: Micros) => ({ label, value, text: seconds(value) });
     return {
       type: "bars",
-      title: "Seconds between heartbeats, and n1’s limit",
+      title: "Seconds between heartbeats, and n1’s timeout",
       direction: "columns",
       max: 3.2 * SECOND,
       bars: watcher.peers.flatMap((peer, i): Bar[] => {

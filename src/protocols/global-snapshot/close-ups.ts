@@ -1,5 +1,5 @@
 /** Close-ups of a snapshot's total, and of its balances next to the ones that the banks really had. */
-import { defineChecks, liveFigure, nodeSelectors, valueColor, type Card, type World } from "#sdk";
+import { defineChecks, figureMetric, nodeSelectors, valueColor, type Card, type World } from "#sdk";
 import { latestNumber, recordedTotal } from "./metrics.ts";
 import { BANK, CAPITAL, inChannels, type Bank } from "./state.ts";
 import type { logEvents } from "./text.ts";
@@ -10,7 +10,7 @@ const MAX_BANKS = 3;
 const COINS_PER_DOT = 10;
 
 /** Adds up the latest snapshot, and compares the total with the money that exists. */
-export const audit = liveFigure("audit", (world) => {
+export const audit = figureMetric("audit", (world) => {
   const names = banks.names(world);
   if (names.length > MAX_BANKS) return null;
   const number = latestNumber(world);

@@ -96,7 +96,7 @@ export const threeTimes = defineMetric<Stamping>({
       cardOf("Request", "envelope", receipt.at),
       {
         title: write.value,
-        emblem: "label",
+        emblem: "television",
         epoch: valueColor(write.value),
         tokens: [{ text: describeHLC(write.stamp), epoch: valueColor(write.value) }],
         link: { sign: "to" },

@@ -1,5 +1,5 @@
 /** Close-ups of the order of each process's updates, of the receive rule, and of the wait before applying an update. */
-import { defineChecks, liveFigure, valueColor, type Card, type NodeId } from "#sdk";
+import { defineChecks, figureMetric, valueColor, type Card, type NodeId } from "#sdk";
 import { compare } from "./clock.ts";
 import { formatDollars, inkOf, operationOf, valueAfter } from "./operations.ts";
 import { contextOrDisk, processesOf } from "./selectors.ts";
@@ -11,7 +11,7 @@ const MAX_SHOWN = 3;
 const PER_ROW = 3;
 
 /** Shows each process's balance and its latest updates in order. Those that it hasn't applied yet are dashed. */
-export const updateLists = liveFigure("lists", (world) => {
+export const updateLists = figureMetric("lists", (world) => {
   const isSorted = world.settings.rules[WAIT_FOR_ALL] !== false;
   const cards = processesOf(world).map((node): Card => {
     const { applied = 0, log = [], queue = [] } = contextOrDisk(node);
@@ -82,7 +82,7 @@ export const receiveRule = defineChecks<typeof logEvents>().defineMetric<
 
 /** Shows whether a process has heard enough from each peer to apply its first queued update, or else its last one. */
 export const safeToApplyAt = (id: NodeId) =>
-  liveFigure("safe", (world) => {
+  figureMetric("safe", (world) => {
     const { queue = [], log = [], heard = {} } = contextOrDisk(world.node(id));
     const update = queue[0] ?? log.at(-1);
     if (!update || world.nodes.length > PER_ROW) return null;

@@ -1,7 +1,7 @@
 /** Close-ups of who pays the rent, of what an election costs, and of a ring node comparing two IDs. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   numeral,
   plural,
   valueColor,
@@ -20,7 +20,7 @@ const colorOf = (id: NodeId) => ({ epoch: valueColor(String(rankOf(id))) });
 const MAX_CROWNS = 12;
 
 /** Shows the nodes that act as the leader, each of which pays Maya's rent. */
-export const rent = liveFigure("rent", (world) => {
+export const rent = figureMetric("rent", (world) => {
   const ids = leadersIn(world);
   const severity = ids.length === 1 ? "good" : "bad";
   const shown = ids.slice(0, MAX_CROWNS);

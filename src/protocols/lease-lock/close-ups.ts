@@ -1,7 +1,7 @@
 /** Close-ups of who sits where on the bus, of two countdowns for one lease, and of the storage checking a token. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   nodeSelectors,
   parseDuration,
   readMonotonic,
@@ -21,7 +21,7 @@ const storages = nodeSelectors<StorageContext>(STORAGE);
 const holders = nodeSelectors<HolderContext>(HOLDER);
 
 /** Shows who has a ticket for the latest seats. A write of n takes seat n. */
-export const seats = liveFigure("seats", (world) => {
+export const seats = figureMetric("seats", (world) => {
   const storage = storages.one(world);
   const { value: sold = 0, writes = [] } = storages.contextOrDisk(storage);
   // The first seat is the last one that was sold before the run, until the count outgrows the figure.
@@ -41,7 +41,7 @@ export const seats = liveFigure("seats", (world) => {
 });
 
 /** Compares the time left on the oldest lease that a client believes in, by its own clock and by the service's. */
-export const countdowns = liveFigure("countdowns", (world) => {
+export const countdowns = figureMetric("countdowns", (world) => {
   const [holder] = holders
     .contexts(world)
     .filter(({ until }) => until !== null)

@@ -1,7 +1,7 @@
 /** Close-ups of what the group believes about one member, of two conflicting updates, and of who follows which host. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   readMonotonic,
   type Card,
   type Cards,
@@ -54,7 +54,7 @@ export const beliefs = defineMetric<NodeId | null>({
       return {
         ...look,
         tokens,
-        tokensPerLine: 4,
+        tokensPerLine: Math.max(1, Math.ceil(tokens.length / 2)),
         ...(tokens.length > 0 ? { severity } : { state: "idle" }),
       };
     };
@@ -125,7 +125,7 @@ export const disputeAt = (id: NodeId) =>
 const FEE = 20;
 
 /** Groups the players by the host that they follow, which is the first one on their list that hasn't failed. */
-export const games = liveFigure("games", (world) => {
+export const games = figureMetric("games", (world) => {
   if (world.nodes.length > MAX_NAMES) return null;
   const ids = world.nodes.map(({ spec }) => spec.id);
   const players = world.nodes.map(getContext).filter((player) => player !== null);
@@ -159,7 +159,7 @@ export const games = liveFigure("games", (world) => {
 });
 
 /** Compares the probes of one period with the heartbeats that the same group would send all-to-all. */
-export const load = liveFigure("load", ({ nodes }) => {
+export const load = figureMetric("load", ({ nodes }) => {
   if (nodes.length > MAX_NAMES) return null;
   const cardOf = (title: string, count: number): Card => ({
     title,

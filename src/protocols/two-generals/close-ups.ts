@@ -1,5 +1,5 @@
 /** Close-ups of what each message lets its receiver know, and of the chain of nights in the impossibility proof. */
-import { liveFigure, nodeSelectors, type Card, type Cards, type Token, type World } from "#sdk";
+import { figureMetric, nodeSelectors, type Card, type Cards, type Token, type World } from "#sdk";
 import { GENERAL, type General, type Letter } from "./machine.ts";
 import { lastNights, type Night } from "./metrics.ts";
 
@@ -13,7 +13,7 @@ const receiverOf = (number: number): number => (number % 2 === 0 ? 1 : 0);
 const MAX_ACKS = 2;
 
 /** Shows the level of knowledge that each of tonight's messages adds, and the next level, which no message brings. */
-export const ladder = liveFigure("ladder", (world) => {
+export const ladder = figureMetric("ladder", (world) => {
   const ids = generals.names(world);
   const known = generals
     .contexts(world)
