@@ -1,7 +1,7 @@
 /** Close-ups of the balancer's choices, the lines that they produce, the health checks, and a customer's bill. */
 import {
   defineChecks,
-  liveFigure,
+  figureMetric,
   plural,
   queueView,
   valueColor,
@@ -26,7 +26,7 @@ const MAX_NAMED = 3;
 const MOODS = ["slightly-smiling-face", "unamused-face", "pouting-face"];
 
 /** Shows which servers the balancer looked at for its latest request, their counts at the time, and its pick. */
-export const latestChoice = liveFigure("choice", (world) => {
+export const latestChoice = figureMetric("choice", (world) => {
   const choice = balancerOf(world)?.latestChoice;
   if (!choice || choice.counts.length > MAX_SHOWN) return null;
   const { id, index, compared, counts } = choice;
@@ -48,7 +48,7 @@ export const latestChoice = liveFigure("choice", (world) => {
 });
 
 /** Shows a face for each customer at each server. Without background traffic, short lines have names too. */
-export const customerLines = liveFigure("customers", (world) => {
+export const customerLines = figureMetric("customers", (world) => {
   const isQuiet = world.settings.parameters["workload"] === "off";
   const picked = balancerOf(world)?.latestChoice?.index;
   const cards = serversIn(world)
@@ -77,7 +77,7 @@ export const customerLines = liveFigure("customers", (world) => {
 });
 
 /** Shows the number of requests at each server, on a fixed scale. */
-export const queueBars = liveFigure("lines", (world) => ({
+export const queueBars = figureMetric("lines", (world) => ({
   type: "bars",
   title: "Customers at each server",
   direction: "columns",
@@ -94,7 +94,7 @@ export const queueBars = liveFigure("lines", (world) => ({
 }));
 
 /** Shows the checks that each server has failed in a row, and whether that took it out of rotation. */
-export const healthChecks = liveFigure("health", (world) => {
+export const healthChecks = figureMetric("health", (world) => {
   const balancer = balancerOf(world);
   if (!balancer || balancer.servers.length > MAX_SHOWN) return null;
   const cards = balancer.servers.map((server): Card => ({
