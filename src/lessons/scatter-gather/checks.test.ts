@@ -5,12 +5,18 @@ import { scenario } from "./scenario.ts";
 
 test("the formula takes any probability and any number of leaves", () => {
   const run = play(scenario, "set slow 2%; set servers 7; rule hedge off", 0.1);
-  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "13.2%");
+  expect(figureOf(run, "latency")).toHaveProperty(
+    "below",
+    expect.stringContaining("formula: 13.2%"),
+  );
 });
 
 test("a hedge that is too late to help leaves the probability at p", () => {
   const run = play(scenario, "set slow 10%; set fan-out 1; set hedge-after 900ms", 0.1);
-  expect(figureOf(run, "latency")).toHaveProperty("rows.0.cells.1.text", "10%");
+  expect(figureOf(run, "latency")).toHaveProperty(
+    "below",
+    expect.stringMatching(/^Over 1 s: 0% \(formula: 10%/),
+  );
 });
 
 test.each([
@@ -20,8 +26,8 @@ test.each([
   ["set hedge-after 200ms", "hedge delay"],
 ])("a computed value is left out after: %s", (script, note) => {
   const figure = figureOf(play(scenario, script, 6), "latency");
-  expect(figure).toHaveProperty("rows.1.cells.1", null);
-  expect(figure).toHaveProperty("note", expect.stringContaining(note));
+  expect(figure).toHaveProperty("below", expect.stringMatching(/Extra queries: [\d.]+%\./));
+  expect(figure).toHaveProperty("below", expect.stringContaining(note));
 });
 
 test("partial results aren't counted as complete, but they do count as progress", () => {
@@ -37,4 +43,17 @@ test("empty results don't count as progress", () => {
 
 test("a deadline before the hedge delay is rejected", () => {
   expect(() => play(scenario, "set deadline-after 200ms", 1)).toThrow("must be shorter");
+});
+
+test("the merge marks the shard that was counted twice and the one that is missing", () => {
+  const top = { tokens: ["91", "91", "90"].map((text) => ({ text })) };
+  expect(figureOf(play(scenario, "8-counted-twice.txt", 1.5), "merge")).toMatchObject({
+    rows: [{ cards: [{}, { stamp: "missing" }, { stamp: "twice" }, {}, top] }],
+  });
+});
+
+test("with one leaf, only the bar for p99 is slow", () => {
+  const figure = figureOf(play(scenario, "4-one-leaf.txt", 358.8), "latency");
+  const slow = figure?.type === "bars" && figure.bars.filter((bar) => bar.severity === "bad");
+  expect(slow).toMatchObject([{ label: "p99", text: "1.4 s" }]);
 });

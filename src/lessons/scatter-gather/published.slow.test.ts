@@ -51,10 +51,10 @@ test.each([
   ["3-many-searches", 358.8, ["63%", "63.4%"]],
   ["6-hedged-searches", 266, ["1%", "1%", "1.1%", "1%"]],
   ["6-often-slow", 383.2, ["65.5%", "63.4%", "9.7%", "10%"]],
-])("the table of%s matches its caption", (name, seconds, cells) => {
+])("the figure of %s matches its caption", (name, seconds, cells) => {
   const run = runOf(runs[`./runs/${name}.txt`]!);
   run.seek(seconds * SECOND);
-  const table = JSON.stringify(latency.figure!(contextOf(run), run.world));
-  expect(table).toContain("200 searches");
-  expect(table.match(/[\d.]+%/g)).toEqual(cells);
+  const figure = JSON.stringify(latency.figure!(contextOf(run), run.world));
+  expect(figure).toContain("200 searches");
+  expect(figure.match(/[\d.]+%/g)).toEqual(cells);
 });

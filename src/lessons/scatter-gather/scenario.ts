@@ -19,7 +19,7 @@ import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { HOP_MS, latency } from "../../protocols/scatter-gather/metrics.ts";
-import { timeline } from "../../protocols/scatter-gather/figure.ts";
+import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
   bothReplicasQueried,
@@ -82,6 +82,7 @@ function withServers(count: number) {
       leaf: "helper",
       "slow leaf": "napping helper",
       hedged: "asked a friend",
+      "best hits": "best books",
       "no hits": "no books",
       "hedged requests": "ask a friend",
       "hedged searches": "times she asked a friend",
@@ -103,7 +104,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency, timeline],
+  metrics: [latency, timeline, merge],
   board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -1,4 +1,4 @@
-/** Draws the latest search as a timeline that shows how long the root waited for each shard. */
+/** Draws the latest search twice: as a timeline of the wait for each shard, and as the hits that the root merges. */
 import {
   defineChecks,
   MILLISECOND,
@@ -6,15 +6,18 @@ import {
   ruleOn,
   SECOND,
   valueColor,
+  type Card,
   type Micros,
   type Timeline,
+  type Token,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { STALL } from "./leaf.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, USER, type Root } from "./root.ts";
 import { COUNT_ONCE, tuning } from "./settings.ts";
-import { scoresOf, shardsUpTo } from "./shards.ts";
+import { scoresOf, shardsUpTo, type Hit } from "./shards.ts";
 import type { logEvents } from "./text.ts";
 
 const roots = nodeSelectors<Root>(ROOT);
@@ -33,7 +36,10 @@ interface Search {
   readonly ended: Micros | null;
   /** The first response for each shard. */
   readonly responses: Readonly<
-    Record<number, { readonly at: Micros; readonly scores: string; readonly countedTwice: boolean }>
+    Record<
+      number,
+      { readonly at: Micros; readonly hits: readonly Hit[]; readonly countedTwice: boolean }
+    >
   >;
   /** How long the client waited, once it has stopped waiting. */
   readonly waited: Micros | null;
@@ -60,7 +66,11 @@ function spansOf(
   const color = { epoch: valueColor(String(shard)) };
   const isBad = (to ?? now) - began > STALL || (response ? response.countedTwice : ended !== null);
   const style = isBad ? { tone: "traitor" as const } : color;
-  const text = response?.countedTwice ? "counted twice" : (response?.scores ?? "missing");
+  const text = response?.countedTwice
+    ? "counted twice"
+    : response
+      ? scoresOf(response.hits)
+      : "missing";
   const last = to === null ? { to, ...style, state: "open" as const } : { to, ...style, text };
   if (hedged === null || (response && response.at <= hedged)) return [{ from: began, ...last }];
   return [
@@ -99,7 +109,7 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
         if (first && ruleOn(settings, COUNT_ONCE)) return search;
         const response = first
           ? { ...first, countedTwice: true }
-          : { at: time, scores: scoresOf(hits), countedTwice: false };
+          : { at: time, hits, countedTwice: false };
         return { ...search, responses: { ...search.responses, [shard]: response } };
       },
     },
@@ -128,3 +138,51 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
     };
   },
 });
+
+/** The pictures of the pages that a search finds, by its word. */
+const PICTURES: Readonly<Record<string, readonly string[]>> = {
+  cats: ["cat-face", "black-cat", "smiling-cat-with-heart-eyes", "cat", "grinning-cat"],
+  owls: ["owl"],
+  ships: ["sailboat"],
+};
+
+/** Shows each shard's hits next to the best ones that the root has kept. */
+export const merge: VisualMetric<Search> = {
+  ...timeline,
+  id: "merge",
+  figure(search, world) {
+    const root = roots.getContext(world.node(ROOT));
+    if (!root) return null;
+    const pictures = PICTURES[root.word] ?? ["page-facing-up"];
+    const isKept = (hit: Hit) =>
+      root.hits.some((h) => h.shard === hit.shard && h.page === hit.page);
+    const token = (hit: Hit): Token => ({
+      text: String(hit.score),
+      emblem: pictures[(hit.shard + hit.page) % pictures.length]!,
+      epoch: valueColor(String(hit.shard)),
+      ...(!isKept(hit) && { state: "gone" }),
+    });
+    const cards = shownShards(search).map((shard): Card => {
+      const response = search.responses[shard];
+      return {
+        title: `Shard ${shard}`,
+        epoch: valueColor(String(shard)),
+        ...(response
+          ? { tokens: response.hits.map(token), tokensPerLine: 1 }
+          : { emblem: "hourglass-not-done", state: "open" }),
+        ...(response?.countedTwice && { severity: "bad", stamp: "twice" }),
+        ...(!response && search.ended !== null && { severity: "bad", stamp: "missing" }),
+      };
+    });
+    const top: Card = {
+      title: "Top 3",
+      tone: "leader",
+      link: { sign: "to" },
+      state: "current",
+      ...(root.hits.length > 0
+        ? { tokens: root.hits.map(token), tokensPerLine: 1 }
+        : { emblem: "trophy" }),
+    };
+    return { type: "cards", title: "The best hits so far", rows: [{ cards: [...cards, top] }] };
+  },
+};

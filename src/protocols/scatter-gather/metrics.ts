@@ -17,6 +17,7 @@ import {
   SECOND,
   trackFault,
   World,
+  type Bar,
   type Micros,
   type Plot,
   type Settings,
@@ -169,15 +170,28 @@ function plotsOf(state: Latency, settings: Settings): Plot[] {
   ];
 }
 
-/** Builds a table row of percentages. If `badFrom` is given, a value of at least that much is red. */
-const row = (label: string, values: readonly (Computed | null)[], badFrom = Infinity) => ({
-  label,
-  cells: values.map((value) =>
-    typeof value === "number"
-      ? { text: `${value}%`, ...(value >= badFrom && { tone: "traitor" as const }) }
-      : null,
-  ),
-});
+/** The percentiles that the figure draws, and the ones among them that it names. */
+const PERCENTILES = [...shardsUpTo(19).map((i) => 5 * i), 99];
+const NAMED = new Set([50, 99]);
+
+/** Lines up the searches from fastest to slowest, with one bar for every five percent of them. */
+function percentileBars(all: Searches): Bar[] {
+  const times = all.map(({ time }) => time).toSorted((a, b) => a - b);
+  return PERCENTILES.map((p) => {
+    const time = percentile(times, p / 100) ?? 0;
+    const value = time / SECOND;
+    return {
+      label: "",
+      value,
+      severity: time > STALL ? "bad" : "good",
+      ...(NAMED.has(p) && { label: `p${p}`, text: `${value.toFixed(1)} s`, state: "current" }),
+    };
+  });
+}
+
+/** Writes a measured percentage, followed by the formula's value if it applies. */
+const compared = (label: string, measured: number | null, computed: Computed): string =>
+  `${label}: ${measured ?? 0}%${typeof computed === "number" ? ` (formula: ${computed}%)` : ""}.`;
 
 /** The percentage of complete results covers the searches that ended within this much time. */
 const RECENT = 10 * SECOND;
@@ -229,18 +243,20 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
     const all = under(settings, state.ended);
     const fault = faultDuring(all, state);
     const computed = [fault ?? computedSlow(settings)];
-    if (settings.rules[HEDGE]) computed.push(fault ?? computedExtra(settings));
+    const sentences = [compared("Over 1 s", slow(all), computed[0]!)];
+    if (settings.rules[HEDGE]) {
+      computed.push(fault ?? computedExtra(settings));
+      sentences.push(compared("Extra queries", extra(all), computed[1]!));
+    }
     const obstacle = computed.find((value) => typeof value === "string");
+    if (obstacle !== undefined) sentences.push(formulaNote(obstacle));
     return {
-      type: "table",
-      title: `${plural(all.length, "{n} search", "{n} searches")}, fan-out ${tuning(settings).fanOut}`,
-      columns: ["measured", "computed"],
-      rows: computed.map((value, i) =>
-        i === 0
-          ? row("over 1 s", [slow(all), value], 50)
-          : row("extra queries", [extra(all), value]),
-      ),
-      ...(obstacle !== undefined && { note: formulaNote(obstacle) }),
+      type: "bars",
+      title: `${plural(all.length, "{n} search", "{n} searches")}, from fastest to slowest`,
+      direction: "columns",
+      max: 1.6,
+      bars: percentileBars(all),
+      below: sentences.join(" "),
     };
   },
   plots: (state, { settings }) => plotsOf(state, settings),
