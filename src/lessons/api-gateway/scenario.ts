@@ -12,12 +12,13 @@ import {
 } from "#sdk";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
+import { bucket, checks, counts, versions } from "../../protocols/api-gateway/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
 import { gatewayNode } from "../../protocols/api-gateway/gateway.ts";
 import { lab } from "./lab.ts";
-import { allowance, issued, routes, versions, worst } from "../../protocols/api-gateway/metrics.ts";
+import { allowance, worst } from "../../protocols/api-gateway/metrics.ts";
 import { onlyKnownClients, withinLimit } from "../../protocols/api-gateway/invariants.ts";
 import { appsServed } from "../../protocols/api-gateway/progress.ts";
 import { legend, renderers } from "../../protocols/api-gateway/view.ts";
@@ -90,6 +91,13 @@ const withGateways = (ids: readonly string[]) => ({
     "rate-limited": "told to wait",
     "rejected keys": "fake cards",
     "Results by version": "How the questions went",
+    "Valid key?": "Real card?",
+    "Known path?": "Which desk?",
+    "Within limit?": "Not too many?",
+    "Requests let in for": "Questions from",
+    "In the bucket": "In the jar",
+    tokens: "coins",
+    "rolled back": "closed",
     "Rate limit": "Question limit",
   },
 });
@@ -115,7 +123,7 @@ export const scenario = lesson({
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [worst, routes, issued, allowance, versions],
+  metrics: [worst, allowance, checks, counts, bucket, versions],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

@@ -1,4 +1,4 @@
-/** Compares the bot's forwarded requests with the limiter's bound, and draws tables of the first gateway's state. */
+/** Compares the bot's forwarded requests with the limiter's bound, and lists what each key has left. */
 import {
   axis,
   defineChecks,
@@ -18,9 +18,9 @@ import {
   type World,
   type Intervention,
 } from "#sdk";
-import { API_KEYS, CANARY, ROUTES, STABLE } from "./api.ts";
+import { API_KEYS } from "./api.ts";
 import type { logEvents } from "./text.ts";
-import { gateways, RATE_LIMIT, resultsOf, type Gateway } from "./gateway.ts";
+import { gateways, RATE_LIMIT, type Gateway } from "./gateway.ts";
 import { limiterOf } from "./limiters.ts";
 import { clocksOf } from "./invariants.ts";
 
@@ -154,26 +154,16 @@ export const worst = defineMetric<Passed>({
   },
 });
 
-const table = (id: string, draw: (gateway: Gateway, world: World) => Omit<Table, "type">) =>
-  figureMetric(id, (world) => {
-    const gateway = gateways.getContext(gateways.one(world));
-    return gateway && { type: "table", ...draw(gateway, world) };
-  });
-
-export const routes = table("routes", () => ({
-  title: "Routing table",
-  rows: Object.entries(ROUTES).map(([path, service]) => row(`“/${path}”`, service)),
-}));
-
-export const issued = table("issued", () => ({
-  title: "Valid API keys",
-  rows: Object.entries(API_KEYS).map(([owner, apiKey]) => row(owner, apiKey)),
-}));
-
 /** Up to this limit, each token is drawn. */
 const DRAWN = 3;
 
-export const allowance = table("allowance", (gateway, world) => ({
+export const allowance = figureMetric("allowance", (world) => {
+  const gateway = gateways.getContext(gateways.one(world));
+  return gateway && allowanceTable(gateway, world);
+});
+
+const allowanceTable = (gateway: Gateway, world: World): Table => ({
+  type: "table",
   title: gateway.parameters["limiter"] === "bucket" ? "Tokens at g1" : "Requests left at g1",
   rows: Object.entries(API_KEYS).map(([owner, apiKey]) => {
     const clocks = clocksOf(gateways.one(world), world);
@@ -185,19 +175,4 @@ export const allowance = table("allowance", (gateway, world) => ({
     );
     return { label: owner, cells, note: `${left} left` };
   }),
-}));
-
-export const versions = table("versions", (gateway) => ({
-  title: "Results by version",
-  columns: ["OK", "failed"],
-  rows: [STABLE, CANARY].map((id): TableRow => {
-    const { ok, failed } = resultsOf(gateway, id);
-    return {
-      label: id,
-      cells: [
-        { text: String(ok) },
-        { text: String(failed), ...(failed > 0 && { tone: "traitor" }) },
-      ],
-    };
-  }),
-}));
+});

@@ -1,0 +1,221 @@
+/** Close-ups of a gateway's checks, its counts of the bot's requests, Alice's token bucket, and the canary's results. */
+import {
+  defineChecks,
+  figureMetric,
+  metricValue,
+  MINUTE,
+  numberOf,
+  SECOND,
+  valueColor,
+  type Card,
+  type Micros,
+  type NodeId,
+  type Token,
+} from "#sdk";
+import { API_KEYS, CANARY, isIssued, ROUTES, STABLE, type ApiRequest } from "./api.ts";
+import { gateways, resultsOf } from "./gateway.ts";
+import { clocksOf } from "./invariants.ts";
+import { limiterOf, minuteOf } from "./limiters.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ApiRequest>();
+
+const repeat = (length: number, token: Token): Token[] => Array.from({ length }, () => token);
+
+/** The gateway's checks, in order, each named after the log event for a request that fails it. */
+const CHECKS = ["unauthorized", "not-found", "throttled"] as const;
+
+interface Inspection {
+  /** The latest request from a person, and the number of checks that it passed, once a gateway has it. */
+  readonly request: { client: NodeId; apiKey: string; path: string } | null;
+  readonly passed: number | null;
+  /** The number of requests with an invalid key that got through. */
+  readonly intruders: number;
+}
+
+const afterChecks =
+  (passed: number) =>
+  (before: Inspection, { client }: { readonly client: NodeId }): Inspection => {
+    if (client !== before.request?.client) return before;
+    const isIntruder = passed === CHECKS.length && !isIssued(before.request.apiKey);
+    return { ...before, passed, intruders: before.intruders + Number(isIntruder) };
+  };
+
+/** Follows a person's latest request through the checks. */
+export const checks = defineMetric<Inspection>({
+  id: "checks",
+  current: true,
+  start: () => ({ request: null, passed: null, intruders: 0 }),
+  on: {
+    send: {
+      ClientRequest: (before, { apiKey, operation }, { node: client }) =>
+        client === "bot"
+          ? before
+          : { ...before, request: { client, apiKey, path: operation.key! }, passed: null },
+    },
+    log: {
+      ...Object.fromEntries(CHECKS.map((name, i) => [name, afterChecks(i)])),
+      forwarded: afterChecks(CHECKS.length),
+    },
+  },
+  read: ({ intruders }) => [
+    metricValue("intruders", "let in with a fake key", intruders, {
+      kind: "current",
+      tone: intruders > 0 ? "bad" : "good",
+    }),
+  ],
+  figure({ request, passed }) {
+    const choices = (all: string[], own?: string): Token[] =>
+      all.map((text) =>
+        text === own && passed !== null
+          ? { text, severity: "good", state: "current" }
+          : { text, state: "open" },
+      );
+    const verdict = (i: number, error: string): Card =>
+      passed === null || i > passed
+        ? { state: "open" }
+        : { severity: i < passed ? "good" : "bad", stamp: i < passed ? "OK" : error };
+    const paths = Object.keys(ROUTES).map((path) => `“/${path}”`);
+    const path = passed === 0 ? undefined : `“/${request?.path}”`;
+    const keys = choices(Object.values(API_KEYS), request?.apiKey);
+    const cards: Card[] = [
+      { title: "Valid key?", emblem: "key", value: request?.apiKey ?? "", tokens: keys },
+      { title: "Known path?", tokens: choices(paths, path), tokensPerLine: 1 },
+      { title: "Within limit?", emblem: "stopwatch" },
+    ];
+    const row = cards.map((card, i): Card => ({
+      ...card,
+      tone: "follower",
+      ...verdict(i, ["401", "404", "429"][i]!),
+      ...(i > 0 && { link: { sign: "to" } }),
+    }));
+    return { type: "cards", title: "What g1 checks", rows: [{ cards: row }] };
+  },
+});
+
+/** The bot's requests that one gateway let in during one minute on its clock. */
+interface Count {
+  readonly gateway: NodeId;
+  readonly minute: number;
+  readonly count: number;
+  readonly first: Micros;
+  readonly last: Micros;
+}
+
+/** Adds up the bot's admitted requests: across gateways if there are several, or else across the last two minutes. */
+export const counts = defineMetric<readonly Count[]>({
+  id: "counts",
+  current: true,
+  start: () => [],
+  on: {
+    log: {
+      forwarded(all, { client }, { node: gateway, time }, world) {
+        if (client !== "bot") return all;
+        const minute = minuteOf(clocksOf(world.node(gateway), world));
+        const i = all.findIndex((old) => old.gateway === gateway && old.minute === minute);
+        if (i >= 0) return all.with(i, { ...all[i]!, count: all[i]!.count + 1, last: time });
+        const recent = all.filter(({ last }) => time - last < 2 * MINUTE);
+        return [...recent, { gateway, minute, count: 1, first: time, last: time }];
+      },
+    },
+  },
+  read: () => [],
+  figure(all, world) {
+    const nodes = gateways.all(world);
+    const limit = numberOf(world.settings.parameters["limit"]);
+    const parts = nodes.slice(0, 2).flatMap((node) => {
+      const now = minuteOf(clocksOf(node, world));
+      return (nodes.length === 1 && now > 0 ? [now - 1, now] : [now]).map((minute) => ({
+        title: nodes.length === 1 ? `Minute ${minute + 1}` : node.spec.id,
+        own: all.find((old) => old.gateway === node.spec.id && old.minute === minute),
+      }));
+    });
+    const cards = parts.map(({ title, own }, i): Card => ({
+      title,
+      epoch: valueColor(String(i + 1)),
+      emblem: "robot",
+      value: String(own?.count ?? 0),
+      meter: { value: own?.count ?? 0, max: limit },
+      ...((own?.count ?? 0) >= limit && { stamp: "full" }),
+      ...(i > 0 && { link: { sign: "+" } }),
+    }));
+    const shown = parts.flatMap(({ own }) => own ?? []);
+    if (cards.length > 1 && shown.length > 0) {
+      const span = Math.max(...shown.map((c) => c.last)) - Math.min(...shown.map((c) => c.first));
+      const total = shown.reduce((sum, { count }) => sum + count, 0);
+      const ratio = Number((total / limit).toFixed(1));
+      cards.push({
+        title: `In ${Math.max(1, Math.ceil(span / SECOND))} s`,
+        value: String(total),
+        link: { sign: "=" },
+        severity: "good",
+        ...(ratio > 1 && span <= MINUTE && { severity: "bad", stamp: `${ratio}× the limit` }),
+      });
+    }
+    return { type: "cards", title: "Requests let in for bot", rows: [{ cards }] };
+  },
+});
+
+/** The most tokens that are drawn one by one. */
+const MAX_COINS = 6;
+
+/** Shows the tokens that the gateway has stored for Alice, and those that it will add when her next request arrives. */
+export const bucket = figureMetric("bucket", (world) => {
+  const gateway = gateways.getContext(gateways.one(world));
+  if (gateway?.parameters["limiter"] !== "bucket") return null;
+  const size = numberOf(gateway.parameters["limit"]);
+  const counter = gateway.counters[API_KEYS.alice] ?? [];
+  const level = limiterOf(gateway).left(counter, clocksOf(gateways.one(world), world));
+  const stored = counter[0] === undefined ? size : Math.floor(counter[0] / MINUTE);
+  const coins = (count: number): Card =>
+    size > MAX_COINS
+      ? { emblem: "coin", value: String(count) }
+      : {
+          tokens: [
+            ...repeat(count, { emblem: "coin" }),
+            ...repeat(size - count, { emblem: "coin", state: "open" }),
+          ],
+        };
+  const cards: Card[] = [
+    { title: "In the bucket", tone: "leader", ...coins(stored) },
+    {
+      title: "Earned since",
+      link: { sign: "+" },
+      ...coins(Math.floor(level) - stored),
+      meter: { value: level % 1, max: 1 },
+    },
+    {
+      title: "To spend",
+      link: { sign: "=" },
+      value: String(Math.floor(level)),
+      severity: level < 1 ? "bad" : "good",
+    },
+  ];
+  return { type: "cards", title: "alice’s tokens", rows: [{ cards }] };
+});
+
+/** The most results of one kind that are drawn as dots. */
+const MAX_DOTS = 60;
+
+/** Shows a dot for each request that each version answered or failed. */
+export const versions = figureMetric("versions", (world) => {
+  const gateway = gateways.getContext(gateways.one(world));
+  if (!gateway) return null;
+  const isRolledBack = gateway.weight === 0 && resultsOf(gateway, CANARY).failed > 0;
+  const cards = [STABLE, CANARY].map((title): Card => {
+    const { ok, failed } = resultsOf(gateway, title);
+    return {
+      title,
+      tone: "follower",
+      value: `${failed} of ${ok + failed} failed`,
+      tokensPerLine: 12,
+      tokens: [
+        ...repeat(Math.min(failed, MAX_DOTS), { severity: "bad" }),
+        ...repeat(Math.min(ok, MAX_DOTS), { severity: "good" }),
+      ].slice(0, MAX_DOTS),
+      ...(title === CANARY && { link: { sign: "vs." } }),
+      ...(title === CANARY && isRolledBack && { severity: "bad", stamp: "rolled back" }),
+    };
+  });
+  return { type: "cards", title: "Results by version", rows: [{ cards }] };
+});
