@@ -12,6 +12,13 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
+import {
+  attempts,
+  breaker,
+  budgets,
+  herd,
+  traffic,
+} from "../../protocols/circuit-breaker/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -49,6 +56,21 @@ export const scenario = lesson({
     Load: "Hungry kids",
     overload: "too many",
     "Maximum retries": "Extra airplanes",
+    "One shopper’s request": "Mia’s order",
+    timeout: "too slow",
+    answered: "yum!",
+    "New requests": "New orders",
+    "With retries": "All airplanes",
+    Goodput: "Happy kids",
+    capacity: "what he can cook",
+    "Retry budgets": "Stickers",
+    "can’t retry": "all out",
+    "emblem shopping-bags": "pancakes",
+    "emblem coin": "glowing-star",
+    trial: "test",
+    "Half-open": "Testing",
+    workers: "pans",
+    "When the retries arrive": "When the airplanes land",
     Breaker: "Break switch",
   },
   // Like TCP, links deliver messages in order.
@@ -64,7 +86,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput],
+  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],
