@@ -30,8 +30,10 @@ at ${seconds}s set load none`;
 /** Returns whether a recent call was answered in time, or none has ended yet. */
 const isAnswering = (run: Run): boolean => totalsAt(countsOf(run).outcomes, run.time).mean !== 0;
 
-const sum = (runs: readonly Run[], what: "answered" | "givenUp" | "wasted" | "served") =>
+const sum = (runs: readonly Run[], what: "answered" | "givenUp" | "served") =>
   runs.reduce((total, run) => total + countsOf(run)[what], 0);
+/** Counts the calls that were served but not answered. Without retries, each call is served at most once. */
+const wasted = (runs: readonly Run[]) => sum(runs, "served") - sum(runs, "answered");
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
 test("without a fault, 5 calls of 100 are late, and all of them are served", () => {
@@ -39,7 +41,7 @@ test("without a fault, 5 calls of 100 are late, and all of them are served", () 
   const late = sum(runs, "givenUp") / (sum(runs, "answered") + sum(runs, "givenUp"));
   console.log(`late: ${(100 * late).toFixed(1)} % measured, 5 % computed`);
   expect(Math.abs(late - 0.05)).toBeLessThan(0.02);
-  expect(sum(runs, "wasted")).toBe(sum(runs, "givenUp"));
+  expect(wasted(runs)).toBe(sum(runs, "givenUp"));
 });
 
 test("at a load of 30 %, one retry costs 7 % more work", () => {
@@ -66,7 +68,7 @@ test("of the calls that fail because messages are lost, 47 of 100 have been serv
   const runs = seeds(4).map((seed) =>
     played(seed, 1_800, "30%", 60, "loss all 10%\nrule retry off"),
   );
-  const share = sum(runs, "wasted") / sum(runs, "givenUp");
+  const share = wasted(runs) / sum(runs, "givenUp");
   console.log(`served of the failed: ${share.toFixed(3)} measured, 0.474 computed`);
   expect(Math.abs(share - 0.9 / 1.9)).toBeLessThan(4 * Math.sqrt(0.25 / sum(runs, "givenUp")));
 });

@@ -7,6 +7,12 @@ import {
   SERVICE,
   type ClientConfig,
 } from "../../protocols/client-server/machine.ts";
+import {
+  layers,
+  responseTimes,
+  screen,
+  timeSpent,
+} from "../../protocols/client-server/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/client-server/text.ts";
 import { presets } from "./text.ts";
@@ -57,6 +63,18 @@ export const scenario = lesson({
     s1: "Bear",
     response: "ticket",
     retry: "second notes",
+    "Inside one call": "There and back",
+    App: "Mia",
+    Stub: "Airplane",
+    Server: "Bear",
+    "buyTicket()": "I want a ride",
+    "BUY|1": "One, please!",
+    "OK|seat=F7": "Here you go!",
+    network: "flying",
+    queue: "in line",
+    "Load on": "Work for",
+    Calls: "First notes",
+    "With retries": "All notes",
     Load: "How busy Bear is",
     Timeout: "How long kids wait",
     Retry: "Second notes",
@@ -65,7 +83,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [everyCallEnds, survivesOneLoss, progress],
-  metrics: [clients, server, doubleSales],
+  metrics: [clients, server, doubleSales, layers, screen, timeSpent, responseTimes],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],
   presets,

@@ -13,6 +13,7 @@ import {
   SECOND,
   slidingWindow,
   totalsAt,
+  valueColor,
   withFirstFault,
   withoutEntry,
   withSample,
@@ -33,8 +34,6 @@ import type { logEvents } from "./text.ts";
 interface Open {
   readonly began: Micros;
   readonly requests: number;
-  /** Whether the server has sent a response, in time or not. */
-  readonly served: boolean;
 }
 
 /** Each point of the curve covers the calls that ended in this much simulated time. */
@@ -44,12 +43,8 @@ const WINDOW = 30 * SECOND;
 
 interface Calls {
   readonly open: ReadonlyMap<string, Open>;
-  /** The calls that their clients abandoned and the server hasn't served yet. */
-  readonly orphans: ReadonlySet<string>;
   readonly answered: number;
   readonly givenUp: number;
-  /** The number of abandoned calls that the server served anyway. */
-  readonly wasted: number;
   /** The number of requests that the server has served, including retries. */
   readonly served: number;
   readonly servedAt: Micros | null;
@@ -65,7 +60,7 @@ interface Calls {
 
 /** Records the end of a call. */
 function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
-  const { requests, served } = calls.open.get(id)!;
+  const { requests } = calls.open.get(id)!;
   const span = Math.floor(time / SPAN);
   const before = calls.spans[span] ?? { answered: 0, all: 0 };
   const ended: Calls = {
@@ -79,10 +74,7 @@ function end(calls: Calls, id: string, answered: boolean, time: number): Calls {
     },
   };
   if (answered) return { ...ended, answered: calls.answered + 1 };
-  const givenUp = calls.givenUp + 1;
-  return served
-    ? { ...ended, givenUp, wasted: calls.wasted + 1 }
-    : { ...ended, givenUp, orphans: new Set(calls.orphans).add(id) };
+  return { ...ended, givenUp: calls.givenUp + 1 };
 }
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
@@ -96,10 +88,8 @@ const counting = (
     staleAfter: WINDOW,
     start: () => ({
       open: new Map(),
-      orphans: new Set(),
       answered: 0,
       givenUp: 0,
-      wasted: 0,
       served: 0,
       servedAt: null,
       outcomes: slidingWindow(WINDOW),
@@ -115,19 +105,10 @@ const counting = (
           : calls,
       send: {
         Request(calls, { id, attempt: requests }, { time }) {
-          const { served = false, began = time } = calls.open.get(id) ?? {};
-          return { ...calls, open: new Map(calls.open).set(id, { began, requests, served }) };
+          const { began = time } = calls.open.get(id) ?? {};
+          return { ...calls, open: new Map(calls.open).set(id, { began, requests }) };
         },
-        Response(before, { id }, { time }) {
-          const calls = { ...before, served: before.served + 1, servedAt: time };
-          const open = calls.open.get(id);
-          if (open)
-            return { ...calls, open: new Map(calls.open).set(id, { ...open, served: true }) };
-          if (!calls.orphans.has(id)) return calls;
-          const orphans = new Set(calls.orphans);
-          orphans.delete(id);
-          return { ...calls, orphans, wasted: calls.wasted + 1 };
-        },
+        Response: (calls, _, { time }) => ({ ...calls, served: calls.served + 1, servedAt: time }),
       },
       return: (calls, { node, time, data: { op, outcome } }) =>
         outcome === "ok" ? end(calls, idOf(node, op), true, time) : calls,
@@ -221,11 +202,23 @@ export const server = counting({
   id: "server",
   measuredAt: ({ servedAt }) => servedAt,
   read: ({ served }) => [metricValue("sold", "tickets sold", served)],
-  figure: ({ served, givenUp, wasted }) =>
-    table("What the server did", {
-      "tickets sold": served,
-      ...(givenUp > 0 && { "for calls that timed out": wasted }),
-    }),
+  figure({ requests }, { time, settings }) {
+    const load = Math.round(100 * loadIn(settings.parameters));
+    const total = Math.round(load * (totalsAt(requests, time).mean ?? 1));
+    return {
+      type: "bars",
+      title: "Load on s1",
+      direction: "columns",
+      max: 150,
+      line: { at: 100, text: "100%" },
+      bars: [
+        { label: "Calls", value: load, text: `${load}%`, epoch: valueColor("request") },
+        { label: "With retries", value: total, text: `${total}%`, epoch: valueColor("retry") },
+      ],
+      below: total > 100 ? "It can’t keep up." : "It can keep up.",
+      severity: total > 100 ? "bad" : "good",
+    };
+  },
 });
 
 interface Sales {

@@ -1,0 +1,15 @@
+/** Tests what the close-ups show at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["1-one-call", 1.3, "layers", "rows.0.cards.2", { state: "current" }],
+  ["2-request-lost", 2.9, "screen", "rows.0.cards.1", { value: "$0" }],
+  ["3-response-lost", 5, "screen", "rows.0.cards.1", { value: "$24", stamp: "paid twice" }],
+  ["4-three-calls", 3, "time-spent", "rows.0.cards.2", { value: "1.6 s" }],
+  ["6-one-retry", 603, "server", "bars.1", { text: "120%" }],
+])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
+  const figure = figureOf(play(scenario, `${run}.txt`, time), id);
+  expect(figure).toHaveProperty(path, expect.objectContaining(part));
+});
