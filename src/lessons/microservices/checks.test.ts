@@ -69,5 +69,5 @@ test("the computed goodput is right for a short timeout", () => {
 
 test.each(["pause pay", "cut shop-pay"])("“%s” counts as downtime", (fault) => {
   const run = play(scenario, `set orders 0; set pages 0; at 5s ${fault}`, 10);
-  expect(figureOf(run, "availability")).toHaveProperty("rows.0.cells.0.text", "50.00%");
+  expect(figureOf(run, "availability")).toHaveProperty("rows.0.cards.0.tokens.0.text", "50.00%");
 });

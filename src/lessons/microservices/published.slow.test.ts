@@ -80,9 +80,14 @@ test.each([
   ["4-bulkhead", 30.65, outcomes, "orders", ["89", "–", "0"]],
   ["6-newest-first", 220, goodput, "measured, last 100 s", ["89%"]],
   ["7-shed-load", 220, goodput, "measured, last 100 s", ["89%"]],
-  ["8-bus", 10_000, availability, "both, measured", ["99.89%", "9.6 h"]],
 ])("the whole shop in %s measures what the caption says", (name, seconds, metric, label, texts) => {
   const run = play({ ...scenario, metrics: [metric] }, `${name}.txt`, seconds);
   const row = { label, cells: texts.map((text) => ({ text })) };
   expect(figureOf(run, metric.id)).toHaveProperty("rows", expect.arrayContaining([row]));
+});
+
+test("the bus and the payment service together are down as long as the caption says", () => {
+  const run = play({ ...scenario, metrics: [availability] }, "8-bus.txt", 10_000);
+  const tokens = [{ text: "99.89%" }, { text: "9.6 h down" }];
+  expect(figureOf(run, "availability")).toMatchObject({ rows: [{ cards: [{}, {}, { tokens }] }] });
 });

@@ -9,11 +9,17 @@ import {
   type QueueConfig,
 } from "#sdk";
 import { bus } from "../../protocols/microservices/bus.ts";
+import {
+  littlesLaw,
+  paymentLine,
+  productPage,
+  threads,
+} from "../../protocols/microservices/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
 import { presets } from "./text.ts";
 import { lab } from "./lab.ts";
-import { availability, goodput, outcomes, threads } from "../../protocols/microservices/metrics.ts";
+import { availability, goodput, outcomes } from "../../protocols/microservices/metrics.ts";
 import {
   boundedBacklog,
   checkoutSurvives,
@@ -67,7 +73,13 @@ function variant({ wiring }: Choices) {
 
 export const scenario = lesson({
   id: "microservices",
-  emblems: { shop: "convenience-store", stock: "package", pay: "credit-card", recs: "sparkles" },
+  emblems: {
+    shop: "convenience-store",
+    stock: "package",
+    pay: "credit-card",
+    recs: "sparkles",
+    bus: "bus",
+  },
   ...variant({}),
   variant,
   parameters,
@@ -75,7 +87,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
-  metrics: [outcomes, goodput, threads, availability],
+  metrics: [outcomes, goodput, threads, availability, productPage, littlesLaw, paymentLine],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),
@@ -89,6 +101,17 @@ export const scenario = lesson({
     Customers: "Kids",
     order: "lunch",
     "page view": "balloon",
+    "What the customer sees": "What Ben gets",
+    "You might also like": "Something fun",
+    "Just for you": "A balloon",
+    Bestsellers: "A sticker",
+    fallback: "plan B",
+    "emblem sparkles": "balloon",
+    "emblem shopping-cart": "sandwich",
+    Threads: "Waiters",
+    "What stuck page views need": "Waiters needed for balloons",
+    "Per second": "Kids each second",
+    "Timed out": "Went home",
     bulkhead: "balloon rule",
     Bulkhead: "Balloon rule",
   },

@@ -1,4 +1,4 @@
-/** Measures the outcomes of requests, what holds each thread, and how long the payment service is unreachable. */
+/** Measures the outcomes of requests and how long the payment service is unreachable. */
 import {
   axis,
   defineChecks,
@@ -14,7 +14,7 @@ import {
   totalsAt,
   trackFault,
   withSample,
-  valueColor,
+  type Card,
   type Micros,
   type TableRow,
   type World,
@@ -206,62 +206,6 @@ export const goodput = defineMetric<Goodput>({
   },
 });
 
-/** The time that a task spent on a thread. `to` is null while it's still there. */
-interface Held {
-  readonly op: number;
-  readonly page: boolean;
-  readonly from: Micros;
-  readonly to: Micros | null;
-}
-
-/** How far back the threads' timelines go. */
-const SHOWN = 6 * SECOND;
-/** The figure has room for this many threads. A task takes the first free one. */
-const MAX_LINES = 24;
-
-/** The tasks of each thread. Drawn only for a pool with a limit. */
-export const threads = defineMetric<readonly (readonly Held[])[]>({
-  id: "threads",
-  start: () => [],
-  on: {
-    call(pool, { time, data: { op, operation } }, { settings }) {
-      if (threadsOf(settings) === Infinity) return pool;
-      const free = [...pool, []].findIndex((tasks) => tasks.at(-1)?.to !== null);
-      const recent = (pool[free] ?? []).filter(({ to }) => to! > time - SHOWN);
-      return pool.toSpliced(free, 1, [
-        ...recent,
-        { op, page: operation.f === "page", from: time, to: null },
-      ]);
-    },
-    return(pool, { time, data: { op } }) {
-      const thread = pool.findIndex((tasks) => tasks.at(-1)?.op === op);
-      const tasks = pool[thread];
-      return tasks ? pool.with(thread, tasks.with(-1, { ...tasks.at(-1)!, to: time })) : pool;
-    },
-    crash: (pool, { node }) => (node === "shop" ? [] : pool),
-  },
-  read: () => [],
-  figure(pool, { time, settings }) {
-    if (threadsOf(settings) === Infinity) return null;
-    const start = Math.max(0, time - SHOWN);
-    const lines = Array.from({ length: Math.min(MAX_LINES, threadsOf(settings)) }, (_, i) => ({
-      label: String(i + 1),
-      spans: (pool[i] ?? [])
-        .filter(({ from, to }) => (to ?? Infinity) > Math.max(from, start))
-        .map(({ page, from, to }) => ({
-          from: Math.max(from, start),
-          to,
-          epoch: valueColor(page ? "page" : "order"),
-        })),
-    }));
-    const title = "Threads (blue: orders, purple: page views)";
-    const more = threadsOf(settings) > MAX_LINES && {
-      below: `The first ${MAX_LINES} of ${threadsOf(settings)} threads`,
-    };
-    return { type: "times", title, from: start, to: start + SHOWN, lines, ...more };
-  },
-});
-
 /** The nodes that have been unreachable since `since`, and the downtime before that, in simulated µs. */
 interface Downtime extends Readonly<Record<"since" | "pay" | "bus" | "either", Micros>> {
   readonly down: readonly string[];
@@ -279,13 +223,19 @@ function upTo({ down, since, pay, bus, either }: Downtime, time: Micros): Downti
   };
 }
 
-function availabilityRow(label: string, up: number): TableRow {
+const percentOf = (up: number): string => `${(100 * up).toFixed(2)}%`;
+
+function availabilityCard(title: string, emblem: string, up: number): Card {
   const hours = (1 - up) * 365 * 24;
-  return row(
-    label,
-    `${(100 * up).toFixed(2)}%`,
-    hours < 1 ? `${Math.round(60 * hours)} min` : `${hours.toFixed(1)} h`,
-  );
+  const text = hours < 1 ? `${Math.round(60 * hours)} min` : `${hours.toFixed(1)} h`;
+  const tokens = [{ text: `${text} down`, severity: hours < 1 ? "good" : "bad" } as const];
+  return {
+    title,
+    emblem,
+    tone: "follower",
+    tokens: [{ text: percentOf(up) }, ...tokens],
+    tokensPerLine: 1,
+  };
 }
 
 /** Returns whether a node is crashed or paused, or can't exchange messages with its caller. */
@@ -320,18 +270,24 @@ export const availability = defineMetric<Downtime>({
   figure(before, world) {
     const { time } = world;
     const up = (what: "pay" | "bus" | "either") => 1 - upTo(before, time)[what] / Math.max(1, time);
-    const rows = [availabilityRow("pay", up("pay"))];
-    const table = {
-      type: "table",
-      title: "Availability in this run",
-      columns: ["uptime", "downtime per year"],
-      rows,
+    const cards = [availabilityCard("pay", "credit-card", up("pay"))];
+    const figure = {
+      type: "cards",
+      title: "Availability, and downtime per year",
+      rows: [{ cards }],
     } as const;
-    if (!hasBus(world)) return table;
-    rows.push(availabilityRow("bus", up("bus")), availabilityRow("both, measured", up("either")));
+    if (!hasBus(world)) return figure;
     const product = up("pay") * up("bus");
-    if (Math.abs(product - up("either")) > CORRELATED * (1 - up("either")))
-      return { ...table, note: formulaNote("the outages of pay and the bus aren’t independent") };
-    return { ...table, rows: [...rows, availabilityRow("both, computed", product)] };
+    const isCorrelated = Math.abs(product - up("either")) > CORRELATED * (1 - up("either"));
+    cards.push(
+      { ...availabilityCard("bus", "bus", up("bus")), link: { sign: "×" } },
+      {
+        ...availabilityCard("Both", "shopping-cart", up("either")),
+        link: { sign: isCorrelated ? "≠" : "=" },
+      },
+    );
+    return isCorrelated
+      ? { ...figure, below: formulaNote("the outages of pay and the bus aren’t independent") }
+      : figure;
   },
 });
