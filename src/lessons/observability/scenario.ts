@@ -12,8 +12,9 @@ import {
   type Settings,
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
+import { errorBudget, lastTraces, selfTimes } from "../../protocols/observability/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { currentTrace, panels, selfTimes } from "../../protocols/observability/dashboard.ts";
+import { currentTrace, panels } from "../../protocols/observability/dashboard.ts";
 import { parameters, rules } from "../../protocols/observability/text.ts";
 import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
@@ -22,6 +23,7 @@ import { oneTrace, wholeTraces } from "../../protocols/observability/invariants.
 import { shopService } from "../../protocols/observability/service.ts";
 import {
   CALLS,
+  EMBLEMS,
   faultOf,
   FRONT,
   OPS,
@@ -47,7 +49,7 @@ const config: ClientConfig = {
 };
 
 function shopWith(fault: Fault | null) {
-  const dashboard = [verdict(fault), ...panels, sampling];
+  const dashboard = [verdict(fault), ...panels, lastTraces, sampling];
   const nodes = [
     ...["c1", "c2"].map((id) => ({ id, kind: "client", behavior: customer, config })),
     ...SERVICES.map((id) => ({
@@ -58,7 +60,7 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  const metrics = [...dashboard, currentTrace, selfTimes];
+  const metrics = [...dashboard, currentTrace, selfTimes, errorBudget];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 
@@ -82,10 +84,7 @@ const ordersServed = clientsServed({
 export const scenario = lesson({
   id: "observability",
   emblems: {
-    web: "globe-with-meridians",
-    cart: "shopping-cart",
-    pay: "credit-card",
-    bank: "bank",
+    ...EMBLEMS,
     collector: "magnifying-glass-tilted-left",
   },
   ...shopWith(faultOf(1)),

@@ -6,7 +6,6 @@ import {
   SECOND,
   type Figure,
   type TableCell,
-  type TableRow,
   type Waterfall,
   type World,
 } from "#sdk";
@@ -16,7 +15,8 @@ import { isBad, formatId, type Span } from "./telemetry.ts";
 
 const collectors = nodeSelectors<Collector>("collector");
 
-const panel = (id: string, draw: (ops: Collector) => Figure) =>
+/** Creates a figure that draws what the collector knows, and nothing while it is down. */
+export const panel = (id: string, draw: (ops: Collector) => Figure) =>
   figureMetric(id, (world) => {
     const ops = collectors.getContext(collectors.one(world));
     return ops ? draw(ops) : null;
@@ -39,7 +39,8 @@ function rowsOf(trace: Trace): Waterfall["spans"] {
 
 type Kind = "good" | "bad";
 
-const latestTrace = ({ traces }: Collector, kind: Kind): Trace | undefined =>
+/** Returns the trace of the latest good or bad order. */
+export const latestTrace = ({ traces }: Collector, kind: Kind): Trace | undefined =>
   traces.findLast((spans) =>
     spans.some((span) => span.service === FRONT && isBad(span) === (kind === "bad")),
   );
@@ -70,33 +71,6 @@ export const currentTrace = panel("trace", (ops) =>
 );
 
 const formatMs = (time: number): string => `${Math.round(time / MILLISECOND)}`;
-
-/** Splits each span of the latest bad order into time spent in its children and self time. */
-export const selfTimes = panel("self-time", (ops) => {
-  const trace = (latestTrace(ops, "bad") ?? []).toSorted((a, b) => a.start - b.start);
-  const waits = trace.map(({ span }) =>
-    trace.reduce((sum, child) => sum + (child.parent === span ? child.duration : 0), 0),
-  );
-  const selves = trace.map(({ duration }, i) => duration - waits[i]!);
-  const row = (label: string, times: readonly number[]): TableRow => ({
-    label,
-    cells: times.map((time) => ({ text: formatMs(time) })),
-  });
-  const selfRow: TableRow = {
-    label: "self time",
-    cells: selves.map((time) => ({
-      text: formatMs(time),
-      tone: time === Math.max(...selves) ? "traitor" : "follower",
-    })),
-  };
-  const totals = trace.map(({ duration }) => duration);
-  return {
-    type: "table",
-    title: "Where the time went, in ms",
-    columns: trace.map(({ service }) => service),
-    rows: [row("total", totals), row("waiting", waits), selfRow],
-  };
-});
 
 const countCell = (n: number) => ({ text: `${n}`, tone: n > 0 ? "traitor" : "plain" }) as const;
 
@@ -139,19 +113,4 @@ const logs = panel("logs", ({ lines }) => ({
   ...(lines.length === 0 && { below: "None so far." }),
 }));
 
-const lastTraces = panel("traces", ({ traces }) => ({
-  type: "table",
-  title: "Spans in the latest traces",
-  columns: SERVICES,
-  rows: traces.slice(-5).map((trace) => ({
-    label: formatId(trace[0]!.trace),
-    cells: SERVICES.map((id) => {
-      const { length } = trace.filter(({ service }) => service === id);
-      return length === 0
-        ? { text: "–", tone: "traitor", state: "open" }
-        : { text: `${length}`, tone: "follower" };
-    }),
-  })),
-}));
-
-export const panels = [metrics, waterfall("bad"), logs, waterfall("good"), lastTraces];
+export const panels = [metrics, waterfall("bad"), logs, waterfall("good")];

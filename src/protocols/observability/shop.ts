@@ -16,6 +16,15 @@ export const CALLS: Readonly<Record<NodeId, readonly NodeId[]>> = {
 };
 export const SERVICES = Object.keys(CALLS);
 
+/** Each service's picture. */
+export const EMBLEMS: Readonly<Record<NodeId, string>> = {
+  web: "globe-with-meridians",
+  cart: "shopping-cart",
+  db: "file-cabinet",
+  pay: "credit-card",
+  bank: "bank",
+};
+
 /** The ways in which a buggy service misbehaves: it runs slowly, returns an error, or repeats its call. */
 export type Bug = "slow" | "fails" | "repeats";
 

@@ -1,0 +1,15 @@
+/** Tests what the close-ups show at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-slow", 15.1, "budget", "rows.0.cards.2", { value: "25×", severity: "bad" }],
+  ["2-slow", 15.1, "self-time", "bars.1", { label: "cart", text: "1007 − 852 = 155" }],
+  ["2-slow", 15.1, "self-time", "bars.2", { label: "db", value: 852, severity: "bad" }],
+  ["6-no-context", 2.1, "traces", "rows.0.cards.4", { stamp: "1 of 5" }],
+  ["1-one-order", 2.1, "traces", "rows.0.cards.0", { stamp: "5 of 5" }],
+])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
+  const figure = figureOf(play(scenario, `${run}.txt`, time), id);
+  expect(figure).toHaveProperty(path, expect.objectContaining(part));
+});
