@@ -14,6 +14,14 @@ import {
   type Choices,
 } from "#sdk";
 import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/attacker.ts";
+import {
+  blockContents,
+  editedBlock,
+  ledger,
+  lottery,
+  takings,
+  winnings,
+} from "../../protocols/nakamoto/close-ups.ts";
 import { blockTree } from "../../protocols/nakamoto/figure.ts";
 import { commonPrefix, paymentsStay } from "../../protocols/nakamoto/invariants.ts";
 import { validateTimes } from "../../protocols/nakamoto/settings.ts";
@@ -131,6 +139,15 @@ export const scenario = lesson({
     shop: "Baker",
     block: "page",
     blocks: "pages",
+    Block: "Page",
+    "Each miner’s latest hash and nonce (#)": "What did each friend roll?",
+    "Only a hash below 0100 wins.": "It takes two zeros in front to win.",
+    "Hash power (top) and blocks won (bottom)": "More dice, more pages",
+    previous: "last page",
+    reward: "prize",
+    nonce: "try",
+    hash: "number",
+    invalid: "caught",
     "is on each branch": "has each book",
     stale: "torn out",
     confirmation: "page",
@@ -147,7 +164,17 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [commonPrefix, paymentsStay],
-  metrics: [chainMetric, attackMetric, blockTree],
+  metrics: [
+    chainMetric,
+    attackMetric,
+    blockTree,
+    ledger,
+    lottery,
+    blockContents,
+    editedBlock,
+    winnings,
+    takings,
+  ],
   // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.
   faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },
   timers: ["mining", "joining"],

@@ -1,0 +1,45 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Card, Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+const cardsAt = (run: string, seconds: number, id: string) =>
+  (figureAt(run, seconds, id) as Cards).rows.at(-1)!.cards;
+const fieldOf = (card: Card | null | undefined, name: string) =>
+  card!.fields!.find(({ label }) => label === name)!.text;
+
+test("only the miner that found the block has a hash below the target", () => {
+  const winners = (seconds: number) =>
+    cardsAt("2-nobody-in-charge", seconds, "lottery").filter((card) => Number(card!.value) < 100);
+  expect(winners(1.4)).toEqual([]);
+  expect(winners(1.56)).toMatchObject([{ title: "m5", stamp: "wins" }]);
+});
+
+test("block 2 holds block 1's hash, until block 1 is edited", () => {
+  const [first, second] = cardsAt("2-nobody-in-charge", 2.6, "blocks");
+  expect(fieldOf(second, "previous")).toBe(fieldOf(first, "hash"));
+  const [edited] = cardsAt("2-nobody-in-charge", 2.6, "edited");
+  expect(fieldOf(edited, "hash")).not.toBe(fieldOf(first, "hash"));
+  expect(edited).toMatchObject({ stamp: "invalid" });
+});
+
+test("the miners win three, three, two, one, and one of ten blocks", () => {
+  expect(
+    cardsAt("2-lottery", 8.85, "winnings")
+      .map((card) => card!.value)
+      .join(" "),
+  ).toBe("3 3 2 1 1");
+});
+
+test("the shop's block 2 pays the shop, and later Mallory", () => {
+  expect(cardsAt("5-one-coin-twice", 6.25, "ledger")[1]).toMatchObject({ stamp: "to shop" });
+  expect(cardsAt("5-one-coin-twice", 6.82, "ledger")[1]).toMatchObject({ stamp: "to mallory" });
+  expect(cardsAt("5-one-coin-twice", 6.82, "takings")).toMatchObject([
+    { value: "0" },
+    { value: "1" },
+  ]);
+});
