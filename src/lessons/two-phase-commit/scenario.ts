@@ -23,12 +23,14 @@ import {
   bookingClient,
   type BookingClientConfig,
 } from "../../protocols/two-phase-commit/client.ts";
+import { ballot, party } from "../../protocols/two-phase-commit/close-ups.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
 import {
   bookingOperations,
   childNames,
+  EMBLEMS,
   GOODS,
   names,
   participantArc,
@@ -114,7 +116,15 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
     ],
     layout,
     portrait: count === 3 ? PORTRAIT : layout,
-    metrics: [blocking, availability("client", layout), messagesPerCommit, locks, mixedOutcomes],
+    metrics: [
+      blocking,
+      availability("client", layout),
+      messagesPerCommit,
+      locks,
+      mixedOutcomes,
+      ballot,
+      party,
+    ],
   } satisfies LessonVariant;
 }
 
@@ -154,12 +164,7 @@ const presets = definePresets(presetTexts, {
 
 export const scenario = lesson({
   id: "two-phase-commit",
-  emblems: {
-    coordinator: "clipboard",
-    p1: "classical-building",
-    p2: "birthday-cake",
-    p3: "guitar",
-  },
+  emblems: { coordinator: "clipboard", ...EMBLEMS },
   ...variant({}),
   variant,
   names,

@@ -37,6 +37,13 @@ export const names: Readonly<Record<NodeId, string>> = {
   ...Object.fromEntries(SELLERS.map((name, i) => [`p${i + 1}`, name])),
 };
 
+/** The pictures of the first three participants. */
+export const EMBLEMS: Readonly<Record<NodeId, string>> = {
+  p1: "classical-building",
+  p2: "birthday-cake",
+  p3: "guitar",
+};
+
 export const childNames = {
   tm: "Penny",
   c1: "Mia",
