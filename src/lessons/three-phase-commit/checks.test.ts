@@ -54,8 +54,7 @@ test.each([
     "was aborted",
   ],
 ])("the message formula doesn't apply after “%s”", (lines, reason) => {
-  expect(figureOf(play(scenario, `${BOOKING}; ${lines}`, 7), "cost")).toMatchObject({
-    below: expect.not.stringContaining("Computed"),
-    note: expect.stringContaining(reason),
-  });
+  const figure = figureOf(play(scenario, `${BOOKING}; ${lines}`, 7), "cost");
+  expect(figure).toMatchObject({ below: expect.not.stringContaining("Computed") });
+  expect(figure).toMatchObject({ below: expect.stringContaining(reason) });
 });

@@ -20,6 +20,7 @@ import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-co
 import {
   bookingOperations,
   childNames,
+  EMBLEMS,
   GOODS,
   names,
   participantArc,
@@ -33,6 +34,11 @@ import {
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
+import {
+  majorityCount,
+  stateDiagram,
+  terminationRule,
+} from "../../protocols/three-phase-commit/close-ups.ts";
 import { coordinator } from "../../protocols/three-phase-commit/coordinator.ts";
 import { parameters, rules } from "../../protocols/three-phase-commit/text.ts";
 import { presetTexts } from "./text.ts";
@@ -138,12 +144,7 @@ const BOOKING = ["set workload off", "latency all 100ms", `at 1s client c1 book 
 
 export const scenario = lesson({
   id: "three-phase-commit",
-  emblems: {
-    coordinator: "clipboard",
-    p1: "classical-building",
-    p2: "birthday-cake",
-    p3: "guitar",
-  },
+  emblems: { coordinator: "clipboard", ...EMBLEMS },
   version: 2,
   ...variant({}),
   variant,
@@ -153,6 +154,9 @@ export const scenario = lesson({
     uncertain: "promised",
     "pre-commit": "get ready",
     abortable: "hold on",
+    committable: "ready",
+    Backup: "Helper",
+    "a majority": "two shops",
     Protocol: "Plan",
     "2PC": "2 calls",
     "3PC": "3 calls",
@@ -162,7 +166,16 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
-  metrics: [outcome, messagesPerCommit, cost, locks, mixedOutcomes],
+  metrics: [
+    outcome,
+    messagesPerCommit,
+    cost,
+    locks,
+    mixedOutcomes,
+    stateDiagram,
+    terminationRule,
+    majorityCount,
+  ],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,

@@ -5,6 +5,9 @@ import {
   nodeSelectors,
   anyFault,
   formulaNote,
+  valueColor,
+  type Card,
+  type Token,
   type VisualMetric,
   type World,
   type Micros,
@@ -13,6 +16,7 @@ import {
 import type { Tx } from "../two-phase-commit/messages.ts";
 import type { ParticipantRecord } from "../two-phase-commit/participant-state.ts";
 import { PARTICIPANT, timingFault } from "../two-phase-commit/selectors.ts";
+import { INKS } from "../two-phase-commit/view.ts";
 import type { Message } from "./messages.ts";
 import { PROTOCOLS } from "./termination.ts";
 
@@ -63,6 +67,8 @@ const PHASES = [
   ["commit", "Commit", "Ack"],
 ] as const satisfies readonly (readonly [string, Message["type"], Message["type"]])[];
 
+const PHASE_INKS = { votes: INKS.undecided, "pre-commit": INKS.preCommit, commit: INKS.commit };
+
 /** The formula counts a transaction that commits without any message being repeated. */
 function formulaFault({ tx, counts }: Sent, { events }: StepView, world: World): string | null {
   const fault = timingFault(world) ?? anyFault(world, { maxDuplication: 0 });
@@ -104,22 +110,26 @@ export const cost = defineMetric<Sent>({
     const phases = PHASES.filter(([name]) => !two || name !== "pre-commit");
     const [perParticipant, n] = [2 * phases.length, participants.all(world).length];
     const total = Object.values(counts).reduce((sum: number, count = 0) => sum + count, 0);
+    const cards = phases.map(([title, out, back], i): Card => {
+      const envelopes = (type: string) =>
+        Array.from({ length: n }, (_, k): Token => ({
+          emblem: "envelope",
+          ...(k >= (counts[type] ?? 0) && { state: "open" }),
+        }));
+      return {
+        title,
+        epoch: valueColor(PHASE_INKS[title]),
+        tokens: [...envelopes(out), ...envelopes(back)],
+        tokensPerLine: Math.min(n, 3),
+        ...(i > 0 && { link: { sign: "+" } }),
+      };
+    });
+    const computed = `Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`;
     return {
-      type: "table",
-      title: `Messages for T${tx}`,
-      columns: ["sent", "replies"],
-      rows: phases.map(([label, out, back]) => ({
-        label,
-        cells: [
-          { text: String(counts[out] ?? 0), tone: "leader" },
-          { text: String(counts[back] ?? 0), tone: "follower" },
-        ],
-      })),
-      ...(fault === null
-        ? {
-            below: `Counted: ${total}. Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`,
-          }
-        : { below: `Counted: ${total}.`, note: formulaNote(fault) }),
+      type: "cards",
+      title: "Messages in each phase",
+      rows: [{ cards }],
+      below: `Counted: ${total}. ${fault === null ? computed : formulaNote(fault)}`,
     };
   },
 });

@@ -1,0 +1,35 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("a partition sends the hall to “commit” and its peers to “abort”", () => {
+  const [hall, cake, band] = ["classical-building", "birthday-cake", "guitar"].map((emblem) => ({
+    emblem,
+  }));
+  expect(figureAt("6-split", 3.1, "states")).toMatchObject({
+    rows: [
+      { cards: [{ tokens: [cake, band] }, { tokens: [] }, { tokens: [] }, { tokens: [hall] }] },
+    ],
+    severity: "bad",
+  });
+});
+
+test.each([
+  ["3-no-pre-commit", "No one is committable", "abort"],
+  ["4-one-pre-commit", "One committable is enough", "commit"],
+])("in %s, the backup finds that “%s”", (run, title, value) => {
+  expect(figureAt(run, 3.5, "rule")).toMatchObject({
+    title,
+    rows: [{ cards: [{ title: "p1 asks" }, { value }] }],
+  });
+});
+
+test("only the bakery hears from a majority", () => {
+  expect(figureAt("7-quorums", 3.6, "majority")).toMatchObject({
+    rows: [{ cards: [{ stamp: "1 of 3: too few" }, { title: "p2", stamp: "2 of 3: enough" }] }],
+  });
+});
