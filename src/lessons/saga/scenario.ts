@@ -22,6 +22,7 @@ import { parameters, rules, SERVICES } from "../../protocols/saga/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
+import { bill, hundred, lastSeat } from "../../protocols/saga/close-ups.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -121,6 +122,8 @@ export const scenario = lesson({
     flight: "airplane-departure",
     hotel: "hotel",
     car: "automobile",
+    tour: "world-map",
+    show: "performing-arts",
   },
   ...variant({}),
   variant,
@@ -163,7 +166,7 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence],
+  metrics: [tally, sequence, bill, lastSeat, hundred],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

@@ -1,0 +1,34 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test.each([
+  ["2-no-compensation", 700, "bad"],
+  ["2-no-car", 0, "good"],
+])("in %s, Alice ends up paying %i dollars", (run, value, tone) => {
+  expect(figureAt(run, 2.3, "bill")).toMatchObject({ title: `c1’s bill: $${value}` });
+  expect(metricValueOf(play(scenario, `${run}.txt`, 2.3), "paid")).toMatchObject({ value, tone });
+});
+
+test("a booking that arrives after its cancellation costs nothing", () => {
+  expect(figureAt("7-overtaken", 3.2, "bill")).toMatchObject({
+    title: "c1’s bill: $0",
+    rows: [
+      { cards: [{}, { stamp: "ignored" }, {}] },
+      { cards: [{}, { title: "C2: noted" }, null] },
+    ],
+  });
+});
+
+test("Bob is refused between Alice's booking and her cancellation", () => {
+  const cards = [
+    { title: "c1", stamp: "takes it" },
+    { title: "c2", stamp: "too late" },
+    { title: "c1", stamp: "gives it back" },
+  ];
+  expect(figureAt("3-last-seat", 2.2, "seat")).toMatchObject({ rows: [{ cards }] });
+});

@@ -1,0 +1,209 @@
+/** Close-ups of Alice's trip and bill, of the fight for the last seat, and of how a hundred trips end. */
+import {
+  defineChecks,
+  metricValue,
+  plural,
+  valueColor,
+  type Card,
+  type Cards,
+  type NodeId,
+  type ObservedEvent,
+  type Token,
+} from "#sdk";
+import { tally, type Tally } from "./metrics.ts";
+import type { logEvents } from "./text.ts";
+import { INKS } from "./view.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+/** The first three steps of a trip. Their prices, in dollars, appear only on the bill. */
+const STEPS = [
+  { id: "flight", emblem: "airplane-departure", price: 400 },
+  { id: "hotel", emblem: "hotel", price: 300 },
+  { id: "car", emblem: "automobile", price: 100 },
+];
+const BOOKED = { epoch: valueColor(INKS.Booked) };
+const UNDONE = { epoch: valueColor(INKS.Cancelled) };
+
+/** The first traveler has the trips A1, A2, and so on, and the second has B1 and B2. */
+const travelerOf = (trip: string): NodeId => (trip.startsWith("A") ? "c1" : "c2");
+
+type Deed =
+  | "booked"
+  | "refused"
+  | "repeated"
+  | "too-late"
+  | "cancelled"
+  | "nothing-to-cancel"
+  | "failed";
+interface Entry {
+  readonly node: NodeId;
+  readonly trip: string;
+  readonly deed: Deed;
+}
+type Entries = readonly Entry[];
+
+/** Returns a handler that records a log event, if it passes the filter. */
+const record =
+  (deed: Deed, isWanted: (entry: Entry, entries: Entries) => boolean, kept = 40) =>
+  (
+    entries: Entries,
+    { trip }: { readonly trip: string },
+    { node }: ObservedEvent<"log">,
+  ): Entries =>
+    isWanted({ node, trip, deed }, entries)
+      ? [...entries, { node, trip, deed }].slice(-kept)
+      : entries;
+
+const countOf = (entries: Entries, id: NodeId, wanted: Deed): number =>
+  entries.filter(({ node, deed }) => node === id && deed === wanted).length;
+const owed = (entries: Entries): number =>
+  STEPS.reduce(
+    (sum, { id, price }) =>
+      sum + price * (countOf(entries, id, "booked") - countOf(entries, id, "cancelled")),
+    0,
+  );
+const isOvercharged = (entries: Entries): boolean =>
+  STEPS.some(({ id }) => countOf(entries, id, "booked") > 1) ||
+  (entries.some(({ deed }) => deed === "failed") && owed(entries) > 0);
+
+/** Returns the cards of a step and its compensation. */
+function stepCards(
+  entries: Entries,
+  { id, emblem, price }: (typeof STEPS)[number],
+  i: number,
+): [Card, Card | null] {
+  const count = (deed: Deed) => countOf(entries, id, deed);
+  const [times, title] = [count("booked"), `T${i + 1}`];
+  const step: Card =
+    times > 1
+      ? { severity: "bad", stamp: `${times} × $${price}` }
+      : times === 1
+        ? {
+            ...BOOKED,
+            severity: "good",
+            stamp: count("repeated") > 0 ? `still $${price}` : `$${price}`,
+          }
+        : count("refused") > 0
+          ? { state: "idle", severity: "warning", stamp: "refused" }
+          : count("too-late") > 0
+            ? { state: "idle", stamp: "ignored" }
+            : { state: "open" };
+  const refund =
+    count("cancelled") > 0 ? `−$${price}` : count("nothing-to-cancel") > 0 ? "noted" : null;
+  return [
+    { title, emblem, ...step, ...(i > 0 && { link: { sign: "to" } }) },
+    refund ? { title: `C${i + 1}: ${refund}`, ...UNDONE } : null,
+  ];
+}
+
+const ofFirstTraveler = (deed: Deed) => record(deed, ({ trip }) => travelerOf(trip) === "c1");
+
+/** Shows the first traveler's latest trip: its steps, the compensations below them, and what she has paid. */
+export const bill = defineMetric<Entries>({
+  id: "bill",
+  start: () => [],
+  on: {
+    log: {
+      begun: (entries, { trip }) => (travelerOf(trip) === "c1" ? [] : entries),
+      booked: ofFirstTraveler("booked"),
+      refused: ofFirstTraveler("refused"),
+      repeated: ofFirstTraveler("repeated"),
+      "too-late": ofFirstTraveler("too-late"),
+      cancelled: ofFirstTraveler("cancelled"),
+      "nothing-to-cancel": ofFirstTraveler("nothing-to-cancel"),
+      failed: ofFirstTraveler("failed"),
+    },
+  },
+  read(entries) {
+    const isRefunded = owed(entries) === 0 && entries.some(({ deed }) => deed === "failed");
+    const tone = isOvercharged(entries) ? "bad" : isRefunded ? "good" : "plain";
+    return [
+      metricValue("paid", "dollars paid for the latest trip", owed(entries), {
+        tone,
+        kind: "current",
+      }),
+    ];
+  },
+  figure(entries) {
+    const columns = STEPS.map((step, i) => stepCards(entries, step, i));
+    const undone = columns.map(
+      ([, card], i): Card | null =>
+        card && { ...card, ...(columns[i - 1]?.[1] && { link: { sign: "from" } }) },
+    );
+    return {
+      type: "cards",
+      title: `c1’s bill: $${owed(entries)}`,
+      rows: [
+        { cards: columns.map(([step]) => step) },
+        ...(undone.some(Boolean) ? [{ cards: undone }] : []),
+      ],
+    };
+  },
+});
+
+const atFlight = (deed: Deed) => record(deed, ({ node }) => node === "flight", 3);
+
+/** Shows the flight's last three transactions as a comic strip. */
+export const lastSeat = defineMetric<Entries>({
+  id: "seat",
+  start: () => [],
+  on: {
+    log: {
+      booked: atFlight("booked"),
+      refused: atFlight("refused"),
+      cancelled: atFlight("cancelled"),
+    },
+  },
+  read: () => [],
+  figure(entries) {
+    const cards = [0, 1, 2].map((i): Card => {
+      const link = i > 0 && ({ link: { sign: "to" } } as const);
+      if (!entries[i]) return { title: "Next", value: "?", state: "open", ...link };
+      const { trip, deed } = entries[i];
+      const panel = { title: travelerOf(trip), emblem: "seat", ...link };
+      if (deed === "booked") return { ...panel, ...BOOKED, severity: "good", stamp: "takes it" };
+      if (deed === "refused")
+        return { ...panel, emblem: "no-entry", severity: "bad", stamp: "too late" };
+      return { ...panel, ...UNDONE, stamp: "gives it back" };
+    });
+    return { type: "cards", title: "The last seat on the plane", rows: [{ cards }] };
+  },
+});
+
+function hundredTrips({ trips, failed, compensated }: Tally): Cards {
+  const outcomes: readonly (Token & { readonly label: string; readonly count: number })[] = [
+    { label: "booked", count: trips - failed, ...BOOKED },
+    {
+      label: "failed at T1",
+      count: Math.max(0, failed - compensated),
+      epoch: valueColor(INKS.Refused),
+    },
+    { label: "compensated", count: compensated, severity: "warning" },
+  ];
+  const percent = (count: number) => (100 * count) / Math.max(1, trips);
+  const ends = [percent(trips - failed), percent(trips - compensated), percent(trips)];
+  const tokens = Array.from(
+    { length: 100 },
+    (_, i): Token => outcomes[ends.findIndex((end) => i + 0.5 < end)] ?? { state: "open" },
+  );
+  const fields = outcomes.map(({ count, ...outcome }) => ({
+    ...outcome,
+    text: `${percent(count).toFixed(1)}%`,
+  }));
+  return {
+    type: "cards",
+    title: "Each dot is 1% of the trips",
+    rows: [
+      {
+        cards: [
+          { tokens, tokensPerLine: 10 },
+          { title: plural(trips, "{n} trip", "{n} trips"), fields },
+        ],
+      },
+    ],
+  };
+}
+
+/** Draws the tally of all trips as a hundred dots. */
+export const hundred = { ...tally, id: "hundred", read: () => [], figure: hundredTrips };
