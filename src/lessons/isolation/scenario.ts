@@ -13,18 +13,14 @@ import {
   type World,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
+import { precedence, snapshots, ward } from "../../protocols/isolation/close-ups.ts";
 import { database } from "../../protocols/isolation/database.ts";
 import { doctor } from "../../protocols/isolation/doctor.ts";
 import { parameters, rules } from "../../protocols/isolation/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import type { Rollback } from "../../protocols/isolation/messages.ts";
-import {
-  anomalies,
-  antidependencies,
-  orders,
-  schedule,
-} from "../../protocols/isolation/metrics.ts";
+import { anomalies, orders, schedule } from "../../protocols/isolation/metrics.ts";
 import { monitors } from "../../protocols/isolation/invariants.ts";
 import { DOCTORS } from "../../protocols/isolation/settings.ts";
 import { tester } from "../../protocols/isolation/tester.ts";
@@ -84,7 +80,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, antidependencies],
+  metrics: [anomalies, orders, schedule, ward, snapshots, precedence],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),
@@ -109,6 +105,13 @@ export const scenario = lesson({
     abort: "erase",
     "roll back": "erase",
     Schedule: "Steps",
+    snapshot: "photo",
+    committed: "inked",
+    aborted: "erased",
+    "Precedence graph": "Who’s counting on whom?",
+    "read first": "looked",
+    "a cycle": "a circle",
+    "no cycle": "no circle",
     "lost update": "missing treat",
     "dirty read": "only pencil",
     "write skew": "dog alone",

@@ -1,24 +1,21 @@
-/** The schedule, its antidependencies and anomalies, and how many interleavings go wrong. */
+/** The schedule, its anomalies, and how many interleavings go wrong. */
 import {
   defineChecks,
   errorCount,
   metricValue,
   nodeSelectors,
-  figureMetric,
   valueColor,
   type NodeId,
   type TableCell,
 } from "#sdk";
-import type { Database } from "./database.ts";
 import { describeRead, describeWrite, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
 import { DOCTORS, hasDocuments } from "./settings.ts";
-import { inkOf, misses, type Values } from "./store.ts";
+import { inkOf, type Values } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 const testers = nodeSelectors<Tester>("tester");
-const stores = nodeSelectors<Database>("database");
 
 /** The tester's results, or null if there is no tester. */
 export const orders = defineMetric<Tester["results"] | null>({
@@ -138,15 +135,4 @@ export const schedule = defineMetric<Schedule>({
     const title = flagged ? `Schedule: ✗ ${flagged.anomaly}` : "Schedule (left to right)";
     return { type: "table", title, rows };
   },
-});
-
-/** Draws an arrow from each reader to each writer whose write it missed. */
-export const antidependencies = figureMetric("antidependencies", (world) => {
-  const { transactions = [] } = stores.getContext(stores.one(world)) ?? {};
-  const arrows = transactions.flatMap((reader) =>
-    transactions
-      .filter((writer) => misses(reader, writer))
-      .map((writer) => ({ from: reader.by, to: writer.by, tone: "candidate" as const })),
-  );
-  return { type: "arrows", arrows };
 });
