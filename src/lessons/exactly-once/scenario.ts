@@ -13,6 +13,7 @@ import {
 } from "#sdk";
 import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
+import { diskWrites, duplicateCheck } from "../../protocols/exactly-once/close-ups.ts";
 import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
@@ -89,6 +90,8 @@ export const scenario = lesson({
   monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce, progress],
   metrics: [
     transferTally,
+    duplicateCheck,
+    diskWrites,
     latencies("latency", [
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
@@ -115,6 +118,10 @@ export const scenario = lesson({
     "≤ 1": "1 try",
     "≥ 1": "retry",
     "= 1": "retry",
+    ID: "Note",
+    "No ID": "No number",
+    "this request": "this note",
+    "the disk": "the book",
     Guarantee: "Note rule",
     "Effectively once": "Numbered notes",
     "At least once": "Keep trying",

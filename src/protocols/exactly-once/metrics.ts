@@ -1,5 +1,6 @@
 /** Counts the transfers that succeeded, happened twice, or never happened. */
 import { defineChecks, errorCount, metricValue, type Annotation, type EventId } from "#sdk";
+import { truthAndSilence } from "./close-ups.ts";
 import { annotations } from "./text.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
 import { totalOf } from "./state.ts";
@@ -32,19 +33,6 @@ function annotateDuplicate(transfer: TransferEffects): Annotation {
 function annotateMissing(transfer: TransferEffects): Annotation {
   const { client, op, to, amount } = transfer;
   return { node: client, ...annotations.notPaid(client, to, amount, op), cause: transfer.notified };
-}
-
-/** The number of transfers that the figure shows for each client. */
-const SHOWN = 2;
-
-function describeEffect(transfer: TransferEffects): string {
-  const times = timesDone(transfer);
-  return ["not paid", "paid once", "paid twice"][times] ?? `paid ${times} times`;
-}
-
-function describeOutcome({ outcome }: TransferEffects): string {
-  if (outcome === null) return "no response";
-  return outcome === "ok" ? "“done”" : outcome === "fail" ? "“refused”" : "gave up";
 }
 
 /** Counts the outcomes of transfers and the total amount of money. */
@@ -104,16 +92,6 @@ export const transferTally = defineChecks().defineMetric<Tally>({
       tone: total === opening ? "plain" : "bad",
     }),
   ],
-  figure: ({ effects }) => ({
-    type: "table",
-    title: "What happened, and what the client knows",
-    columns: ["what happened", "client sees"],
-    rows: [...effects].flatMap(([client, transfers]) =>
-      transfers.slice(-SHOWN).map((transfer) => ({
-        label: transfers.length === 1 ? client : `${client} #${transfer.op}`,
-        cells: [{ text: describeEffect(transfer) }, { text: describeOutcome(transfer) }],
-      })),
-    ),
-  }),
+  figure: ({ effects }, world) => truthAndSilence(effects, world),
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

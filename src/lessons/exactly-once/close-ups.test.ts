@@ -1,0 +1,34 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("three different fates all sound like silence", () => {
+  const silence = { title: "silence" };
+  expect(figureAt("1-silence", 2, "transfers")).toMatchObject({
+    rows: [
+      { cards: [{ stamp: "lost" }, { stamp: "paid" }, { stamp: "on its way" }] },
+      { cards: [silence, silence, silence] },
+    ],
+  });
+});
+
+test.each([
+  ["4-no-id", "looks new", "20"],
+  ["4-a-number", "seen it", "10"],
+])("in %s, the retry is stamped “%s”", (run, stamp, value) => {
+  expect(figureAt(run, 2.3, "copies")).toMatchObject({
+    rows: [{ cards: [{ stamp: "new" }, { stamp }, { value }] }],
+  });
+});
+
+test("a crash splits separate writes, but not a transaction", () => {
+  const [saved, lost] = [{ stamp: "saved" }, { stamp: "not saved" }];
+  expect(figureAt("5-crash-in-between", 1.4, "writes")).toMatchObject({
+    rows: [{ cards: [saved, saved, lost] }],
+  });
+  expect(figureAt("5-one-write", 1.3, "writes")).toMatchObject({ rows: [{ cards: [lost] }] });
+});
