@@ -27,7 +27,8 @@ import { presetTexts } from "./text.ts";
 import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
-import { balances, fold, lag } from "../../protocols/event-sourcing/metrics.ts";
+import { fold, twoSums, versionCheck } from "../../protocols/event-sourcing/close-ups.ts";
+import { balances, lag } from "../../protocols/event-sourcing/metrics.ts";
 import { projection } from "../../protocols/event-sourcing/projection.ts";
 import { invariants } from "../../protocols/event-sourcing/invariants.ts";
 import { queue } from "../../protocols/event-sourcing/queue.ts";
@@ -158,8 +159,8 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [...invariants, progress],
-  metrics: [lag, fold, balances],
-  dashboard: ["fold", "lag"],
+  metrics: [lag, fold, twoSums, versionCheck, balances],
+  dashboard: ["sums", "lag"],
   operations: [
     { f: "deposit", label: "deposit", arguments: ["key"] },
     { f: "withdraw", label: "withdraw", arguments: ["key"] },
@@ -192,6 +193,8 @@ export const scenario = lesson({
     outbox: "tray",
     Outbox: "Tray",
     events: "lines",
+    log: "book",
+    conflict: "stop",
     Balance: "Coins",
     Withdrew: "Took",
     Deposited: "Put in",

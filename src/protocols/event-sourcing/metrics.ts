@@ -4,7 +4,6 @@ import {
   defineChecks,
   measuredSeries,
   metricValue,
-  figureMetric,
   publishedSeries,
   SECOND,
   formulaNote,
@@ -14,47 +13,18 @@ import {
   MILLISECOND,
   nodeFault,
   numberOf,
-  valueColor,
   type Annotation,
   type Micros,
   type NodeId,
   type World,
   type StepView,
 } from "#sdk";
-import { balanceOf, formatAmount, formatMoney } from "./account.ts";
+import { balanceOf } from "./account.ts";
 import { annotations, type logEvents } from "./text.ts";
 import { QUEUE, VIEW } from "./messages.ts";
 import { lagOf, logOf, projectedIn, projectionMatches } from "./selectors.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-
-const SHOWN = 6;
-
-export const fold = figureMetric("fold", (world) => {
-  const log = logOf(world);
-  const last = log.slice(-SHOWN);
-  return {
-    type: "table",
-    title: "The balance after each event",
-    columns: last.map(({ version }) => `v${version}`),
-    rows: [
-      {
-        label: "event",
-        cells: last.map(({ amount, version }) => ({
-          text: formatAmount(amount),
-          epoch: valueColor(String(version)),
-        })),
-      },
-      {
-        label: "balance",
-        cells: last.map(({ version }) => ({
-          text: formatMoney(balanceOf(log.slice(0, version))),
-          state: "open",
-        })),
-      },
-    ],
-  };
-});
 
 interface Results {
   /** The length of the log when each client's latest request began. */

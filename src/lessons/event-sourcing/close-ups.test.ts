@@ -1,0 +1,34 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("without the version check, the fold ends below zero", () => {
+  expect((figureAt("3-both-unchecked", 1.9, "fold") as Cards).rows[0]!.cards.at(-1)).toMatchObject({
+    value: "−40",
+    severity: "bad",
+  });
+});
+
+test("the second append expects v3 and finds v4", () => {
+  expect(figureAt("3-both-withdraw", 1.9, "check")).toMatchObject({
+    rows: [
+      { cards: [{}, {}, { stamp: "saved" }] },
+      { cards: [{ title: "expects v3" }, { title: "log is at v4" }, { stamp: "conflict" }] },
+    ],
+  });
+});
+
+test("a dual write leaves a hole in the projection's sum", () => {
+  const tokens = [{}, {}, {}, { state: "open" }, { text: "+20" }];
+  expect(figureAt("4-save-first", 3, "sums")).toMatchObject({
+    rows: [
+      { cards: [{}, { value: "40" }] },
+      { cards: [{ tokens }, { value: "100", stamp: "wrong" }] },
+    ],
+  });
+});
