@@ -14,7 +14,7 @@ import {
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
-import { emails } from "../../protocols/message-queue/emails.ts";
+import { deliveries, fans, sale } from "../../protocols/message-queue/close-ups.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
   JOB,
@@ -101,9 +101,13 @@ function withWorkers(count: number) {
       broker: "Rosa",
       DLQ: "Box",
       "Ack after work": "Wait for the bell",
-      "What happened to each job": "What happened to each pizza",
-      "not sent yet": "not ready",
-      sent: "baked",
+      ticket: "pizza",
+      tickets: "pizzas",
+      job: "order",
+      acked: "ding!",
+      "no ack": "no bell",
+      fan: "kid",
+      fans: "kids",
       ...byWorker((i) => COOKS[i]!),
     },
   };
@@ -125,7 +129,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
-  metrics: [queueTally, jobs, emails],
+  metrics: [queueTally, jobs, fans, deliveries, sale],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],

@@ -1,0 +1,42 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("a lost ack leads to a second try and a second ticket", () => {
+  const cards = [
+    { title: "w1", emblem: "envelope", stamp: "time’s up" },
+    { title: "w2", emblem: "envelope" },
+    { stamp: "2 tickets" },
+  ];
+  expect(figureAt("4-ack-lost", 4.97, "deliveries")).toMatchObject({ rows: [{ cards }] });
+});
+
+test("the close-up stays with Ann's job while Ben's overtakes it", () => {
+  expect(figureAt("2-worker-crashes", 3.5, "deliveries")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { emblem: "collision", stamp: "no ack" },
+          { title: "Ann", stamp: "waiting" },
+        ],
+      },
+    ],
+  });
+});
+
+test("a job that was deleted before the crash is lost", () => {
+  expect(figureAt("3-ack-first", 1.6, "fans")).toMatchObject({
+    rows: [{ cards: [{ stamp: "lost forever" }] }],
+  });
+});
+
+test("backpressure at least doubles the tickets that are sent", () => {
+  const sent = (run: string) =>
+    Number.parseInt((figureAt(run, 12, "sale") as Cards).rows[0]!.cards[1]!.title!);
+  expect(sent("7-rush")).toBeGreaterThan(2 * sent("7-no-bound"));
+});
