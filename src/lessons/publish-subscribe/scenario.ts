@@ -13,6 +13,11 @@ import {
   type Position,
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
+import {
+  generations,
+  partitionOwners,
+  twoSteps,
+} from "../../protocols/publish-subscribe/close-ups.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/publish-subscribe/text.ts";
@@ -87,7 +92,7 @@ export const scenario = lesson({
       blockedBy: (world, client) => groupFault(world, [BROKER, client], { maxDelay: SECOND }),
     }),
   ],
-  metrics: [log, processed, rebalanceDowntime],
+  metrics: [log, processed, rebalanceDowntime, twoSteps, generations, partitionOwners],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],

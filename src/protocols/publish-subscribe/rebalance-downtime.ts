@@ -28,7 +28,7 @@ type Stops = readonly (readonly Readonly<{ from: Micros; to: Micros | null }>[])
 const isStalled = (stops: Stops[number]) => stops.at(-1)?.to === null;
 
 /** A partition is stalled unless its owner is ready to read it, the owner and the broker are running, and their link works both ways. */
-const stalledPartitions = (world: World): boolean[] =>
+export const stalledPartitions = (world: World): boolean[] =>
   topicIn(world).groups[MAIL]!.owners.map((owner, p) => {
     if (!owner) return true;
     const [node, broker] = [world.node(owner.id), world.node(BROKER)];

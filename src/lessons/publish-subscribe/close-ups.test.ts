@@ -1,0 +1,40 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test.each([
+  ["4-commit-first", "Commit", "skipped"],
+  ["4-crash", "Send coupon", "1 coupon"],
+])("in %s, the first step is “%s,” and Ann's card says “%s”", (run, title, stamp) => {
+  expect(figureAt(run, 6.2, "steps")).toMatchObject({
+    rows: [{ cards: [{ title, stamp: "done" }, {}, { stamp }] }],
+  });
+});
+
+test("the mailer that was paused has an old generation", () => {
+  expect(figureAt("5-pause", 7.55, "generations")).toMatchObject({
+    rows: [{ cards: [{ title: "c1" }, { link: { sign: "≠" } }, { title: "c2", stamp: "owner" }] }],
+  });
+});
+
+test.each([
+  ["8-three-eager", "stalled"],
+  ["8-three-cooperative", "reading"],
+])("in %s, the healthy partitions are %s", (run, stamp) => {
+  expect(figureAt(run, 17.5, "owners")).toMatchObject({
+    rows: [{ cards: [{ stamp: "stalled" }, { stamp }, { stamp }] }],
+  });
+});
+
+test.each([
+  ["9-acks-leader", "lost"],
+  ["9-acks-all", "confirmed"],
+])("in %s, the bike ends up %s", (run, stamp) => {
+  expect(figureAt(run, 8.5, "copies")).toMatchObject({
+    rows: [{ cards: [{ title: "Book" }, { title: "Bike", stamp }] }],
+  });
+});

@@ -1,0 +1,57 @@
+/** A close-up of the latest orders, with the brokers that have a copy of each. */
+import { defineChecks, valueColor, type Card, type Token } from "#sdk";
+import { logAt, partitionIn, replicasIn } from "./selectors.ts";
+
+/** The most orders that the close-up has room for. */
+const SHOWN = 3;
+const EMBLEMS: Readonly<Record<string, string>> = { Book: "books", Bike: "bicycle", Kite: "kite" };
+
+interface Order {
+  readonly op: number;
+  readonly item: string;
+  readonly isConfirmed: boolean;
+}
+
+/** Shows each order's copies, and whether it was confirmed. A confirmed order that the leader lacks is lost. */
+export const copies = defineChecks().defineMetric<readonly Order[]>({
+  id: "copies",
+  current: true,
+  start: () => [],
+  on: {
+    call: (orders, { data: { op, operation } }) => [
+      ...orders.slice(1 - SHOWN),
+      { op, item: operation.key ?? "", isConfirmed: false },
+    ],
+    return: (orders, { data: { op, outcome } }) =>
+      orders.map((order) =>
+        order.op === op ? { ...order, isConfirmed: outcome === "ok" } : order,
+      ),
+  },
+  read: () => [],
+  figure(orders, world) {
+    const { leader } = partitionIn(world);
+    const cards = orders.map(({ op, item, isConfirmed }): Card => {
+      const has = (id: string) =>
+        logAt(world, id).findLast((entry) => entry.op === op) !== undefined;
+      const color = { epoch: valueColor(item) };
+      const tokens = replicasIn(world).map((id): Token => ({
+        emblem: EMBLEMS[item] ?? "wrapped-gift",
+        ...(!has(id) && { state: "open" }),
+      }));
+      const verdict: Card = !isConfirmed
+        ? { stamp: "waiting" }
+        : leader !== null && !has(leader)
+          ? { severity: "bad", stamp: "lost" }
+          : {
+              severity: replicasIn(world).filter(has).length > 1 ? "good" : "warning",
+              stamp: "confirmed",
+            };
+      return { title: item, tokens, ...color, ...verdict };
+    });
+    return {
+      type: "cards",
+      title: "How many copies are there?",
+      rows: [{ cards: cards.length > 0 ? cards : [{ value: "?", state: "open" }] }],
+    };
+  },
+});
