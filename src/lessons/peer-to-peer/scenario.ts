@@ -4,6 +4,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
+import { flood, titForTat, uplinks } from "../../protocols/peer-to-peer/close-ups.ts";
 import { chunkTable, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
@@ -31,7 +32,9 @@ export const scenario = lesson({
     "free rider: never uploads": "never shares",
     measured: "it took",
     "lower bound": "best possible",
-    "sent by the server": "teacher’s part",
+    "the server": "the teacher",
+    uploading: "copying",
+    choked: "waits",
   },
   board: { figure: "chunks", side: "below" },
   parameters,
@@ -40,7 +43,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [chunkTable, progress, uploads],
+  metrics: [chunkTable, progress, uploads, uplinks, titForTat, flood],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

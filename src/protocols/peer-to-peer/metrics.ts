@@ -14,6 +14,7 @@ import {
   faultInStep,
   formulaNote,
   numberOf,
+  type Bar,
   type Figure,
   type Micros,
   type NodeState,
@@ -41,9 +42,6 @@ export const uploads = figureMetric("uploads", ({ nodes }) => ({
   }),
 }));
 
-/** The number of cells in a progress bar. */
-const BAR_CELLS = 6;
-
 /** Draws the average progress of the peers that upload and of the free riders, for a swarm too big to list. */
 function progressBars(world: World): Figure {
   const groups = [
@@ -51,19 +49,17 @@ function progressBars(world: World): Figure {
     ["free rider", "Free riders"],
   ] as const;
   return {
-    type: "table",
+    type: "bars",
     title: "How much of the file they have",
-    rows: groups.flatMap(([role, label]) => {
+    direction: "rows",
+    max: 1,
+    bars: groups.flatMap(([role, label]): Bar[] => {
       const group = peers.all(world).filter((node) => configOf(node).role === role);
       if (group.length === 0) return [];
       const stored = group.reduce((sum, node) => sum + countOf(bitfieldOf(node)), 0);
       const fraction = stored / (group.length * chunksOf(world));
-      const cells = Array.from({ length: BAR_CELLS }, (_, i): TableCell =>
-        i < Math.floor(fraction * BAR_CELLS)
-          ? { text: "●", tone: role === "peer" ? "follower" : "candidate" }
-          : { text: "○", state: "open" },
-      );
-      return [{ label, cells, note: `${Math.round(100 * fraction)}%` }];
+      const tone = role === "peer" ? "follower" : "candidate";
+      return [{ label, value: fraction, text: `${Math.round(100 * fraction)}%`, tone }];
     }),
   };
 }
@@ -144,7 +140,7 @@ function summarize(state: Progress, world: World) {
 
 export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>({
   id: "time",
-  // The table and plots describe the whole download, so they stay true after it ends.
+  // The bars and plots describe the whole download, so they stay true after it ends.
   current: true,
   start: () => ({
     at: 0,
@@ -211,22 +207,28 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     ];
   },
   figure(state, world) {
-    const { done, took, bound } = summarize(state, world);
-    const time = took === null ? `${done} done so far` : took.toFixed(1);
+    const { count, took, bound } = summarize(state, world);
+    const bar = (label: string, value: number): Bar => ({ label, value, text: value.toFixed(1) });
+    const measured: Bar = {
+      ...bar("measured", took ?? seconds(world.time)),
+      tone: "leader",
+      ...(took === null && { state: "open" }),
+    };
+    const fromServer = Math.round((100 * state.fromServer) / Math.max(1, state.received));
     return {
-      type: "table",
+      type: "bars",
       title: `Time to share the file, in ${unitOf(world)}`,
-      rows: [
-        { label: "measured", cells: [{ text: time, tone: "leader" }] },
-        { label: "lower bound", cells: [{ text: state.fault === null ? bound.toFixed(1) : "–" }] },
-        {
-          label: "sent by the server",
-          cells: [
-            { text: `${Math.round((100 * state.fromServer) / Math.max(1, state.received))}%` },
-          ],
-        },
+      direction: "columns",
+      // The scale depends only on the server, so it's the same with and without the peers' help.
+      max: 1.25 * seconds(boundOf(world, count, 0)),
+      bars: [
+        measured,
+        ...(state.fault === null
+          ? [{ ...bar("lower bound", bound), tone: "follower" as const }]
+          : []),
       ],
-      ...(state.fault !== null && { note: formulaNote(state.fault) }),
+      below:
+        state.fault === null ? `${fromServer}% came from the server.` : formulaNote(state.fault),
     };
   },
   plots(state, world) {

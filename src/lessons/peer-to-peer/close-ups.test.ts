@@ -1,0 +1,32 @@
+/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+const cardsAt = (run: string, seconds: number, id: string) =>
+  (figureAt(run, seconds, id) as Cards).rows[0]!.cards;
+
+test("the server uploads 10 of the swarm's 32 chunks", () => {
+  const [server, ...peers] = cardsAt("2-swarm", 12.3, "uplinks").map((card) =>
+    Number.parseInt(card!.stamp!),
+  );
+  expect([server, peers.reduce((a, b) => a + b)]).toEqual([10, 22]);
+});
+
+test.each([
+  [3.75, []],
+  [4.3, [{ title: "p1", stamp: "gave most" }]],
+  [6.25, [{ title: "p2", stamp: "lucky" }]],
+])("Carol's pick at %d s", (seconds, picks) => {
+  expect(
+    cardsAt("2-swarm", seconds, "partners").filter((card) => card!.stamp !== "choked"),
+  ).toMatchObject(picks);
+});
+
+test("a flood's first hop reaches the 12 neighbors", () => {
+  expect(cardsAt("5-hundred", 0, "flood")[0]).toMatchObject({ value: "+12" });
+});
