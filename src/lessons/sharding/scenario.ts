@@ -14,6 +14,7 @@ import {
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
+import { heat, panda, pandaLine, scan, shelves } from "../../protocols/sharding/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
 import { parameters, rules } from "../../protocols/sharding/text.ts";
@@ -102,6 +103,8 @@ export const scenario = lesson({
     s4: "Dan",
     ranges: "boxes",
     shard: "clerk",
+    shards: "clerks",
+    fenced: "stopped",
     reads: "questions",
     "Shard by": "Cards are",
     Range: "In order",
@@ -113,7 +116,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors,
-  metrics,
+  metrics: [...metrics, shelves, panda, scan, heat, pandaLine],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   keys,

@@ -29,14 +29,15 @@ import {
 import { sum } from "./balancer.ts";
 import { staleRead, type logEvents } from "./text.ts";
 import type { ShardingMessage } from "./messages.ts";
-import { formatRange, rangeAt, slotOf } from "./ranges.ts";
+import { formatRange } from "./ranges.ts";
 import { directoryIn, mapIn, shards } from "./selectors.ts";
 import { colorOf } from "./view.ts";
-import { SCANNED } from "./web.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ShardingMessage>();
 
 const WINDOW = 5 * SECOND;
+/** With more shards than this, the keys of a batch aren’t kept, because nothing draws them. */
+const MAX_SAMPLED_SHARDS = 12;
 const NO_SAMPLES = slidingWindow(WINDOW);
 
 /** The web server’s reads that ended in one simulated second. Failed reads were shed or timed out. */
@@ -55,6 +56,8 @@ export interface Loads {
   /** The first and the latest batch that `reads` covers. */
   readonly first: number;
   readonly batch: number;
+  /** The keys of the latest batch, without retries, and when it was sent. */
+  readonly latest: { readonly keys: readonly number[]; readonly at: Micros };
   readonly traffic: string;
   readonly moved: boolean;
   readonly tallies: readonly Tally[];
@@ -98,7 +101,7 @@ function answeredShare({ tallies }: Loads, { time }: World): number | null {
 }
 
 /** Returns how many reads the cluster answers for each read that the busiest shard is asked for. */
-function capacityOf(loads: Loads, world: World): number | null {
+export function capacityOf(loads: Loads, world: World): number | null {
   const share = answeredShare(loads, world);
   return share === null || most(loads) === 0 ? null : (share * total(loads)) / most(loads);
 }
@@ -130,6 +133,7 @@ export const capacity = defineMetric<Loads>({
     reads: {},
     first: 0,
     batch: 0,
+    latest: { keys: [], at: 0 },
     traffic: "",
     moved: false,
     tallies: [],
@@ -151,15 +155,24 @@ export const capacity = defineMetric<Loads>({
       }),
     },
     send: {
-      Read(before, { batch, keys }, { peer }, world) {
+      Read(before, { batch, keys }, { peer, time }, world) {
         let loads = before;
         if (batch > loads.batch) {
           const { parameters } = world.settings;
           const traffic = `${parameters["traffic"]} ${parameters["hot-share"]}`;
           const restarts = loads.moved || traffic !== loads.traffic;
           const fresh = restarts && { reads: {}, first: batch, fault: faultAtStart(world) };
-          loads = { ...loads, ...fresh, batch, traffic, moved: false };
+          loads = {
+            ...loads,
+            ...fresh,
+            batch,
+            traffic,
+            moved: false,
+            latest: { keys: [], at: time },
+          };
         }
+        if (time === loads.latest.at && shards.all(world).length <= MAX_SAMPLED_SHARDS)
+          loads = { ...loads, latest: { keys: [...loads.latest.keys, ...keys], at: time } };
         return withReads(loads, peer, batch, keys.length);
       },
     },
@@ -247,17 +260,6 @@ const map = table("map", (world) => ({
   })),
 }));
 
-const neighbors = table("neighbours", (world) => {
-  const slots = SCANNED.map((key) => slotOf(key, world.settings));
-  const hashes = { label: "hash", cells: slots.map((slot) => ({ text: String(slot) })) };
-  const owners = {
-    label: "shard",
-    cells: slots.map((slot) => shardCell(rangeAt(mapIn(world), slot)!.owner)),
-  };
-  const rows = world.settings.parameters["placement"] === "hash" ? [hashes, owners] : [owners];
-  return { title: "Six consecutive keys", columns: SCANNED.map(String), rows };
-});
-
 interface StaleReads {
   /** The value of the latest write to each key, at any shard. */
   readonly latest: Readonly<Record<string, unknown>>;
@@ -289,4 +291,4 @@ const staleReads = defineMetric<StaleReads>({
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });
 
-export const metrics = [capacity, map, neighbors, staleReads];
+export const metrics = [capacity, map, staleReads];

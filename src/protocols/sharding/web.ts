@@ -21,7 +21,9 @@ import { evenMap, rangeAt, slotOf, SLOTS, type RangeMap } from "./ranges.ts";
 
 /** A read fails when this many newer batches have begun. */
 const TIMEOUT_BATCHES = 3;
-const HOT_KEY = 420;
+export const HOT_KEY = 420;
+/** The number of keys that hold the hot value once it’s salted. */
+export const SALTS = 10;
 export const SCANNED = [420, 421, 422, 423, 424, 425];
 
 /** Reads of one batch that were sent to one shard. */
@@ -74,7 +76,7 @@ function visits({ parameters, batch }: Web, random: RandomValue): readonly numbe
     even: () => skewed(0, 0, 1),
     newest: () => skewed(1, 740 + 20 * batch, 20),
     "hot-key": () => skewed(hotShare, HOT_KEY, 1),
-    salted: () => skewed(hotShare, HOT_KEY, 10),
+    salted: () => skewed(hotShare, HOT_KEY, SALTS),
     scan: () => SCANNED,
   };
   return patterns[parameters["traffic"]!]?.() ?? [];
