@@ -128,7 +128,9 @@ export const overlap = figureMetric("overlap", (world) => {
   const first = Math.min(...entries.map((entry) => entry?.ballot ?? Infinity));
   const stored = entries.map((entry) => (entry?.ballot === first ? entry : null));
   const promised = disks.map((disk) => disk.promised > first);
-  const shared = disks.filter((_, i) => stored[i] && promised[i]);
+  const both = disks.filter((_, i) => stored[i] && promised[i]);
+  // A new leader copies the entry from a promise, so it counts only if no other server is in both groups.
+  const shared = both.length > 1 ? both.filter(({ leads }) => !leads) : both;
   const cards = disks.map((disk, i): Card => ({
     title: disk.id,
     tokens: [

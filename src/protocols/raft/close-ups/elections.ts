@@ -1,6 +1,6 @@
 /** Close-ups of the race between the election timers, and of the vote count. */
 import {
-  liveFigure,
+  figureMetric,
   majority,
   SECOND,
   valueColor,
@@ -12,7 +12,7 @@ import {
 import { raftOf, serversOf } from "../selectors.ts";
 
 /** Shows how long each server will wait before it starts an election. */
-export const timers = liveFigure("timers", (world) => {
+export const timers = figureMetric("timers", (world) => {
   const servers = serversOf(world);
   const left = servers.map(({ timers }) => {
     const timer = timers.find(({ label }) => label === "electionTimeout");
@@ -43,7 +43,7 @@ export const timers = liveFigure("timers", (world) => {
 const MAX_CANDIDATES = 3;
 
 /** Shows a ballot box for each candidate in the newest term. A vote that hasn't reached its candidate is dashed. */
-export const tally = liveFigure("tally", (world) => {
+export const tally = figureMetric("tally", (world) => {
   const servers = serversOf(world);
   const running = servers.flatMap((node) => raftOf(node) ?? []);
   const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
@@ -89,7 +89,7 @@ export const tally = liveFigure("tally", (world) => {
     type: "cards",
     title: `Votes in term ${term}`,
     rows: [{ cards: cards.length > 0 ? cards : [empty] }],
-    ...(isSplit && { below: "No votes are left, and no one has enough.", severity: "warning" }),
+    ...(isSplit && { below: "It’s a split vote.", severity: "warning" }),
     ...(twice !== undefined && { below: `${twice} voted twice!`, severity: "bad" }),
   };
 });

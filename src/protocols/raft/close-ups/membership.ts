@@ -5,7 +5,7 @@ import {
   type Cards,
   lastIndex,
   lastTerm,
-  liveFigure,
+  figureMetric,
   majority,
   termAt,
   valueColor,
@@ -21,7 +21,7 @@ const runningIn = (world: World) => serversOf(world).flatMap((node) => raftOf(no
 const colorOf = (voters: readonly NodeId[]): number => valueColor(voters.toSorted().join("+"));
 
 /** Counts the running voters that have the last entry of the leader's log, or of the longest log if there is no leader. */
-export const rollCall = liveFigure("roll-call", (world) => {
+export const rollCall = figureMetric("roll-call", (world) => {
   const running = runningIn(world);
   const owner =
     running.find(({ id }) => id === leaderOf(world)) ??

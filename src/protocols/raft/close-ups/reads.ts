@@ -1,7 +1,7 @@
 /** A close-up of the two checks that a leader makes before it answers a read with ReadIndex. */
 import {
   formatValue,
-  liveFigure,
+  figureMetric,
   majority,
   nodeSelectors,
   termAt,
@@ -25,7 +25,7 @@ function latestAnswer({ served }: RaftContext, world: World): string | null {
 }
 
 /** Shows the checks of the leader that has a read waiting, or else of the oldest running leader. */
-export const checklist = liveFigure("checklist", (world) => {
+export const checklist = figureMetric("checklist", (world) => {
   const leaders = serversOf(world)
     .flatMap((node) => (node.stateName === "leader" ? (raftOf(node) ?? []) : []))
     .toSorted((a, b) => b.reads.length - a.reads.length || a.currentTerm - b.currentTerm);

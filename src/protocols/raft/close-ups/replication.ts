@@ -3,7 +3,7 @@ import {
   formatValue,
   lastIndex,
   lastTerm,
-  liveFigure,
+  figureMetric,
   majority,
   replicatedLog,
   type Card,
@@ -58,7 +58,7 @@ function copiesCard(leader: RaftContext, index: number, world: World): Card {
 }
 
 /** Shows the leader's count of the copies of its last write, and of its last entry if that one is later. */
-export const copies = liveFigure("copies", (world) => {
+export const copies = figureMetric("copies", (world) => {
   const leader = leaderIn(world);
   if (!leader || leader.log.entries.length === 0)
     return noLeader("Copies that the leader knows about");
@@ -76,7 +76,7 @@ export const copies = liveFigure("copies", (world) => {
 });
 
 /** Shows the end of each log, and how each server has answered the one that is asking for votes. */
-export const endings = liveFigure("endings", (world) => {
+export const endings = figureMetric("endings", (world) => {
   const servers = serversOf(world);
   const leader = leaderOf(world);
   const asking = ["candidate", "preCandidate"].flatMap((name) =>
@@ -106,7 +106,7 @@ export const endings = liveFigure("endings", (world) => {
 });
 
 /** Compares the entry that the leader's message builds on with what the follower that is furthest behind has there. */
-export const check = liveFigure("check", (world) => {
+export const check = figureMetric("check", (world) => {
   const leader = leaderIn(world);
   const follower = serversOf(world)
     .flatMap((node) => raftOf(node) ?? [])
