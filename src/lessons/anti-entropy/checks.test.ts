@@ -8,8 +8,8 @@ const WIPE = "set replicas 2; set workload off; at 0.1s crash n2; at 0.2s restar
 test("a wiped replica of the large table is restored by sending all of it", () => {
   const run = play(scenario, `set table 3000; set missed together; ${WIPE}`, 10);
   expect(figureOf(run, "traffic")).toMatchObject({
-    rows: [{ cells: [{ text: "100.0%" }] }, {}],
-    note: expect.stringContaining("n2’s disk was wiped") as string,
+    rows: [{ cards: [{}, { value: "100.0%" }] }],
+    below: expect.stringContaining("n2’s disk was wiped") as string,
   });
   expect(run.world.node("n2").disk["hasTable"]).toBe(true);
 });

@@ -106,6 +106,13 @@ export const scenario = lesson({
     "Repair interval": "Compare books",
     "e f": "Fay",
     "m n": "Max",
+    "Still suspect after": "Where’s the mistake? They’ve checked",
+    hashes: "codes",
+    Root: "Book",
+    Quarters: "Chapters",
+    Leaves: "Pages",
+    deleted: "crossed out",
+    "emblem headstone": "cross-mark",
   },
   board: { figure: "tree", side: "below" },
   links: (from, to) =>
@@ -116,7 +123,7 @@ export const scenario = lesson({
   rules,
   monitors,
   metrics,
-  dashboard: ["traffic"],
+  dashboard: ["traffic", "shipped"],
   operations: [...dataOperations, { f: "delete", label: "delete", arguments: ["key"] }],
   object: {
     initially: Object.entries(SMALL).map(([key, { value }]) => ({

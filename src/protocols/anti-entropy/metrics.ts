@@ -6,10 +6,12 @@ import {
   metricValue,
   publishedSeries,
   formulaNote,
+  type Card,
   type EventId,
   type World,
   type NodeId,
 } from "#sdk";
+import { duel, search } from "./close-ups.ts";
 import { formatCount } from "./format-count.ts";
 import type { logEvents } from "./text.ts";
 import { hashAt } from "./merkle.ts";
@@ -20,6 +22,9 @@ import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 
+/** How many leaves the close-up draws. */
+const SAMPLE = 40;
+
 export interface Traffic {
   readonly hashes: number;
   readonly rows: number;
@@ -27,6 +32,8 @@ export interface Traffic {
   readonly most: number;
   /** The last replica whose disk was wiped, or null. */
   readonly wiped: NodeId | null;
+  /** Which of the first `SAMPLE` leaves were in the largest transfer. */
+  readonly sample: readonly number[];
 }
 
 /** Returns 1 − (1 − p)^r in percent. It uses repeated squaring, so that every JavaScript engine gets the same result. */
@@ -55,13 +62,16 @@ function withShipment(sent: Traffic, count: number): Traffic {
 
 export const traffic = defineMetric<Traffic>({
   id: "traffic",
-  start: () => ({ hashes: 0, rows: 0, most: 0, wiped: null }),
+  start: () => ({ hashes: 0, rows: 0, most: 0, wiped: null, sample: [] }),
   on: {
     restart: (sent, { node, data }, world) =>
       data.wiped && replicas.is(world.node(node)) ? { ...sent, wiped: node } : sent,
     send: {
       Hashes: (sent, { hashes }) => ({ ...sent, hashes: sent.hashes + hashes.length }),
-      Leaves: (sent, { count }) => withShipment(sent, count),
+      Leaves: (sent, { count, leaves }) => ({
+        ...withShipment(sent, count),
+        ...(count >= sent.most && { sample: leaves.filter((leaf) => leaf < SAMPLE) }),
+      }),
     },
   },
   // A Write belongs to a repair if it answers Leaves.
@@ -80,23 +90,34 @@ export const traffic = defineMetric<Traffic>({
     metricValue("rows", "rows sent", rows),
   ],
   figure(sent, world) {
-    const { hashes, most } = sent;
+    const { hashes, most, sample } = sent;
     const fault = formulaFault(sent, world);
     const { large, perLeaf } = shapeOf(world.settings);
-    if (!large || most === 0) return null;
-    const percentages = [(100 * most) / LARGE, ...(fault === null ? [computed(perLeaf)] : [])];
+    if (!large) return null;
+    const percent = (100 * most) / LARGE;
+    const leaves: Card = {
+      title: `The first ${SAMPLE} leaves`,
+      tone: "candidate",
+      tokens: Array.from({ length: SAMPLE }, (_, i) =>
+        most === 0 ? { state: "open" } : { severity: sample.includes(i) ? "warning" : "good" },
+      ),
+      tokensPerLine: 10,
+      stamp: most === 0 ? "?" : `${sample.length} sent`,
+    };
+    const total: Card = {
+      title: "Table sent",
+      emblem: "package",
+      value: most === 0 ? "?" : `${percent.toFixed(1)}%`,
+      meter: { value: percent, max: 100 },
+      link: { sign: "to" },
+      stamp: `${formatCount(hashes)} hashes`,
+      ...(most === 0 ? { state: "open" } : { severity: "warning" }),
+    };
     return {
-      type: "table",
-      title: `${perLeaf} rows per leaf`,
-      ...(fault !== null && { note: formulaNote(fault) }),
-      columns: ["measured", "computed"].slice(0, percentages.length),
-      rows: [
-        {
-          label: "table sent",
-          cells: percentages.map((percent) => ({ text: `${percent.toFixed(1)}%` })),
-        },
-        { label: "hashes sent", cells: [{ text: formatCount(hashes) }] },
-      ],
+      type: "cards",
+      title: `Each leaf has ${perLeaf.toLocaleString("en-US")} rows`,
+      rows: [{ cards: [leaves, total] }],
+      ...(fault !== null && { below: formulaNote(fault) }),
     };
   },
   plots(sent, world) {
@@ -173,4 +194,4 @@ const tree = defineMetric<Walk>({
   },
 });
 
-export const metrics = [traffic, tree, wrongReads];
+export const metrics = [traffic, tree, search, duel, wrongReads];

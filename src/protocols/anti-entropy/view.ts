@@ -123,7 +123,7 @@ function photosOf(row: Row | undefined): NonNullable<NodeView["photos"]> {
 
 function statusOf(entries: readonly Entry[]): Pick<NodeView, "caption" | "severity"> {
   const corrupt = entries.find(([, row]) => !isIntact(row));
-  if (corrupt) return { caption: `${customerOf(corrupt[0])}’s row is corrupt`, severity: "bad" };
+  if (corrupt) return { caption: `${customerOf(corrupt[0])}: corrupt`, severity: "bad" };
   const deleted = entries.find(([, row]) => row.value === null);
   return {
     caption: deleted ? `tombstone for ${customerOf(deleted[0])}` : rowCount(entries.length),
@@ -157,7 +157,11 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
 
 /** A client, for whom Fay’s address is where her laptop goes. */
 const client: NodeRenderer = {
-  ...clientRenderer(message),
+  ...clientRenderer(message, ({ f, key, value }) => {
+    if (key !== "f") return undefined;
+    if (f === "write") return `Saving ${formatValue(value)}…`;
+    return f === "read" ? "Which address?" : "Deleting…";
+  }),
   answer({ operation, outcome, value }) {
     if (outcome !== "ok" || operation.key !== "f") return {};
     if (operation.f === "delete") return { text: "Address deleted", note: undefined };

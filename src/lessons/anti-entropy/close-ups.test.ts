@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("each level of the search halves the suspects", () => {
+  expect(figureOf(play(scenario, "1-missed.txt", 3.46), "search")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { stamp: "16 left" },
+          { stamp: "8 left" },
+          { stamp: "4 left" },
+          { stamp: "2 left" },
+        ],
+      },
+    ],
+  });
+});
+
+test("an old row beats a purged delete", () => {
+  expect(figureOf(play(scenario, "5-forgotten.txt", 3.7), "duel")).toMatchObject({
+    rows: [{ cards: [{ value: "nothing" }, { value: "Rome", stamp: "wins" }] }],
+  });
+});
+
+test("a tombstone beats an old row", () => {
+  expect(figureOf(play(scenario, "5-tombstone.txt", 3.7), "duel")).toMatchObject({
+    rows: [{ cards: [{ value: "deleted", stamp: "wins" }, { state: "gone" }] }],
+  });
+});

@@ -1,0 +1,139 @@
+/** Close-ups of a repair: how the search narrows, and which copy of Fay's row wins. */
+import {
+  defineChecks,
+  formatSeconds,
+  plural,
+  ruleOn,
+  valueColor,
+  type Card,
+  type NodeId,
+  type Settings,
+  type World,
+} from "#sdk";
+import { rowsAt } from "./invariants.ts";
+import type { ReplicaMessage } from "./machine.ts";
+import { hashAt } from "./merkle.ts";
+import { CHECKSUM, GRACE, isIntact, wins, type Row } from "./rows.ts";
+import { LETTERS, shapeOf } from "./table.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
+
+const LEVELS = ["Root", "Halves", "Quarters", "Leaves"];
+
+/** For each level that the latest repair has compared, the number of hashes and the indexes of those that differed. */
+type Search = readonly { readonly hashes: number; readonly differing: readonly number[] }[];
+
+/** Shows the rows of the small table that are still suspects after each level of the tree. */
+export const search = defineMetric<Search>({
+  id: "search",
+  current: true,
+  start: () => [],
+  on: {
+    deliver: {
+      Hashes(levels, { level, hashes }, { node }, world) {
+        const shape = shapeOf(world.settings);
+        if (shape.large || level > levels.length) return levels;
+        const differing = hashes.flatMap(([at, hash]) =>
+          hashAt(rowsAt(world, node), shape, level, at) === hash ? [] : at,
+        );
+        return [...levels.slice(0, level), { hashes: hashes.length, differing }];
+      },
+    },
+  },
+  read: () => [],
+  figure(levels) {
+    const cards = LEVELS.map((title, level): Card => {
+      const differing = levels[level]?.differing;
+      const width = LETTERS.length >> level;
+      const tokens = LETTERS.map((text, i): NonNullable<Card["tokens"]>[number] => {
+        if (!differing) return { text, state: "open" };
+        return differing.includes(Math.floor(i / width))
+          ? { text, severity: "bad", state: "current" }
+          : { text, severity: "good" };
+      });
+      const card = { title, tokens, tokensPerLine: 4, tone: "leader" } as const;
+      return differing
+        ? { ...card, stamp: `${width * differing.length} left` }
+        : { ...card, state: "open", stamp: "?" };
+    });
+    const count = levels.reduce((sum, { hashes }) => sum + hashes, 0);
+    const compared = plural(count, "{n} hash", "{n} hashes");
+    return { type: "cards", title: `Still suspect after ${compared}`, rows: [{ cards }] };
+  },
+});
+
+const PAIR = ["n1", "n2"] as const;
+const EMBLEMS = new Map([
+  ["Rome", "classical-building"],
+  ["Oslo", "snow-capped-mountain"],
+]);
+
+type Copies = readonly (Row | undefined)[];
+const copiesIn = (world: World): Copies => PAIR.map((id) => rowsAt(world, id)["f"]);
+
+function reasonFor(winner: Row, loser: Row | undefined, settings: Settings): string {
+  if (!loser) return "Anything beats an empty spot.";
+  if (winner.at !== loser.at) return "The newer one wins.";
+  return ruleOn(settings, CHECKSUM) && !isIntact(loser)
+    ? "It’s a tie, so the intact copy wins."
+    : "It’s a tie, so the alphabet decides.";
+}
+
+function cardOf(title: NodeId, row: Row | undefined, { settings, time }: World): Card {
+  if (!row) return { title, value: "nothing", state: "open" };
+  const { value, at } = row;
+  const written = { label: "written", text: formatSeconds(at) };
+  const card = { title, epoch: valueColor(value ?? "gone"), fields: [written] };
+  if (value === null) {
+    const meter = { value: at + GRACE - time, max: GRACE };
+    return { ...card, emblem: "headstone", value: "deleted", meter };
+  }
+  const isCaught = ruleOn(settings, CHECKSUM) && !isIntact(row);
+  const checksum = { label: "checksum", text: "wrong", severity: "bad" } as const;
+  const emblem = EMBLEMS.get(value) ?? "white-question-mark";
+  return { ...card, emblem, value, ...(isCaught && { fields: [checksum] }) };
+}
+
+/** The two copies before the latest step, and the two that a repair last chose between. */
+interface Duel {
+  readonly before: Copies;
+  readonly decided: Copies | null;
+}
+
+const reopen = (duel: Duel): Duel => ({ ...duel, decided: null });
+
+/** Shows Fay's row at n1 and n2. Once one copy has replaced the other, it shows which one won, and why. */
+export const duel = defineMetric<Duel>({
+  id: "duel",
+  current: true,
+  start: (world) => ({ before: copiesIn(world), decided: null }),
+  on: {
+    log: {
+      written: reopen,
+      rotted: reopen,
+      purged: reopen,
+      stored: (state, { key }) => (key === "f" ? { ...state, decided: state.before } : state),
+    },
+  },
+  step(state, _, world) {
+    const before = copiesIn(world);
+    return before.every((row, i) => row === state.before[i]) ? state : { ...state, before };
+  },
+  read: () => [],
+  figure({ decided }, world) {
+    const [a, b] = decided ?? copiesIn(world);
+    const isFirst = a !== undefined && wins(world.settings, a, b);
+    const [winner, loser] = isFirst ? [a, b] : [b, a];
+    const verdict = (won: boolean): Card =>
+      !decided ? {} : won ? { state: "current", stamp: "wins" } : { state: "gone" };
+    const link = { sign: !decided ? "vs." : isFirst ? "to" : "from" } as const;
+    const cards = [
+      { ...cardOf("n1", a, world), ...verdict(isFirst) },
+      { ...cardOf("n2", b, world), ...verdict(!isFirst), link },
+    ];
+    const title =
+      decided && winner ? reasonFor(winner, loser, world.settings) : "Which copy will win?";
+    return { type: "cards", title, rows: [{ cards }] };
+  },
+});
