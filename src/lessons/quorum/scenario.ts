@@ -52,6 +52,7 @@ import {
 } from "../../protocols/dynamo/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
+import { overlap, responses, timestamps } from "../../protocols/dynamo/close-ups.ts";
 import { lab } from "./lab.ts";
 import { isolatedWrite, isolatedWriteThenRead, bothWrite, split, threeWrites } from "./presets.ts";
 
@@ -130,6 +131,9 @@ function variantOf({ servers = "5", keys: keyCount }: Choices) {
     latencies("latency", readWriteSeries),
     staleReads,
     quorums,
+    overlap,
+    responses,
+    timestamps,
   ];
   return { nodes, layout, metrics, keys, renderers: dynamoRenderers(keys.length) };
 }
@@ -199,6 +203,13 @@ export const scenario = lesson({
     read: "ask",
     quorum: "group",
     "Read quorum (R)": "How many to ask",
+    "Stored it": "Told",
+    Answered: "Asked",
+    Replicas: "Animals",
+    "W =": "tell",
+    "R =": "ask",
+    "N =": "just",
+    "no overlap": "no one in both",
   },
   portrait: PORTRAIT,
   links: serviceLinks([30 * MILLISECOND, 240 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),

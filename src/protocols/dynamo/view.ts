@@ -100,7 +100,10 @@ const replicaRenderer: Omit<NodeRenderer, "room"> = {
 
 /** A client says what the address in x means for Alice's order. */
 const client: NodeRenderer = {
-  ...clientRenderer(message),
+  ...clientRenderer(message, ({ f, key, value }) => {
+    if (key !== "x") return undefined;
+    return f === "read" ? "Which city?" : `Saving ${formatValue(value)}…`;
+  }),
   answer({ operation, outcome, value }) {
     if (outcome !== "ok" || operation.key !== "x") return {};
     if (operation.f === "write") return { text: `Saved ${formatValue(operation.value)}` };
