@@ -41,6 +41,7 @@ import type { StoreTimes } from "../../protocols/replicated-store/state.ts";
 import * as view from "../../protocols/replicated-store/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules, splitText } from "./text.ts";
+import { headCount, meeting, rivals } from "../../protocols/replicated-store/close-ups.ts";
 import { lab } from "./lab.ts";
 
 const times: StoreTimes = {
@@ -199,6 +200,9 @@ function variantOf({ servers = "5", delay = "120ms" }: Choices) {
         })),
       ),
       staleReads,
+      meeting,
+      headCount,
+      rivals,
     ],
   };
 }
@@ -279,6 +283,13 @@ export const scenario = lesson({
     CA: "hopeful",
     Mode: "The animals are",
     partition: "wall",
+    Consistent: "Right place",
+    Available: "An answer",
+    violated: "broken",
+    error: "not now",
+    majority: "enough",
+    version: "note",
+    request: "turn",
   },
   parameters,
   rules,

@@ -16,6 +16,8 @@ import {
   type MessageStyles,
   type MessageView,
   type NodeView,
+  type NodeRenderer,
+  type Operation,
   type Row,
   type Siblings,
   type StateStyle,
@@ -352,7 +354,13 @@ function lastAnswer({ last }: StoreClientContext): string | undefined {
 
 const client: StateStyle = { role: "client", tone: "plain", shape: "rounded" };
 
-export const storeClientRenderer = createRenderer<StoreClientContext>({
+/** Returns what a client says while it waits. The key x is the place where the clients will meet. */
+function describeWait(operation: Operation): string {
+  if (operation.key !== "x") return `${describeOperation(operation)} …`;
+  return operation.f === "read" ? "Where to?" : `Saving ${formatValue(operation.value)}…`;
+}
+
+const clientView = createRenderer<StoreClientContext>({
   body: "user",
   room: {},
   stateStyles: { starting: client, idle: client, asking: { ...client, tone: "client" } },
@@ -362,7 +370,7 @@ export const storeClientRenderer = createRenderer<StoreClientContext>({
   view(context, stateName) {
     const { op, operation, target, last, workload, queue } = context;
     const answer = lastAnswer(context);
-    const caption = stateName === "asking" ? `${describeOperation(operation!)} …` : answer;
+    const caption = stateName === "asking" ? describeWait(operation!) : answer;
     return {
       tone: "client",
       ...(caption === undefined ? {} : { caption }),
@@ -380,6 +388,15 @@ export const storeClientRenderer = createRenderer<StoreClientContext>({
     };
   },
 });
+
+export const storeClientRenderer: NodeRenderer = {
+  ...clientView,
+  answer({ operation, outcome, value, data }) {
+    if (outcome !== "ok" || operation.key !== "x" || data?.["siblings"]) return {};
+    if (operation.f === "write") return { text: `Saved ${formatValue(operation.value)}` };
+    return value === null ? {} : { text: `Meet at ${formatValue(value)}!` };
+  },
+};
 
 export const storeLegend: readonly LegendEntry[] = [
   ...createLegend([{ idle, leading, refusing }], {}),

@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("CP mode gives up availability", () => {
+  expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "meeting")).toMatchObject({
+    rows: [{ cards: [{ stamp: "error" }, {}, { stamp: "so far" }, { stamp: "violated" }] }],
+  });
+});
+
+test("AP mode gives up consistency", () => {
+  expect(figureOf(play(scenario, "3-same-script-ap.txt", 2.8), "meeting")).toMatchObject({
+    rows: [{ cards: [{}, { stamp: "stale" }, { stamp: "violated" }, { stamp: "so far" }] }],
+  });
+});
+
+test("only Bob's side has a majority", () => {
+  expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "majority")).toMatchObject({
+    rows: [{ cards: [{ stamp: "too few" }, { stamp: "majority" }] }],
+  });
+});
+
+test("Park is erased after the partition heals", () => {
+  expect(figureOf(play(scenario, "6-after-the-heal.txt", 3), "rivals")).toMatchObject({
+    rows: [{ cards: [{ value: "Park", stamp: "erased" }, { value: "Lake" }] }],
+  });
+});
