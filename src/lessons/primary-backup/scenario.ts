@@ -37,6 +37,8 @@ import { replicationLegend, replicationRenderers } from "../../protocols/primary
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
+import { costs, uploads } from "../../protocols/primary-backup/close-ups.ts";
+import { pings, steps } from "../../protocols/primary-backup/operator-close-ups.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
 
@@ -120,7 +122,17 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
     layout,
     portrait: ids.length === 3 ? PORTRAIT : layout,
     links: linksWith(numberOf(delay)),
-    metrics: [recovery, availability("client", layout), writeLatency, staleReads, primaries],
+    metrics: [
+      recovery,
+      availability("client", layout),
+      writeLatency,
+      staleReads,
+      primaries,
+      uploads,
+      costs,
+      steps,
+      pings,
+    ],
   };
 }
 
@@ -182,6 +194,17 @@ export const scenario = lesson({
     "Semi-sync": "One helper",
     Async: "No one",
     Sync: "Everyone",
+    Detect: "Call",
+    Fence: "Count",
+    Promote: "Crown",
+    Redirect: "Show",
+    "The failover": "Picking a new keeper",
+    stranded: "stuck",
+    crashed: "is asleep",
+    Pings: "Calls",
+    "Its guess": "Best guess",
+    operator: "ranger",
+    "is up": "is awake",
   },
   parameters,
   rules,

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("the wedding photo is lost once its only copy is erased", () => {
+  expect(figureOf(play(scenario, "2-done-and-lost.txt", 4.6), "uploads")).toMatchObject({
+    rows: [{ cards: [{ stamp: "3 copies" }, { stamp: "lost" }] }],
+  });
+});
+
+test("each mode waits for one more copy", () => {
+  expect(figureOf(play(scenario, "3-what-it-costs.txt", 3.4), "costs")).toMatchObject({
+    rows: [{ cards: [{ stamp: "1 copy" }, { stamp: "2 copies" }, { stamp: "3 copies" }] }],
+  });
+});
+
+test("a failover promotes the longest log and then serves Bob", () => {
+  expect(figureOf(play(scenario, "4-failover.txt", 3.8), "steps")).toMatchObject({
+    rows: [{ cards: [{}, {}, { value: "n2" }, { value: "c2" }] }],
+  });
+});

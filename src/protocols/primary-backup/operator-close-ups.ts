@@ -1,0 +1,122 @@
+/** Close-ups of what the operator knows about the primary, and of the steps of a failover. */
+import {
+  defineChecks,
+  formatSeconds,
+  nodeSelectors,
+  type Card,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import type { ReplicationMessage } from "./messages.ts";
+import type { OperatorConfig } from "./operator.ts";
+import { OPERATOR } from "./selectors.ts";
+import type { logEvents } from "./text.ts";
+
+const configOf = (world: World) => nodeSelectors(OPERATOR).one(world).spec.config as OperatorConfig;
+
+/** The most pings that a close-up has room for. */
+const MAX_PINGS = 4;
+
+/** The operator's dealings with the first primary, and with the failover that replaces it. */
+interface Failover {
+  /** Whether each of the latest pings was answered. */
+  readonly pings: readonly boolean[];
+  readonly heardAt: Micros;
+  readonly suspected: boolean;
+  /** The log length that each sealed server reported. */
+  readonly sealed: Readonly<Record<NodeId, number>>;
+  readonly chosen: NodeId | null;
+  /** The first client that the new primary answered. */
+  readonly served: NodeId | null;
+}
+
+function silenceOf({ heardAt, suspected }: Failover, world: World): Card {
+  const max = configOf(world).suspicion;
+  const value = suspected ? max : Math.min(max, world.time - heardAt);
+  const seconds = formatSeconds(Math.round(value / 100_000) * 100_000);
+  return { emblem: "stopwatch", value: seconds, meter: { value, max }, tone: "candidate" };
+}
+
+/** Shows the four steps of the first failover. */
+export const steps = defineChecks<typeof logEvents, ReplicationMessage>().defineMetric<Failover>({
+  id: "steps",
+  current: true,
+  start: () => ({
+    pings: [],
+    heardAt: 0,
+    suspected: false,
+    sealed: {},
+    chosen: null,
+    served: null,
+  }),
+  on: {
+    send: {
+      Ping: (state, { primary }, { peer }) =>
+        state.suspected || peer !== primary
+          ? state
+          : { ...state, pings: [...state.pings, false].slice(-MAX_PINGS) },
+      Sealed: (state, { length }, { node }) =>
+        state.chosen ? state : { ...state, sealed: { ...state.sealed, [node]: length } },
+    },
+    deliver: {
+      Pong: (state, { primary }, { time }) =>
+        state.suspected || !primary
+          ? state
+          : { ...state, heardAt: time, pings: [...state.pings.slice(0, -1), true] },
+      ClientReply: (state, { ok }, { node, peer }) =>
+        ok && peer === state.chosen && !state.served ? { ...state, served: node } : state,
+    },
+    log: {
+      suspects: (state) => ({ ...state, suspected: true }),
+      chose: (state, { primary }) => (state.chosen ? state : { ...state, chosen: primary }),
+    },
+  },
+  read: () => [],
+  figure(state, world) {
+    const { suspected, sealed, chosen, served } = state;
+    const reports = Object.entries(sealed).map(([id, length]) => ({
+      text: `${id} has ${length}`,
+      ...(id === chosen && ({ severity: "good" } as const)),
+    }));
+    const done = [suspected, chosen, chosen, served].filter(Boolean).length;
+    const cards: Card[] = [
+      { title: "1. Detect", ...silenceOf(state, world) },
+      { title: "2. Fence", emblem: "locked", tokens: reports, tokensPerLine: 1 },
+      { title: "3. Promote", emblem: "crown", value: chosen ?? "?" },
+      { title: "4. Redirect", emblem: "mobile-phone", value: served ?? "?" },
+    ];
+    const staged = cards.map((card, i): Card => ({
+      tone: "candidate",
+      ...card,
+      ...(i < done ? { severity: "good" } : { state: i === done ? "current" : "idle" }),
+    }));
+    return { type: "cards", title: "The failover", rows: [{ cards: staged }] };
+  },
+});
+
+/** Shows all that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
+export const pings: typeof steps = {
+  ...steps,
+  id: "pings",
+  figure(state, world) {
+    const { first } = configOf(world);
+    const tokens = state.pings.map((answered) => ({
+      emblem: answered ? "check-mark-button" : "white-question-mark",
+      ...(!answered && ({ severity: "warning" } as const)),
+    }));
+    const cards: Card[] = [
+      { title: `Pings to ${first}`, tone: "candidate", tokens },
+      { title: "Silence", ...silenceOf(state, world), link: { sign: "to" } },
+      {
+        title: "Its guess",
+        tone: "candidate",
+        link: { sign: "to" },
+        ...(state.suspected
+          ? { emblem: "cross-mark", severity: "warning", stamp: `${first} crashed` }
+          : { emblem: "crown", stamp: `${first} is up` }),
+      },
+    ];
+    return { type: "cards", title: "All that the operator knows", rows: [{ cards }] };
+  },
+};
