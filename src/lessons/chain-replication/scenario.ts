@@ -29,7 +29,7 @@ import { MASTER, SERVER } from "../../protocols/chain-replication/messages.ts";
 import { metrics } from "../../protocols/chain-replication/metrics.ts";
 import { chainIn, monitors } from "../../protocols/chain-replication/invariants.ts";
 import { serverNode } from "../../protocols/chain-replication/server.ts";
-import { legend, renderers } from "../../protocols/chain-replication/view.ts";
+import { createRenderers, legend } from "../../protocols/chain-replication/view.ts";
 
 /** Builds the nodes. The servers form an arc from left to right, with the master above and the clients below. */
 function cluster({ replicas = "3", load }: Choices) {
@@ -55,6 +55,7 @@ function cluster({ replicas = "3", load }: Choices) {
   return {
     nodes,
     layout,
+    renderers: createRenderers(ids.length),
     portrait: { ...layout, [MASTER]: { x: 0.5, y: 0 }, c1: { x: 0, y: 1 }, c2: { x: 1, y: 1 } },
     timers: ["heartbeat", "check", ...clientTimers, "lease"].concat(
       hasLoad ? ["nextBatch", "read"] : [],
@@ -93,12 +94,19 @@ export const scenario = lesson({
     joining: "copying",
     partition: "door",
     "write gate": "Saving gate",
-    "read gate …": "Which gate?",
     "gate =": "gate",
     "writes committed": "notes saved",
     Reads: "Who answers",
     "Tail only": "The last one",
     "Any server (CRAQ)": "Anyone",
+    committed: "in ink",
+    dirty: "some pencil",
+    clean: "all ink",
+    version: "note",
+    "Ask the tail": "Ask Bear",
+    lease: "timer",
+    timeout: "timer",
+    "answers reads": "answers",
   },
   board: { figure: "chain", side: "below" },
   ...cluster({}),
@@ -109,10 +117,9 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors,
   metrics,
-  dashboard: ["latency", "throughput"],
+  dashboard: ["latency", "throughput", "reads-by-server"],
   operations: dataOperations,
   keys: [...keys, "x", "y"],
-  renderers,
   legend,
   presets: definePresets(presetTexts, {
     "crash-the-head": (world) => {

@@ -1,8 +1,6 @@
 /** Metrics for latency and read throughput, and the figure that draws the chain's arrows. */
 import {
-  axis,
   defineChecks,
-  measuredSeries,
   metricValue,
   MILLISECOND,
   figureMetric,
@@ -24,6 +22,8 @@ import {
 import type { logEvents } from "./text.ts";
 import type { ChainMessage } from "./messages.ts";
 import { chainIn, LIMITS, servers } from "./invariants.ts";
+import { gates, lookup } from "./close-ups.ts";
+import { countdowns } from "./countdowns.ts";
 import { offeredLoad } from "./clients.ts";
 import { READ_TIME } from "./read-queue.ts";
 import { readsAnywhere } from "./server.ts";
@@ -199,14 +199,6 @@ export const throughput = defineMetric<Served>({
     const row = ["whole chain", String(totalRate(served, world)), String(computed)] as const;
     return comparison("Reads per second", [row], capacityFault(served, world));
   },
-  plots(served, world) {
-    if (loadIn(world) === 0) return [];
-    const names = servers.names(world);
-    const bars = names.map((id, i) => [i, Math.round(rateAt(served, id, world))] as const);
-    const [x, y] = [axis("server", { names }), axis("reads per second", { from: 0, to: 1200 })];
-    const series = [measuredSeries("served", "served", "bars", bars)];
-    return [{ id: "served", title: "Reads answered by each server", x, y, series }];
-  },
 });
 
 const chain = figureMetric("chain", (world) => ({
@@ -216,9 +208,7 @@ const chain = figureMetric("chain", (world) => ({
     .map((to, i) => ({ from: chainIn(world)[i]!, to, tone: "plain" })),
 }));
 
-const SERVERS_PER_ROW = 5;
-
-/** Shows each server's read rate as a table, which can be a board in both runs of a comparison. */
+/** Shows each server's read rate as a bar, against the most that one server can answer. */
 const readsByServer: typeof throughput = {
   id: "reads-by-server",
   start: (world) => throughput.start(world),
@@ -226,18 +216,30 @@ const readsByServer: typeof throughput = {
   read: () => [],
   figure(served, world) {
     if (loadIn(world) === 0) return null;
-    const cells = servers.names(world).map((id) => {
-      const rate = Math.round(rateAt(served, id, world));
-      return rate > 0
-        ? ({ text: `${id}\n${rate}`, tone: "client" } as const)
-        : ({ text: `${id}\nidle`, state: "open" } as const);
-    });
-    const rows = Array.from({ length: Math.ceil(cells.length / SERVERS_PER_ROW) }, (_, i) => ({
-      label: "",
-      cells: cells.slice(i * SERVERS_PER_ROW, (i + 1) * SERVERS_PER_ROW),
+    const bars = servers.names(world).map((label) => ({
+      label,
+      value: Math.round(rateAt(served, label, world)),
+      tone: "client" as const,
     }));
-    return { type: "table", title: "Reads per second at each server", rows };
+    const max = SECOND / READ_TIME;
+    return {
+      type: "bars",
+      title: `${totalRate(served, world).toLocaleString("en-US")} reads per second in all`,
+      direction: "columns",
+      max,
+      bars,
+      line: { at: max, text: "limit" },
+    };
   },
 };
 
-export const metrics = [latency, throughput, chain, readsByServer, staleReads];
+export const metrics = [
+  latency,
+  throughput,
+  chain,
+  readsByServer,
+  gates,
+  lookup,
+  countdowns,
+  staleReads,
+];

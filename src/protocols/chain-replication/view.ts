@@ -100,6 +100,15 @@ function rowsOf({ values, sent }: Replica) {
     .toSorted((a, b) => Number(a.key > b.key) - Number(a.key < b.key));
 }
 
+/** Returns a picture of the newest unacknowledged write, or else of the committed gate. */
+function photosOf({ values, sent }: Replica) {
+  const { key, value } = sent.at(-1) ?? { key: GATE, value: values[GATE] };
+  if (value === undefined) return [];
+  const text = formatValue(value);
+  const subject = key === GATE ? "plane" : "bus";
+  return [{ value: text, label: `${key} ${text}`, subject, pending: sent.length > 0 } as const];
+}
+
 /** Returns the status line, which shows the most urgent thing that affects reads. */
 function statusOf(server: Server, stateName: string) {
   const { chain, lease, queue, replica, parameters } = server;
@@ -124,6 +133,7 @@ function serverDisk({ replica = EMPTY, ...rest }: Partial<Stored>) {
   const { values, sent, committed } = replica;
   return {
     rows: rowsOf(replica),
+    photos: photosOf(replica),
     cells: [
       ...Object.keys(values)
         .toSorted()
@@ -138,18 +148,23 @@ function serverDisk({ replica = EMPTY, ...rest }: Partial<Stored>) {
 }
 
 const client: NodeRenderer = {
-  ...clientRenderer(message),
-  answer: ({ operation: { f, key }, outcome, value }) =>
-    outcome === "ok" && f === "read" && key === GATE && value !== null
-      ? { text: `Run to gate ${formatValue(value)}!` }
-      : {},
+  ...clientRenderer(message, ({ f, key, value }) => {
+    if (key !== GATE) return undefined;
+    return f === "read" ? "Which gate?" : `Saving gate ${formatValue(value)}…`;
+  }),
+  answer({ operation, outcome, value }) {
+    if (outcome !== "ok" || operation.key !== GATE) return {};
+    if (operation.f === "write") return { text: `Saved gate ${formatValue(operation.value)}` };
+    return value === null ? {} : { text: `Run to gate ${formatValue(value)}!` };
+  },
 };
 
-export const renderers = {
+/** Returns the renderers for a chain of this length. A short one has room to draw a value as a picture. */
+export const createRenderers = (length: number) => ({
   client,
   [SERVER]: createRenderer<Server, Stored>({
     body: "database",
-    room: { role: true, rows: ROWS },
+    room: { role: true, ...(length <= 3 ? { photos: 1 } : { rows: ROWS }) },
     ...shared,
     stateStyles: serverStyles,
     view: (server, stateName) => ({
@@ -179,6 +194,6 @@ export const renderers = {
     stateStyles: { starting: web, reading: web },
     view: ({ epoch }) => ({ fields: inMemory({ epoch }) }),
   }),
-};
+});
 
 export const legend = createLegend([serverStyles, { master, clientStyle }], messages);
