@@ -25,10 +25,9 @@ test.each([
   ["set workload off; latency all 300ms", "whole number of write intervals"],
   ["set workload on", "the clients write too"],
 ])("the conflict formula is withheld after “%s”", (script, reason) => {
-  expect(figureOf(play(scenario, `set load on; ${script}`, 5), "conflicts")).toMatchObject({
-    columns: ["measured"],
-    note: expect.stringContaining(reason) as string,
-  });
+  const figure = figureOf(play(scenario, `set load on; ${script}`, 5), "conflicts");
+  expect(figure).toMatchObject({ below: expect.stringContaining(reason) as string });
+  expect(JSON.stringify(figure)).not.toContain("predicted");
 });
 
 test("a client reaches the last of three leaders before it gives up", () => {
@@ -38,8 +37,9 @@ test("a client reaches the last of three leaders before it gives up", () => {
 
 test("conflicts grow with the square of the write rate", () => {
   const run = play(scenario, "set workload off; set load 4; set rows 20", 100);
-  const { rows } = figureOf(run, "conflicts") as Extract<Figure, { type: "table" }>;
-  const [measured, computed] = rows[0]!.cells.map((cell) => Number(cell!.text));
+  const { rows } = figureOf(run, "conflicts") as Extract<Figure, { type: "cards" }>;
+  const { value, fields } = rows[0]!.cards[1]!;
+  const [measured, computed] = [Number(value), Number(fields![0]!.text)];
   expect(computed).toBe(2.4);
   expect(measured).toBeCloseTo(2.4, 0);
 });

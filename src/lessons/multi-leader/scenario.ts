@@ -113,6 +113,9 @@ function namesOf(ids: readonly string[]) {
       Merge: "Mix",
       "paid $400": "all packed",
       "Last write wins": "Later card wins",
+      concurrent: "crossed",
+      dropped: "erased",
+      Merged: "Together",
     },
   };
 }

@@ -1,29 +1,26 @@
-/** Measures the conflict rate and compares it with the formula, and draws the versions of row x. */
+/** Measures the conflict rate and compares it with the formula. */
 import {
   axis,
   defineChecks,
-  formatValue,
   hasSeen,
   measuredSeries,
   metricValue,
-  figureMetric,
   publishedSeries,
   SECOND,
-  causalContext,
   anyFault,
   formulaNote,
   isDisturbance,
-  valueColor,
+  type Card,
   type Micros,
-  type TableRow,
   type World,
   type Network,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
-import { leaderIndex, rowsIn, writeRateOf } from "./machine.ts";
+import { leaderIndex, writeRateOf } from "./machine.ts";
+import { orders, union, versions } from "./close-ups.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
-import { byTimestamp, EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
+import { EMPTY, rowAt, withRow, type Table } from "./rows.ts";
 
 /** The number of writes to remember per row. Conflicts with older writes aren't counted. */
 const RECENT = 1_000;
@@ -141,12 +138,30 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
     if (rate === null) return null;
     const fault = formulaFault(world);
-    const cells = (fault === null ? [rate, computed(world, n)] : [rate]).map((value) => ({
-      text: value.toFixed(value < 1 ? 2 : 1),
-    }));
-    const rows = [{ label: `${n} leaders`, cells }];
-    const columns = ["measured", "predicted"].slice(0, cells.length);
-    return { type: "table", title: "Conflicts per second", columns, rows, ...noteOn(fault) };
+    const format = (value: number) => value.toFixed(value < 1 ? 2 : 1);
+    const pairs = ((n * (n - 1)) / 2).toLocaleString("en-US");
+    const cards: Card[] = [
+      {
+        title: "Leaders",
+        tone: "leader",
+        emblem: "crown",
+        value: String(n),
+        stamp: `${pairs} pairs`,
+      },
+      {
+        title: "Conflicts",
+        tone: "candidate",
+        emblem: "collision",
+        value: format(rate),
+        link: { sign: "to" },
+        ...(fault === null && {
+          fields: [{ label: "predicted", text: format(computed(world, n)) }],
+        }),
+        stamp: "per second",
+      },
+    ];
+    const note = fault !== null && { below: formulaNote(fault) };
+    return { type: "cards", title: "How often do writes collide?", rows: [{ cards }], ...note };
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
@@ -167,37 +182,4 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-/** Lists the stored and in-flight versions of x, with their timestamps or version vectors. */
-const versions = figureMetric("versions", (world) => {
-  const names = leaders.names(world);
-  if (names.length > 3) return null;
-  const stamps = byTimestamp(world.settings);
-  const line = (label: string, write: Write): TableRow => ({
-    label,
-    cells: [
-      { text: formatValue(write.value), epoch: valueColor(formatValue(write.value)) },
-      ...(stamps
-        ? [{ text: `${(write.at / SECOND).toFixed(2)} s` }]
-        : names.map((id) => ({ text: String(causalContext([write])[id] ?? 0) }))),
-    ],
-  });
-  const stored = leaders
-    .all(world)
-    .flatMap((node) =>
-      rowAt(leaders.contextOrDisk(node).table ?? EMPTY, "x").map((w) =>
-        line(`at ${node.spec.id}`, w),
-      ),
-    );
-  const inFlight = [...world.packets.values()].flatMap(({ message, to }) =>
-    (rowsIn(message)["x"] ?? []).map((w) => line(`sent to ${names[to]}`, w)),
-  );
-  if (stored.length === 0) return null;
-  return {
-    type: "table",
-    title: stamps ? "Timestamps of x" : "Version vectors of x",
-    columns: ["value", ...(stamps ? ["timestamp"] : names)],
-    rows: [...stored, ...inFlight.slice(0, 4)],
-  };
-});
-
-export const metrics = [conflicts, versions, undoneRemovals];
+export const metrics = [conflicts, orders, versions, union, undoneRemovals];

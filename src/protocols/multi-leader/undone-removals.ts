@@ -8,7 +8,8 @@ interface Removals {
   readonly last: { readonly client: NodeId; readonly item: string; readonly event: EventId } | null;
 }
 
-const itemsOf = (value: unknown) => (typeof value === "string" ? value.split("+") : []);
+/** Returns the items of a list such as `nuts+tea`. */
+export const itemsOf = (value: unknown) => (typeof value === "string" ? value.split("+") : []);
 const without = (items: readonly string[], others: readonly string[]) =>
   items.filter((item) => !others.includes(item));
 

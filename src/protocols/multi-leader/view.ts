@@ -116,7 +116,10 @@ function describeVersions(leader: Leader): string | null {
 }
 
 const client: NodeRenderer = {
-  ...clientRenderer(message),
+  ...clientRenderer(message, ({ f, key, value }) => {
+    if (key !== "x") return undefined;
+    return f === "read" ? "Checking…" : `Saving ${formatValue(value)}…`;
+  }),
   answer({ operation, outcome, value, data }) {
     if (outcome !== "ok") return {};
     const text = formatValue(operation.f === "read" ? value : operation.value);

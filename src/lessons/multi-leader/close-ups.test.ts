@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("last write wins drops the earlier timestamp", () => {
+  expect(figureOf(play(scenario, "3-lww.txt", 1.75), "versions")).toMatchObject({
+    rows: [{ cards: [{ stamp: "dropped" }, { stamp: "kept" }] }],
+  });
+});
+
+test("version vectors keep both concurrent writes", () => {
+  expect(figureOf(play(scenario, "4-siblings.txt", 1.75), "versions")).toMatchObject({
+    rows: [{ cards: [{ stamp: "kept" }, { stamp: "kept", link: { text: "concurrent" } }] }],
+  });
+});
+
+test("the union brings back the nuts", () => {
+  expect(figureOf(play(scenario, "6-removal.txt", 1.75), "union")).toMatchObject({
+    rows: [{ cards: [{}, {}, { tokens: [{ text: "jam" }, { text: "nuts" }, { text: "tea" }] }] }],
+  });
+});
