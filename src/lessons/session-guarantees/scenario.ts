@@ -25,6 +25,7 @@ import {
   READ_YOUR_WRITES,
   WRITES_FOLLOW_READS,
 } from "../../protocols/session-guarantees/guarantees.ts";
+import { check, numbers, plan } from "../../protocols/session-guarantees/close-ups.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
 import {
@@ -105,6 +106,7 @@ export const scenario = lesson({
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",
     "Latest write from each server": "Newest note from each board",
+    "no token": "no ticket",
   },
   ...variantOf({ servers: "3" }),
   variant: variantOf,
@@ -149,7 +151,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, staleReads],
+  metrics: [own, vectors, check, plan, numbers, staleReads],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

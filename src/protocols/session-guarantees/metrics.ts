@@ -12,6 +12,7 @@ import {
   formulaNote,
   MILLISECOND,
   numberOf,
+  type Card,
   type ClientContext,
   type Figure,
   type NodeId,
@@ -44,6 +45,8 @@ interface Count {
   /** The reads that came right after the same client wrote that key. */
   readonly reads: number;
   readonly missed: number;
+  /** Whether each of the latest of those reads missed the write. */
+  readonly recent: readonly boolean[];
   /** The reads that came right after the same client's write and timed out. */
   readonly failed: number;
   /** The newest write of each key that each session has read. */
@@ -65,6 +68,9 @@ function formulaFault(world: World): string | null {
     return `with a lag below ${MIN_LAG} s, some writes spread before the read`;
   return anyFault(world, { maxDelay: 250 * MILLISECOND });
 }
+
+/** How many of the latest reads the close-up draws. */
+const RECENT = 30;
 
 const percent = (part: number): string => `${Math.round(100 * part)}%`;
 const serversIn = (world: World): number => servers.all(world).length;
@@ -91,6 +97,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     last: {},
     reads: 0,
     missed: 0,
+    recent: [],
     failed: 0,
     newest: {},
     backwards: 0,
@@ -122,7 +129,12 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       const next = { ...count, fault, measuredAt: time, last: { ...count.last, [node]: now } };
       if (f !== "read") return next;
       const counted = followsWrite
-        ? { ...next, reads: count.reads + 1, missed: count.missed + Number(misses(now, before)) }
+        ? {
+            ...next,
+            reads: count.reads + 1,
+            missed: count.missed + Number(misses(now, before)),
+            recent: [...count.recent, misses(now, before)].slice(-RECENT),
+          }
         : next;
       return afterRead(counted, node, now);
     },
@@ -146,20 +158,39 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       : []),
   ],
   figure(count, world) {
-    const { reads, missed, failed } = count;
+    const { reads, missed, failed, recent } = count;
     if (reads === 0) return null;
     const fault = count.fault ?? formulaFault(world);
-    const formula = { label: "(n − 1) / n", cells: [{ text: percent(missing(serversIn(world))) }] };
-    const timeouts = failed > 0 ? `; ${failed} more timed out` : "";
+    const n = serversIn(world);
+    const odds: Card = {
+      title: "Servers without it",
+      tone: "follower",
+      value: percent(missing(n)),
+      tokens: Array.from({ length: n }, (_, i) =>
+        i === 0 ? { emblem: "balloon", severity: "good" } : { emblem: "balloon", state: "open" },
+      ),
+      tokensPerLine: 3,
+      stamp: `${n - 1} of ${n}`,
+    };
+    const measured: Card = {
+      title: "Reads that miss it",
+      tone: "client",
+      value: percent(missed / reads),
+      tokens: recent.map((isMissed) => ({ severity: isMissed ? "bad" : "good" })),
+      severity: missed > 0 ? "bad" : "good",
+      stamp: `${missed} of ${reads}`,
+    };
+    const notes = [
+      ...(failed > 0 ? [`${failed} more timed out.`] : []),
+      ...(fault === null ? [] : [formulaNote(fault)]),
+    ];
     return {
-      type: "table",
-      title: "Reads that miss their own write",
+      type: "cards",
+      title: "Right after your own write",
       rows: [
-        { label: "measured", cells: [{ text: percent(missed / reads) }] },
-        ...(fault === null ? [formula] : []),
+        { cards: fault === null ? [odds, { ...measured, link: { sign: "to" } }] : [measured] },
       ],
-      below: `${missed} of ${reads} reads, n = ${serversIn(world)} servers${timeouts}`,
-      ...(fault !== null && { note: formulaNote(fault) }),
+      below: notes.join(" "),
     };
   },
 });

@@ -101,7 +101,9 @@ function contents({ copies = {}, seen = {} }: Partial<ServerDisk>) {
 }
 
 const message = createMessageRenderer(messages);
-const standardClient = clientRenderer(message);
+const standardClient = clientRenderer(message, ({ f, key, value }) =>
+  f === "read" ? `When’s the ${key === "day" ? "party" : key}?` : `Saving ${formatValue(value)}…`,
+);
 
 /** A standard client that also holds a ticket, which says what a server must have before it serves the session. */
 const client: NodeRenderer = {

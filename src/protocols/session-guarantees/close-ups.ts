@@ -1,0 +1,153 @@
+/** Close-ups of a server's check of a token, of the plan that a reader sees, and of two writes' numbers. */
+import {
+  compareTags,
+  covers,
+  defineChecks,
+  formatValue,
+  nodeSelectors,
+  valueColor,
+  type Card,
+  type ClientReply,
+  type NodeId,
+  type Tag,
+  type VersionVector,
+} from "#sdk";
+import type { SessionRequest } from "./client.ts";
+import { SERVER } from "./invariants.ts";
+import type { ReplyDetails, Server } from "./state.ts";
+
+const { defineMetric } = defineChecks<Record<never, never>, SessionRequest | ClientReply>();
+const servers = nodeSelectors<Server>(SERVER);
+
+const UNKNOWN: Card = { value: "?", state: "open" };
+
+function dateCard(value: string | undefined, key = "day"): Card {
+  if (value === undefined) return UNKNOWN;
+  return { value, emblem: key === "cake" ? "birthday-cake" : "balloon", epoch: valueColor(value) };
+}
+
+interface Check {
+  readonly client: NodeId;
+  readonly server: NodeId;
+  readonly request: SessionRequest;
+  /** The value that the server read or wrote, once it has replied. */
+  readonly answer?: string;
+}
+
+const chipsOf = (vector: VersionVector) =>
+  Object.entries(vector).map(([id, counter]) => ({ text: `${id} #${counter}` }));
+
+/** Compares the token of the latest request that reached a server with that server's version vector. */
+export const check = defineMetric<Check | null>({
+  id: "check",
+  start: () => null,
+  on: {
+    deliver: {
+      ClientRequest: (_, request, { node, peer }) => ({ client: peer, server: node, request }),
+    },
+    send: {
+      ClientReply(last, { op, value }, { peer }) {
+        if (last?.client !== peer || last.request.op !== op) return last;
+        const { operation } = last.request;
+        return { ...last, answer: formatValue(operation.f === "read" ? value : operation.value) };
+      },
+    },
+  },
+  read: () => [],
+  figure(last, world) {
+    if (!last) return null;
+    const { client, server, request, answer } = last;
+    const { needs, operation } = request;
+    const { seen = {} } = servers.contextOrDisk(world.node(server));
+    const hasToken = Object.keys(needs).length > 0;
+    const isReady = covers(seen, needs);
+    const has = { ...Object.fromEntries(Object.keys(needs).map((id) => [id, 0])), ...seen };
+    const token: Card = hasToken
+      ? { emblem: "ticket", tone: "client", tokens: chipsOf(needs) }
+      : { value: "no token", state: "idle" };
+    const verdict: Card = isReady
+      ? { severity: "good", stamp: "up to date" }
+      : { severity: "warning", stamp: "behind" };
+    const cards: Card[] = [
+      { title: `${client} needs`, ...token },
+      {
+        title: `${server} has`,
+        emblem: "clipboard",
+        tone: "follower",
+        tokens: chipsOf(has),
+        link: { sign: isReady ? "to" : ">" },
+        ...(hasToken ? verdict : { stamp: "no check" }),
+      },
+      {
+        title: operation.f === "read" ? "Answer" : "Saved",
+        ...dateCard(answer, operation.key),
+        ...(!isReady && { emblem: "hourglass-not-done" }),
+        link: { sign: isReady ? "to" : "broken" },
+      },
+    ];
+    return { type: "cards", title: `Can ${server} answer ${client}?`, rows: [{ cards }] };
+  },
+});
+
+/** Shows the dates of the party and the cake, as the latest client to read either one has seen them. */
+export const plan = defineMetric<{ client: NodeId; dates: Record<string, string> } | null>({
+  id: "plan",
+  start: () => null,
+  on: {
+    return(last, { node, data: { operation, outcome, value } }) {
+      if (operation.f !== "read" || outcome !== "ok" || value === null) return last;
+      const known = last?.client === node ? last.dates : {};
+      return { client: node, dates: { ...known, [operation.key!]: formatValue(value) } };
+    },
+  },
+  read: () => [],
+  figure(last) {
+    const { day, cake } = last?.dates ?? {};
+    const sign = day === undefined || cake === undefined ? "+" : day === cake ? "=" : "≠";
+    const verdicts = {
+      "+": {},
+      "=": { severity: "good", stamp: "on time" },
+      "≠": { severity: "bad", stamp: "wrong day" },
+    } as const;
+    const cards: Card[] = [
+      { title: "Party", ...dateCard(day) },
+      { title: "Cake", ...dateCard(cake, "cake"), link: { sign }, ...verdicts[sign] },
+    ];
+    return {
+      type: "cards",
+      title: `What ${last?.client ?? "everyone"} has read`,
+      rows: [{ cards }],
+    };
+  },
+});
+
+/** Compares the numbers of the last two writes of the day. It shows the winner once a server has had both. */
+export const numbers = defineMetric<readonly { value: string; stamp: Tag }[]>({
+  id: "numbers",
+  start: () => [],
+  on: {
+    return(writes, { data: { operation, outcome, data } }) {
+      if (operation.f !== "write" || operation.key !== "day" || outcome !== "ok") return writes;
+      const { stamp } = data as unknown as ReplyDetails;
+      return [...writes.slice(-1), { value: formatValue(operation.value), stamp: stamp! }];
+    },
+  },
+  read: () => [],
+  figure(writes, world) {
+    const [first, second] = writes;
+    if (!first || !second) return null;
+    const isBackward = compareTags(first.stamp, second.stamp) > 0;
+    const isDecided = servers
+      .contexts(world)
+      .some(({ seen }) => writes.every(({ stamp }) => (seen[stamp.by] ?? 0) >= stamp.counter));
+    const winner: Card = { severity: isBackward ? "bad" : "good", stamp: "wins" };
+    const cards = writes.map(({ value, stamp }, i): Card => ({
+      title: i === 0 ? "Old choice" : "New choice",
+      ...dateCard(value),
+      fields: [{ label: `at ${stamp.by}`, text: `#${stamp.counter}`, epoch: valueColor(value) }],
+      ...(i === 1 && { link: { sign: !isDecided ? "vs." : isBackward ? ">" : "<" } }),
+      ...(isDecided && (i === (isBackward ? 0 : 1) ? winner : { state: "gone" })),
+    }));
+    return { type: "cards", title: "Which day counts?", rows: [{ cards }] };
+  },
+});
