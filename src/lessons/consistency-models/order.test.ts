@@ -1,46 +1,38 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
+import { figureOf, play } from "../testing/play.ts";
 import { explainingOrder } from "./order.ts";
 import { scenario } from "./scenario.ts";
 
-/** Returns the figure at a time in a scene's run, without its empty cells. */
-function pictureOf(name: string, seconds: number) {
-  const text = readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
-  const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
-  run.seek(seconds * SECOND);
-  const at = run.scenario.metrics.findIndex(({ id }) => id === explainingOrder.id);
-  const figure = explainingOrder.figure!(run.world.metrics[at] as never, run.world);
-  if (figure?.type !== "table") return null;
-  const rows = figure.rows.map(({ cells }) => cells.flatMap((cell) => cell?.text ?? []));
-  return { rows, verdict: figure.below ?? figure.title };
-}
+const orderAt = (name: string, seconds: number) =>
+  figureOf(play(scenario, `${name}.txt`, seconds), "order");
+const card = (action: string, value: string) => ({ value, tokens: [{ text: action }] });
 
 test("a linearizable store's order matches real time", () => {
-  expect(pictureOf("1-one-copy", 2.1)).toEqual({
-    rows: [["write x Sat"], ["write x Sun"], ["read x = Sun"]],
-    verdict: "This order works and matches real time",
+  expect(orderAt("1-one-copy", 2.1)).toMatchObject({
+    rows: [{ cards: [card("write x", "Sat"), card("write x", "Sun"), card("read x", "Sun")] }],
+    title: "This order works and matches real time",
   });
 });
 
 test("a stale read comes earlier in the order than in real time", () => {
-  expect(pictureOf("2-own-copy", 1.45)).toEqual({
-    rows: [["write x Sat"], ["read x = Sat"], ["write x Sun"]],
-    verdict: "This order works but doesn’t match real time",
+  const moved = { ...card("read x", "Sat"), stamp: "moved up" };
+  expect(orderAt("2-own-copy", 1.45)).toMatchObject({
+    rows: [{ cards: [card("write x", "Sat"), moved, card("write x", "Sun")] }],
+    title: "This order works but doesn’t match real time",
   });
 });
 
 test("if no order explains the results, the figure lists each client's operations", () => {
-  expect(pictureOf("3-one-van-causal", 1.91)).toEqual({
+  expect(orderAt("3-one-van-causal", 1.91)).toMatchObject({
     rows: [
-      ["write x No", "write y No"],
-      ["write x Yes", "write y Yes"],
-      ["read y = No", "read x = No"],
+      { label: "c2", cards: [{ title: "write x Yes" }, { title: "read y = No" }] },
+      { label: "c3", cards: [{ title: "write y Yes" }, { title: "read x = No" }] },
     ],
-    verdict: "No single order explains these results.",
+    title: "No single order explains this",
   });
 });
 

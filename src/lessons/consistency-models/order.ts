@@ -10,19 +10,28 @@ import {
   operationsIn,
   register,
   valueColor,
+  type Card,
+  type Cards,
   type HistoryOperation,
   type Table,
   type TableCell,
   type TraceEvent,
   type VisualMetric,
 } from "#sdk";
+import { isDay } from "../../protocols/consistency-models/words.ts";
 
 /** The figure handles up to nine operations, each with a call and a return. */
 const MAX_OPERATIONS = 2 * 9;
 /** The figure shows only the end of a longer order, so that it fits on a phone. */
-const MAX_ROWS = 4;
+const MAX_CARDS = 4;
 /** The search budget, which is ample for that many operations. */
 const BUDGET = { states: 20_000 };
+
+const EMBLEMS = new Map([
+  ["Yes", "minibus"],
+  ["No", "house"],
+  ["Cake", "birthday-cake"],
+]);
 
 /** How many of each client's operations a long run shows. */
 const LATEST = 3;
@@ -78,39 +87,38 @@ export const explainingOrder: VisualMetric<Seen> = {
   },
 };
 
-function ordered(operations: readonly HistoryOperation[]): Table {
-  const late = operations.some((op, i) =>
+function ordered(operations: readonly HistoryOperation[]): Cards {
+  // An operation was moved if it comes before one that had already finished when it began.
+  const moved = operations.map((op, i) =>
     operations.slice(i + 1).some(({ returned }) => returned !== null && returned < op.called),
   );
-  const clients = clientsOf(operations);
+  const cards = operations.map((op, i): Card => ({
+    title: op.process,
+    ...cardOf(op),
+    ...(moved[i] && { severity: "warning", stamp: "moved up" }),
+  }));
   return {
-    type: "table",
-    title: `This order works ${late ? "but doesn’t match" : "and matches"} real time`,
-    columns: clients,
-    rows: operations
-      .map((op, i) => ({
-        label: `${i + 1}`,
-        cells: clients.map((client) => (client === op.process ? cellOf(op) : null)),
-      }))
-      .slice(-MAX_ROWS),
+    type: "cards",
+    title: `This order works ${moved.includes(true) ? "but doesn’t match" : "and matches"} real time`,
+    rows: [{ cards: chained(cards.slice(-MAX_CARDS)) }],
   };
 }
 
-/** Lists each client's operations in program order. */
-function contradiction(operations: readonly HistoryOperation[]): Table {
-  const clients = clientsOf(operations);
-  const own = clients.map((client) => operations.filter(({ process }) => process === client));
-  return {
-    type: "table",
-    title: "What each client did",
-    columns: clients,
-    rows: Array.from({ length: Math.max(...own.map(({ length }) => length)) }, (_, i) => ({
-      label: `${i + 1}`,
-      cells: own.map((list) => (list[i] ? cellOf(list[i]) : null)),
-    })),
-    below: "No single order explains these results.",
-  };
+/** Lists each client's last operations in program order. */
+function contradiction(operations: readonly HistoryOperation[]): Cards {
+  const rows = clientsOf(operations).map((label) => {
+    const own = operations.filter(({ process }) => process === label).slice(-2);
+    const cards = own.map(({ f, key, input, output }): Card => {
+      const { text, ...color } = describe(f, key, f === "write" ? input : output);
+      return { title: text, ...color, ...(f === "read" && { severity: "bad" }) };
+    });
+    return { label, cards: chained(cards) };
+  });
+  return { type: "cards", title: "No single order explains this", rows };
 }
+
+const chained = (cards: readonly Card[]) =>
+  cards.map((card, i): Card => (i === 0 ? card : { ...card, link: { sign: "to" } }));
 
 function clientsOf(operations: readonly HistoryOperation[]): readonly string[] {
   return [...new Set(operations.map(({ process }) => process))].toSorted();
@@ -129,14 +137,20 @@ function latestOperations(latest: Seen["latest"]): Table {
   };
 }
 
-function cellOf({ f, key, input, output, returned }: HistoryOperation): TableCell {
+function cardOf({ f, key, input, output, returned }: HistoryOperation): Card {
+  const action = { text: `${f} ${String(key)}` };
+  if (f === "read" && returned === null) return { value: "?", tokens: [action], state: "open" };
+  const value = formatValue((f === "write" ? input : output) ?? null);
   return {
-    ...describe(f, key, f === "write" ? input : output),
-    ...(returned === null ? { state: "open" } : {}),
+    emblem: isDay(value) ? "balloon" : (EMBLEMS.get(value) ?? "white-question-mark"),
+    value,
+    epoch: valueColor(value),
+    tokens: [action],
+    ...(returned === null && { state: "open" }),
   };
 }
 
-function describe(f: string, key: unknown, value: unknown): TableCell {
+function describe(f: string, key: unknown, value: unknown) {
   const text = formatValue(value ?? null);
   return {
     text: f === "write" ? `write ${String(key)} ${text}` : `read ${String(key)} = ${text}`,

@@ -47,6 +47,7 @@ import {
 } from "../../protocols/consistency-models/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts } from "./text.ts";
+import { plans } from "./plans.ts";
 import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
 import {
@@ -208,6 +209,7 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
       costOf(store),
       staleReads,
       explainingOrder,
+      plans,
       ...(store === "eventual" ? [lostWrites] : []),
     ],
     timers,
@@ -243,6 +245,10 @@ export const scenario = lesson({
     Causal: "Hold notes",
     Eventual: "Catch up",
     Weak: "None",
+    "This order works and matches real time": "One at a time, in order",
+    "This order works but doesn’t match real time": "The same story, a little late",
+    "write x": "picks",
+    "read x": "hears",
   },
   parameters: [
     storeParameter,

@@ -20,7 +20,7 @@ test("a replica stops showing a request after its client gives up", () => {
     return scenario.renderers[spec.kind]!.view(state, spec).caption;
   };
   expect(caption(3, "n3")).toBe("needs a number");
-  expect(caption(3, "c3")).toBe("read x …");
+  expect(caption(3, "c3")).toBe("Checking x…");
   expect(caption(7.9, "n3")).toBe(undefined);
 });
 

@@ -1,5 +1,12 @@
 /** Shows the values of x and y as the lesson's story: a party's day, its food, and who has claimed the van. */
-import { formatValue, photoOf, type NodeRenderer, type NodeView, type StoredRow } from "#sdk";
+import {
+  formatValue,
+  photoOf,
+  type NodeRenderer,
+  type NodeView,
+  type Operation,
+  type StoredRow,
+} from "#sdk";
 import { isDay } from "./words.ts";
 
 type Photo = NonNullable<NodeView["photos"]>[number];
@@ -14,6 +21,11 @@ export function pictureOf({ key = "x", value, pending = false }: StoredRow): Pho
   // Any other value is a food, unless it's one of the album's photos.
   const { subject } = photoOf({ key, value });
   return { value, label: value, subject: subject === "landscape" ? "fruit" : subject, pending };
+}
+
+/** Returns what a client says while it waits. */
+export function questionOf({ f, key, value }: Operation): string {
+  return f === "read" ? `Checking ${key}…` : `Saving ${formatValue(value)}…`;
 }
 
 /** Returns what a client says after a successful request. */

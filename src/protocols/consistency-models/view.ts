@@ -34,7 +34,7 @@ import type {
 import { isSequencer, type OrderContext, type OrderDisk } from "./ordered-state.ts";
 import type { Store, StoreContext, StoreDisk } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
-import { answerOf, pictureOf } from "./party.ts";
+import { answerOf, pictureOf, questionOf } from "./party.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
 const blocked = { role: "replica", tone: "candidate", shape: "dashed" } as const;
@@ -97,7 +97,7 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
       },
       down: (disk) => contents(disk),
     }),
-    client: { ...clientRenderer(message), answer: answerOf },
+    client: { ...clientRenderer(message, questionOf), answer: answerOf },
   };
 }
 
