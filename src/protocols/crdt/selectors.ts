@@ -25,3 +25,6 @@ export function changedReplica(step: StepView): NodeState | null {
     ? step.node
     : null;
 }
+
+/** Returns the objects that the replica had before this step. */
+export const payloadsBefore = (step: StepView) => replicas.contextBefore(step)?.payloads ?? {};

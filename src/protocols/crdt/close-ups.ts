@@ -1,0 +1,147 @@
+/** A close-up of a state-based merge: one replica's copy, the copy that it receives, and the result. */
+import {
+  defineChecks,
+  valueColor,
+  type Card,
+  type GCounter,
+  type LWWRegister,
+  type NodeId,
+  type ORSet,
+  type PNCounter,
+  type World,
+} from "#sdk";
+import type { ReplicaMessage } from "./messages.ts";
+import { mergePayloads, payloadOf, valueOf, type Payloads, type Schema } from "./objects.ts";
+import { contextOrDisk, payloadsBefore, schemaOf } from "./selectors.ts";
+import { OBJECT } from "./state.ts";
+import type { logEvents } from "./text.ts";
+import { countedBy, formatTag } from "./view.ts";
+
+const EMBLEMS = new Map([
+  ["milk", "glass-of-milk"],
+  ["tea", "hot-beverage"],
+  ["egg", "egg"],
+  ["Disco", "drum"],
+  ["Picnic", "beach-with-umbrella"],
+]);
+
+/** Draws one copy of an object. A counter has an entry for each of `counters`, so that the copies line up. */
+function cardOf(
+  schema: Schema,
+  payloads: Payloads,
+  key: string,
+  counters: readonly NodeId[],
+): Card {
+  const payload = payloadOf(schema, payloads, key);
+  const value = valueOf(schema, payloads, key).replace("-", "−");
+  const entries = (textOf: (id: NodeId) => string) =>
+    counters.map((label) => ({
+      label,
+      text: textOf(label),
+      epoch: valueColor(label.slice(1)),
+      ...(textOf(label) === "0" && ({ state: "open" } as const)),
+    }));
+  switch (schema[key]!) {
+    case "g-counter": {
+      const fields = entries((id) => String((payload as GCounter)[id] ?? 0));
+      return { emblem: "red-heart", value, fields };
+    }
+    case "pn-counter": {
+      const fields = entries((id) => countedBy(payload as PNCounter, id).replace(/(?<=\d)−/, " −"));
+      const isNegative = value.startsWith("−");
+      return { emblem: "birthday-cake", value, fields, ...(isNegative && { severity: "bad" }) };
+    }
+    case "lww-register": {
+      const register = payload as LWWRegister;
+      if (register === null) return { value: "empty" };
+      const [{ counter, by }, epoch] = [register.stamp, valueColor(value)];
+      const tokens = [{ text: `(${counter}, ${by})`, epoch }];
+      return { emblem: EMBLEMS.get(value) ?? "party-popper", value, epoch, tokens };
+    }
+    case "or-set": {
+      const tokens = (payload as ORSet).flatMap(({ element, tags, removed }) => [
+        ...removed.map((tag) => ({
+          emblem: "headstone",
+          text: `${element} ${formatTag(tag)}`,
+          state: "gone" as const,
+        })),
+        ...tags.map((tag) => ({
+          emblem: EMBLEMS.get(element) ?? "shopping-cart",
+          text: `${element} ${formatTag(tag)}`,
+          epoch: valueColor(element),
+        })),
+      ]);
+      return { tokens, tokensPerLine: 1 };
+    }
+    case "rga":
+      return { value };
+  }
+}
+
+/** The two copies that went into a merge. */
+interface Merge {
+  readonly own: Payloads;
+  readonly received: Payloads;
+}
+
+const payloadsAt = (world: World, id: NodeId) => contextOrDisk(world.node(id)).payloads ?? {};
+
+/**
+ * Creates the close-up of what `to` does with `from`'s copy. It shows their last merge that mattered, until either one
+ * accepts another update. Before a merge, it shows their current copies without a result.
+ */
+function mergeOf(id: string, from: NodeId, to: NodeId) {
+  return defineChecks<typeof logEvents, ReplicaMessage>().defineMetric<Merge | null>({
+    id,
+    start: () => null,
+    on: { log: { updated: (last, _, { node }) => (node === from || node === to ? null : last) } },
+    step(last, step, world) {
+      const event = step.events.find(({ type }) => type === "deliver");
+      if (event?.type !== "deliver" || event.node !== to || event.peer !== from) return last;
+      const [message, own] = [event.data.message as ReplicaMessage, payloadsBefore(step)];
+      if (message.type !== "State" || (last && own === payloadsAt(world, to))) return last;
+      return { own, received: message.payloads };
+    },
+    read: () => [],
+    figure(last, world) {
+      const key = world.settings.parameters[OBJECT];
+      if (key === undefined) return null;
+      const schema = schemaOf(world.node(to));
+      const own = last?.own ?? payloadsAt(world, to);
+      const received = last?.received ?? payloadsAt(world, from);
+      const merged = mergePayloads(schema, own, received);
+      const copy = (payloads: Payloads): Card => ({
+        tone: "follower",
+        ...cardOf(schema, payloads, key, ["n1", "n2"]),
+      });
+      const result: Card = last
+        ? { ...copy(merged), state: "current" }
+        : { value: "?", state: "open" };
+      const cards: Card[] = [
+        { title: `${to}’s copy`, ...copy(own) },
+        { title: `${from}’s copy`, ...copy(received), link: { sign: "vs." } },
+        { title: `Merged at ${to}`, ...result, link: { sign: "to" } },
+      ];
+      return {
+        type: "cards",
+        title: last ? RULES[schema[key]!] : "How will they merge?",
+        rows: [{ cards }],
+      };
+    },
+  });
+}
+
+const RULES = {
+  "g-counter": "Keep the larger number in each entry",
+  "pn-counter": "Keep every cake baked and every sale",
+  "lww-register": "Keep the higher timestamp",
+  "or-set": "Keep every tag, unless it has a tombstone",
+  rga: "Keep every letter",
+};
+
+export const merges = [
+  mergeOf("b-into-a", "n2", "n1"),
+  mergeOf("a-into-b", "n1", "n2"),
+  mergeOf("b-into-c", "n2", "n3"),
+  mergeOf("a-into-c", "n1", "n3"),
+];
