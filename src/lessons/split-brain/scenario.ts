@@ -36,6 +36,7 @@ import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
+import { ballots, checkpoint } from "../../protocols/fenced-failover/close-ups.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -106,7 +107,14 @@ function clusterOf({ servers }: Choices) {
     nodes,
     layout,
     portrait: ids.length === 3 ? PORTRAIT : layout,
-    metrics: [primaries, rejections, availability("client", layout), failovers],
+    metrics: [
+      primaries,
+      rejections,
+      availability("client", layout),
+      failovers,
+      ballots,
+      checkpoint,
+    ],
   };
 }
 
@@ -170,6 +178,14 @@ export const scenario = lesson({
     Fencing: "Checking",
     primary: "keeper",
     standby: "helper",
+    majority: "enough",
+    rejected: "too late",
+    overwrote: "glued on top",
+    stored: "glued in",
+    "highest seen": "biggest so far",
+    e1: "#1",
+    e2: "#2",
+    e3: "#3",
   },
   parameters,
   rules,

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("one vote of three isn't enough", () => {
+  expect(figureOf(play(scenario, "6-a-witness.txt", 2.89), "ballots")).toMatchObject({
+    rows: [{ cards: [{}, { stamp: "yes" }, { stamp: "no" }, { stamp: "needs 2" }] }],
+  });
+});
+
+test("the disk rejects the late write", () => {
+  expect(figureOf(play(scenario, "7-a-late-write.txt", 4.6), "checkpoint")).toMatchObject({
+    rows: [{ cards: [{ stamp: "rejected" }, {}, { stamp: "stored" }] }],
+  });
+});
+
+test("without tokens, the late write overwrites Bob's", () => {
+  expect(figureOf(play(scenario, "7-no-fencing.txt", 4.6), "checkpoint")).toMatchObject({
+    rows: [{ cards: [{ stamp: "overwrote" }, {}, { stamp: "erased" }] }],
+  });
+});
