@@ -119,6 +119,8 @@ export const scenario = lesson({
     "≥ 1": "retry",
     "= 1": "retry",
     ID: "Note",
+    "emblem floppy-disk": "ledger",
+    "emblem collision": "zzz",
     "No ID": "No number",
     "this request": "this note",
     "the disk": "the book",

@@ -106,6 +106,7 @@ export const scenario = lesson({
     "roll back": "erase",
     Schedule: "Steps",
     snapshot: "photo",
+    "emblem hospital": "clipboard",
     committed: "inked",
     aborted: "erased",
     "Precedence graph": "Who’s counting on whom?",

@@ -35,6 +35,7 @@ export const scenario = lesson({
     "the server": "the teacher",
     uploading: "copying",
     choked: "waits",
+    "emblem puzzle-piece": "page-facing-up",
   },
   board: { figure: "chunks", side: "below" },
   parameters,
