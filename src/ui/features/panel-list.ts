@@ -18,12 +18,13 @@ const PANELS: readonly PanelEntry[] = [
 
 /**
  * Returns the panels under “More tools,” in order. A recording of a real system gets only the Inspector and Checks
- * panels. A design has its own checks, challenges, and search, and the Workshop has its own challenges.
+ * panels. A design has its own checks, challenges, and search. The Workshop has its own challenges, and its tests search.
  */
 export function panelsFor(manifest: Manifest | null): readonly PanelEntry[] {
   if (manifest?.design)
     return PANELS.filter(({ id }) => id === "faults" || id === "settings" || id === "inspect");
-  if (manifest?.scenario === WORKSHOP) return PANELS.filter(({ id }) => id !== "challenges");
+  if (manifest?.scenario === WORKSHOP)
+    return PANELS.filter(({ id }) => id !== "challenges" && id !== "search");
   return manifest?.recording
     ? PANELS.filter(({ id }) => id === "inspect" || id === "verdicts")
     : PANELS;

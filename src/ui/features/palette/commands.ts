@@ -14,6 +14,7 @@ import {
   linkToWorkshop,
   linkBackToLesson,
   linkToEditor,
+  WORKSHOP,
 } from "../../store/routes.ts";
 import { sampleNodes } from "../../store/sample-nodes.ts";
 import type { Lab } from "../../store/lab.ts";
@@ -163,7 +164,7 @@ function learnCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCom
 
 /** Returns the commands that search for a counterexample, including one for each rule. */
 function counterexampleCommands(lab: Lab, manifest: Manifest | null): readonly PaletteCommand[] {
-  if (!manifest || manifest.design) return [];
+  if (!manifest || manifest.design || manifest.scenario === WORKSHOP) return [];
   return [
     {
       id: "find a counterexample",

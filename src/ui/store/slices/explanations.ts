@@ -1,3 +1,4 @@
+import { isWorkshop } from "../routes.ts";
 import type { StoreApi } from "zustand/vanilla";
 import type { Consistency } from "../../../worker/messages/checking.ts";
 import type { NavigationSlice } from "./navigation.ts";
@@ -51,9 +52,13 @@ export function createExplanationActions(
       panels.openView("history");
     },
 
-    /** Opens the counterexample search. Does nothing in an embedded page, which has no room for it. */
+    /**
+     * Opens the counterexample search. Does nothing in an embedded page, which has no room for it, or in the Workshop,
+     * whose tests do the searching.
+     */
     openSearch(): void {
-      if (page.getState().embed !== null) return;
+      const { embed, route } = page.getState();
+      if (embed !== null || isWorkshop(route)) return;
       page.setState({ presenter: false, overlay: null });
       panels.openPanel("search");
     },
