@@ -14,5 +14,15 @@ test("a phone reads the task, sees the failure, and fixes the code", async ({ pa
   await workshop.write(ECHO);
   await workshop.button("Run the tests").tap();
   await expect(page.getByRole("link", { name: /^Next challenge/ })).toBeInViewport({ ratio: 1 });
+
+  await workshop.visit("reliable-broadcast");
+  await expect(workshop.region("Task")).toContainText("cable");
+  await show("Code");
+  await workshop.button("Run the tests").tap();
+  await expect(workshop.failure).toContainText("the link was cut", { timeout: 60_000 });
+  await workshop.moment("Wrong answer").tap();
+  await expect(workshop.failure).toContainText("still missing");
+  await expect(workshop.region("Failing run")).toBeInViewport({ ratio: 1 });
+  await expect(workshop.button("Play")).toBeInViewport({ ratio: 1 });
   expect(workshop.consoleErrors).toEqual([]);
 });

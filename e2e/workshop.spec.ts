@@ -48,6 +48,7 @@ test("a message shows the line that sent it, and a partition breaks the first pr
   page,
 }) => {
   await workshop.visit();
+  await expect(page.getByText(/c\d is (Alice|Bob)/)).toBeVisible();
   await workshop.clickMessage();
   await expect(workshop.markedLine("source")).toContainText("send(peer");
   await expect(page.getByRole("status", { name: "Selected message" })).toContainText("main.js:14");
@@ -57,15 +58,46 @@ test("a message shows the line that sent it, and a partition breaks the first pr
   await expect(page.getByRole("status", { name: "Selected message" })).toContainText("main.js:15");
 
   await workshop.button("Run the tests").click();
-  await expect(workshop.failure).toBeVisible();
-  await expect(page.getByRole("status", { name: "Selected message" })).toContainText("was lost");
-  const note = (await page.getByRole("status", { name: "Selected message" }).boundingBox())!;
+  await expect(workshop.failure).toContainText(
+    /sent “broadcast \d+” to n\d, but the link was cut\. n\d didn’t send it again\. main\.js:15/,
+  );
+  await expect(workshop.moment("Lost message")).toHaveAttribute("aria-pressed", "true");
+  await expect(workshop.region("Explanation")).toContainText("still missing");
+  const clients = page.locator('[data-node^="c"]');
+  await expect(clients).toHaveCount(2);
+  const note = (await workshop.failure.boundingBox())!;
   const canvas = (await page.getByRole("group", { name: "Canvas", exact: true }).boundingBox())!;
   expect(canvas.y + canvas.height).toBeLessThanOrEqual(note.y + 1);
   await expect(workshop.markedLine("source")).toContainText("send(peer");
   await expect(workshop.region("Tests")).toContainText(
     /Healthy network Passes.*1 fault, 1 request/,
   );
+
+  await workshop.moment("Wrong answer").click();
+  await expect(workshop.failure).toContainText(/still missing from [A-Z][a-z]+’s read/);
+  await expect(workshop.markedLine("source")).toContainText("messages: [...seen]");
+  expect(await axeViolations(page)).toEqual([]);
+  await page.evaluate(() => window.netsplit.do("crash n0"));
+  await expect(workshop.failure).toBeHidden();
+  await expect(clients).toHaveCount(5);
+});
+
+test("a crash opens as the cause of a duplicate ID, with the hint that is about crashes", async ({
+  page,
+}) => {
+  await workshop.visit("unique-ids");
+  await workshop.write(`import { node, on, reply } from "netsplit";
+let count = 0;
+on("generate", (body, message) => reply(message, { id: node.id + count++ }));`);
+  await workshop.button("Run the tests").click();
+  await expect(workshop.failure).toContainText("crashed", { timeout: 60_000 });
+  await expect(workshop.region("Log")).toHaveCount(0);
+  await workshop.moment("Request").click();
+  await expect(workshop.failure).toContainText("“generate” succeeded");
+  await workshop.button("Hint").click();
+  await expect(page.getByRole("status", { name: "Hint" })).toContainText("disk.set");
+  await page.keyboard.press("b");
+  await expect(workshop.region("Task")).toBeVisible();
 });
 
 test("errors point at their line, and the log follows the playhead", async ({ page }) => {
@@ -90,6 +122,16 @@ test("errors point at their line, and the log follows the playhead", async ({ pa
   await workshop.button("Step back").click();
   await expect(workshop.region("Log")).not.toContainText("got here");
   await expect(workshop.markedLine("error")).toHaveCount(0);
+
+  for (const [code, error] of [
+    ["for (;;);", "a loop that never ends"],
+    ["for (const all = []; ; ) all.push(new Array(1e5).fill(1));", "more than 16 MB"],
+  ] as const) {
+    await workshop.write(`import { on } from "netsplit";\non("echo", () => { ${code} });`);
+    await page.keyboard.press("ControlOrMeta+Enter");
+    await expect(page.getByRole("alert", { name: "Error" })).toContainText(error);
+    await expect(workshop.markedLine("error")).toContainText(code);
+  }
 });
 
 test("completion imports from the library, and a program can have TypeScript files", async ({

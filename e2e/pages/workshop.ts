@@ -24,6 +24,11 @@ export class Workshop extends Lab {
     return this.page.getByRole("alert", { name: "What went wrong" });
   }
 
+  /** The button that goes to one of a failing run's moments. */
+  moment(label: string): Locator {
+    return this.region("Failing run").getByRole("button", { name: label });
+  }
+
   markedLine(type: "source" | "error"): Locator {
     return this.page.locator(`.cm-line[data-mark=${type}]`);
   }

@@ -58,6 +58,18 @@ test("the worker finds a message's line, and cuts the link to a service", async 
   });
 });
 
+test.each([
+  ["", true],
+  ["// node.peers", false],
+])("with the code “%s,” it's %s that a link between non-neighbors is spare", async (code, is) => {
+  const script = scriptFor(withLibrary(code), "set workload broadcast\nset nodes 3");
+  const spareLinks = expect.arrayContaining(["n1-n2"]);
+  const reply = await hostWith(guest).answer({ type: "open", script });
+  expect(reply).toMatchObject({
+    manifest: { spareLinks: is ? spareLinks : expect.not.arrayContaining(["n1-n2"]) },
+  });
+});
+
 test("a client's links to other servers than its own are spare", async () => {
   const script = scriptFor(withLibrary(""), "set nodes 2");
   expect(await hostWith(guest).answer({ type: "open", script })).toMatchObject({

@@ -13,11 +13,11 @@ import { refillFor } from "./engine/budgets.ts";
 import { compile } from "./engine/compile.ts";
 import { Guest, TIMER, type GuestConfig } from "./engine/guest.ts";
 import { Processes } from "./engine/history.ts";
-import { layoutOf } from "./layout.ts";
+import { layoutsOf } from "./layout.ts";
 import { outputOf, sourceOf, type ProgramQueries } from "./queries.ts";
 import { CLUSTER_PARAMETERS, MIN_LATENCY, serverLatency } from "./settings.ts";
-import { LEGEND, plainRenderer, serverRenderer } from "./view.ts";
-import { narrateClientEvent } from "./workloads/client-text.ts";
+import { CLIENT_NAMES, LEGEND, plainRenderer, serverRenderer } from "./view.ts";
+import { narrateClientEvent, showAnswer } from "./workloads/client-text.ts";
 import { WORKLOAD_PARAMETERS, workloadSetup } from "./workloads/index.ts";
 
 export type WorkshopScenario = LessonScenario & ProgramQueries;
@@ -73,6 +73,11 @@ function variantOf({ behavior, renderer, sources }: Servers, choices: Choices) {
   const nodes = [...ids.map((id) => ({ id, kind: "server", behavior, config })), ...others];
   const clients = others.filter(({ kind }) => kind === "client");
   const homes = new Map(clients.map(({ id }, i) => [id, ids[i % ids.length]!]));
+  // A program that never looks at the whole cluster sends only to its neighbors.
+  const neighbors =
+    sources.length === 0 || sources.some((text) => /\b(peers|ids|node_ids)\b/.test(text))
+      ? undefined
+      : (greetings[0]?.["topology"] as Readonly<Record<NodeId, readonly NodeId[]>> | undefined);
   const between = { latency: serverLatency(choices) };
   const nearby = { latency: { type: "uniform", low: MIN_LATENCY, high: MILLISECOND } } as const;
   return {
@@ -95,11 +100,20 @@ function variantOf({ behavior, renderer, sources }: Servers, choices: Choices) {
     },
     // A client talks to its own server, unless a script says `via` or another node answers in that server's place.
     isSpareLink: (a: NodeId, b: NodeId) =>
-      homes.has(a) !== homes.has(b) && homes.get(a) !== b && homes.get(b) !== a,
-    layout: layoutOf(nodes),
+      neighbors?.[a] && neighbors[b]
+        ? !neighbors[a].includes(b)
+        : homes.has(a) !== homes.has(b) && homes.get(a) !== b && homes.get(b) !== a,
+    ...layoutsOf(nodes),
+    ...(clients.length <= CLIENT_NAMES.length && {
+      names: Object.fromEntries(clients.map(({ id }, i) => [id, CLIENT_NAMES[i]!])),
+    }),
     renderers: {
       server: renderer,
-      client: { ...plainRenderer("user", "client"), narrate: narrateClientEvent },
+      client: {
+        ...plainRenderer("user", "client"),
+        narrate: narrateClientEvent,
+        answer: showAnswer,
+      },
       service: plainRenderer("database", "service"),
     },
   };

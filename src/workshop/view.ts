@@ -9,6 +9,7 @@ import type {
   NodeView,
   Tone,
 } from "../sdk/view/view.ts";
+import { valueColor } from "../sdk/view/value-color.ts";
 import type { Message } from "../sim/behavior.ts";
 import { fingerprint } from "../sim/random.ts";
 import { OUTPUT, type GuestState } from "./engine/guest.ts";
@@ -19,6 +20,12 @@ const MAX_FIELDS = 24;
 const GLYPHS: readonly Glyph[] = ["triangle", "square", "diamond", "star", "ring", "bar"];
 /** The fields of `show` that are drawn on the node instead of being listed in the inspector. */
 const DRAWN = new Set(["log", "logStart", "cells", "role", "status"]);
+
+/** The fields of a message's body that aren't its payload. */
+const HEADERS = new Set(["type", "msg_id", "in_reply_to"]);
+
+/** The display names of c1, c2, and so on. Servers keep their IDs, because programs use those. */
+export const CLIENT_NAMES = ["Alice", "Bob", "Carol", "Dave", "Eve", "Finn", "Gia", "Hal"];
 
 export const LEGEND: readonly LegendEntry[] = [
   { label: "request", tone: "leader", glyph: "square" },
@@ -38,7 +45,10 @@ function wholeNumber(value: unknown): number | undefined {
   return Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : undefined;
 }
 
-/** Draws a reply as a circle, an error as a cross, and each other type of message with a glyph of its own. */
+/**
+ * Draws a reply as a circle, an error as a cross, and each other type of message with a glyph of its own. A message
+ * that carries just one number shows it, in that number's color.
+ */
 export function viewMessage(message: Message, isBrief = false): MessageView {
   const { type, body } = message as Envelope;
   const fields = isBrief
@@ -51,10 +61,14 @@ export function viewMessage(message: Message, isBrief = false): MessageView {
           value: clip(JSON.stringify(value) ?? "", 400),
         }));
   if (type === "error") return { label: type, glyph: "cross", tone: "crashed", fields };
+  const payload = Object.keys(body).filter((name) => !HEADERS.has(name));
+  const only = payload.length === 1 ? wholeNumber(body[payload[0]!]) : undefined;
+  const text =
+    only === undefined ? { label: type } : { label: `${type} ${only}`, value: `${only}` };
   if (type.endsWith("_ok") || body["in_reply_to"] !== undefined)
-    return { label: type, glyph: "circle", tone: "follower", fields };
+    return { ...text, glyph: "circle", tone: "follower", fields };
   const glyph = GLYPHS[(fingerprint(type) >>> 0) % GLYPHS.length]!;
-  return { label: type, glyph, tone: "leader", fields };
+  return { ...text, glyph, tone: "leader", fields };
 }
 
 function toneOf(role: string): Tone {
@@ -81,7 +95,7 @@ function cellsOf({ log, logStart, committed, cells }: GuestState["shown"]["field
       title: `Entry ${index}: ${textOf(entry, 200)}`,
       column: String(index),
       settled: index <= (wholeNumber(committed) ?? Infinity),
-      ...(term !== undefined && { epoch: term }),
+      epoch: term ?? valueColor(textOf(entry, 200)),
     };
   });
 }

@@ -38,6 +38,7 @@ const INSETS = {
   roomy: { top: 72, bottom: 68 },
   compact: { top: 82, bottom: 44 },
   workshop: { top: 8, bottom: 44 },
+  failure: { top: 8, bottom: 10 },
 };
 
 /** The insets when the key figure is below the canvas, where it takes over the bottom margin. */
@@ -67,8 +68,9 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const phone = useMedia(PHONE);
   const narrow = useMedia(NARROW_SANDBOX);
   const touch = useMedia("(pointer: coarse)");
+  const workshopInsets = usePage((page) => (page.cast ? "failure" : "workshop"));
   const labInsets = isLab
-    ? INSETS[inWorkshop ? "workshop" : roomy ? "roomy" : "compact"]
+    ? INSETS[inWorkshop ? workshopInsets : roomy ? "roomy" : "compact"]
     : undefined;
   const insets = isDesign ? designInsets(narrow) : labInsets;
   const side = usePage(({ manifest, shown }) => {

@@ -1,6 +1,6 @@
 /** Reduces a run to the nodes that a lesson's scene uses, at the positions that the scene specifies. */
 import type { Scene } from "../canvas/scene.ts";
-import type { SceneView } from "../store/slices/scene.ts";
+import type { Cast, SceneView } from "../store/slices/scene.ts";
 import type { Run } from "../store/run.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { PHONE } from "./use-media.ts";
@@ -17,7 +17,7 @@ export class SceneFilter {
     null;
   #filtered: FilteredScene | null = null;
 
-  of(view: SceneView, manifest: Manifest, { nodes, network }: Run): FilteredScene {
+  of(view: Cast, manifest: Manifest, { nodes, network }: Run): FilteredScene {
     const { ways } = view;
     const places = placesOf(view);
     const before = this.#from;
@@ -40,12 +40,12 @@ export class SceneFilter {
   }
 }
 
-function placesOf({ places, phonePlaces }: SceneView): SceneView["places"] {
+function placesOf({ places, phonePlaces }: Cast): SceneView["places"] {
   return phonePlaces && window.matchMedia(PHONE).matches ? phonePlaces : places;
 }
 
 /** Returns the manifest with only the scene's nodes and links, at the scene's positions for this screen. */
-export function stagedManifest(manifest: Manifest, view: SceneView): Manifest {
+export function stagedManifest(manifest: Manifest, view: Cast): Manifest {
   const { ways, phonePlaces } = view;
   const places = placesOf(view);
   if (places === null) return manifest;

@@ -46,6 +46,7 @@ const SHOWN = [
   "reducedMotion",
   "presenter",
   "staged",
+  "cast",
   "traced",
   "level",
   "sandboxMode",
@@ -136,6 +137,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   if (inLesson && (page.staged === null || (manifest.design && !page.staged.isDesign))) return null;
   const staged = inLesson ? page.staged : null;
   const since = staged?.since ?? null;
+  const cast = staged ?? (isWorkshop(page.route) ? page.cast : null);
   // If the user selected an event in another view, highlight its node or message as if hovered. Don't select that node
   // or message, or actions would apply to it.
   const highlighted = page.pointed ?? (page.selected?.type === "event" ? page.selected : null);
@@ -146,11 +148,14 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     .find((figure) => figure?.type === "ring");
   const actsDirectly =
     (!inLesson || staged?.direct === true) && shown.live === lab.live && !manifest.recording;
-  const visible = staged
-    ? sceneFilter.of(staged, manifest, run)
+  const visible = cast
+    ? sceneFilter.of(cast, manifest, run)
     : { manifest, nodes: run.nodes, network: run.network };
+  const { playing } = lab.playbackControls;
   const scene: Scene = {
     ...visible,
+    // Only a lesson hides link conditions. In a failing run, they can be the cause.
+    ...(!staged && { network: run.network }),
     nodes: withFlaggedEntries(
       withWrongAnswers(
         visible.nodes,
@@ -168,9 +173,9 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ...(ring && { hashRing: ring }),
     time: run.time,
     packets: run.packets,
-    ...(since === null || lab.playbackControls.playing
-      ? { dropped: run.dropped }
-      : { dropped: droppedSince(run, since), trails: trailsSince(run, since) }),
+    dropped:
+      playing || (staged ? since : cast) === null ? run.dropped : droppedSince(run, since ?? -1),
+    ...(!playing && since !== null && { trails: trailsSince(run, since) }),
     showsAllLinks: staged?.picksLinks,
     caption: run.caption,
     selected: page.selected,
@@ -182,7 +187,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     divide: page.divide,
     overTcp: page.overTcp,
     speed: page.speed,
-    playing: lab.playbackControls.playing,
+    playing,
     lagging: lab.playbackControls.lagging,
     scrubbing: page.scrubbing,
     emblemFolder: siteUrl("emblems/"),

@@ -161,7 +161,9 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
     straight.push(inColumn(a, b) ? arcOf(pair, a, b) : pathOf(pair, a, b, bulge()));
   }
   if (!few || straight.length > 120) return straight;
-  const linked = new Set(pairs.flatMap(({ a, b }) => [`${a}-${b}`, `${b}-${a}`]));
+  const linked = new Set(
+    pairs.flatMap(({ a, b, spare }) => (spare ? [] : [`${a}-${b}`, `${b}-${a}`])),
+  );
   /**
    * Returns whether a link is one of a mesh's long links. In a mesh, its ends have at least two servers as common
    * neighbors, and it's long if one of those is closer to both ends.
@@ -179,7 +181,7 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
   return straight.map((one) => ({
     ...anchored(one, straight, positions),
     faint:
-      one.pair.client && one.pair.spare !== undefined
+      one.pair.spare || (one.pair.client && one.pair.spare !== undefined)
         ? one.pair.spare
         : layout.circle !== null || isShortcut(one),
   }));

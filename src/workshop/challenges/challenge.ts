@@ -5,6 +5,8 @@ export interface ChallengeTest {
   readonly title: string;
   /** The workload, the faults, and any efficiency goals. */
   readonly options: TestOptions;
+  /** The number of the hint to start with when this test fails, counting from 1. Earlier ones are about earlier tests. */
+  readonly firstHint?: number;
 }
 
 /** An example of a request's body and of the reply that the workload expects. */

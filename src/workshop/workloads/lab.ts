@@ -44,7 +44,7 @@ export function labGuide({ guarantee, examples }: Workload, settings: WorkloadSe
           "Messages on a cut link are lost, and the sender isn’t told. Only your program can send them again.",
         ),
       },
-      { text: text(`Here’s what the workload checks. ${guarantee.eli5}`) },
+      { text: text(`The goal: ${guarantee.eli5}`) },
     ],
     suggestions: [
       ...(settings.servers.length > 1 ? [cut] : []),

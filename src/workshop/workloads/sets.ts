@@ -14,7 +14,7 @@ import {
   withResult,
   type Update,
 } from "./updates.ts";
-import { formatTime, quote, requestOf, serverOf, wrongAnswer } from "./wording.ts";
+import { quote, requestOf, serverOf, wrongAnswer } from "./wording.ts";
 import { ACKNOWLEDGED, field, isList, operationSpec, type Workload } from "./workload.ts";
 
 type SetWorkload = Workload<null, readonly Update[]>;
@@ -100,6 +100,6 @@ function lostElement(
     (update) => isSettled(update, read, settled) && !present.has(identityOf(update.call.value)),
   )?.result;
   if (!lost) return null;
-  const sentence = `${serverOf(lost)} acknowledged ${quote(lost.value)} at ${formatTime(lost.ended)}, but it’s still missing from ${requestOf(read)}, after ${formatSpan(recovery)} without any faults.`;
+  const sentence = `${serverOf(lost)} acknowledged ${quote(lost.value)}, but after ${formatSpan(recovery)} without any faults, it’s still missing from ${read.client}’s read from ${serverOf(read)}.`;
   return wrongAnswer(read, `lacks ${quote(lost.value)}`, sentence, lost);
 }

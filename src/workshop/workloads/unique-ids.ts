@@ -2,7 +2,7 @@
 import type { Return } from "../../checker/online/history.ts";
 import { canonicalString } from "../../checker/value.ts";
 import { get, set, type PersistentMap } from "../../sdk/structures/persistent-map.ts";
-import { formatTime, quote, serverOf, wrongAnswer } from "./wording.ts";
+import { quote, serverOf, wrongAnswer } from "./wording.ts";
 import { field, operationSpec, type Workload } from "./workload.ts";
 
 export function uniqueIds(): Workload<null, PersistentMap<Return>> {
@@ -23,7 +23,7 @@ export function uniqueIds(): Workload<null, PersistentMap<Return>> {
         const id = canonicalString(answer.answer);
         const first = get(given, id);
         if (!first) return set(given, id, answer);
-        const sentence = `${serverOf(answer)} gave ${answer.client} the ID ${quote(answer.answer)} at ${formatTime(answer.ended)}, but ${serverOf(first)} had already given it to ${first.client} at ${formatTime(first.ended)}.`;
+        const sentence = `${serverOf(answer)} gave ${answer.client} the ID ${quote(answer.answer)}, but ${serverOf(first)} had already given it to ${first.client}.`;
         return wrongAnswer(answer, "duplicate", sentence, first);
       },
     },

@@ -9,14 +9,10 @@ import { panelsFor } from "../../features/panel-list.ts";
 import { PlaybackBar, StepButtons } from "../../features/playback/PlaybackBar.tsx";
 import { InspectorFrame } from "../../features/sandbox/inspector/InspectorFrame.tsx";
 import { CodePane } from "../../features/workshop/CodePane.tsx";
+import { FailureNote } from "../../features/workshop/FailureNote.tsx";
 import { SentNote } from "../../features/workshop/LineNote.tsx";
 import { NodeLog } from "../../features/workshop/NodeLog.tsx";
-import {
-  FailureNote,
-  NoRun,
-  OutdatedNote,
-  RunExplanation,
-} from "../../features/workshop/RunNotes.tsx";
+import { NoRun, OutdatedNote, RunExplanation } from "../../features/workshop/RunNotes.tsx";
 import { TaskPane } from "../../features/workshop/TaskPane.tsx";
 import { useWorkshop, useWorkshopState } from "../../features/workshop/use-workshop.ts";
 import app from "../App.module.css";
@@ -112,7 +108,6 @@ function RunColumn({ wide }: { readonly wide: boolean }) {
   const isDrawerOpen = usePage((page) => page.drawerOpen) && moreTools && wide;
   const hasFailed = useInPhase("failed");
   const awaitsClick = useWorkshopState((state) => state.awaitsClick);
-  const isEventSelected = usePage((page) => page.selected?.type === "event");
   if (hasFailed || awaitsClick) return <NoRun />;
   const actions = (
     <>
@@ -138,16 +133,11 @@ function RunColumn({ wide }: { readonly wide: boolean }) {
       <div className={styles.stage}>
         <Canvases />
         <OutdatedNote />
-        {!isEventSelected && (
-          <div className={styles.sent}>
-            <SentNote />
-          </div>
-        )}
+        <div className={styles.sent}>
+          <SentNote />
+        </div>
       </div>
-      <div className={styles.caption}>
-        <FailureNote />
-        {isEventSelected && <SentNote />}
-      </div>
+      <FailureNote />
       <HoldBar />
       <div className={`${app.playbackBar} ${styles.bar}`}>
         <PlaybackBar detailed={wide}>{wide ? actions : undefined}</PlaybackBar>

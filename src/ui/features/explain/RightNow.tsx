@@ -9,7 +9,7 @@ import styles from "./Pane.module.css";
 interface RightNowProps {
   readonly guide: LabGuide;
   /** Content to show below the explanation. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 /** Says what is happening at the playhead, and why. */

@@ -6,7 +6,7 @@ import { capitalized } from "../../store/rejection.ts";
 import { lineAfterEdit } from "../../store/workshop/line-after-edit.ts";
 import { problemOf, reveal } from "../../store/workshop/state.ts";
 import styles from "./Code.module.css";
-import { useWorkshop, useWorkshopState } from "./use-workshop.ts";
+import { useRename, useWorkshop, useWorkshopState } from "./use-workshop.ts";
 
 /** A button that shows a line of the program in the editor. */
 export function LineLink({ at }: { readonly at: SourceLine }) {
@@ -46,7 +46,7 @@ export function LineNote() {
 /** The most calls to list for one message. */
 const MAX_CALLS = 3;
 
-/** Says which line sent the selected message. */
+/** Says which line sent the selected message, unless a failing run's caption already does. */
 export function SentNote() {
   const sent = useWorkshopState((state) => state.sent);
   const row = usePage(({ shown }) =>
@@ -61,9 +61,17 @@ export function SentNote() {
         ({ id, type, message }) => type === "drop" && message === sent.message && id <= shown.event,
       ),
   );
-  if (!sent) return null;
+  const rename = useRename();
+  const moments = useWorkshopState((state) => state.failure && state.moments);
+  const isNarrated = usePage(
+    ({ selected }) =>
+      selected?.type === "event" && moments?.some(({ selects }) => selects === selected.id),
+  );
+  if (!sent || isNarrated) return null;
   const [first, ...callers] = sent.stack.slice(0, MAX_CALLS);
-  const what = row ? `${row.node} sent “${row.label}” to ${row.peer}` : "This message was sent";
+  const what = row
+    ? rename(`${row.node} sent “${row.label}” to ${row.peer}`)
+    : "This message was sent";
   return (
     <p role="status" aria-label="Selected message" className={styles.note} data-type="source">
       <Mail aria-hidden="true" />

@@ -3,30 +3,43 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Select } from "../../components/Select.tsx";
 import styles from "./Run.module.css";
-import { useWorkshopState } from "./use-workshop.ts";
+import { useRename, useWorkshopState } from "./use-workshop.ts";
 
 const ALL = "all";
 /** The most lines to show. Choosing one node reaches further back. */
 const MAX_LINES = 100;
 
-/** Shows what the nodes have logged up to the playhead, with the latest step's lines highlighted. */
+/**
+ * Shows what the nodes have logged up to the playhead, with the latest step's lines highlighted. A program that doesn't
+ * log leaves the room to the explanation.
+ */
 export function NodeLog() {
   const lab = useLab();
   const output = useWorkshopState((state) => state.output);
+  const logs = useWorkshopState(({ ran }) =>
+    Object.values(ran?.files ?? {}).some((text) => /\blog\(|console\.|stderr/.test(text)),
+  );
   const nodes = usePage((page) => page.manifest?.nodes);
   const [chosen, choose] = useState(ALL);
   const servers = nodes?.filter(({ kind }) => kind === "server").map(({ id }) => id) ?? [];
   const node = servers.includes(chosen) ? chosen : ALL;
   const lines = output.filter((line) => node === ALL || line.node === node).slice(-MAX_LINES);
+  const rename = useRename();
+  // The log is the program's own text, so it keeps the IDs that the canvas replaces with names.
+  const key = [...new Set(lines.flatMap(({ text }) => text.match(/\bc\d\b/g) ?? []))]
+    .sort()
+    .flatMap((id) => (rename(id) === id ? [] : `${id} is ${rename(id)}`));
   const scroller = useRef<HTMLDivElement>(null);
   const last = lines.at(-1)?.event;
   useLayoutEffect(() => {
     scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
   }, [last, node]);
+  if (!logs && output.length === 0) return null;
   return (
     <div className={styles.log}>
       <header>
         <h2>Log</h2>
+        <span>{key.join(", ")}</span>
         <Select
           name="Show the log of"
           choices={[ALL, ...servers].map((id) => ({

@@ -1,33 +1,15 @@
-import { RotateCcw } from "lucide-react";
 import { useStore } from "zustand";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { capitalized } from "../../store/rejection.ts";
 import { isSameProgram } from "../../store/workshop/saved-programs.ts";
-import { Caption } from "../caption/Caption.tsx";
 import { Guarantees } from "../explain/Guarantees.tsx";
 import pane from "../explain/Pane.module.css";
 import { RightNow } from "../explain/RightNow.tsx";
 import { LineLink } from "./LineNote.tsx";
 import styles from "./Run.module.css";
-import { useWorkshop, useWorkshopState } from "./use-workshop.ts";
-
-/** Says what went wrong in the failing run that the canvas shows. */
-export function FailureNote() {
-  const { playbackControls } = useLab();
-  const failure = useWorkshopState((state) => state.failure);
-  if (!failure) return null;
-  return (
-    <section role="alert" aria-label="What went wrong" className={styles.failure}>
-      <p>{failure.sentence}</p>
-      <Button onClick={() => void playbackControls.seek(0).then(playbackControls.play)}>
-        <RotateCcw aria-hidden="true" />
-        Replay
-      </Button>
-    </section>
-  );
-}
+import { useRename, useWorkshop, useWorkshopState } from "./use-workshop.ts";
 
 /** Warns that the canvas shows other code than the editor does. */
 export function OutdatedNote() {
@@ -77,15 +59,22 @@ export function NoRun() {
   );
 }
 
-/** The explanation pane: what is happening at the playhead, and which guarantees hold. */
+/** The explanation pane: what is happening at the playhead or how the failing run ends, and which guarantees hold. */
 export function RunExplanation() {
   const guide = usePage((page) => page.manifest?.lab);
+  const rename = useRename();
+  const failure = useWorkshopState((state) => state.failure);
+  const end = useWorkshopState((state) => state.moments.at(-1)?.event ?? 0);
+  const isBeforeEnd = usePage((page) => page.shown.event < end);
   return (
     <ScrollRegion label="Explanation" className={`${pane.body} ${styles.explanation}`}>
-      {guide && (
-        <RightNow guide={guide}>
-          <Caption />
-        </RightNow>
+      {failure && isBeforeEnd ? (
+        <section className={pane.now} data-outcome="failing">
+          <h3>How this run ends</h3>
+          <div>{rename(failure.sentence)}</div>
+        </section>
+      ) : (
+        guide && <RightNow guide={guide} />
       )}
       <Guarantees />
     </ScrollRegion>

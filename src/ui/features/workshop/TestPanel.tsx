@@ -28,6 +28,7 @@ export function TestPanel() {
   const { results = [], progress = null, interruption = null } = report ?? {};
   const passed = results.filter(({ verdict }) => verdict === "passed").length;
   const hasPassed = passed === tests.length && !isOutdated;
+  const firstHint = tests[results.findIndex(({ failure }) => failure)]?.firstHint ?? 1;
   let status = interruption ?? "";
   if (isOutdated && !progress) status = "Your code has changed, so these results are out of date.";
   else if (hasPassed) status = challenge ? "Solved! Every test passes." : "Every test passes.";
@@ -104,7 +105,9 @@ export function TestPanel() {
           </Button>
         )}
         {hints.length > 0 && !hasPassed && (
-          <Button onClick={() => showHint((hint + 1) % (hints.length + 1))}>
+          <Button
+            onClick={() => showHint(hint === 0 ? firstHint : (hint + 1) % (hints.length + 1))}
+          >
             {hint === 0 ? "Hint" : hint < hints.length ? "Next hint" : "Hide hint"}
           </Button>
         )}

@@ -29,12 +29,17 @@ export interface SceneView {
   readonly direct?: boolean;
 }
 
+/** The nodes that the canvas shows, with their positions and their links. */
+export type Cast = Pick<SceneView, "places" | "phonePlaces" | "ways">;
+
 /** The lesson scene on the canvas. */
 export interface SceneSlice {
   /** The current scene, or null in the lab. */
   readonly staged: SceneView | null;
+  /** The nodes that take part in the Workshop's failing run, or null to show them all. */
+  readonly cast: Cast | null;
 }
 
 export function initialScene(): SceneSlice {
-  return { staged: null };
+  return { staged: null, cast: null };
 }

@@ -7,6 +7,7 @@ import {
   type SourceLine,
 } from "../../../worker/messages/program.ts";
 import type { TestFailure, TestResult } from "../../../workshop/options/results.ts";
+import type { Moment } from "./moments.ts";
 import type { ProgramHome, SavedProgram } from "./saved-programs.ts";
 import type { PoolProgress } from "./test-pool.ts";
 
@@ -36,6 +37,8 @@ export interface WorkshopState extends ProgramHome, SavedProgram {
   readonly refusal: Problem | null;
   /** The failure that the canvas shows, or null if it shows another run. */
   readonly failure: TestFailure | null;
+  /** The moments that explain that failure. They mean nothing while `failure` is null. */
+  readonly moments: readonly Moment[];
   readonly report: TestReport | null;
   /** What the nodes have logged up to the playhead. */
   readonly output: readonly OutputLine[];

@@ -19,6 +19,7 @@ import { errorText, type Rejection } from "../rejection.ts";
 import { challengeIn, linkToWorkshop, WORKSHOP, type Address } from "../routes.ts";
 import { followRun } from "./follow-run.ts";
 import { readSettings, settingsIn, watchedOptions, type FreePlaySettings } from "./free-play.ts";
+import { castOf, momentsOf, type Moment } from "./moments.ts";
 import { runTests } from "./run-tests.ts";
 import {
   isSameProgram,
@@ -28,7 +29,6 @@ import {
   type SavedProgram,
 } from "./saved-programs.ts";
 import { reveal, type WorkshopState } from "./state.ts";
-import { tellingEvent } from "./telling-event.ts";
 import { repeatWhileLost } from "../lost-files.ts";
 
 const NOT_SAVED =
@@ -58,6 +58,7 @@ function stateFor(home: ProgramHome, saved: SavedProgram): WorkshopState {
     view: home.challenge === null ? "run" : "task",
     awaitsClick: false,
     ran: null,
+    moments: [],
     report: null,
   };
 }
@@ -82,6 +83,9 @@ function createWorkshop(lab: Lab) {
   let hasWarned = false;
 
   followRun(lab, store);
+  store.subscribe(({ failure }, before) => {
+    if (before.failure && !failure) page.setState({ cast: null });
+  });
   page.subscribe(({ route }, before) => {
     if (route !== before.route) cancelTests();
   });
@@ -143,11 +147,22 @@ function createWorkshop(lab: Lab) {
       store.setState({ report: { ...report, progress: null, interruption: "Canceled." } });
   }
 
+  /** Opens a failing run at its cause: a lost message, or else the first fault, or else the failure itself. */
   async function showFailure(program: Program, failure: TestFailure): Promise<void> {
-    if (await play(program, { script: failure.script, plays: false })) return;
-    store.setState({ failure, view: failure.kind === "error" ? "code" : "run" });
-    const id = failure.kind === "violation" ? tellingEvent(lab.live.getState()) : null;
-    if (id !== null) page.setState({ selected: { type: "event", id } });
+    const opening = play(program, { script: failure.script, plays: false });
+    const generation = latest;
+    if ((await opening) || generation !== latest) return;
+    const ended = lab.live.getState();
+    const moments = momentsOf(ended, failure);
+    page.setState({ cast: castOf(ended, page.getState().manifest!, failure.script) });
+    store.setState({ failure, moments, view: failure.kind === "error" ? "code" : "run" });
+    const faults = moments.filter(({ isFault }) => isFault);
+    await showMoment(faults.find(({ selects }) => selects) ?? faults[0] ?? moments.at(-1)!);
+  }
+
+  async function showMoment({ event, selects }: Moment): Promise<void> {
+    if (lab.live.getState().event !== event) await lab.playbackControls.visit(event);
+    page.setState({ selected: selects === null ? null : { type: "event", id: selects } });
   }
 
   /** Saves the code in the editor. `edited` is the version that it may overwrite. */
@@ -203,6 +218,7 @@ function createWorkshop(lab: Lab) {
     run,
     replace,
     showFailure,
+    showMoment,
     cancelTests,
 
     /** Changes the code in the editor and saves it. `file` is the file to show afterward. */

@@ -9,7 +9,7 @@ on("broadcast", (body, message) => {
   if (!seen.has(value)) {
     seen.add(value);
     log("learned", value, "from", message.src);
-    show({ status: `seen: ${seen.size}` });
+    show({ log: [...seen] });
     for (const peer of node.neighbors)
       send(peer, { type: "broadcast", message: value });
   }

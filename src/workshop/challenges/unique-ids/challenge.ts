@@ -28,7 +28,11 @@ export const uniqueIds: Challenge = {
   tests: [
     { title: "Healthy network", options: OPTIONS },
     { title: "With partitions", options: { ...OPTIONS, nemesis: ["partition"] } },
-    { title: "With crashes", options: { ...OPTIONS, availability: "any", nemesis: ["crash"] } },
+    {
+      title: "With crashes",
+      options: { ...OPTIONS, availability: "any", nemesis: ["crash"] },
+      firstHint: 3,
+    },
   ],
   watch: { rate: 2 },
 };
