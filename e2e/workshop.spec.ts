@@ -48,6 +48,8 @@ test("a message shows the line that sent it, and a partition breaks the first pr
   page,
 }) => {
   await workshop.visit();
+  await workshop.pause();
+  await workshop.goTo(4);
   await expect(page.getByText(/c\d is (Alice|Bob)/)).toBeVisible();
   await workshop.clickMessage();
   await expect(workshop.markedLine("source")).toContainText("send(peer");
