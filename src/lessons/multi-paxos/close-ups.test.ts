@@ -19,9 +19,9 @@ test("a slot’s card says whether it’s chosen, blocked, or chosen twice", () 
 
 test("the sales pile up behind slot 200 until it’s resent", () => {
   expect(closeUp("jam", "6-both-lost", 1.615).rows[0]!.cards).toMatchObject([
-    { value: "199" },
+    { title: "199 applied" },
     { title: "Slot 200", stamp: "gap" },
-    { title: "495 chosen, but blocked" },
+    { title: "495 blocked" },
   ]);
   expect(stamps(closeUp("jam", "6-both-lost", 1.7))[1]).toBe("next");
 });

@@ -19,7 +19,7 @@ export const lab: LabGuide = {
     {
       settings: { "phase-1-on-takeover": "off" },
       text: {
-        five: "A new head helper doesn’t ask what’s on the other cards, so a settled line can get erased.",
+        five: "A new head helper doesn’t ask what’s on the other lists, so a settled line can get erased.",
         student:
           "A new leader skips phase 1 and trusts its own log. If it missed a chosen command, it overwrites that slot.",
         expert:

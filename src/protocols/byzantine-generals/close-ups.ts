@@ -26,14 +26,14 @@ function compared(
   ];
 }
 
-/** Shows all that the first loyal lieutenant of three generals has to go on. */
+/** Shows everything that the first loyal lieutenant of three generals has to go on. */
 export const notes = figureMetric("notes", (world) => {
   const [first] = loyalIn(world);
   if (!first) return null;
   const cards = compared(first, (plan) => ({ ...lookOf(plan), stamp: plan }));
   return {
     type: "cards",
-    title: `All that ${first.id} knows`,
+    title: `Everything ${first.id} knows`,
     rows: [{ cards }],
     ...(first.obeys && { below: `${first.id} ${first.obeys}s.` }),
   };

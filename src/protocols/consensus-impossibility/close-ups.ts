@@ -171,7 +171,7 @@ export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric
         : { value: "?", state: "open" };
     return {
       type: "cards",
-      title: `All that ${OWNER} can see`,
+      title: `Everything ${OWNER} can see`,
       rows: [{ cards: [...cards, { title: "Decision", link: { sign: "to" }, ...decision }] }],
     };
   },

@@ -7,8 +7,8 @@ import { shortName } from "./view.ts";
 const SLOTS_SHOWN = 3;
 /** The most servers that a card has a line for. A larger cluster gets dots. */
 const MAX_LISTED = 5;
-/** The number of blocked slots that one ticket stands for, and the number of tickets that fit. */
-const [PER_TICKET, MAX_TICKETS] = [25, 20];
+/** The number of sales that one picture in a pile stands for. */
+const PER_PICTURE = 50;
 
 /** Returns what each server has on disk, even if it's down. */
 const disksIn = (world: World) =>
@@ -89,16 +89,21 @@ export const logs = figureMetric("logs", (world) => {
   };
 });
 
+/** Returns three lines of pictures, which fill up as the number of sales grows. */
+const pile = (emblem: string, sales: number, tokensPerLine: number): Card => ({
+  tokensPerLine,
+  tokens: Array.from({ length: 3 * tokensPerLine }, (_, i) => ({
+    emblem,
+    ...(i * PER_PICTURE >= sales && { state: "open" }),
+  })),
+});
+
 /** Shows how far the leader has applied its log, and the chosen slots that are waiting behind the next one. */
 export const jam = figureMetric("jam", (world) => {
   const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
   const [{ applied }, blocked] = [log.machine, waiting(log)];
-  const tickets = Array.from({ length: MAX_TICKETS }, (_, i): Token => ({
-    emblem: "admission-tickets",
-    ...(i * PER_TICKET >= blocked && { state: "open" }),
-  }));
   const cards: Card[] = [
-    { title: "Applied", emblem: "seat", value: String(applied), severity: "good" },
+    { title: `${applied} applied`, ...pile("seat", applied, 6), severity: "good" },
     {
       title: `Slot ${applied + 1}`,
       link: { sign: "from" },
@@ -107,16 +112,15 @@ export const jam = figureMetric("jam", (world) => {
         : { emblem: "admission-tickets", stamp: "next" }),
     },
     {
-      title: `${blocked} chosen, but blocked`,
+      title: `${blocked} blocked`,
       link: { sign: blocked > 0 ? "broken" : "from" },
-      tokens: tickets,
-      tokensPerLine: MAX_TICKETS / 4,
+      ...pile("admission-tickets", blocked, 4),
       ...(blocked > 0 ? { severity: "warning" } : { state: "idle" }),
     },
   ];
   return {
     type: "cards",
-    title: `The leader’s sales (one ticket is ${PER_TICKET})`,
+    title: `The leader’s sales, ${PER_PICTURE} per picture`,
     rows: [{ cards }],
   };
 });
