@@ -20,10 +20,17 @@ test("a forged order is rejected only if signatures are on", () => {
   expect(stamps(closeUp("forgery", "6-signed", 1.25))[0]).toBe("rejected");
   expect(closeUp("forgery", "6-certificate", 3.15).rows[0]!.cards[0]).toMatchObject({
     title: "r0’s certificate",
+    value: "Rome",
     stamp: "rejected",
   });
 });
 
 test("a stable checkpoint replaces the log", () => {
   expect(stamps(closeUp("checkpoint", "7-checkpoint", 3.02))).toEqual(["empty", "stable"]);
+});
+
+test("Alice believes the two matching replies, not the lone one", () => {
+  expect(
+    stamps(closeUp("replies", "2-a-lying-reply", 3)).filter((stamp) => stamp !== "believed"),
+  ).toContain("alone");
 });

@@ -108,6 +108,7 @@ export const scenario = lesson({
     "Pre-prepare": "The call",
     Prepares: "I heard",
     Commits: "I’m ready",
+    executed: "inked",
     Replies: "Answers",
     faulty: "fibber",
     "another order": "a fib",

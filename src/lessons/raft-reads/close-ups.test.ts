@@ -9,13 +9,17 @@ const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card)
 
 test("a leader answers once a majority confirms it, and a deposed one keeps waiting", () => {
   expect(closeUp("checklist", "3-do-i-still-lead", 4.436).rows[0]!.cards).toMatchObject([
-    { stamp: "yes" },
+    { stamp: "known" },
     { stamp: "2 of 3" },
     { value: "Oslo" },
   ]);
-  expect(stamps(closeUp("checklist", "4-no-answer", 7.865))).toEqual(["yes", "1 of 3", "waiting"]);
+  expect(stamps(closeUp("checklist", "4-no-answer", 7.865))).toEqual([
+    "known",
+    "1 of 3",
+    "waiting",
+  ]);
 });
 
-test("a new leader isn’t up to date until its no-op is committed", () => {
+test("a new leader has no read index until its no-op is committed", () => {
   expect(stamps(closeUp("checklist", "5-a-new-leader", 7.9))[0]).toBe("not yet");
 });

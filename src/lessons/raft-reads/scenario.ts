@@ -152,7 +152,8 @@ const own = lesson({
   childNames: {
     ...raftChildNames,
     "answers a read": "answers",
-    "committed to": "sure up to line",
+    "Read index": "Sure up to",
+    index: "line",
     "Lease and promises": "Egg timers",
     lease: "can answer alone",
     "no lease": "has to ask",

@@ -74,10 +74,14 @@ export const relayedReports = figureMetric("retold", (world) => {
       const branch = tree.reports[reporter];
       const tokens = witnesses.map((name): Token => {
         const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
-        return plan ? lookOf(plan) : { state: "open" };
+        return plan ? { epoch: colorOf(plan) } : { state: "open" };
       });
+      if (obeys === null) {
+        const heard = branch?.heard;
+        return { title: id, tokens, ...(heard && { epoch: colorOf(heard), stamp: `${heard}?` }) };
+      }
       const plan = valueOf(branch, without(others, reporter), depth - 1);
-      return { title: id, tokens, ...(obeys !== null && { epoch: colorOf(plan), stamp: plan }) };
+      return { title: id, tokens, epoch: colorOf(plan), severity: "good", stamp: plan };
     });
   const half = Math.ceil(cards.length / 2);
   return {

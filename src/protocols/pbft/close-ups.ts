@@ -45,12 +45,12 @@ export const ladder = figureMetric("ladder", (world) => {
     votesCard(replica, "Prepare", slot),
     votesCard(replica, "Commit", slot),
   ];
-  const outcome = replica.done[1] === undefined ? "" : `: ${nameOf(replica.done[1])}!`;
-  return {
-    type: "cards",
-    title: `What ${replica.id} has heard about #1${outcome}`,
-    rows: [{ cards }],
-  };
+  const done = replica.done[1];
+  const title =
+    done === undefined
+      ? `What ${replica.id} has heard about #1`
+      : `${replica.id} executed ${nameOf(done)} as #1`;
+  return { type: "cards", title, rows: [{ cards }] };
 });
 
 const clients = nodeSelectors<Client>("client");
@@ -59,9 +59,11 @@ const clients = nodeSelectors<Client>("client");
 export const replies = figureMetric("replies", (world) => {
   const client = clients.getContext(clients.one(world));
   if (!client) return null;
-  const { id, results, operation, last } = client;
+  const { id, results, last } = client;
   const accepted =
-    operation === null && last?.operation.f === "read" ? formatValue(last.value) : null;
+    world.node(id).stateName !== "busy" && last?.operation.f === "read"
+      ? formatValue(last.value)
+      : null;
   const cards = client.replicas.map((title): Card => {
     if (!(title in results)) return { title, value: "?", state: "open" };
     const text = formatValue(results[title]);

@@ -52,6 +52,7 @@ function forgeryIn(from: NodeId, sent: Message): Forgery | null {
   if (message.type !== "ViewChange") return null;
   return (
     message.prepared
+      .toSorted((a, b) => a.seq - b.seq)
       .map(({ view, seq, request, signatures }) =>
         check(
           "certificate",

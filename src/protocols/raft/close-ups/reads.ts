@@ -31,7 +31,7 @@ export const checklist = figureMetric("checklist", (world) => {
     .toSorted((a, b) => b.reads.length - a.reads.length || a.currentTerm - b.currentTerm);
   const leader = leaders[0];
   const cards: [Card, Card, Card] = [
-    { title: "Up to date?", value: "?", state: "open" },
+    { title: "Read index", value: "?", state: "open" },
     { title: "Still the leader?", value: "?", state: "open", link: { sign: "+" } },
     { title: "Answer", emblem: "airplane-departure", state: "idle", link: { sign: "to" } },
   ];
@@ -41,9 +41,9 @@ export const checklist = figureMetric("checklist", (world) => {
     termAt(log, commitIndex) === currentTerm
       ? {
           title: cards[0].title!,
-          tokens: [{ text: `committed to ${commitIndex}`, epoch: currentTerm }],
+          tokens: [{ text: `index ${commitIndex}`, epoch: currentTerm }],
           severity: "good",
-          stamp: "yes",
+          stamp: "known",
         }
       : {
           title: cards[0].title!,

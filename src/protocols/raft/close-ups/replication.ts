@@ -48,7 +48,6 @@ function copiesCard(leader: RaftContext, index: number, world: World): Card {
       text,
       ...(holders.includes(text) ? { severity: "good" } : { state: "open" }),
     })),
-    tokensPerLine: 3,
     ...(index <= commitIndex
       ? { severity: "good", stamp: "committed" }
       : isStuck
@@ -101,7 +100,7 @@ export const endings = figureMetric("endings", (world) => {
   return {
     type: "cards",
     title: "The last entry in each log",
-    rows: [{ cards: cards.slice(0, 3) }, { cards: cards.slice(3) }],
+    rows: [{ cards }],
   };
 });
 
@@ -146,6 +145,6 @@ export const check = figureMetric("check", (world) => {
     type: "cards",
     title: `Does index ${prevLogIndex} match?`,
     rows: [{ cards: [cardOf(leader), { ...cardOf(follower), ...verdict }] }],
-    ...(entries.length > 0 && { below: `After it: ${entries.map(nameOf).join(", ")}` }),
+    ...(entries.length > 0 && { below: `New entries: ${entries.map(nameOf).join(", ")}` }),
   };
 });
