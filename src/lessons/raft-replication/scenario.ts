@@ -180,10 +180,6 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
-    index: "line",
-    term: "crayon",
-    accepts: "copies",
-    rejects: "says no",
     "log matching check": "check the line before",
     "Log matching check": "Check the line before",
   },

@@ -8,7 +8,7 @@ const SLOTS_SHOWN = 3;
 /** The most servers that a card has a line for. A larger cluster gets dots. */
 const MAX_LISTED = 5;
 /** The number of sales that one picture in a pile stands for. */
-const PER_PICTURE = 50;
+const PER_PICTURE = 100;
 
 /** Returns what each server has on disk, even if it's down. */
 const disksIn = (world: World) =>
@@ -89,12 +89,12 @@ export const logs = figureMetric("logs", (world) => {
   };
 });
 
-/** Returns three lines of pictures, which fill up as the number of sales grows. */
+/** Returns two lines of pictures, which fill up as the number of sales grows. */
 const pile = (emblem: string, sales: number, tokensPerLine: number): Card => ({
   tokensPerLine,
-  tokens: Array.from({ length: 3 * tokensPerLine }, (_, i) => ({
+  tokens: Array.from({ length: 2 * tokensPerLine }, (_, i) => ({
     emblem,
-    ...(i * PER_PICTURE >= sales && { state: "open" }),
+    ...(i >= Math.round(sales / PER_PICTURE) && { state: "open" }),
   })),
 });
 
@@ -103,7 +103,7 @@ export const jam = figureMetric("jam", (world) => {
   const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
   const [{ applied }, blocked] = [log.machine, waiting(log)];
   const cards: Card[] = [
-    { title: `${applied} applied`, ...pile("seat", applied, 6), severity: "good" },
+    { title: `${applied} applied`, ...pile("seat", applied, 4), severity: "good" },
     {
       title: `Slot ${applied + 1}`,
       link: { sign: "from" },
@@ -114,7 +114,7 @@ export const jam = figureMetric("jam", (world) => {
     {
       title: `${blocked} blocked`,
       link: { sign: blocked > 0 ? "broken" : "from" },
-      ...pile("admission-tickets", blocked, 4),
+      ...pile("admission-tickets", blocked, 3),
       ...(blocked > 0 ? { severity: "warning" } : { state: "idle" }),
     },
   ];
