@@ -13,10 +13,6 @@ test("phi accrual waits longer for the uneven link", () => {
 
 test("phi accrual calls one helicopter where a fixed timeout calls six", () => {
   expect(figureOf(play(scenario, "6-uneven.txt", 300), "alarms")).toMatchObject({
-    rows: [
-      { cards: [{ value: "1 alarm, $5,000" }] },
-      { cards: [{ value: "6 alarms, $30,000" }] },
-      {},
-    ],
+    rows: [{ cards: [{ stamp: "$5,000" }] }, { cards: [{ stamp: "$30,000" }] }, {}],
   });
 });

@@ -4,7 +4,7 @@ import { scenario } from "./scenario.ts";
 
 test("the bully’s worst case adds up to 29 messages", () => {
   expect(figureOf(play(scenario, "2-the-weakest.txt", 2.9), "sent")).toMatchObject({
-    below: "15 + 10 OK + 4 Coordinator = 29",
+    below: "15 Election + 10 OK + 4 Coordinator = 29",
   });
 });
 
@@ -16,7 +16,7 @@ test("descending IDs travel one to six hops", () => {
 
 test("a higher node throws out a lower ID", () => {
   expect(figureOf(play(scenario, "4-round-the-ring.txt", 1.15), "compare")).toMatchObject({
-    rows: [{ cards: [{ value: "n2", stamp: "thrown out" }, { value: "n5" }] }],
+    rows: [{ cards: [{ value: "n2", stamp: "discarded" }, { value: "n5" }] }],
   });
 });
 

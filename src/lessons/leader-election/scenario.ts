@@ -68,6 +68,8 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       "Whose ID is higher?": "Who is taller?",
       Message: "Card",
       Receiver: "Goes to",
+      forwarded: "passed on",
+      discarded: "tossed",
       candidate: "trying",
       leader: "captain",
       Leader: "Captain",

@@ -14,7 +14,7 @@ test("the chain of nights forces Bob to attack without a plan", () => {
   expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "proof")).toMatchObject({
     rows: [
       { cards: [{}, { link: { sign: "=" } }, {}, { link: { sign: "=" } }] },
-      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "absurd!" }] },
+      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "absurd" }] },
     ],
   });
 });

@@ -227,7 +227,7 @@ export const races: typeof overtaking = {
       title,
       value: `${Math.round((100 * count) / all)}%`,
       tokens: Array.from({ length: Math.round((FACES * count) / all) }, () => ({ emblem })),
-      tokensPerLine: count === all ? 10 : 5,
+      tokensPerLine: count > all * 0.75 ? 7 : 5,
       ...(count === 0 ? { state: "idle" } : { severity }),
     });
     const cards = [

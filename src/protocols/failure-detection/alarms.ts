@@ -115,7 +115,7 @@ function bills({ gaps, scores }: Tally, { settings }: World) {
   );
   return drawBills(
     [Math.max(0, phi), 1, 2].map((i) => ({
-      name: i < FIXED.length ? "Fixed timeout:" : "Phi accrual: on average,",
+      name: i < FIXED.length ? "Fixed," : "Phi,",
       wait: scores[i]!.waited / gaps,
       count: scores[i]!.count,
     })),

@@ -18,27 +18,27 @@ import { BILL } from "./view.ts";
 
 const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
 
-/** The most helicopters that a card has room for. */
-const MAX_HELICOPTERS = 80;
+/** The most helicopters that a card has room for on a phone. */
+const MAX_HELICOPTERS = 32;
 
-/** Draws each detector's false alarms as helicopters. `wait` is its mean timeout. */
+/** Draws each detector's false alarms as helicopters, with their bill. `wait` is its mean timeout. */
 export function drawBills(
   detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
 ): Cards {
   const scale = Math.max(1, ...detectors.map(({ count }) => Math.ceil(count / MAX_HELICOPTERS)));
   return {
     type: "cards",
-    title: scale === 1 ? "One helicopter per false alarm" : `One helicopter per ${scale} alarms`,
-    rows: detectors.map(({ name, wait, count }, i) => ({
+    title: `One helicopter per ${scale === 1 ? "false alarm" : `${scale} alarms, rounded up`}`,
+    rows: detectors.map(({ name, wait, count }) => ({
+      label: `${name} ${seconds(wait)} s\n${plural(count, "{n} alarm", "{n} alarms")}`,
       cards: [
         {
-          title: `${name} ${seconds(wait)} s`,
-          epoch: i + 1,
-          value: `${plural(count, "{n} alarm", "{n} alarms")}, $${numeral(1_000 * BILL * count)}`,
-          tokens: Array.from({ length: Math.round(count / scale) }, () => ({
+          tokens: Array.from({ length: Math.ceil(count / scale) }, () => ({
             emblem: "helicopter",
           })),
-          tokensPerLine: 14,
+          tokensPerLine: 8,
+          stamp: `$${numeral(1_000 * BILL * count)}`,
+          severity: count > 0 ? "bad" : "good",
         },
       ],
     })),

@@ -109,7 +109,7 @@ export const history = defineChecks<typeof logEvents>().defineMetric<Seen>({
         severity: occurred ? "good" : "warning",
       },
     ];
-    const title = `The balances of ${banks.names(world).join(" and ")}`;
+    const title = `Balances from top to bottom: ${banks.names(world).join(", ")}`;
     return { type: "cards", title, rows: [{ cards }] };
   },
 });

@@ -66,7 +66,7 @@ export const sent = counting({
         const label = ids.length > MAX_BARS ? String(rankOf(id)) : id;
         return { label, value, text: String(value), ...colorOf(id) };
       }),
-      below: isRing(world) ? `${total} in all` : `${elections} + ${others} = ${messages}`,
+      below: isRing(world) ? `${total} in all` : `${elections} Election + ${others} = ${messages}`,
     };
   },
 });
@@ -92,10 +92,10 @@ export const takeovers = counting({
 interface Hop {
   readonly candidate: NodeId;
   readonly to: NodeId;
-  readonly fate: "on its way" | "passed on" | "thrown out" | "made it back";
+  readonly fate: "on its way" | "forwarded" | "discarded" | "made it back";
 }
 
-const SEVERITIES = { "passed on": "good", "thrown out": "bad", "made it back": "good" } as const;
+const SEVERITIES = { forwarded: "good", discarded: "bad", "made it back": "good" } as const;
 
 /** Compares the ID in the latest `Election` message that arrived with its receiver's ID. */
 export const comparison = defineChecks<
@@ -114,10 +114,10 @@ export const comparison = defineChecks<
       Election: (_, { candidate }, { node: to }) => ({
         candidate,
         to,
-        fate: candidate === to ? "made it back" : "passed on",
+        fate: candidate === to ? "made it back" : "forwarded",
       }),
     },
-    log: { swallowed: (hop) => hop && { ...hop, fate: "thrown out" } },
+    log: { swallowed: (hop) => hop && { ...hop, fate: "discarded" } },
   },
   read: () => [],
   figure(hop, world) {

@@ -165,7 +165,7 @@ export const load = figureMetric("load", ({ nodes }) => {
     title,
     value: String(count),
     tokens: Array.from({ length: count }, () => ({ tone: "follower" })),
-    tokensPerLine: nodes.length,
+    tokensPerLine: Math.ceil(count / 4),
   });
   const n = nodes.length;
   const cards: Card[] = [

@@ -12,7 +12,10 @@ const receiverOf = (number: number): number => (number % 2 === 0 ? 1 : 0);
 /** The most acknowledgments that the ladder has room for. */
 const MAX_ACKS = 2;
 
-/** Shows the level of knowledge that each of tonight's messages adds, and the next level, which no message brings. */
+/** The endless levels that no message brings. */
+const BEYOND: Card = { title: "and so on", value: "∞", state: "open", stamp: "never" };
+
+/** Shows the level of knowledge that each of tonight's messages adds. */
 export const ladder = figureMetric("ladder", (world) => {
   const ids = generals.names(world);
   const known = generals
@@ -26,7 +29,7 @@ export const ladder = figureMetric("ladder", (world) => {
   const isComing = [...world.packets.values()].some(
     ({ message }) => (message as Letter).number === received + 1,
   );
-  const cards = Array.from({ length: last + 2 }, (_, number): Card => {
+  const cards = Array.from({ length: last + 1 }, (_, number): Card => {
     const isKnown = number <= received;
     const tokens = Array.from({ length: number + 1 }, (__, depth): Token => {
       const knower = receiverOf(number - depth);
@@ -36,13 +39,17 @@ export const ladder = figureMetric("ladder", (world) => {
         ...(!isKnown && { state: "open" }),
       };
     });
-    const card = { title: number > last ? "no ack" : nameOf(number), tokens, tokensPerLine: 1 };
+    const card = { title: nameOf(number), tokens, tokensPerLine: 1 };
     if (isKnown) return { ...card, severity: "good", stamp: "true" };
-    return number === received + 1 && number <= last && !isComing
+    return number === received + 1 && !isComing
       ? { ...card, severity: "bad", stamp: "lost" }
-      : { ...card, state: "open", stamp: number > last ? "never" : "not yet" };
+      : { ...card, state: "open", stamp: "not yet" };
   });
-  return { type: "cards", title: "Who knows that who knows the plan?", rows: [{ cards }] };
+  return {
+    type: "cards",
+    title: "Who knows the plan? Who knows that?",
+    rows: [{ cards: [...cards, BEYOND] }],
+  };
 });
 
 /** Returns the number of the last message that a general received, or a negative number if there was none. */
@@ -67,14 +74,14 @@ function drawNights(nights: readonly Night[], world: World, isProof: boolean): C
       const isAbsurd = night.received < 0 && general === 1;
       return {
         title: `Night ${night.night}`,
-        tokens: [heard < 0 ? { text: "nothing" } : { text: nameOf(heard), epoch: heard + 1 }],
+        tokens: [heard < 0 ? { text: "none" } : { text: nameOf(heard), epoch: heard + 1 }],
         ...(heard >= 0 && { epoch: heard + 1 }),
         ...(isProof && isSame(i, general) && { link: { sign: "=" } }),
         ...(isProof &&
           isForced(i) && {
             emblem: "crossed-swords",
             severity: isAbsurd ? "bad" : "good",
-            stamp: isAbsurd ? "absurd!" : "attacks",
+            stamp: isAbsurd ? "absurd" : "attack",
           }),
       };
     }),

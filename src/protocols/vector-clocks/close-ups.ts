@@ -134,9 +134,11 @@ interface Arrival {
 
 function drawLists({ to, stored, arriving }: Arrival, isDecided: boolean): Cards {
   const listRow = (title: string, { items, vector }: Version, other: Version) => {
-    const tokens = items.map((item) =>
-      PICTURES[item] ? { emblem: PICTURES[item] } : { text: item },
-    );
+    const tokens = items.map((text) => ({
+      text,
+      epoch: valueColor(text),
+      ...(PICTURES[text] && { emblem: PICTURES[text] }),
+    }));
     const head = { title, tokens, epoch: valueColor(items.join(", ")) };
     return rowOf(head, vector, isDecided ? other.vector : null);
   };
