@@ -44,7 +44,7 @@ test.each([
 test.each(["crash cache", "crash db"])("reads count against the hit ratio after “%s”", (fault) => {
   const run = play(scenario, `set writes 0; set ttl 1; at 2s ${fault}`, 15);
   expect(metricValueOf(run, "hits").value).toBe(0);
-  expect(figureOf(run, "hits")).toMatchObject({ rows: [{ label: "this run" }] });
+  expect(figureOf(run, "hits")).toHaveProperty("below", expect.not.stringMatching(/^Formula/));
 });
 
 test.each([
@@ -54,7 +54,7 @@ test.each([
 ])("the formulas are left out after “%s”", (script, reason) => {
   const run = play(scenario, script, 3);
   for (const id of ["hits", "herd"])
-    expect(figureOf(run, id)).toMatchObject({ rows: [{}], note: expect.stringContaining(reason) });
+    expect(figureOf(run, id)).toHaveProperty("below", expect.stringContaining(reason));
 });
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
   ["5-a-stampede.txt", "herd"],
 ])("%s shows its formula", (script, id) => {
   expect(figureOf(play(scenario, script, 0.5), id)).toMatchObject({
-    rows: [{}, { label: "computed" }],
+    below: expect.stringMatching(/^Formula: \d/),
   });
 });
 

@@ -14,6 +14,7 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
+import { story, waits } from "../../protocols/caching/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
 import { parameters, rules } from "../../protocols/caching/text.ts";
@@ -88,6 +89,19 @@ function variantOf({ servers, policy }: Choices) {
       "Cache-aside": "Erase",
       "Write-through": "Tell now",
       "Write-back": "Tell later",
+      "How long a read takes": "How long the walk takes",
+      miss: "kitchen",
+      hit: "board",
+      ms: "steps",
+      Query: "Ask",
+      Fill: "Chalk",
+      Write: "Change",
+      Delete: "Erase",
+      query: "question",
+      queries: "questions",
+      Formula: "Our guess",
+      "Since the copy expired": "Since the chalk faded",
+      "cache only": "board only",
       "web server": "hungry kid",
       "waiting for the database": "running to the kitchen",
       "invalidate after write": "erase the board",
@@ -110,7 +124,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness, lostWrites],
+  metrics: [herd, hits, staleness, lostWrites, waits, story],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },

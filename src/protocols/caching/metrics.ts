@@ -8,6 +8,7 @@ import {
   MILLISECOND,
   nodeSelectors,
   numeral,
+  plural,
   SECOND,
   faultAtStart,
   faultWhileMeasuring,
@@ -19,7 +20,8 @@ import {
   totalsAt,
   withSample,
   type Annotation,
-  type TableRow,
+  type Card,
+  type Token,
   type ThinkTime,
   type World,
   type SlidingWindow,
@@ -72,6 +74,10 @@ const changesSettings = ({ events }: StepView): boolean =>
   events.some(
     (event) => event.type === "intervention" && ["set", "rule"].includes(event.data.what.type),
   );
+
+/** Returns a dot for each query, up to 100. */
+const queryDots = (count: number): Token[] =>
+  Array.from({ length: Math.min(count, 100) }, () => ({ tone: "candidate" }));
 
 interface Herd {
   /** Queries sent since the copy was last removed, whether or not they reached the database. */
@@ -135,12 +141,20 @@ export const herd = defineMetric<Herd>({
       workloadFault(world) ??
       pastFault ??
       (isCapped ? "a web server sends only one query at a time" : null);
-    const rows: TableRow[] = [
-      { label: "this run", cells: [{ text: numeral(queries), tone: "candidate" }] },
-      ...(fault === null ? [{ label: "computed", cells: [{ text: numeral(computed) }] }] : []),
-    ];
-    const note = fault !== null && { note: formulaNote(fault) };
-    return { type: "table", title: "Queries since the copy expired", rows, ...note };
+    const card: Card = {
+      title: "db",
+      emblem: queries > 1 ? "pouting-face" : "slightly-smiling-face",
+      value: plural(queries, "{n} query", "{n} queries"),
+      tokens: queryDots(queries),
+      tokensPerLine: 20,
+      severity: queries > 1 ? "bad" : "good",
+    };
+    return {
+      type: "cards",
+      title: "Since the copy expired",
+      rows: [{ cards: [card] }],
+      below: fault === null ? `Formula: ${numeral(computed)}` : formulaNote(fault),
+    };
   },
 });
 
@@ -204,22 +218,28 @@ export const hits = defineMetric<Reads>({
     if (all === 0) return null;
     const computed = hitRate((readsPerSecond(world) * ttlIn(world.settings)) / SECOND);
     const fault = hitFormulaFault(reads, world);
-    const row = (label: string, share: number, queries: number, tone?: "candidate") => ({
-      label,
-      cells: [
-        { text: `${(100 * share).toFixed(1)}%` },
-        { text: (1_000 * queries).toFixed(1), ...(tone && { tone }) },
-      ],
-    });
+    const queries = Math.round((1_000 * reads.queries) / all);
+    const cards: Card[] = [
+      {
+        title: "cache",
+        tone: "follower",
+        emblem: "high-voltage",
+        value: `${Math.round((100 * reads.hits) / all)}% hits`,
+        meter: { value: reads.hits, max: all },
+      },
+      {
+        title: "db",
+        tone: "candidate",
+        value: plural(queries, "{n} query", "{n} queries"),
+        tokens: queryDots(Math.min(queries, 52)),
+        tokensPerLine: queries > 30 ? 13 : 10,
+      },
+    ];
     return {
-      type: "table",
-      title: `TTL ${world.settings.parameters["ttl"]} s, ${numeral(all)} reads`,
-      columns: ["hit rate", "queries per 1,000 reads"],
-      rows: [
-        row("this run", reads.hits / all, reads.queries / all, "candidate"),
-        ...(fault === null ? [row("computed", computed, 1 - computed)] : []),
-      ],
-      ...(fault !== null && { note: formulaNote(fault) }),
+      type: "cards",
+      title: "For every 1,000 reads",
+      rows: [{ cards }],
+      below: fault === null ? `Formula: ${(100 * computed).toFixed(1)}% hits` : formulaNote(fault),
     };
   },
 });

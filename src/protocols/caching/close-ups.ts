@@ -1,0 +1,120 @@
+/** Close-ups of how long a hit and a miss take, and of the order in which things happened to the menu. */
+import { defineChecks, MILLISECOND, ruleOn, valueColor, type Card, type Micros } from "#sdk";
+import { formatLease, LEASE, type CachingMessage, type Lease } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, CachingMessage>();
+
+/** The durations of the latest read that hit and the latest one that didn't, in simulated µs. */
+type Waits = Readonly<Partial<Record<"hit" | "miss", Micros>>>;
+
+/** Compares the latest miss with the latest hit. */
+export const waits = defineMetric<Waits>({
+  id: "waits",
+  current: true,
+  start: () => ({}),
+  step(before, { events }, { time }) {
+    const end = events.find((event) => event.type === "return");
+    if (end?.data.operation.f !== "read" || end.data.outcome !== "ok") return before;
+    const isHit = events.some((e) => e.type === "deliver" && e.data.message.type === "Hit");
+    return { ...before, [isHit ? "hit" : "miss"]: time - end.data.began };
+  },
+  read: () => [],
+  figure: (latest) => ({
+    type: "bars",
+    title: "How long a read takes",
+    direction: "rows",
+    max: 120,
+    bars: (["miss", "hit"] as const).map((label) => {
+      const value = Math.round((latest[label] ?? 0) / MILLISECOND);
+      const severity = label === "hit" ? "good" : "warning";
+      return { label, value, text: value > 0 ? `${value} ms` : "?", severity };
+    }),
+  }),
+});
+
+/** One panel of the story. */
+interface Panel {
+  readonly card: Card;
+  /** The lease that the step was taken under, if any. */
+  readonly lease?: Lease;
+}
+
+interface Story {
+  readonly panels: readonly Panel[];
+  /** The latest lease that the cache issued, and the last one that a delete revoked. */
+  readonly issued: Lease;
+  readonly revoked: Lease;
+  /** The version of the database's row, once a write has changed it. */
+  readonly version: number;
+}
+
+const PANELS = 4;
+const DISH_EMBLEMS: Readonly<Record<string, string>> = {
+  soup: "steaming-bowl",
+  spaghetti: "spaghetti",
+};
+
+const dish = (title: string, value: unknown): Card => ({
+  title,
+  emblem: DISH_EMBLEMS[String(value)] ?? "fork-and-knife-with-plate",
+  epoch: valueColor(String(value)),
+  tokens: [{ text: String(value), epoch: valueColor(String(value)) }],
+});
+
+const add = (story: Story, panel: Panel): Story => ({
+  ...story,
+  panels: [...story.panels, panel].slice(-PANELS),
+});
+
+/** Draws the latest steps that read or changed the menu as a comic strip. */
+export const story = defineMetric<Story>({
+  id: "story",
+  current: true,
+  start: () => ({ panels: [], issued: 0, revoked: 0, version: 0 }),
+  on: {
+    send: { Miss: (before, { lease }) => ({ ...before, issued: lease }) },
+    deliver: {
+      Query(before, _, __, world) {
+        const { value } = (world.node("db").disk["row"] as { value: unknown } | undefined) ?? {};
+        return add(before, { card: dish("Query", value), lease: before.issued });
+      },
+      Set(before, { value, version, lease }) {
+        const isStale = version !== null && version < before.version;
+        const verdict: Card = isStale ? { severity: "bad", stamp: "stale" } : {};
+        return add(before, { card: { ...dish("Fill", value), ...verdict }, lease });
+      },
+    },
+    log: {
+      committed: (before, { value, version }) =>
+        add({ ...before, version: version ?? 0 }, { card: dish("Write", value) }),
+      deleted: (before) =>
+        add({ ...before, revoked: before.issued }, { card: { title: "Delete", emblem: "sponge" } }),
+      // The cache refuses a value in the step that delivers it, so that value is the last panel.
+      refused(before) {
+        const last = before.panels.at(-1)!;
+        const card: Card = { ...last.card, severity: "good", stamp: "refused", state: "gone" };
+        return { ...before, panels: before.panels.with(-1, { ...last, card }) };
+      },
+      "kept-back": (before, { value }) =>
+        add(before, {
+          card: { ...dish("Write", value), severity: "warning", stamp: "cache only" },
+        }),
+    },
+    crash: (before, { node }) =>
+      node === "cache" ? add(before, { card: { title: "Crash", emblem: "collision" } }) : before,
+  },
+  read: () => [],
+  figure({ panels, revoked }, { settings }) {
+    const cards = Array.from({ length: PANELS }, (_, i): Card => {
+      const { card = { value: "?", state: "open" }, lease } = panels[i] ?? {};
+      const tokens = [...(card.tokens ?? [])];
+      if (lease && ruleOn(settings, LEASE) && settings.parameters["policy"] === "cache-aside") {
+        const state = lease <= revoked ? "gone" : "current";
+        tokens.push({ emblem: "ticket", text: formatLease(lease), tone: "candidate", state });
+      }
+      return { ...card, tokens, tokensPerLine: 1, ...(i > 0 && { link: { sign: "to" } }) };
+    });
+    return { type: "cards", title: "What happened, in order", rows: [{ cards }] };
+  },
+});
