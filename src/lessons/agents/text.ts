@@ -45,6 +45,8 @@ export const childNames = {
   message: "order",
   "The agent cards that": "The prices that",
   "A task’s life cycle": "How’s the cake?",
+  "emblem scroll": "birthday-cake",
+  "emblem gear": "cooking",
   final: "all done",
   formula: "expected",
   translate: "cakes",

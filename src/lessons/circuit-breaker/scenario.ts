@@ -57,8 +57,6 @@ export const scenario = lesson({
     overload: "too many",
     "Maximum retries": "Extra airplanes",
     "One shopper’s request": "Mia’s order",
-    timeout: "too slow",
-    answered: "yum!",
     "New requests": "New orders",
     "With retries": "All airplanes",
     Goodput: "Happy kids",

@@ -108,6 +108,8 @@ export const scenario = lesson({
     fallback: "plan B",
     "emblem sparkles": "balloon",
     "emblem shopping-cart": "sandwich",
+    Sneakers: "Ben’s wish",
+    "emblem running-shoe": "balloon",
     Threads: "Waiters",
     "What stuck page views need": "Waiters needed for balloons",
     "Per second": "Kids each second",

@@ -92,6 +92,7 @@ export const steps = figureMetric("steps", (world) => {
   const tokens = Array.from({ length: count }, (_, i): Token => ({
     ...(count <= MAX_PICTURES && { emblem: dishAt(i).emblem }),
     ...(results[i] ? { severity: SEVERITIES[results[i]] } : { state: "open" }),
+    ...(results[i] && results[i] !== "right" && { state: "current" }),
   }));
   const worst = [results.indexOf("wrong"), results.indexOf("failed"), results.indexOf("corrected")];
   const step = worst.find((i) => i >= 0) ?? Math.max(0, results.length - 1);

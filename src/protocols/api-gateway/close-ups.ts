@@ -59,7 +59,7 @@ export const checks = defineMetric<Inspection>({
     },
   },
   read: ({ intruders }) => [
-    metricValue("intruders", "let in with a fake key", intruders, {
+    metricValue("intruders", "requests allowed with a fake key", intruders, {
       kind: "current",
       tone: intruders > 0 ? "bad" : "good",
     }),

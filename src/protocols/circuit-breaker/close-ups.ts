@@ -62,9 +62,9 @@ export const attempts = defineMetric<Attempts>({
       const waited = (answered ?? world.time) - sent;
       const verdict: Card =
         waited >= timeout
-          ? { emblem: answered ? "ghost" : "alarm-clock", stamp: answered ? "wasted" : "timeout" }
+          ? { emblem: answered ? "ghost" : "alarm-clock", stamp: answered ? "wasted" : "failed" }
           : answered
-            ? { emblem: "shopping-bags", severity: "good", stamp: "answered" }
+            ? { emblem: "shopping-bags", severity: "good", stamp: "OK" }
             : { emblem: "hourglass-not-done" };
       const backoff = i > 0 && Math.max(0, sent - tries[i - 1]!.sent - timeout);
       return {

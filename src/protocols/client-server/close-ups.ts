@@ -109,11 +109,13 @@ export const screen = following("screen", ({ latest: { c1: call } }, { time, set
       : answered
         ? { emblem: "ticket", value: "1 ticket" }
         : { emblem: "person-shrugging", value: "Error" };
-  const truth: Card = { emblem: "credit-card", value: `$${PRICE * sold}` };
-  if (sold > 1) Object.assign(truth, { severity: "bad", stamp: "paid twice" });
-  else if (answered) Object.assign(truth, { severity: "good" });
-  else if (answered === false && sold > 0)
-    Object.assign(truth, { severity: "bad", stamp: "no ticket" });
+  const truth: Card = {
+    emblem: "credit-card",
+    value: `$${PRICE * sold}`,
+    ...(answered && { severity: "good" }),
+    ...(answered === false && sold > 0 && { severity: "bad", stamp: "no ticket" }),
+    ...(sold > 1 && { severity: "bad", stamp: "paid twice" }),
+  };
   const cards: Card[] = [
     { title: "What she sees", tone: "client", ...phone },
     { title: "What she paid", tone: "follower", link: { sign: "vs." }, ...truth },

@@ -18,8 +18,10 @@ import { FULL_QUEUE } from "./view.ts";
 
 /** The most servers that a close-up has room for. */
 const MAX_SHOWN = 5;
-/** The most requests at one server that a close-up has room for. */
+/** The number of requests at a server that fills the bar chart. */
 const LONG_QUEUE = 18;
+/** The most faces in one line. */
+const MAX_FACES = 9;
 /** The most customers in one line whose names fit. */
 const MAX_NAMED = 3;
 /** Each row of three customers is farther from the front of the line, and less happy about it. */
@@ -50,14 +52,13 @@ export const latestChoice = figureMetric("choice", (world) => {
 /** Shows a face for each customer at each server. Without background traffic, short lines have names too. */
 export const customerLines = figureMetric("customers", (world) => {
   const isQuiet = world.settings.parameters["workload"] === "off";
-  const picked = balancerOf(world)?.latestChoice?.index;
   const cards = serversIn(world)
     .slice(0, MAX_SHOWN)
-    .map((node, i): Card => {
+    .map((node): Card => {
       const server = queueOf(node);
       const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
       const isNamed = isQuiet && jobs.length <= MAX_NAMED;
-      const tokens = jobs.slice(0, LONG_QUEUE).map(({ id }, place): Token => {
+      const tokens = jobs.slice(0, MAX_FACES).map(({ id }, place): Token => {
         const emblem = MOODS[Math.min(2, isNamed ? 2 * place : Math.floor(place / 3))]!;
         const epoch = valueColor(queueView.shortId(id));
         return isNamed ? { emblem, epoch, text: customerOf(id) } : { emblem };
@@ -70,7 +71,6 @@ export const customerLines = figureMetric("customers", (world) => {
         tokensPerLine: isNamed ? 1 : 3,
         ...(jobs.length === 0 && { state: "idle" }),
         ...(jobs.length > FULL_QUEUE + 1 && { severity: "bad" }),
-        ...(isQuiet && i === picked && { stamp: "last pick" }),
       };
     });
   return { type: "cards", title: "Customers at each server", rows: [{ cards }] };

@@ -52,7 +52,8 @@ export const productPage = defineMetric<PageView>({
       meter: { value: time - (view?.began ?? time), max: timeoutOf(settings) },
     };
     const box = boxes[String(view?.result)] ?? waiting;
-    const cards = [{ title: "You might also like", ...colorOf("page"), ...box }];
+    const product: Card = { title: "Sneakers", emblem: "running-shoe" };
+    const cards = [product, { title: "You might also like", ...colorOf("page"), ...box }];
     return { type: "cards", title: "What the customer sees", rows: [{ cards }] };
   },
 });
@@ -85,8 +86,7 @@ export const threads = defineMetric<Pool>({
     if (size === Infinity) return null;
     const cards = Array.from({ length: Math.min(size, MAX_THREADS) }, (_, i): Card => {
       const task = pool[i];
-      if (!task)
-        return { title: "free", emblem: "slightly-smiling-face", value: "0.0 s", state: "open" };
+      if (!task) return { title: "free", emblem: "slightly-smiling-face", state: "open" };
       const waited = time - task.began;
       const busy = task.f === "order" ? "shopping-cart" : "sparkles";
       return {
@@ -130,8 +130,8 @@ export const littlesLaw = figureMetric("littles-law", ({ settings }) => {
 });
 
 /** Each picture in the payment queue stands for this many customers. */
-const PER_PICTURE = 10;
-const MAX_PICTURES = 18;
+const PER_PICTURE = 20;
+const MAX_PICTURES = 12;
 
 /** Splits the payment queue into the customers who are still waiting and those whose call has timed out. */
 export const paymentLine = figureMetric("line", (world) => {
@@ -140,12 +140,13 @@ export const paymentLine = figureMetric("line", (world) => {
   if (!pay) return null;
   const now = readMonotonic(node.clock, world.time);
   const timeout = timeoutOf(world.settings);
-  const { newestFirst, limit } = disciplineOf(world.settings);
+  const { newestFirst } = disciplineOf(world.settings);
   const gone = pay.queue.filter(({ queued = now }) => now - queued > timeout).length;
   const group = (title: string, emblem: string, count: number): Card => ({
     title,
     ...colorOf("order"),
     value: String(count),
+    tokensPerLine: 4,
     tokens: Array.from({ length: Math.min(MAX_PICTURES, Math.ceil(count / PER_PICTURE)) }, () => ({
       emblem,
     })),
@@ -153,7 +154,6 @@ export const paymentLine = figureMetric("line", (world) => {
   });
   const old = group("Timed out", "ghost", gone);
   const fresh = group("Still waiting", "neutral-face", pay.queue.length - gone);
-  if (pay.queue.length >= limit) Object.assign(fresh, { severity: "warning", stamp: "full" });
   const job = pay.served[0];
   const waited = now - (job?.queued ?? now);
   const isLate = waited > timeout;

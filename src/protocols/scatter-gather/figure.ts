@@ -158,7 +158,7 @@ export const merge: VisualMetric<Search> = {
       root.hits.some((h) => h.shard === hit.shard && h.page === hit.page);
     const token = (hit: Hit): Token => ({
       text: String(hit.score),
-      emblem: pictures[(hit.shard + hit.page) % pictures.length]!,
+      emblem: pictures[hit.score % pictures.length]!,
       epoch: valueColor(String(hit.shard)),
       ...(!isKept(hit) && { state: "gone" }),
     });
