@@ -21,6 +21,13 @@ const MAX_NODES = 5;
 const CHOOSER = "p3";
 const TTL = 3;
 
+const REASONS: Readonly<Record<Choice["why"], Card>> = {
+  "gave most": { stamp: "paid back" },
+  optimistic: { stamp: "lucky", emblem: "game-die" },
+  "at random": { stamp: "her pick" },
+  "in turn": { stamp: "her pick" },
+};
+
 /** Shows whether each node's uplink is busy, and how many chunks it has delivered. */
 export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
   id: "uplinks",
@@ -74,11 +81,7 @@ export const titForTat = defineMetric<Choice | null>({
         tokensPerLine: 3,
       };
       if (node.stateName === "idle" || choice?.to !== title) return { ...card, stamp: "choked" };
-      const luck: Card =
-        choice.why === "gave most"
-          ? { stamp: "gave most" }
-          : { stamp: "lucky", emblem: "game-die" };
-      return { ...card, ...luck, state: "current", severity: "good" };
+      return { ...card, ...REASONS[choice.why], state: "current", severity: "good" };
     });
     return { type: "cards", title: `Who has shared with ${CHOOSER}?`, rows: [{ cards }] };
   },

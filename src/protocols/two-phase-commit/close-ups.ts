@@ -1,5 +1,13 @@
 /** Close-ups of the coordinator's ballot, and of the party that the client ends up with. */
-import { figureMetric, nodeSelectors, valueColor, type Card } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  nodeSelectors,
+  valueColor,
+  type Card,
+  type NodeId,
+} from "#sdk";
+import type { Tx } from "./messages.ts";
 import type { ParticipantRecord } from "./participant-state.ts";
 import { COORDINATOR, coordinatorIn, PARTICIPANT } from "./selectors.ts";
 import { EMBLEMS } from "./topology.ts";
@@ -8,31 +16,48 @@ import { INKS } from "./view.ts";
 const coordinators = nodeSelectors(COORDINATOR);
 const participants = nodeSelectors(PARTICIPANT);
 
-/** Shows the votes that the coordinator has received for its latest transaction, and its decision. */
-export const ballot = figureMetric("ballot", (world) => {
-  const latest = coordinatorIn(coordinators.one(world))?.transactions.at(-1);
-  const votes = Object.entries(EMBLEMS).map(([title, emblem], i): Card => ({
-    title,
-    emblem,
-    ...(i > 0 && { link: { sign: "+" } }),
-    ...(latest?.yes.includes(title)
-      ? { tone: "follower", severity: "good", stamp: "yes" }
-      : latest?.no.includes(title)
-        ? { tone: "follower", severity: "bad", stamp: "no" }
-        : { state: "open", stamp: latest?.decision ? "too late" : "?" }),
-  }));
-  const decision: Card = latest?.decision
-    ? {
-        emblem: latest.decision === "commit" ? "party-popper" : "no-entry",
-        title: latest.decision,
-        epoch: valueColor(INKS[latest.decision]),
-      }
-    : { value: "?", state: "open" };
-  return {
-    type: "cards",
-    title: "Counting the votes",
-    rows: [{ cards: [...votes, { ...decision, link: { sign: "=" } }] }],
-  };
+type Votes = Readonly<Record<NodeId, { readonly tx: Tx; readonly isYes: boolean }>>;
+
+/** Shows the votes that have reached the coordinator for its latest transaction, and its decision. */
+export const ballot = defineChecks().defineMetric<Votes>({
+  id: "ballot",
+  current: true,
+  start: () => ({}),
+  on: {
+    deliver(votes, { peer, data }) {
+      const { type, tx } = data.message as { readonly type: string; readonly tx: Tx };
+      return type === "Yes" || type === "No"
+        ? { ...votes, [peer]: { tx, isYes: type === "Yes" } }
+        : votes;
+    },
+  },
+  read: () => [],
+  figure(votes, world) {
+    const latest = coordinatorIn(coordinators.one(world))?.transactions.at(-1);
+    const cards = Object.entries(EMBLEMS).map(([title, emblem], i): Card => {
+      const vote = votes[title];
+      const card: Card = { title, emblem, ...(i > 0 && { link: { sign: "+" } }) };
+      if (!vote || vote.tx !== latest?.tx) return { ...card, state: "open", stamp: "?" };
+      return {
+        ...card,
+        tone: "follower",
+        severity: vote.isYes ? "good" : "bad",
+        stamp: vote.isYes ? "yes" : "no",
+      };
+    });
+    const decision: Card = latest?.decision
+      ? {
+          emblem: latest.decision === "commit" ? "party-popper" : "no-entry",
+          title: latest.decision,
+          epoch: valueColor(INKS[latest.decision]),
+        }
+      : { value: "?", state: "open" };
+    return {
+      type: "cards",
+      title: "Counting the votes",
+      rows: [{ cards: [...cards, { ...decision, link: { sign: "=" } }] }],
+    };
+  },
 });
 
 /** Shows which parts of the latest booking are committed, and how the client feels about that. */
