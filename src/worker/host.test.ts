@@ -618,3 +618,39 @@ test("taking back a move removes it and the moves just before it, but keeps the 
   expect(await takeBack()).toEqual([1.9, "cut n2-n3", "crash n1"]);
   expect(await takeBack()).toEqual([1, "crash n1"]);
 });
+
+describe("a preloaded script", () => {
+  const request = { type: "open", script: "scenario raft-election\nuntil 20s\n" } as const;
+
+  /** Returns a host whose slices end as soon as they can, and a count of the slices that opening a script takes. */
+  function slicingHost() {
+    const counted = { slices: 0 };
+    const counting = () => Promise.resolve(++counted.slices > 0);
+    return { counted, own: new Host(library, () => () => true, counting) };
+  }
+
+  test("opens without being played again, and only once", async () => {
+    const { counted, own } = slicingHost();
+    await own.preload(request.script, () => Promise.resolve());
+    const expected = await host().answer(request);
+    expect(await own.answer(request)).toEqual(expected);
+    expect(counted.slices).toBe(0);
+    await own.answer({ type: "act", text: "crash n1" });
+    expect(await own.answer(request)).toEqual(expected);
+    expect(counted.slices).toBeGreaterThan(0);
+  });
+
+  test("can be opened while it's still playing", async () => {
+    const { own } = slicingHost();
+    const replies: Reply[] = [];
+    await own.preload(request.script, async () => replies.push(await own.answer(request)));
+    expect(replies).toEqual([await host().answer(request)]);
+  });
+
+  test("isn't used to open the script from its start", async () => {
+    const own = host();
+    await own.preload(request.script, () => Promise.resolve());
+    const fromStart = { ...request, from: "start" } as const;
+    expect(await own.answer(fromStart)).toEqual(await host().answer(fromStart));
+  });
+});

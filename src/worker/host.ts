@@ -72,6 +72,8 @@ interface Session extends Pick<Read, "print"> {
 
 export class Host {
   private session: Session | null = null;
+  /** The run of the script that is likely to be opened next. */
+  private preloaded: { readonly text: string; readonly run: Run<LessonScenario> } | null = null;
 
   /**
    * @param startSlice Starts a time slice and returns a function that reports whether the slice is over.
@@ -109,9 +111,23 @@ export class Host {
     }
   }
 
-  /** Loads a script's scenario ahead of time. Never throws, because opening the script reports any problem. */
-  async preload(script: string): Promise<void> {
-    await this.read(script).catch(() => undefined);
+  /**
+   * Plays a script ahead of time, so that opening it takes little work. Never throws, because opening the script reports
+   * any problem.
+   *
+   * @param pause is awaited between time slices, which lets the open run go on.
+   */
+  async preload(text: string, pause: () => Promise<unknown>): Promise<void> {
+    try {
+      const { scenario, script } = await this.read(text);
+      if (scenario.recorded || script.until === undefined) return;
+      const run = new Run(scenario, script);
+      this.preloaded = { text, run };
+      while (this.preloaded?.run === run && !run.seek(script.until, this.startSlice()))
+        await pause();
+    } catch {
+      this.preloaded = null;
+    }
   }
 
   /** Jumps to time `to`, working in short slices so that the page can cancel. Returns false if it was canceled. */
@@ -165,7 +181,9 @@ export class Host {
   }: Opened): Promise<Reply> {
     const { scenario, script: read, print } = await this.read(given, changes);
     const script = from === "start" ? withoutEnd(read) : read;
-    const run = new Run(scenario, script);
+    const preloaded = !from && !changes && this.preloaded?.text === given && this.preloaded.run;
+    if (preloaded) this.preloaded = null;
+    const run = preloaded || new Run(scenario, script);
     if (scenario.recorded) {
       // Play the recording to its end once, so that the timeline and diagrams show all of it.
       run.seek(scenario.recorded.facts.duration);

@@ -21,11 +21,13 @@ function slice(): () => boolean {
   return () => performance.now() > until;
 }
 
+const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+
 async function shouldContinue(progress: Progress): Promise<boolean> {
   if (performance.now() - reported < REPORT) return true;
   self.postMessage(progress);
   // Yield to the event loop so that a `stop` message can arrive.
-  await new Promise((resolve) => setTimeout(resolve));
+  await nextTask();
   reported = performance.now();
   return current > stopped;
 }
@@ -36,7 +38,7 @@ let last: Promise<void> = Promise.resolve();
 
 answerPings();
 self.addEventListener("message", ({ data }: MessageEvent<Numbered<Request | Stop> | Preload>) => {
-  if (data.type === "preload") return void host.preload(data.text);
+  if (data.type === "preload") return void host.preload(data.text, nextTask);
   if (data.type === "stop") {
     stopped = data.request;
     return;

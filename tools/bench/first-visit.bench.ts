@@ -55,7 +55,10 @@ for (const [i, [old, now]] of minutes.entries()) {
   printRow("kB, against the whole old visit", old.whole / 1_000, now.bytes / 1_000, 1 / 6);
   printRow("kB, against its first minute", old.bytes / 1_000, now.bytes / 1_000, 1 / 6);
   printRow("requests", old.requests, now.requests);
-  printRow("next lesson opens, ms", await timeNext(old.page, next), await timeNext(now.page, next));
+  const [slow, fast] = [await timeNext(old.page, next), await timeNext(now.page, next)];
+  printRow("next lesson: text, ms", slow.text, fast.text);
+  printRow("next lesson: run opens, ms", slow.run, fast.run);
+  printRow("next lesson: picture, ms", slow.picture, fast.picture);
 }
 for (const { close } of minutes.flat()) await close();
 await browser.close();
@@ -109,16 +112,45 @@ async function stay(folder: string, address: string) {
   return { ...minute, whole, page, close };
 }
 
-/** Returns the wall ms from following a link to a lesson until the frame after its run has opened. */
-async function timeNext(page: Page, lesson: string): Promise<number> {
+/** Returns the wall ms from following a link to a lesson until the frames after its text shows, its run opens, and its canvas is drawn. */
+async function timeNext(page: Page, lesson: string) {
   await page.waitForTimeout(3_000);
   await throttle(page, SLOWDOWN);
   const wait = await page.evaluate(async (id) => {
+    const read = (selector: string): string =>
+      [...document.querySelectorAll(selector)]
+        .map((one) => `${one.ariaLabel} ${one.textContent}`)
+        .join();
+    const [oldText, oldNodes] = [read("aside"), read("[data-node]")];
+    const until = (isDone: () => boolean, changes: MutationObserverInit) =>
+      new Promise<void>((resolve) => {
+        const observer = new MutationObserver(() => isDone() && resolve(observer.disconnect()));
+        observer.observe(document.body, { subtree: true, ...changes });
+      });
+    const nextFrame = () => new Promise(requestAnimationFrame);
     const start = performance.now();
+    // A message arrives right after the frame, while a timer could wait behind the next task too.
+    const elapsed = () =>
+      new Promise<number>((resolve) => {
+        const { port1, port2 } = new MessageChannel();
+        port1.onmessage = () => resolve(performance.now() - start);
+        port2.postMessage(null);
+      });
+    const opened = new Promise((resolve) => window.netsplit.on("open", resolve));
+    const hasText = () => read("aside") !== oldText && read("aside").length > 60;
+    const hasNodes = () => ![oldNodes, ""].includes(read("[data-node]"));
+    const waits = [
+      until(hasText, { childList: true }).then(nextFrame).then(elapsed),
+      opened
+        .then(nextFrame)
+        .then(() => new Promise((resolve) => setTimeout(resolve)))
+        .then(() => performance.now() - start),
+      // The canvas counts its drawings from inside a frame.
+      opened.then(() => until(hasNodes, { attributeFilter: ["data-draws"] })).then(elapsed),
+    ] as const;
     location.hash = `#/${id}`;
-    await new Promise((resolve) => window.netsplit.on("open", resolve));
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    return performance.now() - start;
+    const [text, run, picture] = await Promise.all(waits);
+    return { text, run, picture };
   }, lesson);
   await page.goto("about:blank");
   return wait;

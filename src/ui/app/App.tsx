@@ -1,4 +1,4 @@
-import { useEffect, useSyncExternalStore } from "react";
+import { memo, useEffect, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { findTitled } from "../../lessons/catalog/titles.ts";
 import { currentAddress, onNavigation } from "../components/address.ts";
@@ -72,7 +72,6 @@ const GENERATED = {
 
 /** The root component. */
 export function App() {
-  useAddress();
   const lab = useLab();
   const missing = usePage((page) => page.missing);
   const route = usePage((page) => page.route.type);
@@ -103,12 +102,13 @@ export function App() {
       {missing !== null && (
         <LoadError message={missing} onClose={() => lab.page.setState({ missing: null })} />
       )}
+      <Router />
     </>
   );
 }
 
 /** Picks the layout for the current route. */
-function Layout() {
+const Layout = memo(function Layout() {
   const route = usePage((page) => page.route);
   if (route.type === "scenes") {
     return (
@@ -141,13 +141,13 @@ function Layout() {
     );
   }
   return <LabLayout />;
-}
+});
 
 /**
  * Opens the page that the URL names whenever the URL changes. Also updates the document title and records which
- * lessons the learner has opened.
+ * lessons the learner has opened. It's a component of its own so that those changes don't render the whole page.
  */
-function useAddress(): void {
+function Router(): null {
   const lab = useLab();
   const address = useSyncExternalStore(onNavigation, currentAddress);
   useEffect(() => {
@@ -167,6 +167,7 @@ function useAddress(): void {
     if (opened === null) return;
     progress.done({ lesson: opened, what: "opened", id: opened });
   }, [opened]);
+  return null;
 }
 
 function titleOf({ route, lesson, lessonMeta }: Page): string | null {

@@ -31,8 +31,13 @@ export function lessonLoader(id: string): (() => Promise<SceneLesson>) | null {
   return scenesLoader(id);
 }
 
+const preloaded = new Map<string, SceneLesson>();
+
+/** Returns a lesson without waiting, if {@link preloadLesson} has loaded it. */
+export const preloadedLesson = (id: string): SceneLesson | undefined => preloaded.get(id);
+
 /**
- * Imports the text of one of Netsplit's lessons, and has the worker import its first scenario. Never rejects, because
+ * Imports the text of one of Netsplit's lessons, and has the worker play its first scene. Never rejects, because
  * opening the lesson reports any problem.
  */
 export async function preloadLesson(
@@ -40,5 +45,7 @@ export async function preloadLesson(
   id: string,
 ): Promise<void> {
   const lesson = await scenesLoader(id)?.().catch(() => null);
-  if (lesson) lab.preload(lesson.scenes[0]!.script);
+  if (!lesson) return;
+  preloaded.set(id, lesson);
+  lab.preload(lesson.scenes[0]!.script);
 }

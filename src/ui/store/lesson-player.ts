@@ -16,7 +16,7 @@ import {
   type LessonPlayerState,
 } from "./lesson-session.ts";
 import type { LessonEvents } from "./lesson-events.ts";
-import { isCustomLesson, lessonLoader, LessonLinkError } from "./lesson-loader.ts";
+import { isCustomLesson, lessonLoader, LessonLinkError, preloadedLesson } from "./lesson-loader.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
 import { EXERCISE, linkToExercise, linkToScene, readAddress } from "./routes.ts";
@@ -113,13 +113,13 @@ export class LessonPlayer {
     const { present, level, playList, captions } = readPresentation(this.lab.loader.address);
     const { play } = readAddress(this.lab.loader.address);
     const { route, lecture } = this.lab.page.getState();
-    let source: SceneLesson | undefined;
+    let source = preloadedLesson(id);
     let part: Part | null = null;
     try {
       if (lecture) part = await (await this.#tour()).partAt(this.lab, lecture);
       const load = lessonLoader(id);
       if (load)
-        source = await loadReporting(this.lab.page, "Couldn’t load the lesson’s text.", load);
+        source ??= await loadReporting(this.lab.page, "Couldn’t load the lesson’s text.", load);
     } catch (error) {
       if (!(error instanceof LessonLinkError)) throw error;
       if (this.lab.page.getState().route !== route) return;
@@ -144,17 +144,18 @@ export class LessonPlayer {
       this.#source = source;
     }
     const lesson = this.#trackOf(source);
+    const position = positionOf(lesson, at ?? "") ?? CARD;
     // Keep the lecturer's playlist and captions across a visit to the lab.
     this.state.setState({
       id,
       lesson,
+      ...(!known && position),
       ...((present || !known || Object.keys(captions).length > 0) && { playList, captions }),
     });
     if (lesson.scenes[exercise]?.turn) return this.goToExercise(exercise);
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
-    const position = positionOf(lesson, at ?? "");
-    await this.#moveTo(position ?? CARD, play === false ? "end" : "play");
+    await this.#moveTo(position, play === false ? "end" : "play");
   }
 
   #tour() {
@@ -302,7 +303,7 @@ export class LessonPlayer {
     const { staged } = this.lab.page.getState();
     if (!staged || this.state.getState().scene >= 0) return;
     const light = nodes.length > 0 ? { nodes, ways: [], only: true } : null;
-    this.lab.page.setState({ staged: { ...staged, light } });
+    if (light !== staged.light) this.lab.page.setState({ staged: { ...staged, light } });
   }
 
   choose(option: number): void {

@@ -16,6 +16,7 @@ import { CUSTOM_LABEL, isCustomLesson, preloadLesson } from "../../store/lesson-
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { useMedia } from "../use-media.ts";
+import { followLesson } from "./follow-lesson.ts";
 import { listenToSceneKeys } from "./keys.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -74,25 +75,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   // Whether the lecturer last used the pointer rather than the keyboard. The caption's buttons appear on hover only
   // while this is true. Otherwise a resting pointer would keep them on the screen.
   const [pointing, setPointing] = useState(false);
-  useEffect(() => {
-    const player = getLessonPlayer(lab);
-    const { lesson, at } = route;
-    void player.enter(lesson, at);
-    // Keep the URL pointing at the current step of the lesson, so that a reload returns to it.
-    const follow = (): void => {
-      if (lab.page.getState().route !== route || player.state.getState().id !== lesson) return;
-      const hash = player.link("lecturer");
-      if (hash !== lab.loader.address) lab.loader.replaceAddress(hash);
-    };
-    const subscriptions = [
-      player.state.subscribe(follow),
-      lab.page.subscribe((page, before) => page.presenter !== before.presenter && follow()),
-    ];
-    return () => {
-      for (const unsubscribe of subscriptions) unsubscribe();
-      player.leave();
-    };
-  }, [lab, route]);
+  useEffect(() => followLesson(lab), [lab]);
   useLayoutEffect(() => listenToSceneKeys(lab, getLessonPlayer(lab)), [lab]);
   useEffect(() => {
     if (!presenter) return;

@@ -38,8 +38,13 @@ export function useStageGrowth(ref: RefObject<HTMLElement | null>, on: boolean):
     if (covered || manifest.hashRing !== undefined || nodes.length > MAX_NODES) return;
     const options = { nameOf: namesAt(manifest, level)?.nameOf, insets: SCENE_INSETS };
     const reset = (): void => void main.style.removeProperty("--growth");
+    // Growing only moves height from the pane to the canvas, so it doesn't change this.
+    const room = (): string =>
+      `${canvas.clientWidth} ${runs * canvas.clientHeight + pane.offsetHeight}`;
+    let fitted = "";
     const fit = (): void => {
       reset();
+      fitted = room();
       const size = { width: canvas.clientWidth, height: canvas.clientHeight };
       const most = (pane.offsetHeight - reserved) / runs;
       main.style.setProperty("--growth", `${runs * extraHeight(nodes, size, most, options)}px`);
@@ -49,7 +54,7 @@ export function useStageGrowth(ref: RefObject<HTMLElement | null>, on: boolean):
     let frame = 0;
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(frame);
-      frame = requestAnimationFrame(fit);
+      if (room() !== fitted) frame = requestAnimationFrame(fit);
     });
     observer.observe(canvas);
     observer.observe(pane);
