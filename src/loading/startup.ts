@@ -108,7 +108,9 @@ if (origin !== "null") {
   addEventListener(
     "error",
     ({ target }) => {
-      const { src, href } = target as { src?: string; href?: string };
+      const { src, href, rel } = target as { src?: string; href?: string; rel?: string };
+      // Firefox can report an error for the preload of a module that runs fine. A lost module fails its script too.
+      if (rel === "modulepreload") return;
       if (urlsOf(app).includes(src ?? href ?? "")) recovery ??= recover();
     },
     true,
