@@ -2,9 +2,10 @@
 import { formatProblem, type Program } from "../../sim/program.ts";
 import { ScriptError } from "../../sim/script.ts";
 import { toCommonJs } from "./common-js.ts";
+import type { Handle } from "./exports.ts";
 import { describeFailure } from "./failure.ts";
 import { LIMITS } from "./limits.ts";
-import { QuickJs, Thrown, type Handle } from "./quickjs.ts";
+import { QuickJs, Thrown } from "./quickjs.ts";
 import type { Snapshot } from "./snapshot.ts";
 
 /** The code that runs inside QuickJS next to the program. `loader.js` comes first, and the rest are its modules. */
@@ -36,7 +37,12 @@ export async function compile(engine: WebAssembly.Module, program: Program): Pro
     if (!name.endsWith("/loader.js"))
       vm.call(define, vm.string(name), vm.evaluate(asFunction(text, ""), name));
   }
-  const host = vm.call(vm.property(loader, "install"), vm.string(JSON.stringify(LIMITS)));
+  const host = vm.call(
+    vm.property(loader, "install"),
+    vm.string(JSON.stringify(LIMITS)),
+    vm.hostFunction("random"),
+    vm.hostFunction("stringify"),
+  );
   const entries = Object.fromEntries(
     ENTRIES.map((name) => [name, vm.property(host, name)]),
   ) as Compiled["entries"];

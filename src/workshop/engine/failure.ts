@@ -1,8 +1,9 @@
 /** Turns whatever stopped a program into a sentence and a line. */
 import type { Problem, Program, SourceLine } from "../../sim/program.ts";
 import { LIBRARY } from "../library-api.ts";
+import type { Handle } from "./exports.ts";
 import { EXCEEDED } from "./limits.ts";
-import { Stopped, Thrown, type Handle, type QuickJs } from "./quickjs.ts";
+import { Stopped, Thrown, type QuickJs } from "./quickjs.ts";
 
 const MAX_MESSAGE = 400;
 /** QuickJS's error for a file that ends in the middle of a block. */

@@ -10,7 +10,7 @@ import type {
   Step,
 } from "../../sim/behavior.ts";
 import { formatProblem, type Problem, type SourceLine } from "../../sim/program.ts";
-import { fingerprint, mix } from "../../sim/random.ts";
+import { fingerprint, mix, type RandomValue } from "../../sim/random.ts";
 import { SECOND, type Micros } from "../../sim/time.ts";
 import { envelopeOf, type Body, type Envelope } from "../envelope.ts";
 import { charge, exhausted, UNUSED, type Usage } from "./budgets.ts";
@@ -18,7 +18,7 @@ import { applyWrites } from "./disk.ts";
 import type { History, Processes } from "./history.ts";
 import { EXCEEDED, LIMITS } from "./limits.ts";
 import type { Input, Output } from "./process.ts";
-import { HARNESS, readMessage } from "./read-message.ts";
+import { HARNESS, readMessage, Sent } from "./read-message.ts";
 import { NOTHING_SHOWN, readShown, type Shown } from "./shown.ts";
 
 /** A server's `config`. */
@@ -59,6 +59,9 @@ const NO_INIT_OK =
 const LOOPBACK_DELAY = 100;
 
 type Clocks = Pick<NodeEvent, "now" | "monotonic">;
+/** A message also has an {@link Envelope}'s fields, and the line that its sender wrote if that can be passed on. */
+type GuestEvent = NodeEvent &
+  Partial<Omit<Envelope, keyof Message>> & { readonly line?: string | undefined };
 
 export class Guest implements Behavior<GuestState> {
   /** While {@link Guest.traceSends} runs, this maps each message to a function that finds its stack. */
@@ -72,7 +75,7 @@ export class Guest implements Behavior<GuestState> {
       id,
       config: config as GuestConfig,
       history: this.processes.empty,
-      digest: 0,
+      digest: random,
       time: monotonic,
       wake: null,
       held: [],
@@ -80,8 +83,14 @@ export class Guest implements Behavior<GuestState> {
       owed: UNUSED,
       disk,
     };
-    const text = JSON.stringify({ seed: random, disk });
-    const started = this.#step(initial, { type: "start", text, now, monotonic }, null, effects);
+    const start: Input = {
+      type: "start",
+      text: JSON.stringify(disk),
+      seed: random,
+      now,
+      monotonic,
+    };
+    const started = this.#step(initial, start, null, effects);
     const init = { type: "init", msg_id: 1, node_id: id, node_ids: members["server"] };
     const state = this.#receive(started, envelopeOf(HARNESS, init), { now, monotonic }, effects);
     if (state.held && !hasFailed(effects)) {
@@ -91,18 +100,27 @@ export class Guest implements Behavior<GuestState> {
     return { state, effects };
   }
 
-  react(
-    state: GuestState,
-    event: NodeEvent & Partial<Omit<Envelope, keyof Message>>,
-  ): Step<GuestState> {
-    const { type, src, body, now, monotonic } = event;
+  eventFor(
+    message: Message,
+    from: NodeId,
+    now: Micros,
+    monotonic: Micros,
+    random: RandomValue,
+  ): GuestEvent {
+    const { type, src, body } = message as Envelope;
+    const line = message instanceof Sent ? message.line : undefined;
+    return { type, from, now, monotonic, random, src, body, line };
+  }
+
+  react(state: GuestState, event: GuestEvent): Step<GuestState> {
+    const { type, src, body, line, now, monotonic } = event;
     const effects: Effect[] = [];
     if (src !== undefined && body !== undefined) {
       const envelope = { type, src, body };
       // Maelstrom's clients don't start until every node is ready, and their IDs start with “c.”
       if (state.held && event.from?.startsWith("c"))
         return { state: { ...state, held: [...state.held, envelope] }, effects };
-      return { state: this.#receive(state, envelope, event, effects), effects };
+      return { state: this.#receive(state, envelope, event, effects, line), effects };
     }
     if (type === INIT_TIMER) effects.push(fail(NO_INIT_OK));
     if (type !== TIMER) return { state, effects };
@@ -134,8 +152,8 @@ export class Guest implements Behavior<GuestState> {
     { type, src, body }: Envelope,
     { now, monotonic }: Clocks,
     effects: Effect[],
+    text = JSON.stringify({ src, dest: state.id, body }),
   ): GuestState {
-    const text = JSON.stringify({ src, dest: state.id, body });
     return this.#step(state, { type: "receive", text, now, monotonic }, type, effects);
   }
 
@@ -143,7 +161,7 @@ export class Guest implements Behavior<GuestState> {
   #step(before: GuestState, input: Input, received: string | null, effects: Effect[]): GuestState {
     if (hasFailed(effects)) return before;
     const { history, output } = this.processes.step(before.id, before.history, input);
-    const { stdout, stderr, writes, wake, work } = output;
+    const { stdout, stderr, writes, wake = before.wake, work } = output;
     const log = stderr.length > LIMITS.log ? `${stderr.slice(0, LIMITS.log)}…` : stderr.trimEnd();
     if (log !== "") effects.push({ type: "log", params: { name: OUTPUT, data: { text: log } } });
     const stop = (problem: Problem): GuestState => {

@@ -19,7 +19,7 @@ export interface History {
 }
 
 /** The replay cost at which a snapshot is due. */
-const SNAPSHOT_SPACING = 256;
+const SNAPSHOT_SPACING = 512;
 /** The replay cost of one unit of work. */
 const WORK_COST = 8;
 /** The snapshot bytes that each unit of replay cost pays for. A program that changes more memory is saved less often. */

@@ -11,16 +11,18 @@ import type { Snapshot } from "./snapshot.ts";
 export interface Input {
   /** `start` runs the main file, `receive` delivers a line of standard input, and `fire` fires the earliest timer. */
   readonly type: "start" | "receive" | "fire";
-  /** The line, or for `start`, the JSON of the random seed and the disk. */
+  /** The line, or for `start`, the JSON of the disk. */
   readonly text: string;
+  /** The seed of the program's random stream, which only `start` has. */
+  readonly seed?: number;
   readonly now: Micros;
   readonly monotonic: Micros;
 }
 
 /** What a program did in one step. A program can tamper with its runtime, so none of the texts can be trusted. */
 export interface Output {
-  /** When its earliest timer is due on the monotonic clock, or null if it has no timers. */
-  readonly wake: Micros | null;
+  /** When its earliest timer is due on the monotonic clock, null if it has no timers, or undefined if that hasn't changed. */
+  readonly wake: Micros | null | undefined;
   /** The JSON of the last call to `show`, or an empty string if that didn't change. */
   readonly shown: string;
   /** The JSON of the writes to the disk, or an empty string if there were none. */
@@ -35,6 +37,8 @@ export interface Output {
   /** The error that ended the program. The process must then be restored before its next step. */
   readonly problem: Problem | null;
 }
+
+const NEWLINE = 10;
 
 export class Process {
   readonly #vm: QuickJs;
@@ -58,23 +62,21 @@ export class Process {
     this.#vm.call(this.compiled.entries.traceSends);
   }
 
-  step({ type, text, now, monotonic }: Input): Output {
+  step({ type, text, seed, now, monotonic }: Input): Output {
     const vm = this.#vm;
     const { entries, program } = this.compiled;
     vm.beginStep(now);
+    if (seed !== undefined) vm.seed(seed);
     try {
-      const time = vm.number(monotonic);
       const entry = type === "start" ? entries.start : entries.step;
-      const early = vm.takeString(
-        type === "fire" ? vm.call(entry, time) : vm.call(entry, time, vm.string(text)),
-      );
+      const early = vm.callForText(entry, monotonic, type === "fire" ? null : text);
       const hadJobs = vm.runJobs(entries.rescue);
-      return this.#read(hadJobs || early === "" ? this.#drain() : early, null);
+      return hadJobs || early === null ? this.#drain(null) : this.#read(early, null);
     } catch (error) {
       const problem = describeFailure(vm, entries.describe, program, error);
       try {
         // What a program logged before it failed is often the best clue. After a trap, its memory can't be trusted.
-        if (error instanceof Thrown) return this.#read(this.#drain(), problem);
+        if (error instanceof Thrown) return this.#drain(problem);
       } catch {
         // The output is lost, but the original problem is still the one to report.
       }
@@ -82,29 +84,35 @@ export class Process {
     }
   }
 
-  #drain(): string {
-    return this.#vm.takeString(this.#vm.call(this.compiled.entries.drain));
-  }
-
-  #read(text: string, problem: Problem | null): Output {
+  /** Collects everything that the step left behind. */
+  #drain(problem: Problem | null): Output {
+    const text = this.#vm.takeString(this.#vm.call(this.compiled.entries.drain));
     let start = 0;
     // This is several times faster than `split`.
     const nextField = (): string => {
-      if (start > text.length) return "";
       const end = text.indexOf("\0", start);
-      const field = text.slice(start, end < 0 ? undefined : end);
-      start += field.length + 1;
+      if (end < 0) return "";
+      const field = text.slice(start, end);
+      start = end + 1;
       return field;
     };
-    const wake = nextField();
-    const due = wake === "" ? Number.NaN : Number(wake);
+    const [shown, writes, stacks, stderr] = [nextField(), nextField(), nextField(), nextField()];
+    const { wake, stdout, work } = this.#read(text.slice(start), problem);
+    return { wake, stdout, shown, writes, stacks, stderr, work, problem };
+  }
+
+  /** Reads the lines of standard output, which are followed by the time of the earliest timer if that has changed. */
+  #read(text: string, problem: Problem | null): Output {
+    let end = text.length;
+    while (end > 0 && text.charCodeAt(end - 1) !== NEWLINE) end--;
+    const due = end === text.length ? undefined : Number(text.slice(end));
     return {
-      wake: Number.isSafeInteger(due) ? due : null,
-      stdout: nextField(),
-      shown: nextField(),
-      writes: nextField(),
-      stacks: nextField(),
-      stderr: nextField(),
+      wake: due === undefined || Number.isSafeInteger(due) ? due : null,
+      stdout: text.slice(0, end),
+      shown: "",
+      writes: "",
+      stacks: "",
+      stderr: "",
       work: LIMITS.work - this.#vm.fuel,
       problem,
     };

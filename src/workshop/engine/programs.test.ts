@@ -106,6 +106,34 @@ test("Node's timers, clocks, and utilities behave as they do in Node", async () 
   ]);
 });
 
+test("an interval keeps its place among other timers", async () => {
+  const program = withLibrary(
+    'const interval = every(10, () => log("tick", Math.round(performance.now())));',
+    'after(30, () => log("tie"));',
+    "after(45, () => interval.cancel());",
+  );
+  expect(logOf(await play(program))).toEqual(["tick 10", "tick 20", "tie", "tick 30", "tick 40"]);
+});
+
+test("a receiver gets only src, dest, and body, however the line was written", async () => {
+  const text = `
+    const line = (n, extra) => JSON.stringify({ src: "n0", dest: "n1", body: { type: "x", n }, ...extra });
+    require("readline").createInterface({ input: process.stdin }).on("line", (text) => {
+      const { dest, body } = JSON.parse(text);
+      if (body.type !== "init") return console.error(text);
+      console.log(JSON.stringify({ src: dest, dest: "c0", body: { type: "init_ok" } }));
+      if (dest !== "n0") return;
+      setTimeout(() => console.log(line(1, { secret: true })), 100);
+      setTimeout(() => process.stdout.write(line(2).slice(0, 9)), 300);
+      setTimeout(() => console.log(line(2).slice(9)), 400);
+      setTimeout(() => console.log(line(3)), 600);
+    });`;
+  const run = await play({ main: "main.js", files: { "main.js": text } }, "set nodes 2");
+  expect(logOf(run)).toEqual(
+    [1, 2, 3].map((n) => `{"src":"n0","dest":"n1","body":{"type":"x","n":${n}}}`),
+  );
+});
+
 test("listeners on process can rescue a node from uncaught errors", async () => {
   const program = withLibrary(
     'process.on("uncaughtException", (error) => log("caught", error));',

@@ -2,37 +2,12 @@
  * One instance of QuickJS. It uses the raw exports of `quickjs-wasi`, because that package's wrapper keeps state outside
  * the instance's memory, where a snapshot would miss it. The imports below are all that a program can reach.
  */
+import { EXCEPTION, UNDEFINED, type Exports, type Handle, type Value } from "./exports.ts";
+import { JsonWriter } from "./json-writer.ts";
 import { LIMITS } from "./limits.ts";
-import { restoreSnapshot, takeSnapshot, type Snapshot } from "./snapshot.ts";
-
-/** The address of a JavaScript value in the instance's memory. It stays valid across snapshots. */
-export type Handle = number;
-
-interface Exports {
-  readonly memory: WebAssembly.Memory;
-  readonly __stack_pointer: { value: number };
-  _initialize(): void;
-  wasm_malloc(bytes: number): number;
-  wasm_free(address: number): void;
-  qjs_init(): number;
-  qjs_set_memory_limit(bytes: number): void;
-  qjs_set_max_stack_size(bytes: number): void;
-  qjs_set_interrupt_handler(on: number): void;
-  qjs_set_promise_rejection_handler(on: number): void;
-  qjs_eval(code: number, length: number, file: number, flags: number): Handle;
-  qjs_call(callee: Handle, self: Handle, count: number, values: number): Handle;
-  qjs_new_string(address: number, length: number): Handle;
-  qjs_new_number(value: number): Handle;
-  qjs_get_string_len(value: Handle, lengthAddress: number): number;
-  qjs_get_prop_string(object: Handle, name: number): Handle;
-  qjs_get_value_ptr(value: Handle): number;
-  qjs_get_exception(): Handle;
-  qjs_is_exception(value: Handle): number;
-  qjs_is_job_pending(): number;
-  qjs_execute_pending_job(): number;
-  qjs_free_cstring(address: number): void;
-  qjs_free_value(value: Handle): void;
-}
+import { Memory } from "./memory.ts";
+import { nextRandom, seedStream } from "./random-stream.ts";
+import type { Snapshot } from "./snapshot.ts";
 
 /** Carries a value that the program threw. */
 export class Thrown extends Error {
@@ -52,8 +27,6 @@ export class Stopped extends Error {
   }
 }
 
-/** The size of the C stack that `quickjs-wasi` was linked with, in bytes. */
-const C_STACK = 1 << 20;
 /** The programs' calendar starts on January 1, 2026, UTC. This is that time in ns since 1970. */
 const EPOCH = 1_767_225_600_000_000_000n;
 /** WASI's error number for a function that isn't supported. */
@@ -63,42 +36,33 @@ const PARSE_ONLY = (1 << 5) | (1 << 7);
 /** The units of work that an interrupted program gets to unwind its stack, which produces a line number. */
 const GRACE = 20;
 
-/** The spare bytes for passing values and for passing a short text, which saves allocating them in every step. */
-const SPARE_VALUES = 64;
-const SPARE_TEXT = 64 << 10;
-
-interface Views {
-  readonly bytes: Uint8Array;
-  readonly data: DataView;
-  readonly spareText: Uint8Array;
-}
-
-const encoder = new TextEncoder();
-const decoder = new TextDecoder();
+/** The functions that the host provides to the runtime. QuickJS identifies each one by a name, which is its index here. */
+const HOST_FUNCTIONS = ["random", "stringify"] as const;
 
 export class QuickJs {
   /** The units of work left in this step. It's negative once the program has been interrupted. */
   fuel: number = LIMITS.work;
   /** The node's wall clock, in local µs. */
   #now = 0;
-  #wasm: Exports;
-  #cachedViews: Views | null = null;
-  readonly #stackTop: number;
+  /** The address of QuickJS's `JSContext`. */
+  #context = 0;
+  #wasm!: Exports;
+  #memory!: Memory;
+  #json!: JsonWriter;
   /** The rejected promises that have no handler yet, by address. Holding a promise keeps its address from being reused. */
   readonly #rejections = new Map<number, { promise: Handle; reason: Handle }>();
 
   constructor(private readonly engine: WebAssembly.Module) {
-    this.#wasm = this.#instantiate();
-    this.#stackTop = this.#wasm.__stack_pointer.value;
+    this.#instantiate();
   }
 
-  #instantiate(): Exports {
-    this.#cachedViews = null;
+  #instantiate(): void {
     const nothing = () => 0;
     const unsupported = () => ENOSYS;
     const { exports } = new WebAssembly.Instance(this.engine, {
       env: {
-        host_call: nothing,
+        host_call: (name: number, _length: number, _self: Handle, count: number, list: number) =>
+          this.#answer(name, count, list),
         host_module_load: nothing,
         host_module_normalize: nothing,
         host_get_timezone_offset: nothing,
@@ -118,7 +82,7 @@ export class QuickJs {
       },
       wasi_snapshot_preview1: {
         clock_time_get: (_clock: number, _precision: bigint, address: number) => {
-          this.#views().data.setBigUint64(address, EPOCH + BigInt(this.#now) * 1000n, true);
+          this.#memory.data.setBigUint64(address, EPOCH + BigInt(this.#now) * 1000n, true);
           return 0;
         },
         random_get: nothing,
@@ -128,7 +92,30 @@ export class QuickJs {
         fd_write: unsupported,
       },
     });
-    return exports as unknown as Exports;
+    this.#wasm = exports as unknown as Exports;
+    this.#memory = new Memory(this.#wasm);
+    this.#json = new JsonWriter(this.#wasm, this.#memory);
+  }
+
+  /** Runs a host function. Its `count` arguments are the handles at the address `list`. */
+  #answer(name: number, count: number, list: number): Handle {
+    const memory = this.#memory;
+    if (HOST_FUNCTIONS[memory.bytes[name]!] === "random")
+      return this.#wasm.qjs_new_number(nextRandom(memory));
+    const json = count === 1 ? this.#json.stringify(memory.data.getUint32(list, true)) : null;
+    return json ?? this.#wasm.qjs_get_undefined();
+  }
+
+  /** Returns a function for the runtime to call. */
+  hostFunction(name: (typeof HOST_FUNCTIONS)[number]): Handle {
+    const memory = this.#memory;
+    memory.bytes[memory.text] = HOST_FUNCTIONS.indexOf(name);
+    return this.#wasm.qjs_new_host_function(memory.text, 1, 0);
+  }
+
+  /** Restarts the program's random stream. */
+  seed(seed: number): void {
+    seedStream(this.#memory, seed);
   }
 
   /** Starts an empty JavaScript runtime. An instance needs either this or {@link restore}. */
@@ -136,6 +123,7 @@ export class QuickJs {
     const wasm = this.#wasm;
     wasm._initialize();
     wasm.qjs_init();
+    this.#context = wasm.qjs_get_context_ptr();
     wasm.qjs_set_memory_limit(LIMITS.memory);
     wasm.qjs_set_max_stack_size(LIMITS.stack);
     wasm.qjs_set_interrupt_handler(1);
@@ -143,16 +131,14 @@ export class QuickJs {
   }
 
   snapshot(previous: Snapshot | null): Snapshot {
-    const stack = { from: this.#stackTop - C_STACK, to: this.#stackTop };
-    return takeSnapshot(this.#wasm.memory, previous, stack);
+    return this.#memory.snapshot(previous);
   }
 
   restore(snapshot: Snapshot): void {
     // A memory can't shrink, so a smaller snapshot needs a new instance.
-    if (this.#wasm.memory.buffer.byteLength > snapshot.size) this.#wasm = this.#instantiate();
-    // A trap leaves the stack pointer wherever it was.
-    this.#wasm.__stack_pointer.value = this.#stackTop;
-    restoreSnapshot(this.#wasm.memory, snapshot);
+    if (this.#memory.bytes.length > snapshot.size) this.#instantiate();
+    this.#memory.restore(snapshot);
+    this.#context = this.#wasm.qjs_get_context_ptr();
   }
 
   /** Resets the limits for a step that happens at `now` on the node's wall clock, in local µs. */
@@ -170,7 +156,7 @@ export class QuickJs {
 
   /** Runs a script and returns its value. @throws Thrown */
   evaluate(code: string, file: string, flags = 0): Handle {
-    const [source, name] = [this.#write(code), this.#write(file)];
+    const [source, name] = [this.#memory.allocateText(code), this.#memory.allocateText(file)];
     const value = this.#wasm.qjs_eval(source.address, source.length, name.address, flags);
     this.#wasm.wasm_free(source.address);
     this.#wasm.wasm_free(name.address);
@@ -183,36 +169,46 @@ export class QuickJs {
   }
 
   property(object: Handle, name: string): Handle {
-    const { address } = this.#write(name);
+    const { address } = this.#memory.allocateText(name);
     const value = this.#wasm.qjs_get_prop_string(object, address);
     this.#wasm.wasm_free(address);
     return this.#check(value);
   }
 
   string(text: string): Handle {
-    if (3 * text.length <= SPARE_TEXT) {
-      const { written } = encoder.encodeInto(text, this.#views().spareText);
-      return this.#check(this.#wasm.qjs_new_string(this.#scratch() + SPARE_VALUES, written));
-    }
-    const { address, length } = this.#write(text);
+    const { address, length } = this.#memory.allocateText(text);
     const value = this.#wasm.qjs_new_string(address, length);
     this.#wasm.wasm_free(address);
     return this.#check(value);
   }
 
-  number(value: number): Handle {
-    return this.#wasm.qjs_new_number(value);
-  }
-
   /** Calls a function, frees its arguments, and returns its result. @throws Thrown */
   call(callee: Handle, ...values: Handle[]): Handle {
     const wasm = this.#wasm;
-    const list = this.#scratch();
-    const memory = this.#views().data;
+    const list = this.#memory.values;
+    const memory = this.#memory.data;
     for (let i = 0; i < values.length; i++) memory.setUint32(list + 4 * i, values[i]!, true);
     const result = wasm.qjs_call(callee, callee, values.length, list);
     for (const value of values) wasm.qjs_free_value(value);
     return this.#check(result);
+  }
+
+  /**
+   * Calls a function with a number and an optional text, and returns its result as a string, or null if it's undefined.
+   * Every step makes this call, so it passes the values themselves, which saves allocating their handles.
+   * @throws Thrown, Stopped
+   */
+  callForText(callee: Handle, number: number, text: string | null): string | null {
+    const wasm = this.#wasm;
+    const context = this.#context;
+    const second = text === null ? UNDEFINED : this.#stringValue(text);
+    const { data, values } = this.#memory;
+    data.setBigInt64(values, wasm.JS_NewNumber(context, number), true);
+    data.setBigInt64(values + 8, second, true);
+    const result = wasm.JS_Call(context, data.getBigInt64(callee, true), UNDEFINED, 2, values);
+    if (text !== null) wasm.JS_FreeValue(context, second);
+    if (result === EXCEPTION) throw new Thrown(wasm.qjs_get_exception());
+    return result === UNDEFINED ? null : this.#takeText(result);
   }
 
   free(value: Handle): void {
@@ -220,16 +216,37 @@ export class QuickJs {
   }
 
   /** Converts a value to a string, and frees it. @throws Stopped if the string is far too long. */
-  takeString(value: Handle): string {
+  takeString(handle: Handle): string {
+    return this.#takeText(this.#unwrap(handle));
+  }
+
+  #takeText(value: Value): string {
     const wasm = this.#wasm;
-    const address = wasm.qjs_get_string_len(value, this.#scratch());
+    const memory = this.#memory;
+    const context = this.#context;
+    const address = wasm.JS_ToCStringLen2(context, memory.values, value, 0);
     if (address === 0) throw new Thrown(wasm.qjs_get_exception());
-    const length = this.#views().data.getUint32(this.#scratch(), true);
+    const length = memory.data.getUint32(memory.values, true);
     if (length > 2 * LIMITS.disk) throw new Stopped("output");
-    const text = decoder.decode(this.#views().bytes.subarray(address, address + length));
-    wasm.qjs_free_cstring(address);
-    wasm.qjs_free_value(value);
+    const text = length === 0 ? "" : memory.readText(address, length);
+    wasm.JS_FreeCString(context, address);
+    wasm.JS_FreeValue(context, value);
     return text;
+  }
+
+  #stringValue(text: string): Value {
+    const memory = this.#memory;
+    if (!memory.fits(text)) return this.#unwrap(this.string(text));
+    const value = this.#wasm.JS_NewStringLen(this.#context, memory.text, memory.writeText(text));
+    if (value === EXCEPTION) throw new Thrown(this.#wasm.qjs_get_exception());
+    return value;
+  }
+
+  /** Frees a handle, but not its value, which it returns. */
+  #unwrap(handle: Handle): Value {
+    const value = this.#memory.data.getBigInt64(handle, true);
+    this.#wasm.wasm_free(handle);
+    return value;
   }
 
   /**
@@ -260,30 +277,6 @@ export class QuickJs {
     } catch (error) {
       throw error instanceof Thrown ? new Thrown(error.value, true) : error;
     }
-  }
-
-  /** Returns the address of the spare bytes at the far end of the C stack, which the stack limit keeps unused. */
-  #scratch(): number {
-    return this.#stackTop - C_STACK + 64;
-  }
-
-  /** Returns the views of the memory. Growing the memory detaches them, which sets their length to 0. */
-  #views(): Views {
-    if (this.#cachedViews?.bytes.length) return this.#cachedViews;
-    const { buffer } = this.#wasm.memory;
-    const spareText = new Uint8Array(buffer, this.#scratch() + SPARE_VALUES, SPARE_TEXT);
-    const views = { bytes: new Uint8Array(buffer), data: new DataView(buffer), spareText };
-    return (this.#cachedViews = views);
-  }
-
-  /** Copies a text into the instance as a C string, which the caller must free. */
-  #write(text: string): { readonly address: number; readonly length: number } {
-    const size = 3 * text.length + 1;
-    const address = this.#wasm.wasm_malloc(size);
-    const bytes = new Uint8Array(this.#wasm.memory.buffer, address, size);
-    const { written } = encoder.encodeInto(text, bytes);
-    bytes[written] = 0;
-    return { address, length: written };
   }
 
   #check(value: Handle): Handle {

@@ -3,7 +3,7 @@ const bytes = require("./bytes.js");
 const EventEmitter = require("./events.js");
 const { format, inspect } = require("./format.js");
 const io = require("./io.js");
-const { crypto, random } = require("./random.js");
+const { crypto } = require("./random.js");
 const { show } = require("./show.js");
 const { console, readline, stderr, stdin, stdout } = require("./stdio.js");
 const { sleep, timers } = require("./timers.js");
@@ -56,7 +56,13 @@ function promisify(run) {
     });
 }
 
-Math.random = random;
+const { stringify: stringifyPlainData } = io.host;
+const { stringify } = JSON;
+// The host's version is faster, but it returns undefined for anything except plain data.
+JSON.stringify = (value, replacer, space) =>
+  (replacer === undefined && space === undefined && stringifyPlainData(value)) ||
+  stringify(value, replacer, space);
+Math.random = io.host.random;
 Error.stackTraceLimit = 24;
 // These two would reveal when the garbage collector runs.
 delete globalThis.WeakRef;

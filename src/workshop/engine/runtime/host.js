@@ -1,13 +1,14 @@
 // The functions that the host calls. `engine/process.ts` describes their inputs and outputs.
 const io = require("./io.js");
-const { seed } = require("./random.js");
 const { serializeShown } = require("./show.js");
 const { fireEarliest, pending } = require("./timers.js");
 const { inspect } = require("./format.js");
 
 const { process } = globalThis;
-const { readers } = io;
+const NO_TIMER = "none";
 let lastShown = "";
+/** The time of the earliest timer when the host last heard about it. */
+let lastDue;
 
 /** Passes an error to the program's `uncaughtException` listeners, or throws it if there are none. */
 function uncaught(error) {
@@ -16,11 +17,8 @@ function uncaught(error) {
 
 exports.start = (time, text) => {
   io.time = time;
-  const boot = JSON.parse(text);
-  seed(boot.seed);
-  io.disk = new Map(Object.entries(boot.disk));
+  io.disk = new Map(Object.entries(JSON.parse(text)));
   io.runMain();
-  return "";
 };
 
 // Most steps leave nothing but messages and a timer behind. Returning those here saves the host a call to `drain`.
@@ -29,33 +27,32 @@ exports.step = (time, line) => {
   io.stdout = "";
   try {
     if (line === undefined) fireEarliest();
-    else for (let i = 0; i < readers.length; i++) readers[i].receive(line);
+    else io.reader.receive(line);
   } catch (error) {
     uncaught(error);
   }
-  return io.hasExtras ? "" : (pending.length === 0 ? "" : pending[0].due) + "\0" + io.stdout;
+  if (io.hasExtras) return undefined;
+  const due = pending[0]?.due;
+  return due === lastDue ? io.stdout : io.stdout + ((lastDue = due) ?? NO_TIMER);
 };
 
 exports.rescue = (reason, promise) => {
   if (!process.emit("unhandledRejection", reason, promise)) uncaught(reason);
 };
 
-exports.traceSends = () => {
-  io.stacks = [];
-  io.hasExtras = true;
-};
+exports.traceSends = io.traceSends;
 
 exports.drain = () => {
-  const wake = pending.length === 0 ? "" : pending[0].due;
+  lastDue = pending[0]?.due;
   const json = io.shown === null ? lastShown : serializeShown(io.shown);
   const shown = json === lastShown ? "" : (lastShown = json);
   const writes = io.writes === null ? "" : JSON.stringify([...io.writes]);
-  const stacks = io.stacks === null ? "" : JSON.stringify(io.stacks);
+  const stacks = io.serializeStacks();
   const stderr = io.stderr === "" ? "" : io.stderr.replaceAll("\0", " ");
   io.shown = io.writes = null;
   io.stderr = "";
   io.hasExtras = false;
-  return `${wake}\0${io.stdout}\0${shown}\0${writes}\0${stacks}\0${stderr}`;
+  return `${shown}\0${writes}\0${stacks}\0${stderr}\0${io.stdout}${lastDue ?? NO_TIMER}`;
 };
 
 exports.describe = (thrown) =>

@@ -61,9 +61,10 @@
       files.set(path, { path, run });
       if (!path.startsWith(RUNTIME)) main ??= files.get(path);
     },
-    install(limits) {
+    install(limits, random, stringify) {
+      files.set(`${RUNTIME}limits.js`, { module: { exports: JSON.parse(limits) } });
       const io = load(files.get(`${RUNTIME}io.js`));
-      io.limits = JSON.parse(limits);
+      io.host = { random, stringify };
       io.runMain = () => load(main);
       builtIns = load(files.get(`${RUNTIME}built-ins.js`));
       return load(files.get(`${RUNTIME}host.js`));

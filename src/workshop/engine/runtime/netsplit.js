@@ -171,7 +171,7 @@ const disk = {
   delete: (key) => disk.set(key, undefined),
 };
 
-io.readers.push({ receive });
+io.addReader({ receive });
 // The library writes the messages, so `console.log` is free to do what a beginner expects.
 console.log = console.info = console.debug = log;
 

@@ -1,6 +1,7 @@
 // `show`, which tells the page how to draw a node. The value is serialized once, at the end of the step.
 const { inspect } = require("./format.js");
 const io = require("./io.js");
+const limits = require("./limits.js");
 
 const MAX_ENTRIES = 8;
 const MAX_ITEMS = 20;
@@ -36,7 +37,7 @@ exports.serializeShown = (view) => {
   }
   try {
     const json = JSON.stringify(fields);
-    if (json.length <= io.limits.shown) return json;
+    if (json.length <= limits.shown) return json;
   } catch {
     // A cycle or a BigInt has no JSON, so it's shown as text, like a value that's too large.
   }

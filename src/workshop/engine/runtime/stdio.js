@@ -31,7 +31,7 @@ class Reader extends EventEmitter {
         : (line) => {
             for (let i = 0; i < listeners.length; i++) listeners[i].call(this, line + this.#ending);
           };
-    if (!io.readers.includes(this)) io.readers.push(this);
+    io.addReader(this);
     return this;
   }
   setEncoding() {

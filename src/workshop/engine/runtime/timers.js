@@ -32,11 +32,12 @@ const { prototype } = Timeout;
 function setTimeout(callback, ms, ...values) {
   if (typeof callback !== "function") throw new TypeError("A timer needs a function to call");
   const timer = create(prototype);
-  timer.callback = values.length === 0 ? callback : withValues(callback, values);
-  timer.delay = ms >= 1 && ms < 2147483648 ? 1000 * (ms | 0) : 1000;
-  const due = (timer.due = io.time + timer.delay);
-  const { length } = pending;
-  if (length === 0 || pending[length - 1].due <= due) pending[length] = timer;
+  const delay = ms >= 1 && ms < 2147483648 ? 1000 * (ms | 0) : 1000;
+  const due = (timer.due = io.time + delay);
+  timer.delay = delay;
+  timer.callback = values.length ? withValues(callback, values) : callback;
+  const count = pending.length;
+  if (!count || pending[count - 1].due <= due) pending[count] = timer;
   else start(timer);
   return timer;
 }
@@ -52,11 +53,12 @@ function start(timer) {
     if (pending[middle].due <= due) low = middle + 1;
     else high = middle;
   }
-  pending.splice(low, 0, timer);
+  if (low === pending.length) pending[low] = timer;
+  else pending.splice(low, 0, timer);
 }
 
 function clear(timer) {
-  if (pending.length > 0 && pending[pending.length - 1] === timer) return void pending.pop();
+  if (timer && pending[pending.length - 1] === timer) return void pending.pop();
   const index =
     typeof timer === "number"
       ? pending.findIndex(({ id }) => id === timer)
@@ -67,9 +69,11 @@ function clear(timer) {
 exports.pending = pending;
 
 exports.fireEarliest = () => {
-  const timer = pending.shift();
+  const timer = pending[0];
   if (timer === undefined) return;
-  if (timer.repeats) start(timer);
+  // An interval that's still the earliest timer stays where it is.
+  if (!timer.repeats) pending.shift();
+  else if ((timer.due = io.time + timer.delay) >= pending[1]?.due) start(pending.shift());
   timer.callback();
 };
 

@@ -1,0 +1,80 @@
+/** A program can't tell the host's JSON writer from QuickJS's own. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { firstProblem, logOf, play, withLibrary } from "./testing/play.ts";
+
+/** Logs each value whose JSON differs. A replacer that isn't a function or an array has no effect, except to skip the writer. */
+const COMPARE = `
+function compare(value) {
+  const [fast, slow] = [undefined, null].map((replacer) => {
+    try { return JSON.stringify(value, replacer); } catch (error) { return String(error); }
+  });
+  if (fast !== slow) log("differs:", fast, slow);
+}`;
+
+async function outputOf(...lines: string[]): Promise<string[]> {
+  const run = await play(withLibrary(COMPARE, ...lines, 'log("done");'));
+  expect(firstProblem(run)).toBeNull();
+  return logOf(run);
+}
+
+test("random data has the same JSON", async () => {
+  const data = fc.oneof(
+    fc.jsonValue({ maxDepth: 3 }),
+    fc.jsonValue({ maxDepth: 1, stringUnit: "binary" }),
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.array(data, { minLength: 40, maxLength: 40 }), async (values) => {
+      // The second round finds some keys in the cache, and others evicted.
+      const round = `JSON.parse(${JSON.stringify(JSON.stringify(values))}).forEach(compare);`;
+      expect(await outputOf(round, round)).toEqual(["done"]);
+    }),
+    { numRuns: 5 },
+  );
+});
+
+test("unusual values have the same JSON or the same error", async () => {
+  const values = String.raw`[
+    undefined, "", -0, NaN, 1e21, 2 ** 31, -0.1, 1n, Symbol(), () => {}, [undefined], [1, , 2],
+    { a: undefined, b: 1, c: undefined, d: [] }, { b: 1, 2: 0, 1: 0, [Symbol()]: 1 }, { f() {} },
+    'a"b\\c', "\n\0\x7f", "é€😀", "\ud800", "\udc00x", { '"\n': 1, ["k".repeat(40)]: 2, é: 3 },
+    "x".repeat(9000) + "y".repeat(9000), "x".repeat(3e5), Array(6e4).fill("abc"),
+    new Date(0), new Map([[1, 2]]), new Number(1), new String("a"), new Uint8Array(2), new Error("a"),
+    new (class { a = 1; #b; })(), new (class { a = 1; toJSON(key) { return [key]; } })(),
+    Object.create(null), Object.create({ inherited: 1 }), Object.defineProperty({}, "hidden", { value: 1 }),
+    Object.assign([1], { toJSON: () => 2 }), new Proxy({ a: 1 }, {}), new Proxy([1], {}),
+    Object.create(new Proxy({}, { get: () => () => 7 })),
+    Object.create({ get toJSON() { JSON.stringify({ other: "text" }); } }),
+    Object.create({ get toJSON() { throw new Error("no"); } }),
+    cycle, deep,
+  ]`;
+  expect(
+    await outputOf(
+      "const cycle = {}; cycle.self = cycle;",
+      "let deep = 1; for (let i = 0; i < 50; i++) deep = [deep];",
+      `for (const value of ${values}) { compare(value); compare({ before: 1, value }); }`,
+    ),
+  ).toEqual(["done"]);
+});
+
+test("a getter runs once", async () => {
+  expect(
+    await outputOf("let n = 0; log(JSON.stringify({ a: 1, get b() { return ++n; } }), n);"),
+  ).toEqual(['{"a":1,"b":1} 1', "done"]);
+});
+
+test("a key that has been freed isn't mistaken for a new one", async () => {
+  expect(await outputOf("for (let i = 0; i < 500; i++) compare({ [`key${i}`]: i });")).toEqual([
+    "done",
+  ]);
+});
+
+test("writing leaks nothing, even when the writer gives up", async () => {
+  // These strings add up to more than the memory limit.
+  const loop = `for (let i = 0; i < 200; i++) {
+    const text = String(i).padEnd(1e5);
+    JSON.stringify({ text }); JSON.stringify({ [text]: [text, undefined] });
+    JSON.stringify({ get a() { return text.length; } });
+  }`;
+  expect(await outputOf(loop)).toEqual(["done"]);
+});
