@@ -8,11 +8,13 @@ import { licenses } from "./tools/vite/licenses.ts";
 import { namedJsx } from "./tools/vite/named-jsx.ts";
 import { noSkips } from "./tools/vite/no-skips.ts";
 import { offline } from "./tools/vite/offline.ts";
+import { packedEngine } from "./tools/vite/packed-engine.ts";
 import { staticPages } from "./tools/vite/pages/plugin.ts";
 import { plainExports } from "./tools/vite/plain-exports.ts";
 import { findSizedTests } from "./tools/vite/sized-tests.ts";
 import { startup } from "./tools/vite/startup.ts";
 import { texts } from "./tools/vite/texts.ts";
+import { unusedModules } from "./tools/vite/unused-modules.ts";
 import { sharedWorkers } from "./tools/vite/workers.ts";
 
 const MOCKING = [
@@ -36,6 +38,8 @@ export default defineConfig({
     contentSecurityPolicy(),
     licenses(),
     chunks(),
+    packedEngine(),
+    unusedModules(),
     sharedWorkers(),
     compileHints(),
     startup(),

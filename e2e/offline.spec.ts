@@ -11,7 +11,7 @@ import { Workshop } from "./pages/workshop.ts";
 function release(host: StaticHost): void {
   const rename = (text: string): string =>
     text.replace(
-      /(?<=-)[\w-]{8}(?=\.(js|css|woff2|wasm)\b)/g,
+      /(?<=-)[\w-]{8}(?=\.(js|css|woff2|lzma)\b)/g,
       (hash) => hash.slice(4) + hash.slice(0, 4),
     );
   const { version } = JSON.parse(readFileSync(`${host.folder}/files.json`, "utf8")) as {

@@ -205,7 +205,7 @@ test("a link's code waits for a click, replays exactly, and leaves the user's ow
   await expect(workshop.editor).toContainText("theirs");
   await page.evaluate(() => window.netsplit.ready);
   expect((await workshop.state()).scenario).toBeNull();
-  expect(requested.filter((url) => url.endsWith(".wasm"))).toEqual([]);
+  expect(requested.filter((url) => url.includes(".wasm"))).toEqual([]);
   await workshop.button("Run the shared code").click();
   await expect.poll(async () => (await workshop.state()).hash).toBe(hash);
 

@@ -1,4 +1,5 @@
 /** Opens a program in a Web Worker. Import this file dynamically, so that QuickJS loads only when it's needed. */
+import { decompress } from "lzma1";
 import engineUrl from "quickjs-wasi/quickjs.wasm?url";
 import type { Program } from "../sim/program.ts";
 import { workshopScenario, type WorkshopScenario } from "./scenario.ts";
@@ -10,7 +11,9 @@ let engine: WebAssembly.Module | undefined;
 export async function openWorkshop(program: Program): Promise<WorkshopScenario> {
   if (!engine) {
     // A `blob:` worker can't resolve a relative URL by itself.
-    engine = await WebAssembly.compile(await readFile(new URL(engineUrl, import.meta.url).href));
+    const file = await readFile(new URL(engineUrl, import.meta.url).href);
+    // Only the built site has the packed file (see `tools/vite/packed-engine.ts`).
+    engine = await WebAssembly.compile(engineUrl.endsWith(".lzma") ? decompress(file) : file);
   }
   return workshopScenario(engine, program);
 }

@@ -134,7 +134,7 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
   const workshop = chunkWith(bundle, WORKSHOP.page);
   const practice = chunkWith(bundle, PRACTICE.page);
   const lab = chunkWith(bundle, LAB.page);
-  const engine = [...contents.keys()].filter((path) => path.endsWith(".wasm"));
+  const engine = [...contents.keys()].filter((path) => path.endsWith(".lzma"));
   const needs = (path: string): number[] => [
     ...indexesOf(directImports(bundle, path)),
     ...(path === lab ? parts(LAB.parts) : []),
