@@ -2,12 +2,14 @@ import { Button } from "../../components/Button.tsx";
 import { usePage } from "../../components/lab-context.ts";
 import { LineLink } from "./LineNote.tsx";
 import styles from "./Run.module.css";
-import { useRename, useWorkshop, useWorkshopState } from "./use-workshop.ts";
+import { useWorkshop, useWorkshopState } from "./use-workshop.ts";
+
+/** Keeps each number on the same line as its unit. */
+const textOf = (sentence: string): string => sentence.replaceAll(/(?<=\d) (?=m?s\b)/g, "\u00a0");
 
 /** Narrates the failing run on the canvas, with a button for each of the moments that explain it. */
 export function FailureNote() {
   const workshop = useWorkshop();
-  const rename = useRename();
   const failure = useWorkshopState((state) => state.failure);
   const moments = useWorkshopState((state) => state.moments);
   const at = useWorkshopState((state) => state.sent?.stack[0]);
@@ -16,12 +18,11 @@ export function FailureNote() {
     ({ selected }) => selected?.type === "event" && selected.id === current?.selects,
   );
   if (!failure) return null;
-  const textOf = (sentence: string) => rename(sentence).replaceAll(/(?<=\d) (?=m?s\b)/g, "\u00a0");
   return (
     <section aria-label="Failing run" className={styles.failure}>
       {/* Hidden copies reserve room for the longest sentence, so that the canvas holds still. */}
       {moments.map(({ event, sentence }) => (
-        <p key={event} aria-hidden="true" data-text={`${textOf(sentence)} main.js:100`} />
+        <p key={event} aria-hidden="true">{`${textOf(sentence)} main.js:100`}</p>
       ))}
       <p role="alert" aria-label="What went wrong">
         {current ? textOf(current.sentence) : "This is the shortest run found that fails."}{" "}

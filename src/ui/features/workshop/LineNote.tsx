@@ -6,7 +6,7 @@ import { capitalized } from "../../store/rejection.ts";
 import { lineAfterEdit } from "../../store/workshop/line-after-edit.ts";
 import { problemOf, reveal } from "../../store/workshop/state.ts";
 import styles from "./Code.module.css";
-import { useRename, useWorkshop, useWorkshopState } from "./use-workshop.ts";
+import { useWorkshop, useWorkshopState } from "./use-workshop.ts";
 
 /** A button that shows a line of the program in the editor. */
 export function LineLink({ at }: { readonly at: SourceLine }) {
@@ -61,7 +61,6 @@ export function SentNote() {
         ({ id, type, message }) => type === "drop" && message === sent.message && id <= shown.event,
       ),
   );
-  const rename = useRename();
   const moments = useWorkshopState((state) => state.failure && state.moments);
   const isNarrated = usePage(
     ({ selected }) =>
@@ -69,9 +68,7 @@ export function SentNote() {
   );
   if (!sent || isNarrated) return null;
   const [first, ...callers] = sent.stack.slice(0, MAX_CALLS);
-  const what = row
-    ? rename(`${row.node} sent “${row.label}” to ${row.peer}`)
-    : "This message was sent";
+  const what = row ? `${row.node} sent “${row.label}” to ${row.peer}` : "This message was sent";
   return (
     <p role="status" aria-label="Selected message" className={styles.note} data-type="source">
       <Mail aria-hidden="true" />

@@ -3,7 +3,7 @@ import { useLab, usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { Select } from "../../components/Select.tsx";
 import styles from "./Run.module.css";
-import { useRename, useWorkshopState } from "./use-workshop.ts";
+import { useWorkshopState } from "./use-workshop.ts";
 
 const ALL = "all";
 /** The most lines to show. Choosing one node reaches further back. */
@@ -20,15 +20,15 @@ export function NodeLog() {
     Object.values(ran?.files ?? {}).some((text) => /\blog\(|console\.|stderr/.test(text)),
   );
   const nodes = usePage((page) => page.manifest?.nodes);
+  const names = usePage((page) => page.manifest?.names);
   const [chosen, choose] = useState(ALL);
   const servers = nodes?.filter(({ kind }) => kind === "server").map(({ id }) => id) ?? [];
   const node = servers.includes(chosen) ? chosen : ALL;
   const lines = output.filter((line) => node === ALL || line.node === node).slice(-MAX_LINES);
-  const rename = useRename();
   // The log is the program's own text, so it keeps the IDs that the canvas replaces with names.
-  const key = [...new Set(lines.flatMap(({ text }) => text.match(/\bc\d\b/g) ?? []))]
-    .sort()
-    .flatMap((id) => (rename(id) === id ? [] : `${id} is ${rename(id)}`));
+  const clients = Object.keys(names ?? {}).filter((id) =>
+    lines.some(({ text }) => text.split(/\W/).includes(id)),
+  );
   const scroller = useRef<HTMLDivElement>(null);
   const last = lines.at(-1)?.event;
   useLayoutEffect(() => {
@@ -39,7 +39,13 @@ export function NodeLog() {
     <div className={styles.log}>
       <header>
         <h2>Log</h2>
-        <span>{key.join(", ")}</span>
+        <span>
+          {clients.map((id) => (
+            <span key={id}>
+              <code>{id}</code> is {names![id]}
+            </span>
+          ))}
+        </span>
         <Select
           name="Show the log of"
           choices={[ALL, ...servers].map((id) => ({

@@ -9,7 +9,7 @@ import pane from "../explain/Pane.module.css";
 import { RightNow } from "../explain/RightNow.tsx";
 import { LineLink } from "./LineNote.tsx";
 import styles from "./Run.module.css";
-import { useRename, useWorkshop, useWorkshopState } from "./use-workshop.ts";
+import { useWorkshop, useWorkshopState } from "./use-workshop.ts";
 
 /** Warns that the canvas shows other code than the editor does. */
 export function OutdatedNote() {
@@ -62,7 +62,6 @@ export function NoRun() {
 /** The explanation pane: what is happening at the playhead or how the failing run ends, and which guarantees hold. */
 export function RunExplanation() {
   const guide = usePage((page) => page.manifest?.lab);
-  const rename = useRename();
   const failure = useWorkshopState((state) => state.failure);
   const end = useWorkshopState((state) => state.moments.at(-1)?.event ?? 0);
   const isBeforeEnd = usePage((page) => page.shown.event < end);
@@ -71,7 +70,7 @@ export function RunExplanation() {
       {failure && isBeforeEnd ? (
         <section className={pane.now} data-outcome="failing">
           <h3>How this run ends</h3>
-          <div>{rename(failure.sentence)}</div>
+          <div>{failure.sentence}</div>
         </section>
       ) : (
         guide && <RightNow guide={guide} />

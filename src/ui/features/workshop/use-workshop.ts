@@ -1,8 +1,7 @@
 import { useStore } from "zustand";
-import { namesAt } from "../../../worker/messages/names.ts";
 import type { Challenge } from "../../../workshop/challenges/challenge.ts";
 import { challengeWithId } from "../../../workshop/challenges/challenges.ts";
-import { useLab, usePage } from "../../components/lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import type { WorkshopState } from "../../store/workshop/state.ts";
 import { getWorkshop, type Workshop } from "../../store/workshop/workshop.ts";
 
@@ -13,11 +12,6 @@ export function useWorkshop(): Workshop {
 /** Selects part of the Workshop's state. The selector must return the same object as long as nothing has changed. */
 export function useWorkshopState<T>(select: (state: WorkshopState) => T): T {
   return useStore(useWorkshop().store, select);
-}
-
-/** Returns a function that puts the clients' names in place of their IDs, as the canvas does. */
-export function useRename(): (text: string) => string {
-  return usePage(({ manifest, level }) => namesAt(manifest, level)?.rename) ?? String;
 }
 
 /** Returns the open challenge, or null in free play. */
