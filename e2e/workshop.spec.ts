@@ -50,7 +50,7 @@ test("a message shows the line that sent it, and a partition breaks the first pr
   await workshop.visit();
   await workshop.pause();
   await workshop.goTo(4);
-  await expect(page.getByText(/c\d is (Alice|Bob)/)).toBeVisible();
+  await expect(page.getByText("c1 is Alice")).toBeVisible();
   await workshop.clickMessage();
   await expect(workshop.markedLine("source")).toContainText("send(peer");
   await expect(page.getByRole("status", { name: "Selected message" })).toContainText("main.js:14");
