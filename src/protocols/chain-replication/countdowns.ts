@@ -10,7 +10,7 @@ interface Countdowns {
   /** How far the tail's monotonic clock was behind at its last heartbeat. */
   readonly offset: Micros;
   readonly leaseEnds: Micros;
-  readonly patienceEnds: Micros;
+  readonly timeoutEnds: Micros;
 }
 
 function countdown(ends: Micros, { time }: World, running: string, over: string): Card {
@@ -28,7 +28,7 @@ export const countdowns = defineChecks<typeof logEvents, ChainMessage>().defineM
     tail: servers.names(world).at(-1)!,
     offset: 0,
     leaseEnds: 0,
-    patienceEnds: SILENCE,
+    timeoutEnds: SILENCE,
   }),
   on: {
     send: {
@@ -37,7 +37,7 @@ export const countdowns = defineChecks<typeof logEvents, ChainMessage>().defineM
     },
     deliver: {
       Heartbeat: (state, _, { peer, time }) =>
-        peer === state.tail ? { ...state, patienceEnds: time + SILENCE } : state,
+        peer === state.tail ? { ...state, timeoutEnds: time + SILENCE } : state,
       Chain: (state, { at }, { node }) =>
         node === state.tail && at !== null
           ? { ...state, leaseEnds: at + state.offset + LEASE }
@@ -45,7 +45,7 @@ export const countdowns = defineChecks<typeof logEvents, ChainMessage>().defineM
     },
   },
   read: () => [],
-  figure({ tail, leaseEnds, patienceEnds }, world) {
+  figure({ tail, leaseEnds, timeoutEnds }, world) {
     const cards: Card[] = [
       {
         title: `${tail}’s lease`,
@@ -56,7 +56,7 @@ export const countdowns = defineChecks<typeof logEvents, ChainMessage>().defineM
         title: `${MASTER}’s timeout`,
         tone: "follower",
         link: { sign: "<" },
-        ...countdown(patienceEnds, world, "still waiting", `replaces ${tail}`),
+        ...countdown(timeoutEnds, world, "still waiting", `replaces ${tail}`),
       },
     ];
     return { type: "cards", title: "Which runs out first?", rows: [{ cards }] };

@@ -95,7 +95,7 @@ export const steps = defineChecks<typeof logEvents, ReplicationMessage>().define
   },
 });
 
-/** Shows all that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
+/** Shows everything that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
 export const pings: typeof steps = {
   ...steps,
   id: "pings",
@@ -117,6 +117,6 @@ export const pings: typeof steps = {
           : { emblem: "crown", stamp: `${first} is up` }),
       },
     ];
-    return { type: "cards", title: "All that the operator knows", rows: [{ cards }] };
+    return { type: "cards", title: "What the operator knows", rows: [{ cards }] };
   },
 };
