@@ -33,3 +33,17 @@ test("only the bakery hears from a majority", () => {
     rows: [{ cards: [{ stamp: "1 of 3: too few" }, { title: "p2", stamp: "2 of 3: enough" }] }],
   });
 });
+
+test("in two-phase commit, the survivors are one step from both decisions", () => {
+  expect(figureAt("1-committed", 1.5, "states")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { title: "abort" },
+          { title: "prepared", tokens: [{}, {}] },
+          { tokens: [{ state: "gone" }] },
+        ],
+      },
+    ],
+  });
+});

@@ -37,7 +37,7 @@ export const shelves = figureMetric("shelves", (world) => {
         ? { emblem: "panda", state: "current", stamp: String(HOT_KEY) }
         : { emblem: "package" }),
     }));
-  return { type: "cards", title: "Who has which packages?", rows: [{ cards }] };
+  return { type: "cards", title: "The map: who has which packages?", rows: [{ cards }] };
 });
 
 /** Compares where the panda is, according to the latest write, with each shard's version of its row. */

@@ -62,7 +62,7 @@ export const stateDiagram = figureMetric("states", (world) => {
   const cards = [
     square("aborted", "abort"),
     square("uncertain", isTwoPhase ? "prepared" : "uncertain", "from"),
-    ...(isTwoPhase ? [] : [square("committable", "ready", "to")]),
+    ...(isTwoPhase ? [] : [square("committable", "committable", "to")]),
     square("committed", "commit", "to"),
   ];
   const has = (wanted: State) => pieces.some(({ state }) => state === wanted);
@@ -75,13 +75,13 @@ export const stateDiagram = figureMetric("states", (world) => {
   };
 });
 
-/** Returns the running backup coordinator that has collected the most states, if there is one. */
+/** Returns the running backup coordinator that has collected the most states. Two-phase commit never has one. */
 function backupIn(world: World): Participant | undefined {
   const size = ({ reports }: Participant) => Object.keys(reports).length;
   return participants
     .all(world)
     .flatMap((node) => participants.getContext(node) ?? [])
-    .filter(({ started }) => started !== null)
+    .filter(({ started }) => Boolean(started))
     .toSorted((a, b) => size(b) - size(a))[0];
 }
 
