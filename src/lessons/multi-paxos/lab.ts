@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "An airline’s servers agree on a log of seat changes by running Paxos for each [slot](term:slot). A leader runs phase 1 once for all slots, and then each command takes one round trip.",
   },
+  phoneHeight: 630,
   mainSetting: { parameter: "quorum" },
   traffic: workloadTraffic,
   requests: {
