@@ -39,6 +39,7 @@ export const scenario = lesson({
     "Tonight’s 10,000 jars": "The jam",
     labels: "fruit",
     jars: "fruit",
+    "emblem ambulance": "nauseated-face",
     recall: "yuck",
     "ship it": "yum",
     Proposal: "Asks for",

@@ -16,13 +16,7 @@ test("an old entry on a majority is committed only along with the leader’s no-
 });
 
 test("the servers whose logs end later refuse the candidate", () => {
-  expect(stamps(closeUp("endings", "3-who-may-lead", 5.48))).toEqual([
-    "no",
-    "no",
-    "down",
-    "asks",
-    "yes",
-  ]);
+  expect(stamps(closeUp("endings", "3-who-may-lead", 5.48))).toEqual(["no", "no", "asks", "yes"]);
 });
 
 test("the consistency check passes once the leader has backed up to Rome", () => {

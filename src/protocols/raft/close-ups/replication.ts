@@ -74,9 +74,9 @@ export const copies = figureMetric("copies", (world) => {
   };
 });
 
-/** Shows the end of each log, and how each server has answered the one that is asking for votes. */
+/** Shows the end of each running server’s log, and how each server has answered the one that is asking for votes. */
 export const endings = figureMetric("endings", (world) => {
-  const servers = serversOf(world);
+  const servers = serversOf(world).filter(({ status }) => status !== "crashed");
   const leader = leaderOf(world);
   const asking = ["candidate", "preCandidate"].flatMap((name) =>
     servers.filter(({ stateName }) => stateName === name),
@@ -90,7 +90,6 @@ export const endings = figureMetric("endings", (world) => {
       tokens: [{ text: `term ${epoch}`, epoch }, { text: `index ${lastIndex(log)}` }],
       tokensPerLine: 1,
     };
-    if (node.status === "crashed") return { title: id, state: "idle", stamp: "down" };
     if (id === leader) return { ...card, state: "current", tone: "leader", stamp: "leader" };
     if (id === candidate?.id)
       return { ...card, state: "current", tone: "candidate", stamp: "asks" };
