@@ -108,6 +108,6 @@ export const lookup = defineMetric<Lookup | null>({
         link: { sign: "to" },
       },
     ];
-    return { type: "cards", title: "Which gate is safe to say?", rows: [{ cards }] };
+    return { type: "cards", title: "Which gate should it report?", rows: [{ cards }] };
   },
 });

@@ -50,8 +50,8 @@ export const overlap: typeof quorums = {
         ),
         ...(both.length > 0 && { severity: "good", stamp: `${both.join(", ")} in both` }),
         ...(both.length === 0 &&
-          read &&
-          answered.length >= read.need && { severity: "bad", stamp: "no overlap" }),
+          stored.length >= w &&
+          answered.length >= r && { severity: "bad", stamp: "no overlap" }),
       },
     ];
     const title = r + w > n ? "Someone has to be in both" : "They can miss each other";
