@@ -64,7 +64,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       "$5,400": "6 balls",
       $50: "No ball",
       "Maya pays": "The team has",
-      "late fee": "no game",
+      "fee, if late": "no game yet",
       "Whose ID is higher?": "Who is taller?",
       Message: "Card",
       Receiver: "Goes to",

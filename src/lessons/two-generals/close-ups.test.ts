@@ -18,3 +18,9 @@ test("the chain of nights forces Bob to attack without a plan", () => {
     ],
   });
 });
+
+test("a longer chain shows its last three messages", () => {
+  expect(figureOf(play(scenario, "set confirmations 3", 2), "ladder")).toMatchObject({
+    rows: [{ cards: [{ title: "ack 1" }, { title: "ack 2" }, { title: "ack 3" }, {}] }],
+  });
+});

@@ -64,6 +64,7 @@ interface Seen {
 const MAX_STATES = 3;
 
 function afterPayment(seen: Seen, _: unknown, __: unknown, world: World): Seen {
+  if (seen.states.length > MAX_STATES) return seen;
   if (seen.snapshot === 0 || recordedTotal(world, seen.snapshot).isComplete) return seen;
   const now = balancesIn(world);
   if (seen.states.some((state) => isSame(state, now))) return seen;

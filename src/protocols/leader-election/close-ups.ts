@@ -34,7 +34,7 @@ export const rent = figureMetric("rent", (world) => {
     title: "Maya pays",
     emblem: ids.length === 1 ? "grinning-face" : "loudly-crying-face",
     value: ids.length === 0 ? "$50" : `$${numeral(RENT * ids.length)}`,
-    ...(ids.length === 0 && { stamp: "late fee" }),
+    ...(ids.length === 0 && { stamp: "fee, if late" }),
     severity,
     link: { sign: "to" },
   };

@@ -9,13 +9,13 @@ const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${numbe
 /** Returns the index of the general who receives the message with this number. */
 const receiverOf = (number: number): number => (number % 2 === 0 ? 1 : 0);
 
-/** The most acknowledgments that the ladder has room for. */
-const MAX_ACKS = 2;
+/** The most messages that the ladder has room for, and the most lines on each one's card. */
+const MAX_RUNGS = 3;
 
 /** The endless levels that no message brings. */
 const BEYOND: Card = { title: "and so on", value: "∞", state: "open", stamp: "never" };
 
-/** Shows the level of knowledge that each of tonight's messages adds. */
+/** Shows the level of knowledge that each of tonight's last few messages adds. */
 export const ladder = figureMetric("ladder", (world) => {
   const ids = generals.names(world);
   const known = generals
@@ -24,14 +24,15 @@ export const ladder = figureMetric("ladder", (world) => {
   const night = Math.max(...known.map((one) => one.night));
   const tonight = known.filter((one) => one.night === night);
   const last = Math.max(-1, ...tonight.map((one) => one.last ?? -1));
-  if (last < 0 || last > MAX_ACKS) return null;
+  if (last < 0) return null;
   const received = Math.max(...tonight.map((one) => one.received));
   const isComing = [...world.packets.values()].some(
     ({ message }) => (message as Letter).number === received + 1,
   );
   const cards = Array.from({ length: last + 1 }, (_, number): Card => {
     const isKnown = number <= received;
-    const tokens = Array.from({ length: number + 1 }, (__, depth): Token => {
+    const tokens = Array.from({ length: Math.min(number + 1, MAX_RUNGS) }, (__, depth): Token => {
+      if (depth === MAX_RUNGS - 1 && number > depth) return { text: `${number + 1 - depth} more` };
       const knower = receiverOf(number - depth);
       return {
         text: `${ids[knower]} knows`,
@@ -48,7 +49,7 @@ export const ladder = figureMetric("ladder", (world) => {
   return {
     type: "cards",
     title: "Who knows the plan? Who knows that?",
-    rows: [{ cards: [...cards, BEYOND] }],
+    rows: [{ cards: [...cards.slice(-MAX_RUNGS), BEYOND] }],
   };
 });
 

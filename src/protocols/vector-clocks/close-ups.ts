@@ -132,6 +132,12 @@ interface Arrival {
   readonly arriving: Version;
 }
 
+/** Returns the stored version that decides what happens to an arriving one: one that covers it, or else a concurrent one. */
+const rivalOf = (stored: readonly Version[], arriving: Vector): Version | undefined =>
+  stored.find(({ vector }) => covers(vector, arriving)) ??
+  stored.find(({ vector }) => !covers(arriving, vector)) ??
+  stored[0];
+
 function drawLists({ to, stored, arriving }: Arrival, isDecided: boolean): Cards {
   const listRow = (title: string, { items, vector }: Version, other: Version) => {
     const tokens = items.map((text) => ({
@@ -158,8 +164,8 @@ export const versions = defineMetric<Arrival | null>({
   step(latest, step) {
     const event = step.events.find((one) => one.type === "deliver");
     const { items, vector } = (event?.data.message ?? {}) as Partial<Letter>;
-    const stored = processes.contextBefore(step)?.versions[0];
-    if (!items || !vector || !stored) return latest;
+    const stored = vector && rivalOf(processes.contextBefore(step)?.versions ?? [], vector);
+    if (!items || !stored) return latest;
     return { to: step.node!.spec.id, stored, arriving: { items, vector } };
   },
   read: () => [],
@@ -167,7 +173,8 @@ export const versions = defineMetric<Arrival | null>({
     if (nodes.length > MAX_ENTRIES) return null;
     for (const packet of packets.values()) {
       const { items, vector } = packet.message as Letter;
-      const { id: to, versions: [stored] = [] } = processes.getContext(nodes[packet.to]!) ?? {};
+      const { id: to, versions: all = [] } = processes.getContext(nodes[packet.to]!) ?? {};
+      const stored = rivalOf(all, vector);
       if (items && to && stored)
         return drawLists({ to, stored, arriving: { items, vector } }, false);
     }
