@@ -30,7 +30,7 @@ function inPhoneGrid(count: number): Position[] {
 }
 
 /** How many nodes fit across the canvas, divided by how many fit down it. */
-const ASPECT = 0.9;
+const ASPECT = 1.25;
 /** The ring's shape, from near 0 for a rectangle to 1 for an ellipse. */
 const ROUNDNESS = 0.55;
 const STEPS = 2_000;
