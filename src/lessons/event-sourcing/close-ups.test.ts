@@ -32,3 +32,12 @@ test("a dual write leaves a hole in the projection's sum", () => {
     ],
   });
 });
+
+test("a projection that will never get v4 is stuck, not just behind", () => {
+  const verdict = (run: string, seconds: number) =>
+    (figureAt(run, seconds, "sums") as Cards).rows[1]!.cards[1]!.stamp;
+  expect([verdict("5-crash-dual-write", 2.2), verdict("5-outbox", 1.45)]).toEqual([
+    "stuck",
+    "behind",
+  ]);
+});

@@ -9,8 +9,8 @@ const figureAt = (run: string, seconds: number, id: string) =>
 
 test("a lost ack leads to a second try and a second ticket", () => {
   const cards = [
-    { title: "w1", emblem: "envelope", stamp: "time’s up" },
-    { title: "w2", emblem: "envelope" },
+    { title: "w1", emblem: "ticket", stamp: "time’s up" },
+    { title: "w2", emblem: "ticket" },
     { stamp: "2 tickets" },
   ];
   expect(figureAt("4-ack-lost", 4.97, "deliveries")).toMatchObject({ rows: [{ cards }] });

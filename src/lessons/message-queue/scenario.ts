@@ -101,7 +101,7 @@ function withWorkers(count: number) {
       broker: "Rosa",
       DLQ: "Box",
       "Ack after work": "Wait for the bell",
-      "emblem envelope": "pizza",
+      "emblem ticket": "pizza",
       "emblem gear": "cook",
       "emblem collision": "zzz",
       ticket: "pizza",

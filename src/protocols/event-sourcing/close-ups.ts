@@ -1,5 +1,13 @@
 /** Close-ups of the fold, of the version check, and of the projection's sum next to the log's. */
-import { defineChecks, figureMetric, valueColor, type Card, type CardRow, type Token } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  valueColor,
+  type Card,
+  type CardRow,
+  type Token,
+  type World,
+} from "#sdk";
 import { balanceOf, formatAmount, formatMoney, type AccountEvent } from "./account.ts";
 import { STORE, VIEW } from "./messages.ts";
 import type { Projected } from "./projection.ts";
@@ -44,6 +52,16 @@ export const fold = figureMetric("fold", (world) => {
   };
 });
 
+/** Returns whether an event is in the queue or the outbox, or a message that leads there is in flight. */
+function isComing(version: number, world: World): boolean {
+  const { outbox = [] } = world.node(STORE).disk as Partial<Stored>;
+  return (
+    [queuedIn(world), outbox].some((events) =>
+      events.findLast((event) => event.version === version),
+    ) || world.arriving().some(({ type }) => type === "Appended" || type === "Publish")
+  );
+}
+
 /** Puts the events that the projection has read below the log's. One that it lacks is dashed, and a repeat is struck out. */
 export const twoSums = figureMetric("sums", (world) => {
   const log = logOf(world);
@@ -80,7 +98,7 @@ export const twoSums = figureMetric("sums", (world) => {
   const verdict: Card = !projectionMatches(world)
     ? { severity: "bad", stamp: "wrong" }
     : version < log.length
-      ? { severity: "warning", stamp: "behind" }
+      ? { severity: "warning", stamp: isComing(version + 1, world) ? "behind" : "stuck" }
       : { severity: "good" };
   return {
     type: "cards",

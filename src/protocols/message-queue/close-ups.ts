@@ -70,7 +70,7 @@ type Story =
     })
   | null;
 
-const WORK = { busy: "gear", sent: "envelope", crashed: "collision", failed: "nauseated-face" };
+const WORK = { busy: "gear", sent: "ticket", crashed: "collision", failed: "nauseated-face" };
 
 const change = (story: Story, update: (delivery: Delivery) => Partial<Delivery> | false): Story =>
   story && { ...story, deliveries: story.deliveries.map((one) => ({ ...one, ...update(one) })) };

@@ -48,7 +48,7 @@ export const twoSteps = defineMetric<{ readonly entry: Entry; readonly sent: num
         : { state: "idle", stamp: "not done" }),
     });
     const steps = [
-      step("Send coupon", "envelope", sent > 0),
+      step("Send coupon", "ticket", sent > 0),
       step("Commit", "bookmark", isCommitted),
     ];
     const [first, second] = ruleOn(world.settings, COMMIT_AFTER) ? steps : steps.toReversed();
@@ -120,7 +120,7 @@ export const partitionOwners = figureMetric("owners", (world) => {
     tokens: [owner ? { text: owner.id, tone: "follower" } : { text: "no owner", state: "open" }],
     ...(stalled[p]
       ? { emblem: "zzz", severity: "bad", stamp: "stalled" }
-      : { emblem: "envelope", severity: "good", stamp: "reading" }),
+      : { emblem: "ticket", severity: "good", stamp: "reading" }),
   }));
   return { type: "cards", title: "Are the coupons going out?", rows: [{ cards }] };
 });

@@ -89,10 +89,16 @@ function stepCards(
           : count("too-late") > 0
             ? { state: "idle", stamp: "ignored" }
             : { state: "open" };
+  const isUndone = times === 1 && count("cancelled") > 0;
   const refund =
     count("cancelled") > 0 ? `−$${price}` : count("nothing-to-cancel") > 0 ? "noted" : null;
   return [
-    { title, emblem, ...step, ...(i > 0 && { link: { sign: "to" } }) },
+    {
+      title,
+      emblem,
+      ...(isUndone ? { state: "idle", stamp: "undone" } : step),
+      ...(i > 0 && { link: { sign: "to" } }),
+    },
     refund ? { title: `C${i + 1}: ${refund}`, ...UNDONE } : null,
   ];
 }
