@@ -9,7 +9,7 @@ import {
   type World,
 } from "#sdk";
 import { balanceOf, formatAmount, formatMoney, type AccountEvent } from "./account.ts";
-import { STORE, VIEW } from "./messages.ts";
+import { STORE, VIEW, type Message } from "./messages.ts";
 import type { Projected } from "./projection.ts";
 import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
 import type { Stored } from "./store.ts";
@@ -119,6 +119,7 @@ interface Check {
 /** Shows the store's last two comparisons of an expected version with the log's. */
 export const versionCheck = defineMetric<readonly Check[]>({
   id: "check",
+  current: true,
   start: () => [],
   on: {
     log: {
@@ -133,14 +134,20 @@ export const versionCheck = defineMetric<readonly Check[]>({
     },
   },
   read: () => [],
-  figure(checks) {
+  figure(checks, world) {
+    const coming = (world.arriving() as readonly Message[]).filter(
+      (sent) => sent.type === "Append",
+    );
     const rows = ["1st", "2nd"].map((label, i): CardRow => {
       const check = checks[i];
+      const next = coming[i - checks.length]?.event;
       if (!check)
         return {
           label,
           cards: [
-            { title: "expects ?", state: "open" },
+            next
+              ? { title: `expects v${next.version - 1}`, ...colorOf(next.version - 1) }
+              : { title: "expects ?", state: "open" },
             { title: "log is at ?", state: "open", link: { sign: "vs." } },
             { title: "?", state: "open", link: { sign: "to" } },
           ],

@@ -214,19 +214,17 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
       tone: "leader",
       ...(took === null && { state: "open" }),
     };
+    const alone = seconds(boundOf(world, count, 0));
+    const bounds: Bar[] = [{ ...bar("lower bound", bound), tone: "follower" }];
+    if (bound < alone) bounds.push({ ...bar("no help", alone), state: "idle" });
     const fromServer = Math.round((100 * state.fromServer) / Math.max(1, state.received));
     return {
       type: "bars",
       title: `Time to share the file, in ${unitOf(world)}`,
       direction: "columns",
       // The scale depends only on the server, so it's the same with and without the peers' help.
-      max: 1.25 * seconds(boundOf(world, count, 0)),
-      bars: [
-        measured,
-        ...(state.fault === null
-          ? [{ ...bar("lower bound", bound), tone: "follower" as const }]
-          : []),
-      ],
+      max: 1.25 * alone,
+      bars: [measured, ...(state.fault === null ? bounds : [])],
       below:
         state.fault === null ? `${fromServer}% came from the server.` : formulaNote(state.fault),
     };
