@@ -128,7 +128,7 @@ export const LAYERS = [
     files: /^workshop\//,
     imports: ["loading", ...FRAMEWORK, "search", "workshop content"],
     inTests: ["workshop in Node"],
-    packages: ["quickjs-wasi", "sucrase"],
+    packages: ["quickjs-wasi", "sucrase", "lzma1"],
   },
   // The page loads these files without the simulator.
   {

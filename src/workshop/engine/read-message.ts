@@ -25,12 +25,28 @@ export class Sent implements Envelope {
   }
 }
 
+/** The number of lines that are remembered, and the length of the longest one. */
+const MAX_KNOWN = 256;
+const MAX_KNOWN_LENGTH = 1_000;
+/** The JSON values of recent lines. Heartbeats and retries repeat a line, and a body never changes, so they can share it. */
+const known = new Map<string, unknown>();
+
+function parseLine(line: string): unknown {
+  if (line.length > MAX_KNOWN_LENGTH) return parseJson(line);
+  let value = known.get(line);
+  if (value === undefined) {
+    if (known.size >= MAX_KNOWN) known.clear();
+    known.set(line, (value = parseJson(line)));
+  }
+  return value;
+}
+
 /** Parses one line of a program's standard output. Returns a sentence that says what's wrong if it isn't a message. */
 export function readMessage(
   line: string,
   nodes: ReadonlySet<NodeId>,
 ): { readonly dest: NodeId; readonly envelope: Envelope } | string {
-  const message = parseJson(line);
+  const message = parseLine(line);
   if (!isRecord(message))
     return `Standard output is only for messages, each on one line of JSON. Use console.error to log “${line.slice(0, 40)}”`;
   const { src, dest, body } = message;

@@ -40,7 +40,7 @@ exports.rescue = (reason, promise) => {
   if (!process.emit("unhandledRejection", reason, promise)) uncaught(reason);
 };
 
-exports.traceSends = io.traceSends;
+exports.traceSends = () => io.traceSends();
 
 exports.drain = () => {
   lastDue = pending[0]?.due;
