@@ -6,7 +6,6 @@ import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { unknownWord } from "../sim/suggest.ts";
 import { neutralFaultBudget, SearchError } from "../search/fault-budget.ts";
 import type { Explored, Found } from "../search/request.ts";
-import { search } from "../search/search.ts";
 import type { SearchCall, SearchReply } from "./messages/searching.ts";
 import type { Library } from "./host.ts";
 import { explanationOf } from "./explanation.ts";
@@ -66,6 +65,8 @@ export async function runSearch(
   try {
     const { from, allowance, method, seed, share } = request;
     const { scenario, script } = await read(request.script, library);
+    // The Workshop's tests share this worker, but they never search exhaustively.
+    const { search } = await import("../search/search.ts");
     const steps = search(scenario, {
       script,
       from,

@@ -3,14 +3,15 @@ import { expect, test } from "vitest";
 import { EXCEEDED } from "./limits.ts";
 import { firstProblem, logOf, play, withLibrary } from "./testing/play.ts";
 
-// QuickJS has no line for the jump at the end of these loops, so it reports the start of the function.
+// QuickJS has no line for the jump at the end of a loop. If a change to the runtime makes the interrupt land on that
+// jump, it reports the start of the function instead.
 test.each([
-  ["a long loop", "for (let i = 0; i < 2e7; i++);", EXCEEDED.work, 1],
+  ["a long loop", "for (let i = 0; i < 2e7; i++);", EXCEEDED.work, 2],
   [
     "a long loop that catches errors",
     "try { for (let i = 0; i < 2e7; i++); } catch {}",
     EXCEEDED.work,
-    1,
+    2,
   ],
   [
     "a long async loop",
