@@ -15,7 +15,7 @@ test("a hedge that is too late to help leaves the probability at p", () => {
   const run = play(scenario, "set slow 10%; set fan-out 1; set hedge-after 900ms", 0.1);
   expect(figureOf(run, "latency")).toHaveProperty(
     "below",
-    expect.stringMatching(/^Over 1 s: 0% \(formula: 10%/),
+    expect.stringMatching(/^Over 1 s: no searches yet \(formula: 10%/),
   );
 });
 
@@ -26,7 +26,10 @@ test.each([
   ["set hedge-after 200ms", "hedge delay"],
 ])("a computed value is left out after: %s", (script, note) => {
   const figure = figureOf(play(scenario, script, 6), "latency");
-  expect(figure).toHaveProperty("below", expect.stringMatching(/Extra queries: [\d.]+%\./));
+  expect(figure).toHaveProperty(
+    "below",
+    expect.stringMatching(/Extra queries: ([\d.]+%|no searches yet)\./),
+  );
   expect(figure).toHaveProperty("below", expect.stringContaining(note));
 });
 

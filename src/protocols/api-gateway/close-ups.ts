@@ -5,6 +5,7 @@ import {
   metricValue,
   MINUTE,
   numberOf,
+  ruleOn,
   SECOND,
   valueColor,
   type Card,
@@ -13,7 +14,7 @@ import {
   type Token,
 } from "#sdk";
 import { API_KEYS, CANARY, isIssued, ROUTES, STABLE, type ApiRequest } from "./api.ts";
-import { gateways, resultsOf } from "./gateway.ts";
+import { AUTHENTICATE, gateways, RATE_LIMIT, resultsOf } from "./gateway.ts";
 import { clocksOf } from "./invariants.ts";
 import { limiterOf, minuteOf } from "./limiters.ts";
 import type { logEvents } from "./text.ts";
@@ -64,7 +65,8 @@ export const checks = defineMetric<Inspection>({
       tone: intruders > 0 ? "bad" : "good",
     }),
   ],
-  figure({ request, passed }) {
+  figure({ request, passed }, { settings }) {
+    const isOn = [ruleOn(settings, AUTHENTICATE), true, ruleOn(settings, RATE_LIMIT)];
     const choices = (all: string[], own?: string): Token[] =>
       all.map((text) =>
         text === own && passed !== null
@@ -86,7 +88,7 @@ export const checks = defineMetric<Inspection>({
     const row = cards.map((card, i): Card => ({
       ...card,
       tone: "follower",
-      ...verdict(i, ["401", "404", "429"][i]!),
+      ...(isOn[i] ? verdict(i, ["401", "404", "429"][i]!) : { state: "idle", stamp: "off" }),
       ...(i > 0 && { link: { sign: "to" } }),
     }));
     return { type: "cards", title: "What g1 checks", rows: [{ cards: row }] };

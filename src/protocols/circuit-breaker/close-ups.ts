@@ -141,13 +141,19 @@ export const budgets = figureMetric("budgets", (world) => {
   return { type: "cards", title: "Retry budgets", rows: [{ cards }] };
 });
 
+const BREAKER_STATES: Readonly<Record<string, string>> = {
+  closed: "closed",
+  open: "open",
+  halfOpen: "half-open",
+};
+
 /** When the first caller's breaker last opened, and how many failures had opened it. */
 interface Trip {
   readonly at: Micros;
   readonly failures: number;
 }
 
-/** Shows the first caller's breaker as a state machine. */
+/** Shows the first caller's breaker as a state machine, and names the states of the others. */
 export const breaker = defineMetric<Trip>({
   id: "breaker",
   current: true,
@@ -191,7 +197,10 @@ export const breaker = defineMetric<Trip>({
         ...look("halfOpen", "warning"),
       },
     ];
-    return { type: "cards", title: "c1’s breaker", rows: [{ cards }] };
+    const others = callersIn(world)
+      .slice(1)
+      .map(({ spec, stateName: state }) => `${spec.id}: ${BREAKER_STATES[state] ?? "down"}.`);
+    return { type: "cards", title: "c1’s breaker", rows: [{ cards }], below: others.join(" ") };
   },
 });
 

@@ -36,7 +36,7 @@ export const latestChoice = figureMetric("choice", (world) => {
     title: `s${i + 1}`,
     tone: "follower",
     ...(compared.includes(i)
-      ? { emblem: "eyes", value: String(count) }
+      ? { value: String(count), tokens: [{ emblem: "eyes" }] }
       : { value: "?", state: "idle" }),
     ...(i === index && { state: "current", severity: "good", stamp: "picked" }),
   }));

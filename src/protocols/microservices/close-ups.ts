@@ -123,7 +123,9 @@ export const littlesLaw = figureMetric("littles-law", ({ settings }) => {
       tokens,
       tokensPerLine: 8,
       link: { sign: "=" },
-      ...(needed >= size ? { severity: "bad", stamp: `only ${size} exist` } : { severity: "good" }),
+      ...(needed >= size
+        ? { severity: "bad", stamp: needed > size ? `only ${size} exist` : `all ${size}` }
+        : { severity: "good" }),
     },
   ];
   return { type: "cards", title: "What stuck page views need", rows: [{ cards }] };

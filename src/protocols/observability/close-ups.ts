@@ -12,8 +12,9 @@ const MAX_DOTS = 24;
 export const errorBudget = panel("budget", (ops) => {
   const [orders, bad] = [total(ops, FRONT, "calls"), total(ops, FRONT, "bad")];
   const rate = burnRate(ops) ?? 0;
-  const tokens = Array.from({ length: Math.min(orders, MAX_DOTS) }, (_, i): Token => ({
-    severity: i < bad ? "bad" : "good",
+  const dots = Math.min(orders, MAX_DOTS);
+  const tokens = Array.from({ length: dots }, (_, i): Token => ({
+    severity: i < Math.round((bad * dots) / orders) ? "bad" : "good",
   }));
   const cards: Card[] = [
     {
@@ -30,7 +31,9 @@ export const errorBudget = panel("budget", (ops) => {
       link: { sign: "to" },
       ...(rate > ALERT.rate
         ? { emblem: "fire", severity: "bad", stamp: "too fast" }
-        : { emblem: "slightly-smiling-face", severity: "good" }),
+        : rate > 1
+          ? { emblem: "neutral-face", severity: "warning" }
+          : { emblem: "slightly-smiling-face", severity: "good" }),
     },
   ];
   return { type: "cards", title: "The last 10 seconds", rows: [{ cards }] };
@@ -41,7 +44,9 @@ export const selfTimes = panel("self-time", (ops) => {
   const trace = (latestTrace(ops, "bad") ?? []).toSorted((a, b) => a.start - b.start);
   const bars = trace.map(({ span, service, duration }): Bar => {
     const waited = trace.reduce((sum, it) => sum + (it.parent === span ? it.duration : 0), 0);
-    const [all, waiting] = [Math.round(duration / MILLISECOND), Math.round(waited / MILLISECOND)];
+    const all = Math.round(duration / MILLISECOND);
+    // A child can outlast a parent that timed out.
+    const waiting = Math.min(all, Math.round(waited / MILLISECOND));
     const value = all - waiting;
     return {
       label: service,

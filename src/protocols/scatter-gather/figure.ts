@@ -183,6 +183,8 @@ export const merge: VisualMetric<Search> = {
         ? { tokens: root.hits.map(token), tokensPerLine: 1 }
         : { emblem: "trophy" }),
     };
-    return { type: "cards", title: "The best hits so far", rows: [{ cards: [...cards, top] }] };
+    const title =
+      search.shards > MAX_LINES ? "The slowest shards, and the best hits" : "The best hits so far";
+    return { type: "cards", title, rows: [{ cards: [...cards, top] }] };
   },
 };

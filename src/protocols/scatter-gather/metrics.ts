@@ -184,14 +184,15 @@ function percentileBars(all: Searches): Bar[] {
       label: "",
       value,
       severity: time > STALL ? "bad" : "good",
-      ...(NAMED.has(p) && { label: `p${p}`, text: `${value.toFixed(1)} s`, state: "current" }),
+      ...(NAMED.has(p) &&
+        times.length > 0 && { label: `p${p}`, text: `${value.toFixed(1)} s`, state: "current" }),
     };
   });
 }
 
 /** Writes a measured percentage, followed by the formula's value if it applies. */
 const compared = (label: string, measured: number | null, computed: Computed): string =>
-  `${label}: ${measured ?? 0}%${typeof computed === "number" ? ` (formula: ${computed}%)` : ""}.`;
+  `${label}: ${measured === null ? "no searches yet" : `${measured}%`}${typeof computed === "number" ? ` (formula: ${computed}%)` : ""}.`;
 
 /** The percentage of complete results covers the searches that ended within this much time. */
 const RECENT = 10 * SECOND;
