@@ -200,7 +200,6 @@ export {
 export { comparison } from "./comparison.ts";
 export { deadline } from "./deadline.ts";
 export { meanDelay } from "./latency.ts";
-export { liveFigure } from "./live-figure.ts";
 export { comparisonTable, tableFigure } from "./tables.ts";
 export { slidingWindow, totalsAt, withSample, type SlidingWindow } from "./sliding-window.ts";
 export { clientsServed } from "../checker/online/progress.ts";

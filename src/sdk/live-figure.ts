@@ -1,2 +1,0 @@
-/** An older name for `figureMetric`. */
-export { figureMetric as liveFigure } from "./invariants.ts";
