@@ -98,8 +98,6 @@ export const scenario = lesson({
     c1: "Mia",
     c2: "Ben",
     ...replicaNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
-    f: "Fay",
-    m: "Max",
     Laptop: "Gift",
     "Merkle trees": "Secret codes",
     hash: "code",

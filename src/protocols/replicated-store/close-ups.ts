@@ -130,6 +130,7 @@ export const headCount = defineMetric<Readonly<Record<NodeId, Count>>>({
       return {
         title: `${id}’s request`,
         tone: "client",
+        tokensPerLine: 3,
         value: `${heard.length} of ${names.length}`,
         tokens: names.map((text) =>
           heard.includes(text) ? { text, severity: "good" } : { text, state: "open" },
@@ -171,6 +172,7 @@ export const rivals = defineMetric<Siblings>({
         title: `version ${tag.counter}, from ${tag.by}`,
         ...placeOf(formatValue(value)),
         tokens,
+        tokensPerLine: 3,
         ...(tokens.every((token) => "state" in token) && { state: "gone", stamp: "erased" }),
         ...(i === 1 && { link: { sign: "vs." } }),
       };
