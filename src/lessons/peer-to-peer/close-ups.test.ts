@@ -18,7 +18,7 @@ test("the server uploads 10 of the swarm's 32 chunks", () => {
 });
 
 test.each([
-  [3.75, [{ title: "p4", stamp: "her pick" }]],
+  [3.75, [{ title: "p4", stamp: "at random" }]],
   [4.3, [{ title: "p1", stamp: "paid back" }]],
   [6.25, [{ title: "p2", stamp: "lucky" }]],
 ])("Carol's pick at %d s", (seconds, picks) => {

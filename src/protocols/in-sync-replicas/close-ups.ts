@@ -1,5 +1,5 @@
 /** A close-up of the latest orders, with the brokers that have a copy of each. */
-import { defineChecks, valueColor, type Card, type Token } from "#sdk";
+import { defineChecks, valueColor, type Card, type Outcome, type Token } from "#sdk";
 import { logAt, partitionIn, replicasIn } from "./selectors.ts";
 
 /** The most orders that the close-up has room for. */
@@ -9,7 +9,8 @@ const EMBLEMS: Readonly<Record<string, string>> = { Book: "books", Bike: "bicycl
 interface Order {
   readonly op: number;
   readonly item: string;
-  readonly isConfirmed: boolean;
+  /** Null while the producer is waiting. */
+  readonly outcome: Outcome | null;
 }
 
 /** Shows each order's copies, and whether it was confirmed. A confirmed order that the leader lacks is lost. */
@@ -20,17 +21,15 @@ export const copies = defineChecks().defineMetric<readonly Order[]>({
   on: {
     call: (orders, { data: { op, operation } }) => [
       ...orders.slice(1 - SHOWN),
-      { op, item: operation.key ?? "", isConfirmed: false },
+      { op, item: operation.key ?? "", outcome: null },
     ],
     return: (orders, { data: { op, outcome } }) =>
-      orders.map((order) =>
-        order.op === op ? { ...order, isConfirmed: outcome === "ok" } : order,
-      ),
+      orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
   },
   read: () => [],
   figure(orders, world) {
     const { leader } = partitionIn(world);
-    const cards = orders.map(({ op, item, isConfirmed }): Card => {
+    const cards = orders.map(({ op, item, outcome }): Card => {
       const has = (id: string) =>
         logAt(world, id).findLast((entry) => entry.op === op) !== undefined;
       const color = { epoch: valueColor(item) };
@@ -38,14 +37,15 @@ export const copies = defineChecks().defineMetric<readonly Order[]>({
         emblem: EMBLEMS[item] ?? "wrapped-gift",
         ...(!has(id) && { state: "open" }),
       }));
-      const verdict: Card = !isConfirmed
-        ? { stamp: "waiting" }
-        : leader !== null && !has(leader)
-          ? { severity: "bad", stamp: "lost" }
-          : {
-              severity: replicasIn(world).filter(has).length > 1 ? "good" : "warning",
-              stamp: "confirmed",
-            };
+      const verdict: Card =
+        outcome !== "ok"
+          ? { stamp: outcome === null ? "waiting" : outcome === "fail" ? "failed" : "no answer" }
+          : leader !== null && !has(leader)
+            ? { severity: "bad", stamp: "lost" }
+            : {
+                severity: replicasIn(world).filter(has).length > 1 ? "good" : "warning",
+                stamp: "confirmed",
+              };
       return { title: item, tokens, ...color, ...verdict };
     });
     return {

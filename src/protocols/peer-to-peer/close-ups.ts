@@ -24,8 +24,8 @@ const TTL = 3;
 const REASONS: Readonly<Record<Choice["why"], Card>> = {
   "gave most": { stamp: "paid back" },
   optimistic: { stamp: "lucky", emblem: "game-die" },
-  "at random": { stamp: "her pick" },
-  "in turn": { stamp: "her pick" },
+  "at random": { stamp: "at random" },
+  "in turn": { stamp: "its turn" },
 };
 
 /** Shows whether each node's uplink is busy, and how many chunks it has delivered. */
@@ -42,7 +42,7 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
   read: () => [],
   figure(sent, { nodes }) {
     if (nodes.length > MAX_NODES) return null;
-    const cards = nodes.map(({ spec: { id }, stateName }): Card => ({
+    const cards = nodes.map(({ spec: { id }, stateName, status }): Card => ({
       title: id,
       stamp: `${sent[id] ?? 0} sent`,
       ...(id in sent || stateName === "uploading"
@@ -53,6 +53,7 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
             ...(stateName === "uploading" && { state: "current" }),
           }
         : { emblem: "zzz", state: "idle" }),
+      ...(status === "crashed" && { state: "gone", severity: "plain" }),
     }));
     return { type: "cards", title: "Who’s uploading?", rows: [{ cards }] };
   },
