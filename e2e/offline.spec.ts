@@ -70,8 +70,8 @@ test("an interrupted download of everything resumes, and then the whole site wor
   const link = await page.evaluate(() => location.href);
   await waitUntilCached(page);
 
-  const limit = host.sent.length + 100;
-  host.intercept = (_, body) => (host.sent.length < limit ? body : "drop");
+  const limit = host.bytes + 1_500_000;
+  host.intercept = (_, body) => (host.bytes < limit ? body : "drop");
   await startDownload(page);
   await expect(page.getByText("The download will resume by itself.")).toBeVisible();
   const bar = page.getByRole("progressbar", { name: "Download progress" });

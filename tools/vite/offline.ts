@@ -20,6 +20,7 @@ import { standaloneScript } from "./standalone-script.ts";
 /** The modules that a lesson loads on demand, by their paths in `src/`. See `SiteFiles.lessonParts`. */
 const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
+  "ui/features/scenes/figures/Diagram.tsx",
   "ui/features/scenes/ExerciseCard.tsx",
   "sdk/teaching/attempt.ts",
   "ui/app/scenes/press-with-tools.ts",
@@ -66,6 +67,7 @@ const PRACTICE = {
     "worker/simulation.worker.ts",
     "ui/app/practice/WorkedRun.tsx",
     "ui/features/scenes/figures/NamedFigure.tsx",
+    "ui/features/scenes/figures/Diagram.tsx",
     ...readdirSync("src/practice/types").flatMap((id) => [
       `practice/types/${id}/question.ts`,
       `practice/types/${id}/generator.ts`,

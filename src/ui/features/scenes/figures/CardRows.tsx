@@ -1,4 +1,5 @@
-import { Fragment, useLayoutEffect, useRef } from "react";
+import { Fragment, useLayoutEffect, useRef, type SyntheticEvent } from "react";
+import { keepTrying, readFile } from "../../../../loading/download.ts";
 import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/frame.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useInPhase, usePage } from "../../../components/lab-context.ts";
@@ -86,7 +87,7 @@ function OneCard({ card, area }: { readonly card: Card; readonly area: string })
       <div className={styles.body}>
         {(emblem !== undefined || value !== undefined) && (
           <div className={styles.main}>
-            {emblem !== undefined && <Emblem key={emblem} name={emblem} />}
+            {emblem !== undefined && <Emblem name={emblem} />}
             {value !== undefined && <b>{value}</b>}
           </div>
         )}
@@ -156,5 +157,25 @@ function Emblem({ name }: { readonly name: string }) {
   const file = usePage(
     ({ manifest, level }) => (level === "five" && manifest?.childNames?.[`emblem ${name}`]) || name,
   );
-  return <img src={siteUrl(`emblems/${file}.svg`)} alt="" draggable={false} />;
+  return (
+    <img
+      key={file}
+      src={siteUrl(`emblems/${file}.svg`)}
+      alt=""
+      draggable={false}
+      onError={reload}
+    />
+  );
+}
+
+/** Hides a picture that was lost, and shows it once another download succeeds. */
+function reload({ currentTarget: image }: SyntheticEvent<HTMLImageElement>): void {
+  const { src, style } = image;
+  style.visibility = "hidden";
+  if (src.startsWith("data:")) return;
+  const show = (svg: ArrayBuffer | Uint8Array): void => {
+    image.src = `data:image/svg+xml,${encodeURIComponent(new TextDecoder().decode(svg))}`;
+    style.visibility = "";
+  };
+  keepTrying(() => readFile(src)).then(show, () => undefined);
 }
