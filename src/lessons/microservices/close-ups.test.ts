@@ -4,7 +4,7 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
-  ["2-fallback", 2.5, "page", "rows.0.cards.0", { stamp: "fallback" }],
+  ["2-fallback", 2.5, "page", "rows.0.cards.1", { stamp: "fallback" }],
   ["3-cascade", 5.06, "threads", "rows.0.cards.0", { emblem: "sleeping-face" }],
   ["3-cascade", 5.06, "littles-law", "rows.0.cards.2", { value: "30", severity: "bad" }],
   ["5-oldest-first", 220, "line", "rows.0.cards.2", { stamp: "already left" }],
