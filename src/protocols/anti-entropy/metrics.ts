@@ -6,6 +6,7 @@ import {
   metricValue,
   publishedSeries,
   formulaNote,
+  numeral,
   type Card,
   type EventId,
   type World,
@@ -115,7 +116,7 @@ export const traffic = defineMetric<Traffic>({
     };
     return {
       type: "cards",
-      title: `Each leaf has ${perLeaf.toLocaleString("en-US")} rows`,
+      title: `Each leaf has ${numeral(perLeaf)} rows`,
       rows: [{ cards: [leaves, total] }],
       ...(fault !== null && { below: formulaNote(fault) }),
     };

@@ -1,5 +1,5 @@
 /** Close-ups of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
-import { figureMetric, plural, type Card, type Token } from "#sdk";
+import { figureMetric, plural, numeral, type Card, type Token } from "#sdk";
 import { messagesOf } from "./counts.ts";
 import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
@@ -99,7 +99,7 @@ export const cost = figureMetric("cost", (world) => {
     return {
       label,
       value,
-      text: value.toLocaleString("en-US"),
+      text: numeral(value),
       tone: m === loyalIn(world)[0]?.depth ? "leader" : "follower",
     } as const;
   });

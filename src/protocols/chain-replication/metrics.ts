@@ -13,6 +13,7 @@ import {
   staleReads,
   totalsAt,
   withSample,
+  numeral,
   type Micros,
   type NodeId,
   type SlidingWindow,
@@ -224,7 +225,7 @@ const readsByServer: typeof throughput = {
     const max = SECOND / READ_TIME;
     return {
       type: "bars",
-      title: `${totalRate(served, world).toLocaleString("en-US")} reads per second in all`,
+      title: `${numeral(totalRate(served, world))} reads per second in all`,
       direction: "columns",
       max,
       bars,

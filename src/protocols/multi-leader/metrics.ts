@@ -10,6 +10,7 @@ import {
   anyFault,
   formulaNote,
   isDisturbance,
+  numeral,
   type Card,
   type Micros,
   type World,
@@ -139,7 +140,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     if (rate === null) return null;
     const fault = formulaFault(world);
     const format = (value: number) => value.toFixed(value < 1 ? 2 : 1);
-    const pairs = ((n * (n - 1)) / 2).toLocaleString("en-US");
+    const pairs = numeral((n * (n - 1)) / 2);
     const cards: Card[] = [
       {
         title: "Leaders",

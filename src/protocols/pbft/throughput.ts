@@ -11,6 +11,7 @@ import {
   slidingWindow,
   totalsAt,
   withSample,
+  numeral,
   type Bar,
   type Micros,
   type SlidingWindow,
@@ -187,7 +188,7 @@ export const speed: typeof throughput = {
       const value = perSecond(tally, world);
       if (value === null) return [];
       const label = tally.stall === 0 ? "No stall" : `${tally.stall / MILLISECOND} ms stall`;
-      const text = Math.round(value).toLocaleString("en-US");
+      const text = numeral(Math.round(value));
       return [{ label, value, text, severity: tally.stall === 0 ? "good" : "bad" }];
     });
     const max = Math.max(1, ...bars.map(({ value }) => value));
