@@ -13,7 +13,6 @@ import {
   type NodeId,
 } from "#sdk";
 import { duel, search } from "./close-ups.ts";
-import { formatCount } from "./format-count.ts";
 import type { logEvents } from "./text.ts";
 import { hashAt } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
@@ -111,7 +110,7 @@ export const traffic = defineMetric<Traffic>({
       value: most === 0 ? "?" : `${percent.toFixed(1)}%`,
       meter: { value: percent, max: 100 },
       link: { sign: "to" },
-      stamp: `${formatCount(hashes)} hashes`,
+      stamp: `${numeral(hashes)} hashes`,
       ...(most === 0 ? { state: "open" } : { severity: "warning" }),
     };
     return {

@@ -1,5 +1,6 @@
 /** Draws the replicas. Each one shows rows f and m, and any other rows that have changed. */
 import {
+  numeral,
   clientRenderer,
   clientStyle,
   formatSeconds,
@@ -17,7 +18,6 @@ import {
   type StateStyle,
   type StoredRow,
 } from "#sdk";
-import { formatCount } from "./format-count.ts";
 import { help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
 import { GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
@@ -35,7 +35,7 @@ const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
 const labelOf = ([key, { value }]: Entry) =>
   value === null ? `no ${customerOf(key)}` : `${customerOf(key)}: ${value}`;
 const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
-const rowCount = (n: number) => `${formatCount(n)} ${n === 1 ? "row" : "rows"}`;
+const rowCount = (n: number) => `${numeral(n)} ${n === 1 ? "row" : "rows"}`;
 
 function brief(rows: Rows, count = Object.keys(rows).length): string {
   return count === 0 || count > 2 ? rowCount(count) : Object.entries(rows).map(labelOf).join(", ");
@@ -138,7 +138,7 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
     .map((key): Entry => [key, rows[key]!]);
   const tombstones = named.filter(([, { value }]) => value === null).length;
   const featured = named.filter(([key, { at }]) => keys.includes(key) || at > 0);
-  const updated = formatCount(all.length - named.length);
+  const updated = numeral(all.length - named.length);
   const contents = hasTable
     ? {
         rows: [
