@@ -57,6 +57,13 @@ test("unusual values have the same JSON or the same error", async () => {
   ).toEqual(["done"]);
 });
 
+test("a Buffer has the same JSON as in Node", async () => {
+  expect(await outputOf('log(JSON.stringify(Buffer.from("hi")));')).toEqual([
+    JSON.stringify(Buffer.from("hi")),
+    "done",
+  ]);
+});
+
 test("a getter runs once", async () => {
   expect(
     await outputOf("let n = 0; log(JSON.stringify({ a: 1, get b() { return ++n; } }), n);"),

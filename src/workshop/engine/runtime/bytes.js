@@ -21,6 +21,10 @@ class Buffer extends Uint8Array {
     if (encoding === "base64url") return this.toBase64({ alphabet: encoding, omitPadding: true });
     return encoding === "base64" ? this.toBase64() : decode(this);
   }
+
+  toJSON() {
+    return { type: "Buffer", data: [...this] };
+  }
 }
 
 class TextEncoder {
