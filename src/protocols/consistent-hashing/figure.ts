@@ -66,12 +66,17 @@ export const copies = figure("copies", 3);
 
 function ringOf(world: World, asked: string | null, copies: number): Ring {
   const change = changeIn(world);
-  const { now } = change;
+  const { before, now } = change;
   const keys = keysOf(world, change);
   const lookup = keys.some(({ id }) => id === asked) ? lookUp(world, asked!, copies) : null;
+  const joining = now.members.find(
+    (id) => before && !before.members.includes(id) && epochAt(world, id) < now.epoch,
+  );
   const size = {
     title: plural(keys.length, "{n} key", "{n} keys"),
-    text: plural(now.members.length, "{n} server", "{n} servers"),
+    text: joining
+      ? `${joining} is joining`
+      : plural(now.members.length, "{n} server", "{n} servers"),
   };
   return {
     type: "ring",
@@ -97,16 +102,20 @@ function seatOf(id: NodeId, view: View): { at?: number; label?: string } {
   return numbered && view.members.includes(id) ? { label: String(view.members.indexOf(id)) } : {};
 }
 
+/** Returns the epoch of the latest view that a node has saved. */
+const epochAt = (world: World, id: NodeId): number =>
+  (world.node(id).disk as Partial<NodeContext>).change?.now.epoch ?? 0;
+
 /**
  * Returns who serves a key or an arc that moves from `before` to `now`. The old owner serves it until it learns of the new
  * view, the new owner serves it once it has received the keys, and no one serves it in between.
  */
 function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId): RingOwnership {
   const viewOf = (id: NodeId) => world.node(id).disk as Partial<NodeContext>;
-  const epochAt = (id: NodeId): number => viewOf(id).change?.now.epoch ?? 0;
-  const node = epochAt(before) < epoch ? before : now;
+  const node = epochAt(world, before) < epoch ? before : now;
   const comes =
-    node !== before && (epochAt(now) < epoch || viewOf(now).awaiting?.includes(before) === true);
+    node !== before &&
+    (epochAt(world, now) < epoch || viewOf(now).awaiting?.includes(before) === true);
   return comes || world.node(node).status === "crashed" ? { node, open: true } : { node };
 }
 

@@ -1,6 +1,5 @@
 /** A timeline that compares the service's leases with the periods in which each client believes it holds the lock. */
 import {
-  logEventMatcher,
   SECOND,
   type Color,
   type Micros,
@@ -8,7 +7,6 @@ import {
   type Timeline,
   type VisualMetric,
 } from "#sdk";
-import type { logEvents } from "./text.ts";
 import { believesItHoldsLock, HOLDER, serviceOf } from "./selectors.ts";
 
 interface Turn {
@@ -18,26 +16,17 @@ interface Turn {
   readonly to: Micros | null;
 }
 
-interface Write {
-  readonly client: NodeId;
-  readonly value: number;
-  readonly at: Micros;
-}
-
 interface Turns {
   readonly lent: readonly Turn[];
   readonly believed: readonly Turn[];
-  readonly written: readonly Write[];
 }
 
-/** The number of turns and writes to draw. */
+/** The number of turns to draw. */
 const SHOWN = 6;
 /** The shortest time span that the figure covers. */
 const SHORTEST = 4 * SECOND;
 /** The fraction of extra time on the right, so that a period that just started is visible. */
 const AHEAD = 0.1;
-
-const isLogEvent = logEventMatcher<typeof logEvents>();
 
 /** Starts or ends a client's period at `time`, depending on whether the client `has` the lock. */
 function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
@@ -50,11 +39,11 @@ function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time
 
 export const lockTurns: VisualMetric<Turns> = {
   id: "turns",
-  start: () => ({ lent: [], believed: [], written: [] }),
-  observe(state, { node, events }, world) {
+  start: () => ({ lent: [], believed: [] }),
+  observe(state, { node }, world) {
     if (!node) return state;
     const { time } = world;
-    let { lent, believed, written } = state;
+    let { lent, believed } = state;
     if (node.spec.kind === HOLDER)
       believed = track(
         believed,
@@ -65,24 +54,17 @@ export const lockTurns: VisualMetric<Turns> = {
     const holder = serviceOf(world)?.lease?.client ?? null;
     const before = lent.find(({ to }) => to === null)?.client ?? null;
     if (holder !== before) lent = track(track(lent, before, false, time), holder, true, time);
-    for (const event of events) {
-      const wrote = isLogEvent(event, "wrote");
-      if (wrote)
-        written = [
-          ...written,
-          { client: wrote.data.client, value: wrote.data.value ?? 0, at: time },
-        ].slice(-SHOWN);
-    }
-    return lent === state.lent && believed === state.believed && written === state.written
-      ? state
-      : { lent, believed, written };
+    return lent === state.lent && believed === state.believed ? state : { lent, believed };
   },
   read: () => [],
-  figure({ lent, believed, written }, { time }) {
+  figure({ lent, believed }, { time }) {
     if (lent.length === 0) return null;
     const from = lent[0]!.from;
     const clients = [...new Set([...lent, ...believed].map(({ client }) => client))].toSorted();
-    const mistaken = believed.some((turn) => beliefsOf(turn, lent).length > 1);
+    const colorOf = (client: NodeId): Color => ({ epoch: clients.indexOf(client) + 1 });
+    const mistaken = believed.some(
+      (turn) => beliefsOf(turn, lent, colorOf(turn.client)).length > 1,
+    );
     return {
       type: "times",
       title: "Who thinks they hold the lock",
@@ -95,17 +77,14 @@ export const lockTurns: VisualMetric<Turns> = {
           spans: lent.map(({ client, ...turn }) => ({
             ...turn,
             text: client,
-            epoch: clients.indexOf(client) + 1,
+            ...colorOf(client),
           })),
         },
         ...clients.map((client): Timeline => ({
           label: client,
           spans: believed
             .filter((turn) => turn.client === client)
-            .flatMap((turn) => beliefsOf(turn, lent)),
-          marks: written
-            .filter((write) => write.client === client)
-            .map(({ value, at }) => ({ at, text: String(value) })),
+            .flatMap((turn) => beliefsOf(turn, lent, colorOf(client))),
         })),
       ],
       ...(mistaken ? { below: "Red: someone else has the lock." } : {}),
@@ -114,14 +93,18 @@ export const lockTurns: VisualMetric<Turns> = {
 };
 
 /** Splits a client's period where the lock was granted to another client, and colors the rest red. */
-function beliefsOf(turn: Turn, leases: readonly Turn[]): readonly (Omit<Turn, "client"> & Color)[] {
+function beliefsOf(
+  turn: Turn,
+  leases: readonly Turn[],
+  own: Color,
+): readonly (Omit<Turn, "client"> & Color)[] {
   const { from, to } = turn;
   const other = leases.find(
     (lease) => lease.client !== turn.client && lease.from > from && lease.from < (to ?? Infinity),
   );
-  if (!other) return [{ from, to, tone: "leader" }];
+  if (!other) return [{ from, to, ...own }];
   return [
-    { from, to: other.from, tone: "leader" },
+    { from, to: other.from, ...own },
     { from: other.from, to, tone: "traitor" },
   ];
 }

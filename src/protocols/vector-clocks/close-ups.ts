@@ -103,8 +103,8 @@ export const comparison = defineMetric<readonly Action[]>({
     const headOf = ({ node, emblem }: Action): Card => ({ title: `${node}’s event`, emblem });
     const below = {
       equal: "The vectors are equal.",
-      before: `Only one row has green, so ${a.node} → ${b.node}.`,
-      after: `Only one row has green, so ${b.node} → ${a.node}.`,
+      before: `${a.node}’s event happened before ${b.node}’s.`,
+      after: `${b.node}’s event happened before ${a.node}’s.`,
       concurrent: "Both rows have green, so they’re concurrent.",
     }[orderOf(a.vector, b.vector)];
     const rows = [rowOf(headOf(a), a.vector, b.vector), rowOf(headOf(b), b.vector, a.vector)];
