@@ -110,7 +110,7 @@ export const scenario = lesson({
     committed: "inked",
     aborted: "erased",
     "Precedence graph": "Who’s counting on whom?",
-    "missed a write": "looked",
+    "read before write": "counting on you",
     "a cycle": "a circle",
     "no cycle": "no circle",
     "lost update": "missing treat",

@@ -89,7 +89,10 @@ export const story = defineMetric<Story>({
       committed: (before, { value, version }) =>
         add({ ...before, version: version ?? 0 }, { card: dish("Write", value) }),
       deleted: (before) =>
-        add({ ...before, revoked: before.issued }, { card: { title: "Delete", emblem: "sponge" } }),
+        add(
+          { ...before, revoked: before.issued },
+          { card: { title: "Delete", emblem: "wastebasket" } },
+        ),
       // The cache refuses a value in the step that delivers it, so that value is the last panel.
       refused(before) {
         const last = before.panels.at(-1)!;

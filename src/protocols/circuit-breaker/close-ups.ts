@@ -153,7 +153,7 @@ interface Trip {
   readonly failures: number;
 }
 
-/** Shows the first caller's breaker as a state machine, and names the states of the others. */
+/** Shows the first caller's breaker as a state machine, with the ways out of half-open or the states of the others below it. */
 export const breaker = defineMetric<Trip>({
   id: "breaker",
   current: true,
@@ -200,7 +200,9 @@ export const breaker = defineMetric<Trip>({
     const others = callersIn(world)
       .slice(1)
       .map(({ spec, stateName: state }) => `${spec.id}: ${BREAKER_STATES[state] ?? "down"}.`);
-    return { type: "cards", title: "c1’s breaker", rows: [{ cards }], below: others.join(" ") };
+    const below =
+      stateName === "halfOpen" ? "Good trial → Closed. Failed trial → Open." : others.join(" ");
+    return { type: "cards", title: "c1’s breaker", rows: [{ cards }], below };
   },
 });
 

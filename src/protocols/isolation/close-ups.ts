@@ -136,7 +136,7 @@ export const precedence = figureMetric("precedence", (world) => {
   const edges = pairs.map(([from, to]) => ({
     from: from!,
     to: to!,
-    label: `${from} missed a write`,
+    label: "read before write",
     conflict: isCycle,
   }));
   const vertices = DOCTORS.map((id) => ({

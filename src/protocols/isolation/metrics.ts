@@ -72,6 +72,8 @@ interface Step {
 
 interface Schedule {
   readonly steps: readonly Step[];
+  /** Whether earlier steps were dropped to make room. */
+  readonly isCut: boolean;
   readonly history: History;
 }
 
@@ -80,7 +82,8 @@ const SHOWN = 6;
 
 function append(state: Schedule, by: NodeId, cell: TableCell): Schedule {
   if (!DOCTORS.includes(by)) return state;
-  return { ...state, steps: [...state.steps, { by, cell }].slice(-SHOWN) };
+  const steps = [...state.steps, { by, cell }];
+  return { ...state, steps: steps.slice(-SHOWN), isCut: steps.length > SHOWN };
 }
 
 /** Returns a narrow cell with the verb on its own line, in the color of the first value. */
@@ -96,7 +99,7 @@ function fails(text: string) {
 /** The latest steps in the order that the database ran them, with a row for each doctor. Anomalies are red. */
 export const schedule = defineMetric<Schedule>({
   id: "schedule",
-  start: () => ({ steps: [], history: NO_HISTORY }),
+  start: () => ({ steps: [], isCut: false, history: NO_HISTORY }),
   on: {
     log: {
       read: (state, { by, rows }) => append(state, by, cellOf(describeRead(rows), rows)),
@@ -120,19 +123,20 @@ export const schedule = defineMetric<Schedule>({
     const found = history.newest === state.history.newest ? null : history.newest;
     const last = state.steps.findLast(({ by }) => by === found?.nodes[0]);
     const steps = state.steps.map((old) => (old === last ? { ...old, anomaly: found!.name } : old));
-    return { steps, history };
+    return { ...state, steps, history };
   },
   read: () => [],
-  figure({ steps }) {
+  figure({ steps, isCut }) {
     const flagged = steps.findLast(({ anomaly }) => anomaly);
     const rows = DOCTORS.map((label) => ({
       label,
       cells: steps.map(({ by, cell, anomaly }): TableCell | null => {
         if (by !== label) return null;
-        return anomaly ? { text: `${cell.text}\n✗`, tone: "traitor" } : cell;
+        return anomaly ? { text: `${cell.text}\n!`, tone: "traitor" } : cell;
       }),
     }));
-    const title = flagged ? `Schedule: ✗ ${flagged.anomaly}` : "Schedule (left to right)";
+    const plain = isCut ? "Schedule (earlier steps hidden)" : "Schedule (left to right)";
+    const title = flagged ? `Schedule: ${flagged.anomaly}!` : plain;
     return { type: "table", title, rows };
   },
 });
