@@ -81,6 +81,8 @@ export function App() {
   const task = useStore(assignedTask);
   return (
     <>
+      {/* The router comes first, so that it reads the URL before a lesson’s effect rewrites it. */}
+      <Router />
       {task && route !== "assignment" && route !== "teach" && (
         <LazyBoundary>
           <TaskBar task={task} />
@@ -102,7 +104,6 @@ export function App() {
       {missing !== null && (
         <LoadError message={missing} onClose={() => lab.page.setState({ missing: null })} />
       )}
-      <Router />
     </>
   );
 }
