@@ -8,7 +8,6 @@ export const lab: LabGuide = {
     expert:
       "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
   },
-  phoneHeight: 630,
   mainSetting: { rule: "adopt-highest-accepted" },
   start: ["fire p1 begin", "fire p1 again"],
   window: 8 * SECOND,
