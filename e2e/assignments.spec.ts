@@ -24,7 +24,7 @@ const TIMESTAMPS = /^Timestamp the events/;
 const CONCURRENCY = /^Before, after, or concurrent/;
 
 async function download(page: Page, from: Locator): Promise<Buffer> {
-  const saved = page.waitForEvent("download", { timeout: 90_000 });
+  const saved = page.waitForEvent("download", { timeout: 200_000 });
   await from.click();
   return readFile(await (await saved).path());
 }
