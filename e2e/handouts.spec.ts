@@ -22,7 +22,7 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   await expect(picture(page, "2.2")).toContainText("partition");
   await expect(picture(page, "2.2")).not.toContainText("stale");
   await expect(picture(page, "2.3")).toHaveCount(0);
-  await expect(picture(page, "1.2")).toContainText("Request timeline");
+  await expect(picture(page, "1.2")).toContainText("Will they meet?");
   for (const one of await pictures(page).all())
     await expect(one.locator("[data-canvas] > svg")).toContainText("Alice");
   const stage = picture(page, "2.2").locator("[inert] > div");
