@@ -342,6 +342,6 @@ test("after a busy lesson plays with no tools open, the event log still has its 
   await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(4_000_000);
   await lab.pause();
   await lab.openView("Event log");
-  await page.getByRole("searchbox").fill("Request 25");
-  await expect(page.getByRole("list", { name: "Events" })).toContainText("Request 25");
+  await page.getByRole("searchbox").fill("From Jamal");
+  await expect(page.getByRole("list", { name: "Events" })).toContainText("From Jamal");
 });

@@ -111,7 +111,8 @@ test("the forecast predicts exactly the alarms that the nodes then raise", () =>
   expect(later(due)).toEqual(later(raised));
 });
 
-const forecastOf = ({ world }: Run) => forecast.plots!(world.metrics.at(-1) as boolean, world);
+const forecastOf = ({ world }: Run) =>
+  forecast.plots!(world.metrics[scenario.metrics.indexOf(forecast)] as boolean, world);
 
 test("the hundred nodes have 38 false alarms in their first hour", () => {
   const [hour] = forecastOf(played(prepared("4-hundred"), 0.01));
