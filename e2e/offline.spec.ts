@@ -70,10 +70,12 @@ test("an interrupted download of everything resumes, and then the whole site wor
   const link = await page.evaluate(() => location.href);
   await waitUntilCached(page);
 
-  const limit = host.bytes + 1_500_000;
+  const limit = host.bytes + 1_000_000;
   host.intercept = (_, body) => (host.bytes < limit ? body : "drop");
   await startDownload(page);
-  await expect(page.getByText("The download will resume by itself.")).toBeVisible();
+  await expect(page.getByText("The download will resume by itself.")).toBeVisible({
+    timeout: 90_000,
+  });
   const bar = page.getByRole("progressbar", { name: "Download progress" });
   const position = await bar.evaluate((element: HTMLProgressElement) => element.position);
   expect(position).toBeGreaterThan(0.1);

@@ -113,6 +113,8 @@ export class LessonPlayer {
     const { present, level, playList, captions } = readPresentation(this.lab.loader.address);
     const { play } = readAddress(this.lab.loader.address);
     const { route, lecture } = this.lab.page.getState();
+    // The previous lesson stays on the screen while this one loads, so it has to count as busy.
+    if (this.state.getState().id !== id) this.state.setState({ settled: false });
     let source = preloadedLesson(id);
     let part: Part | null = null;
     try {
