@@ -10,7 +10,8 @@ import { rebalanceDowntime } from "../../protocols/publish-subscribe/rebalance-d
 const played = (lines: string, seconds: number) => play(scenario, lines, seconds);
 
 function read({ world }: Run, id: string): number {
-  const stops = world.metrics.at(-1) as ReturnType<typeof rebalanceDowntime.start>;
+  const index = scenario.metrics.indexOf(rebalanceDowntime);
+  const stops = world.metrics[index] as ReturnType<typeof rebalanceDowntime.start>;
   return rebalanceDowntime.read(stops, world).find((metricValue) => metricValue.id === id)!.value!;
 }
 
