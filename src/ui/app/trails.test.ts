@@ -4,16 +4,17 @@ import { Rows } from "../store/rows.ts";
 import { emptyRun } from "../store/run.ts";
 import { trailsSince } from "./trails.ts";
 
-/** Returns the trails after deliveries such as `a>b ask`, which are 100 µs apart. */
+/** Returns the trails after deliveries such as `a>b ask`, which are 100 µs apart unless a time follows the label. */
 function trails(deliveries: readonly string[], since = 0, event = deliveries.length): string[] {
   const rows = new Rows();
   rows.replace(
     1,
     deliveries.map((text, i): TraceRow => {
-      const [peer, node, label] = text.split(/[> ]/) as [string, string, string];
+      const [peer, node, label, at] = text.split(/[> ]/) as [string, string, string, string?];
       const id = i + 1;
       const blank = { cause: 0, eli5: "", expert: "", weight: "detail" } as const;
-      return { ...blank, id, time: 100 * id, type: "deliver", message: id, node, peer, label };
+      const time = Number(at ?? 100 * id);
+      return { ...blank, id, time, type: "deliver", message: id, node, peer, label };
     }),
   );
   const run = { ...emptyRun(), rows, revision: rows.revision, event };
@@ -30,4 +31,8 @@ test("only messages that arrived between the start of the beat and the playhead 
 test("a direction shows its latest message, in order, unless its link has steady traffic", () => {
   expect(trails(["a>b ask", "b>a yes", "a>b commit"])).toEqual(["b>a yes", "a>b commit"]);
   expect(trails(["a>b tick", "a>b tick", "b>a yes", "a>b tick"])).toEqual([]);
+});
+
+test("of two messages that arrive together, the first leaves the trail", () => {
+  expect(trails(["a>b ack 100", "a>b poll 100"])).toEqual(["a>b ack"]);
 });

@@ -10,14 +10,17 @@ const known = new WeakMap<Run["rows"], { readonly key: string; readonly trails: 
 
 /**
  * Returns the latest message on each link direction that arrived between `since` (in simulated µs) and the playhead, in
- * the order of sending. The result is the same object until the playhead moves.
+ * the order of sending. Of two that arrived together, the first is kept, because the second is usually a routine
+ * follow-up, such as a poll after an acknowledgment. The result is the same object until the playhead moves.
  */
 export function trailsSince({ rows, revision, event }: Run, since: number): readonly Trail[] {
   const key = `${revision} ${since} ${event}`;
   const before = known.get(rows);
   if (before?.key === key) return before.trails;
   const directions = new Map<string, TraceRow[]>();
+  const sentAt = new Map<number, number>();
   for (const row of rows.all) {
+    if (row.type === "send") sentAt.set(row.message, row.time);
     if (row.type !== "deliver" || row.id > event || row.time <= since) continue;
     const direction = `${row.peer}>${row.node}`;
     if (!directions.get(direction)?.push(row)) directions.set(direction, [row]);
@@ -25,14 +28,16 @@ export function trailsSince({ rows, revision, event }: Run, since: number): read
   const isBusy = (from: string | null, to: string | null): boolean =>
     (directions.get(`${from}>${to}`)?.length ?? 0) > MAX_PER_DIRECTION;
   const trails = [...directions.values()]
-    .map((own) => own.at(-1)!)
+    .map((own) => own.find(({ time }) => time === own.at(-1)!.time)!)
     .filter(({ peer, node }) => !isBusy(peer, node) && !isBusy(node, peer))
     .toSorted((a, b) => a.message - b.message)
-    .map(({ peer, node, label, tone = "plain", carries }) => ({
+    .map(({ peer, node, label, tone = "plain", carries, message, time }) => ({
       from: peer!,
       to: node!,
       label,
       tone,
+      sentAt: sentAt.get(message) ?? time,
+      arrivedAt: time,
       ...(carries !== undefined && { value: carries }),
     }));
   known.set(rows, { key, trails });

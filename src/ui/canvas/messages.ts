@@ -452,6 +452,8 @@ export interface Tag extends Point {
   readonly centered?: true;
   /** The direction of the arrow that the label names, as a unit vector. The label then stays on the arrow's right. */
   readonly along?: Point;
+  /** The label's position in a sequence of messages, such as `2nd`. */
+  readonly ordinal?: string;
   /** The color of the label's border, which ties it to an arrow. */
   readonly color?: string;
   /** Set if the label names a message that was lost. */
@@ -474,25 +476,52 @@ function besideArrow({ x, y }: Point, width: number, height: number): [number, n
 /** One label serves for identical messages that are within this many body radii of each other. */
 const SHARED_TAG_RANGE = 2.5;
 
-/** Draws labels next to messages. A label that would overlap or repeat another is skipped, unless it's required. */
+/** Draws labels next to messages. They're numbered only if every number fits, because a gap would be confusing. */
 export function drawTags(
   ctx: DrawContext,
   palette: Palette,
   tags: readonly Tag[],
-  taken: Box[],
+  taken: readonly Box[],
   bounds: Layout,
   size: number,
 ): void {
   const fontSize = Math.max(MIN_FONT_SIZE, bounds.r * 0.32);
   const font = `600 ${fontSize}px ${palette.text}`;
   ctx.font = font;
+  const place = (all: readonly Tag[]) => placeTags(ctx, fontSize, all, [...taken], bounds, size);
+  const numbered = tags.map((tag) =>
+    tag.ordinal === undefined ? tag : { ...tag, text: `${tag.ordinal}: ${tag.text}` },
+  );
+  const placed = place(numbered);
+  const hasGap = numbered.some((tag) => tag.ordinal !== undefined && !placed.has(tag));
+  for (const [tag, box] of hasGap ? place(tags) : placed)
+    drawLabel(ctx, palette, box, tag.text, {
+      font,
+      ink: tag.lost ? palette.broken : palette.ink,
+      edge: tag.required
+        ? palette.act
+        : tag.lost
+          ? palette.broken
+          : (tag.color ?? palette.hairline),
+      round: Math.min(6, fontSize * 0.4),
+    });
+}
+
+/** Finds a box for each label. A label that would overlap or repeat another is skipped, unless it's required. */
+function placeTags(
+  ctx: DrawContext,
+  fontSize: number,
+  tags: readonly Tag[],
+  taken: Box[],
+  bounds: Layout,
+  size: number,
+): Map<Tag, Box> {
   const ordered = [...tags].sort((a, b) => Number(b.required) - Number(a.required));
-  const drawn: Tag[] = [];
+  const placed = new Map<Tag, Box>();
   for (const tag of ordered) {
     const repeats = (other: Tag): boolean =>
       other.text === tag.text && distance(other, tag) < SHARED_TAG_RANGE * bounds.r;
-    if (!tag.required && drawn.some(repeats)) continue;
-    ctx.font = font;
+    if (!tag.required && [...placed.keys()].some(repeats)) continue;
     const width = Math.ceil(ctx.measureText(tag.text).width + fontSize);
     const height = Math.ceil(fontSize * 1.75);
     const away = size * 1.6;
@@ -538,16 +567,7 @@ export function drawTags(
       continue;
     }
     taken.push(box);
-    drawn.push(tag);
-    drawLabel(ctx, palette, box, tag.text, {
-      font,
-      ink: tag.lost ? palette.broken : palette.ink,
-      edge: tag.required
-        ? palette.act
-        : tag.lost
-          ? palette.broken
-          : (tag.color ?? palette.hairline),
-      round: Math.min(6, fontSize * 0.4),
-    });
+    placed.set(tag, box);
   }
+  return placed;
 }

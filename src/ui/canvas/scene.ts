@@ -40,6 +40,9 @@ export interface DroppedMessage {
 export interface Trail extends Pick<PacketFrame["view"], "tone" | "label" | "value"> {
   readonly from: string;
   readonly to: string;
+  /** When the message left and when it arrived, in simulated µs. */
+  readonly sentAt: number;
+  readonly arrivedAt: number;
 }
 
 export interface Insets {

@@ -51,7 +51,8 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   const { scale } = frame.plan.layout;
   const labeled = new Map<string, Omit<Tag, "text" | "required">>();
   const lengths = new Map<string, number>();
-  for (const { from, to, label, tone, value } of visibleTrails(frame)) {
+  const trails = visibleTrails(frame);
+  for (const { from, to, label, tone, value } of trails) {
     const path = pathBetween(frame.plan, from, to)!;
     const color = value === undefined ? palette.tone[tone] : inkColor(palette, value).fill;
     const count = Math.ceil(path.length / STEP);
@@ -78,11 +79,27 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
     }
   }
   if (frame.scene.quiet || labeled.size > ORDINALS.length) return [];
-  // A crowded canvas has room for only some of the labels, and gaps in their numbers would be confusing.
-  const isNumbered = labeled.size > 1 && detailOf(frame.plan.layout) === "full";
+  const isNumbered =
+    labeled.size > 1 && isSequence(trails.filter(({ label }) => labeled.has(label)));
   return [...labeled].map(([label, place], i) => ({
     ...place,
-    text: isNumbered ? `${ORDINALS[i]}: ${label}` : label,
+    text: label,
+    ...(isNumbered && { ordinal: ORDINALS[i]! }),
     required: false,
   }));
+}
+
+/**
+ * Returns whether each kind of message first left after the kind before it had first arrived. Numbers on messages that
+ * crossed or overtook each other would claim an order that they didn't have.
+ */
+export function isSequence(
+  trails: readonly Pick<Trail, "label" | "sentAt" | "arrivedAt">[],
+): boolean {
+  const labels = [...new Set(trails.map(({ label }) => label))];
+  const first = (label: string, time: "sentAt" | "arrivedAt"): number =>
+    Math.min(...trails.filter((trail) => trail.label === label).map((trail) => trail[time]));
+  return labels
+    .slice(1)
+    .every((label, i) => first(label, "sentAt") >= first(labels[i]!, "arrivedAt"));
 }

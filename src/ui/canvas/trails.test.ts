@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { isSequence } from "./trails.ts";
+
+/** Parses trails such as `ask 0 10`, which has a label and the times of sending and arrival. */
+const parse = (texts: readonly string[]) =>
+  texts.map((text) => {
+    const [label, sentAt, arrivedAt] = text.split(" ");
+    return { label: label!, sentAt: Number(sentAt), arrivedAt: Number(arrivedAt) };
+  });
+
+test.each([
+  ["a request and its reply", ["ask 0 10", "yes 10 20"], true],
+  ["a reply before the slowest request has arrived", ["ask 0 10", "ask 0 50", "yes 10 20"], true],
+  ["messages that cross", ["Oslo 0 10", "Rome 1 11"], false],
+  ["a message that overtakes another", ["question 0 30", "answer 10 20"], false],
+])("numbers %s only if they happened in turn", (_, trails, expected) => {
+  expect(isSequence(parse(trails))).toBe(expected);
+});
