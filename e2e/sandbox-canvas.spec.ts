@@ -48,14 +48,17 @@ test("the keyboard selects, moves, wires, and deletes", async ({ page }) => {
   const { keyboard } = page;
   await keyboard.press("Tab");
   await canvas.node("lb").focus();
-  const from = await canvas.centerOf(canvas.node("lb"));
+  // A part of the page that loads late can shift the whole canvas, so the move is measured against a neighbor.
+  const offset = async (): Promise<number> => {
+    const [balancer, shoppers] = await canvas.centersOf(["lb", "web"]);
+    return balancer!.y - shoppers!.y;
+  };
+  const before = await offset();
   await keyboard.press("Enter");
   await expect(canvas.node("lb")).toHaveAttribute("aria-pressed", "true");
   for (let i = 0; i < 3; i++) await keyboard.press("ArrowUp");
   await expect(canvas.announcement).toHaveText("Moved Balancer.");
-  await expect
-    .poll(async () => Math.abs((await canvas.centerOf(canvas.node("lb"))).y - from.y + 60))
-    .toBeLessThan(4);
+  await expect.poll(async () => Math.abs((await offset()) - before + 60)).toBeLessThan(4);
 
   await keyboard.press("Escape");
   await keyboard.press("ArrowRight");
