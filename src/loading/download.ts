@@ -78,3 +78,9 @@ function start(url: string): Promise<unknown> {
   pending.set(url, arrived);
   return arrived;
 }
+
+/** Downloads an SVG picture, retrying while it's lost, and returns it as a `data:` URL. */
+export async function readSvg(url: string): Promise<string> {
+  const file = await keepTrying(() => readFile(url));
+  return `data:image/svg+xml,${encodeURIComponent(new TextDecoder().decode(file))}`;
+}

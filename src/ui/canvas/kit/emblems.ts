@@ -1,5 +1,5 @@
 /** Loads and draws emblems: the small pictures in `public/emblems/` that say what a node is in a lesson's story. */
-import { keepTrying, readFile } from "../../../loading/download.ts";
+import { readSvg } from "../../../loading/download.ts";
 import type { Box } from "../geometry.ts";
 import type { Pen } from "./pen.ts";
 
@@ -23,9 +23,8 @@ export function loadEmblem(name: string, folder: string): Promise<void> {
 
 /** Turns an emblem into a bitmap, because a browser would otherwise render the SVG again for every repaint. */
 async function rasterize(name: string, folder: string): Promise<void> {
-  const file = await keepTrying(() => readFile(`${folder}${name}.svg`));
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(new TextDecoder().decode(file))}`;
+  image.src = await readSvg(`${folder}${name}.svg`);
   await image.decode();
   const bitmap = document.createElement("canvas");
   bitmap.width = bitmap.height = RESOLUTION;

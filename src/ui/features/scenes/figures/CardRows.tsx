@@ -1,5 +1,5 @@
 import { Fragment, useLayoutEffect, useRef, type SyntheticEvent } from "react";
-import { keepTrying, readFile } from "../../../../loading/download.ts";
+import { readSvg } from "../../../../loading/download.ts";
 import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/frame.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useInPhase, usePage } from "../../../components/lab-context.ts";
@@ -173,9 +173,9 @@ function reload({ currentTarget: image }: SyntheticEvent<HTMLImageElement>): voi
   const { src, style } = image;
   style.visibility = "hidden";
   if (src.startsWith("data:")) return;
-  const show = (svg: ArrayBuffer | Uint8Array): void => {
-    image.src = `data:image/svg+xml,${encodeURIComponent(new TextDecoder().decode(svg))}`;
+  const show = (url: string): void => {
+    image.src = url;
     style.visibility = "";
   };
-  keepTrying(() => readFile(src)).then(show, () => undefined);
+  readSvg(src).then(show, () => undefined);
 }
