@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { neverFetched, type EmittedFile } from "./offline.ts";
+import { emblemsNamedBy, neverFetched, type EmittedFile } from "./offline.ts";
 
 const chunk = (fileName: string, more: Partial<EmittedFile> = {}): EmittedFile => ({
   type: "chunk",
@@ -28,4 +28,14 @@ test("only the Mermaid diagram types that the page uses are cached", () => {
     { type: "asset", fileName: "simulation.worker.js" },
   ];
   expect([...neverFetched(bundle)].toSorted()).toEqual(["katex.js", "pie.js"]);
+});
+
+test("a protocol's chunk needs the emblems that it names, but the page's chunks don't", () => {
+  const code = 'a={emblem:`birthday-cake`,other:"key",again:"key",text:"two words"}';
+  const named = (id: string) => emblemsNamedBy({ ...chunk("a.js", { moduleIds: [id] }), code });
+  expect(named("/src/protocols/saga/view.ts")).toEqual([
+    "emblems/birthday-cake.svg",
+    "emblems/key.svg",
+  ]);
+  expect(named("/src/ui/app/main.tsx")).toEqual([]);
 });

@@ -127,6 +127,14 @@ function offlineFiles(bundle: Rolldown.OutputBundle): Map<string, string | Uint8
   return new Map([...built, ...copied].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
+/** Returns the path of every emblem that a chunk of simulation code could name. The paths that don't exist are harmless. */
+export function emblemsNamedBy(file?: EmittedFile & { readonly code?: string }): string[] {
+  if (!file?.moduleIds?.some((id) => /[\\/]src[\\/](protocols|lessons[\\/].*scenario)/.test(id)))
+    return [];
+  const words = [...(file.code ?? "").matchAll(/(?<=["'`])[a-z\d-]+(?=["'`])/g)].map(String);
+  return [...new Set(words)].map((name) => `emblems/${name}.svg`);
+}
+
 function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
   const contents = offlineFiles(bundle);
   const indexes = new Map([...contents.keys()].map((path, index) => [path, index]));
@@ -138,7 +146,7 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
   const lab = chunkWith(bundle, LAB.page);
   const engine = [...contents.keys()].filter((path) => path.endsWith(".lzma"));
   const needs = (path: string): number[] => [
-    ...indexesOf(directImports(bundle, path)),
+    ...indexesOf([...directImports(bundle, path), ...emblemsNamedBy(bundle[path])]),
     ...(path === lab ? parts(LAB.parts) : []),
     ...(path === practice ? parts(PRACTICE.parts) : []),
     ...(path === workshop ? [...parts(WORKSHOP.parts), ...indexesOf(engine)] : []),
