@@ -619,6 +619,17 @@ test("taking back a move removes it and the moves just before it, but keeps the 
   expect(await takeBack()).toEqual([1, "crash n1"]);
 });
 
+test("a script that opens at an earlier time has the rows of the whole run", async () => {
+  const script = "scenario raft-election\nuntil 20s\n";
+  const [whole, early] = [
+    await host().answer({ type: "open", script }),
+    await host().answer({ type: "open", script, at: 1_000_000 }),
+  ];
+  if (whole.type !== "opened" || early.type !== "opened") throw new Error("a script was refused");
+  expect(early.frame.time).toBe(1_000_000);
+  expect(early.frame.rows).toEqual(whole.frame.rows);
+});
+
 describe("a preloaded script", () => {
   const request = { type: "open", script: "scenario raft-election\nuntil 20s\n" } as const;
 
@@ -631,7 +642,7 @@ describe("a preloaded script", () => {
 
   test("opens without being played again, and only once", async () => {
     const { counted, own } = slicingHost();
-    await own.preload(request.script, () => Promise.resolve());
+    await own.preload(request, () => Promise.resolve());
     const expected = await host().answer(request);
     expect(await own.answer(request)).toEqual(expected);
     expect(counted.slices).toBe(0);
@@ -642,14 +653,23 @@ describe("a preloaded script", () => {
 
   test("can be opened while it's still playing", async () => {
     const { own } = slicingHost();
-    const replies: Reply[] = [];
-    await own.preload(request.script, async () => replies.push(await own.answer(request)));
-    expect(replies).toEqual([await host().answer(request)]);
+    void own.preload(request, () => new Promise((resolve) => setTimeout(resolve)));
+    expect(await own.answer(request)).toEqual(await host().answer(request));
+  });
+
+  test("leaves the open run alone until it's opened", async () => {
+    const own = host();
+    await own.answer({ type: "open", script: "scenario cap\nuntil 1s\n" });
+    const before = await own.answer({ type: "record" });
+    await own.preload(request, () => Promise.resolve());
+    expect(await own.answer({ type: "record" })).toEqual(before);
+    await own.answer(request);
+    expect(await own.answer({ type: "record" })).not.toEqual(before);
   });
 
   test("isn't used to open the script from its start", async () => {
     const own = host();
-    await own.preload(request.script, () => Promise.resolve());
+    await own.preload(request, () => Promise.resolve());
     const fromStart = { ...request, from: "start" } as const;
     expect(await own.answer(fromStart)).toEqual(await host().answer(fromStart));
   });

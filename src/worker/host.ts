@@ -70,10 +70,16 @@ interface Session extends Pick<Read, "print"> {
   lastStatus: AttemptStatus | null;
 }
 
+/** An `open` request that is likely to come next, and a second host that answers it ahead of time. */
+interface Preloaded {
+  readonly request: Opened;
+  readonly host: Host;
+  readonly reply: Promise<Reply>;
+}
+
 export class Host {
   private session: Session | null = null;
-  /** The run of the script that is likely to be opened next. */
-  private preloaded: { readonly text: string; readonly run: Run<LessonScenario> } | null = null;
+  private preloaded: Preloaded | null = null;
 
   /**
    * @param startSlice Starts a time slice and returns a function that reports whether the slice is over.
@@ -88,7 +94,8 @@ export class Host {
   /** Handles one request. Never throws: a failed request gets a `refused` reply, and the current run stays open. */
   async answer(request: Request): Promise<Reply> {
     try {
-      if (request.type === "open") return await this.open(request);
+      if (request.type === "open")
+        return (await this.openPreloaded(request)) ?? (await this.open(request));
       if (!this.session) throw new ActionError("no lesson is open yet");
       if (request.type === "spans") return await this.spans(this.session.run, request);
       if (this.session.run.scenario.recorded && CHANGES.has(request.type))
@@ -112,22 +119,26 @@ export class Host {
   }
 
   /**
-   * Plays a script ahead of time, so that opening it takes little work. Never throws, because opening the script reports
-   * any problem.
+   * Prepares the reply to an `open` request, so that the request itself takes no work. It doesn't affect the open run.
+   * Never throws, because the request reports any problem.
    *
    * @param pause is awaited between time slices, which lets the open run go on.
    */
-  async preload(text: string, pause: () => Promise<unknown>): Promise<void> {
-    try {
-      const { scenario, script } = await this.read(text);
-      if (scenario.recorded || script.until === undefined) return;
-      const run = new Run(scenario, script);
-      this.preloaded = { text, run };
-      while (this.preloaded?.run === run && !run.seek(script.until, this.startSlice()))
-        await pause();
-    } catch {
-      this.preloaded = null;
-    }
+  async preload(request: Opened, pause: () => Promise<unknown>): Promise<void> {
+    const host = new Host(this.library, this.startSlice, () => pause().then(() => true));
+    this.preloaded = { request, host, reply: host.answer(request) };
+    await this.preloaded.reply;
+  }
+
+  /** Switches to the preloaded run and returns its reply. Returns null if it's for another request, or if it failed. */
+  private async openPreloaded(request: Opened): Promise<Reply | null> {
+    const { preloaded } = this;
+    if (!preloaded || !isSameOpening(preloaded.request, request)) return null;
+    this.preloaded = null;
+    const reply = await preloaded.reply;
+    if (reply.type !== "opened") return null;
+    this.session = preloaded.host.session;
+    return reply;
   }
 
   /** Jumps to time `to`, working in short slices so that the page can cancel. Returns false if it was canceled. */
@@ -178,12 +189,11 @@ export class Host {
     changes,
     withTraffic,
     undoable,
+    at,
   }: Opened): Promise<Reply> {
     const { scenario, script: read, print } = await this.read(given, changes);
     const script = from === "start" ? withoutEnd(read) : read;
-    const preloaded = !from && !changes && this.preloaded?.text === given && this.preloaded.run;
-    if (preloaded) this.preloaded = null;
-    const run = preloaded || new Run(scenario, script);
+    const run = new Run(scenario, script);
     if (scenario.recorded) {
       // Play the recording to its end once, so that the timeline and diagrams show all of it.
       run.seek(scenario.recorded.facts.duration);
@@ -201,6 +211,7 @@ export class Host {
         return reply.type === "opened" ? { ...reply, notice: RUN_HAS_ENDED } : reply;
       }
     }
+    if (at !== undefined && arrived) await this.seek(run, clampTime(at));
     const undoHistory = new UndoHistory(run);
     if (undoable) undoHistory.includeScript();
     const frames = new Frames(run, undoHistory);
@@ -477,4 +488,10 @@ function replayWarning(
     return `This run’s final state at ${formatSeconds(run.time)} differs from the recording’s, but you can still play it.`;
   }
   return null;
+}
+
+/** Returns whether two `open` requests ask for the same thing. */
+function isSameOpening(a: Opened, b: Opened): boolean {
+  const keys = ["script", "from", "changes", "withTraffic", "undoable", "at"] as const;
+  return keys.every((key) => a[key] === b[key]);
 }

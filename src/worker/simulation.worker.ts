@@ -38,7 +38,8 @@ let last: Promise<void> = Promise.resolve();
 
 answerPings();
 self.addEventListener("message", ({ data }: MessageEvent<Numbered<Request | Stop> | Preload>) => {
-  if (data.type === "preload") return void host.preload(data.text, nextTask);
+  if (data.type === "preload")
+    return void host.preload({ type: "open", ...data.opening }, nextTask);
   if (data.type === "stop") {
     stopped = data.request;
     return;

@@ -24,9 +24,9 @@ export class BeatPlayer {
     const { beside: _beside, ...single } = scene;
     const run = await this.runs.open(single, 0);
     if (run === null || !isCurrent()) return;
-    this.session.lab.playbackControls.pause();
-    // Seeking first saves the canvas from drawing the end of the run.
-    await this.session.lab.playbackControls.seek(run.segment.opens);
+    const { playbackControls, live } = this.session.lab;
+    playbackControls.pause();
+    if (live.getState().time !== run.segment.opens) await playbackControls.seek(run.segment.opens);
     if (!isCurrent()) return;
     this.#show(
       { ...scene, parts: [], figures: [], shows: null, flags: [] },

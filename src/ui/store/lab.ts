@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { Opening } from "../../worker/messages/index.ts";
 import { createAttempts, type Attempts } from "./attempts.ts";
 import { createComparisonActions, type ComparisonActions } from "./comparison.ts";
 import type { Designs } from "./designs.ts";
@@ -82,8 +83,8 @@ export interface Lab {
   readonly canvasImage: CanvasImage | null;
   /** Registers a canvas's image for export. Returns a function that unregisters it. */
   registerCanvasImage(canvasImage: CanvasImage): () => void;
-  /** Has the worker load the scenario of a script that is likely to be opened next. */
-  preload(script: string): void;
+  /** Has the worker prepare a scene that is likely to be opened next. */
+  preload(opening: Opening): void;
   makeChecker(): WorkerLike;
   /** Creates a worker for an additional simulation. */
   makeWorker(): WorkerLike;
@@ -193,7 +194,7 @@ export function createLab(environment: Environment): Lab {
         if (canvasImage === offered) canvasImage = null;
       };
     },
-    preload: (script) => simulation.preload(script),
+    preload: (opening) => simulation.preload(opening),
     makeChecker: environment.makeChecker,
     makeWorker: environment.makeWorker,
     another: () =>

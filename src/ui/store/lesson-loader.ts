@@ -3,6 +3,8 @@
  * Netsplit's lessons, packed like a shared run. Every route that takes a lesson's ID therefore works for custom lessons.
  */
 import { scenesLoader, type SceneLesson } from "../../lessons/catalog/lesson-scenes.ts";
+import type { Opening } from "../../worker/messages/index.ts";
+import { splitIntoSegments } from "../../worker/messages/stops.ts";
 
 export const CUSTOM = "custom:";
 /** The ID of the lesson that the editor shows in its preview, which is also the name of the preview's iframe. */
@@ -41,11 +43,12 @@ export const preloadedLesson = (id: string): SceneLesson | undefined => preloade
  * opening the lesson reports any problem.
  */
 export async function preloadLesson(
-  lab: { preload(script: string): void },
+  lab: { preload(opening: Opening): void },
   id: string,
 ): Promise<void> {
   const lesson = await scenesLoader(id)?.().catch(() => null);
   if (!lesson) return;
   preloaded.set(id, lesson);
-  lab.preload(lesson.scenes[0]!.script);
+  const { script, opens } = splitIntoSegments(lesson.scenes[0]!)[0]!;
+  lab.preload({ script, at: opens });
 }

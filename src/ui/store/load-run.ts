@@ -60,6 +60,8 @@ export interface OpenableScript {
   readonly changes?: ScriptChanges;
   /** Opens the run without changing the URL or starting playback, as a lesson's scene requires. */
   readonly quiet?: true;
+  /** Where to leave the playhead, in simulated µs. By default, it's at the script's end time. */
+  readonly at?: number;
   /** Keeps playing after the script's end time instead of pausing there. */
   readonly plays?: boolean;
   /** The URL hash that the browser's Back button should return to. */
@@ -444,6 +446,7 @@ export function createRunLoader({
     changes,
     before,
     quiet,
+    at,
     home,
     plays = false,
   }: OpenableScript): Promise<Rejection | null> {
@@ -456,6 +459,7 @@ export function createRunLoader({
       script,
       ...(from && { from }),
       ...(changes && { changes }),
+      ...(at !== undefined && { at }),
       // A design that Undo brings back keeps its own edits to undo.
       ...(home && !from && { undoable: true }),
     });

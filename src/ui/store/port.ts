@@ -1,5 +1,6 @@
 import type {
   Numbered,
+  Opening,
   Preload,
   Progress,
   Reply,
@@ -21,8 +22,8 @@ export interface Port {
   request(request: Request): Promise<Reply>;
   /** Interrupts any long-running requests that have been sent so far. */
   stop(): void;
-  /** Loads the scenario of a script that is likely to be opened next. */
-  preload(script: string): void;
+  /** Has the worker prepare a scene that is likely to be opened next. */
+  preload(opening: Opening): void;
   /** The number of requests that are waiting for a reply. */
   readonly outstanding: number;
   /** Whether the worker has crashed or been closed. */
@@ -98,7 +99,7 @@ export function openPort(
       if (waiting.size > 0)
         worker.postMessage({ type: "stop", request: last } satisfies Numbered<Stop>);
     },
-    preload: (text) => worker.postMessage({ type: "preload", text } satisfies Preload),
+    preload: (opening) => worker.postMessage({ type: "preload", opening } satisfies Preload),
     get outstanding() {
       return waiting.size;
     },

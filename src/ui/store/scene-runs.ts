@@ -50,7 +50,7 @@ export class SceneRuns {
     this.#open = null;
     const rejection = await repeatReporting(
       lab.page,
-      () => lab.loader.open({ script: segment.script, quiet: true }),
+      () => lab.loader.open({ script: segment.script, at: segment.opens, quiet: true }),
       isCurrent,
     );
     // Give up if the learner navigated while the run was loading, because the run may be incomplete.

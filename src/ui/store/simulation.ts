@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import { findTitled } from "../../lessons/catalog/titles.ts";
 import type { Frame, AttemptStatus } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import type { Reply, Request } from "../../worker/messages/index.ts";
+import type { Opening, Reply, Request } from "../../worker/messages/index.ts";
 import { FrameRate } from "./frame-rate.ts";
 import { Playback } from "./playback.ts";
 import { openPort, type Port, type WorkerLike } from "./port.ts";
@@ -107,9 +107,9 @@ export class Simulation {
     this.#port.stop();
   }
 
-  /** Loads the scenario of a script that is likely to be opened next. */
-  preload(script: string): void {
-    this.#port.preload(script);
+  /** Has the worker prepare a scene that is likely to be opened next. */
+  preload(opening: Opening): void {
+    this.#port.preload(opening);
   }
 
   /** Sends a request to the worker. Returns null on success, or the reason why the request was rejected. */

@@ -30,6 +30,8 @@ export type Request =
       readonly withTraffic?: true;
       /** Lets Undo take back the script's own interventions. */
       readonly undoable?: true;
+      /** Where to leave the playhead once the script has been played to its end. */
+      readonly at?: Micros;
     }
   /**
    * Plays forward to a time. It stops early at a violation or an error, or if computing it takes too long. The reply is
@@ -121,11 +123,16 @@ export interface Stop {
   readonly type: "stop";
 }
 
-/** Asks the worker to load the scenario that a script will need. It gets no reply, and doesn't hold up any request. */
+/** Asks the worker to prepare for an `open` request. It gets no reply, and doesn't hold up any other request. */
 export interface Preload {
   readonly type: "preload";
-  /** The script's text. */
-  readonly text: string;
+  readonly opening: Opening;
+}
+
+/** A scene's script, and the time at which the scene opens. */
+export interface Opening {
+  readonly script: string;
+  readonly at: Micros;
 }
 
 /** Sent periodically while a long `open` or `seek` request is running. */

@@ -23,8 +23,15 @@ export function extraHeight(
     );
     return detail !== "small" && detail !== "dots";
   };
-  for (let extra = 0; extra <= most; extra += STEP) if (keepsInsides(extra)) return extra;
-  return 0;
+  // A layout that doesn't fit is slow to find, so this bisects instead of trying every step.
+  let [tooFew, enough] = [0, Math.floor(most / STEP)];
+  if (enough < 1 || keepsInsides(0) || !keepsInsides(enough * STEP)) return 0;
+  while (enough - tooFew > 1) {
+    const middle = (tooFew + enough) >> 1;
+    if (keepsInsides(middle * STEP)) enough = middle;
+    else tooFew = middle;
+  }
+  return enough * STEP;
 }
 
 /** Returns whether a node has a part that a crowded canvas drops. A log beside a node always stays. */

@@ -42,7 +42,7 @@ interface ScenePaneProps {
  */
 export function ScenePane({ brief, notes }: ScenePaneProps) {
   const player = useLessonPlayer();
-  const { lesson, scene, part, exercise } = useStore(player.state);
+  const { id, lesson, scene, part, exercise } = useStore(player.state);
   const level = usePage((page) => page.level);
   const presenter = usePage((page) => page.presenter);
   const pane = useRef<HTMLElement>(null);
@@ -78,7 +78,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       )}
       <div ref={current} className={styles.current}>
         {scene < 0 ? (
-          <OpeningCard opening={lesson.opening} />
+          <OpeningCard key={id} opening={lesson.opening} />
         ) : !here ? (
           brief ? (
             <>
