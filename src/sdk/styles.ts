@@ -103,7 +103,7 @@ function viewClientMessage(message: ClientRequest | ClientReply): MessageView {
       label: describeOperation(message.operation),
       fields,
     };
-  const { ok, reason, leader, reads, value } = message;
+  const { ok, reason, unknown, leader, reads, value } = message;
   return {
     glyph: ok ? "circle" : "cross",
     tone: "client",
@@ -112,7 +112,9 @@ function viewClientMessage(message: ClientRequest | ClientReply): MessageView {
         ? "done"
         : `${reads} = ${formatValue(value)}`
       : reason !== undefined
-        ? "refused"
+        ? unknown
+          ? "error"
+          : "refused"
         : leader
           ? `ask ${leader}`
           : "not the leader",
