@@ -14,7 +14,15 @@ interface CurveProps {
 
 /** Charts a metric from the start of the scene to the current time. Each line is labeled at its right end. */
 export function Curve({ name, className }: CurveProps) {
-  const plot = usePlots()?.find(({ id }) => id === name);
+  const plots = usePlots();
+  // A plot that runs its own simulations can take seconds.
+  if (!plots)
+    return (
+      <p className={styles.waiting} data-loading-figure>
+        Computing the chart…
+      </p>
+    );
+  const plot = plots.find(({ id }) => id === name);
   if (!plot) return null;
   return (
     <figure className={className}>
