@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { PacketFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut } from "./layout.ts";
-import { positionMessages, progressAt } from "./messages.ts";
+import { positionMessages, progressAt, streamTags } from "./messages.ts";
 import { pathsOf, pairsOf } from "./link-paths.ts";
 
 function packet(more: Partial<PacketFrame> = {}): PacketFrame {
@@ -73,4 +73,13 @@ describe("a message's position", () => {
   it("is missing if the link doesn't exist", () => {
     expect(marks(packet({ to: "n9" }))).toEqual([]);
   });
+});
+
+it("labels a stream with the number of its messages", () => {
+  const burst = (count: number) => Array.from({ length: count }, (_, id) => packet({ id }));
+  const texts = (packets: PacketFrame[]) => streamTags(marks(...packets)).map(({ text }) => text);
+  const other = packet({ id: 99, view: { ...packet().view, label: "Vote" } });
+  expect(texts(burst(5))).toEqual([]);
+  expect(texts(burst(10))).toEqual(["10 × AppendEntries"]);
+  expect(texts([...burst(10), other])).toEqual(["11 messages"]);
 });

@@ -199,8 +199,23 @@ export function positionMessages(
   return size > DOT_SIZE && marks.length <= MANY_MESSAGES ? withFloods(marks) : marks;
 }
 
+const laneOf = ({ from, to }: Mark): string => `${from}>${to}`;
+
+/** Returns a label for each stream that counts its messages, whose dots can hide one another. */
+export function streamTags(marks: readonly Mark[]): Tag[] {
+  const streams = new Map<string, Mark[]>();
+  for (const mark of marks)
+    if (mark.inFlood) streams.set(laneOf(mark), [...(streams.get(laneOf(mark)) ?? []), mark]);
+  return [...streams.values()].map((stream) => {
+    const { x, y, label } = stream[stream.length >> 1]!;
+    const shorter = `${stream.length} messages`;
+    return stream.every((mark) => mark.label === label)
+      ? { x, y, text: `${stream.length} × ${label}`, shorter, required: false }
+      : { x, y, text: shorter, required: false };
+  });
+}
+
 function withFloods(marks: readonly Mark[]): Mark[] {
-  const laneOf = ({ from, to }: Mark) => `${from}>${to}`;
   const counts = new Map<string, number>();
   for (const mark of marks)
     if (mark.waits === null) counts.set(laneOf(mark), (counts.get(laneOf(mark)) ?? 0) + 1);

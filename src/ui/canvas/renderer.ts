@@ -22,6 +22,7 @@ import {
   drawGhosts,
   drawMessages,
   drawTags,
+  streamTags,
   glyphSize,
   MANY_MESSAGES,
   usesEnvelopes,
@@ -645,6 +646,8 @@ function collectTags({
         time,
         scene.nameOf,
       );
+  if (!scene.playing && !scene.quiet && !plan.layout.dots && !plan.decor)
+    tags.push(...streamTags(marks.filter(isOnHighlightedLink)));
   for (const mark of marks) {
     // A paused message that has no room for a pill gets a tag wherever one fits.
     const readable =
