@@ -122,7 +122,7 @@ export const deliveries = defineMetric<Story>({
         ? end.isAcked
           ? { severity: "good", stamp: "acked" }
           : { severity: "warning", stamp: "time’s up" }
-        : { stamp: "no ack" }),
+        : { stamp: work === "busy" ? "working" : "no ack" }),
     }));
     const fan: Card = { ...fanCard(story.job, story, world), link: { sign: "to" } };
     return {
