@@ -113,7 +113,7 @@ export const scenario = lesson({
     Threads: "Waiters",
     "What stuck page views need": "Waiters needed for balloons",
     "Per second": "Kids each second",
-    "Timed out": "Went home",
+    "Gave up": "Went home",
     bulkhead: "balloon rule",
     Bulkhead: "Balloon rule",
   },

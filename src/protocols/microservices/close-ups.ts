@@ -154,8 +154,8 @@ export const paymentLine = figureMetric("line", (world) => {
     })),
     ...(count === 0 && { state: "idle" }),
   });
-  const old = group("Timed out", "ghost", gone);
-  const fresh = group("Still waiting", "neutral-face", pay.queue.length - gone);
+  const old = group("Gave up", "ghost", gone);
+  const fresh = group("Still here", "neutral-face", pay.queue.length - gone);
   const job = pay.served[0];
   const waited = now - (job?.queued ?? now);
   const isLate = waited > timeout;
@@ -168,6 +168,6 @@ export const paymentLine = figureMetric("line", (world) => {
       }
     : { emblem: "credit-card", state: "open" };
   const [back, front] = newestFirst ? [old, fresh] : [fresh, old];
-  const cards: Card[] = [back, front, { title: "Being served", link: { sign: "to" }, ...served }];
+  const cards: Card[] = [back, front, { title: "Served after", link: { sign: "to" }, ...served }];
   return { type: "cards", title: "The line at pay", rows: [{ cards }] };
 });
