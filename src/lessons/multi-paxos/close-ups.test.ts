@@ -8,12 +8,12 @@ const closeUp = (id: string, script: string, seconds: number) =>
 const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
 
 test("a slot’s card says whether it’s chosen, blocked, or chosen twice", () => {
-  expect(stamps(closeUp("logs", "4-gap", 1.45))).toEqual(["n1 leads", "gap", "blocked", "open"]);
+  expect(stamps(closeUp("logs", "4-gap", 1.45))).toEqual(["n1 leads", "gap", "chosen", undefined]);
   expect(stamps(closeUp("logs", "1-no-phase-1", 3.05))).toEqual([
     "skipped",
     "two values",
     "chosen",
-    "open",
+    undefined,
   ]);
 });
 

@@ -166,6 +166,7 @@ export const scenario = lesson({
     "no leader": "no one leads",
     chosen: "for good",
     blocked: "waiting",
+    accepted: "written",
     "two values": "mix-up",
     "Each server’s log": "Each helper’s list",
     "no-op": "skip",

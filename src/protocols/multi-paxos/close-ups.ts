@@ -69,10 +69,10 @@ function slotCard(slot: number, disks: Disks): Card {
   if (chosen.size > 1) return { ...card, severity: "bad", stamp: "two values" };
   if (disks.some(({ log }) => log.machine.applied >= slot))
     return { ...card, severity: "good", stamp: "chosen" };
-  if (chosen.size === 1) return { ...card, severity: "warning", stamp: "blocked" };
+  if (chosen.size === 1) return { ...card, severity: "warning", stamp: "chosen" };
   if (disks.some(({ log }, i) => !entries[i] && lastSlot(log) > slot))
     return { ...card, severity: "warning", stamp: "gap" };
-  return { ...card, stamp: "open", ...(entries.every((entry) => !entry) && { state: "open" }) };
+  return entries.some(Boolean) ? { ...card, stamp: "accepted" } : { ...card, state: "open" };
 }
 
 /** Shows each server's promise and its last slots. Each line across the cards is one server's log. */
@@ -138,8 +138,8 @@ export const overlap = figureMetric("overlap", (world) => {
   const cards = disks.map((disk, i): Card => ({
     title: disk.id,
     tokens: [
-      stored[i]
-        ? { text: entryToken(stored[i]).text!, epoch: entryToken(stored[i]).epoch! }
+      entries[i]
+        ? { text: entryToken(entries[i]).text!, epoch: entryToken(entries[i]).epoch! }
         : entryToken(null),
       promised[i] ? { text: "promise", epoch: disk.promised } : entryToken(null),
     ],
@@ -148,7 +148,7 @@ export const overlap = figureMetric("overlap", (world) => {
   }));
   const base = {
     type: "cards",
-    title: "Who has the booking, and who promised?",
+    title: "What’s in slot 1, and who promised?",
     rows: [{ cards }],
   } as const;
   const count = promised.filter(Boolean).length;
@@ -159,6 +159,6 @@ export const overlap = figureMetric("overlap", (world) => {
     };
   if (shared.length > 0) return { ...base, below: "The quorums overlap.", severity: "good" };
   return count >= phase1Quorum(world.settings)
-    ? { ...base, below: "No overlap, so the new leader misses it.", severity: "bad" }
+    ? { ...base, below: "No overlap, so a booking is lost.", severity: "bad" }
     : { ...base, below: "No overlap yet, and no new leader.", severity: "warning" };
 });
