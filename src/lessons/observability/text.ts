@@ -42,7 +42,7 @@ export const childNames = {
   "Bad orders": "Late pizzas",
   Budget: "Okay",
   "Burn rate": "Trouble",
-  "too fast": "Ring the alarm!",
+  alerting: "Ring the alarm!",
   "Metrics for the last 10 s": "The boss’s scorecard",
   "Spans in the latest traces": "The boss’s notes, sorted by tag",
   "The collector has no such trace.": "The boss has no notes like that.",

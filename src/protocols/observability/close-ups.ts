@@ -30,7 +30,7 @@ export const errorBudget = panel("budget", (ops) => {
       value: `${rate}×`,
       link: { sign: "to" },
       ...(rate > ALERT.rate
-        ? { emblem: "fire", severity: "bad", stamp: "alarm" }
+        ? { emblem: "fire", severity: "bad", stamp: "alerting" }
         : rate > 1
           ? { emblem: "neutral-face", severity: "warning" }
           : { emblem: "slightly-smiling-face", severity: "good" }),
