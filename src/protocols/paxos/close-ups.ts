@@ -30,6 +30,7 @@ export const jars = figureMetric("jars", (world) => {
       link: { sign: !ready ? "+" : match ? "=" : "≠" },
     },
     {
+      title: "Batch",
       link: { sign: "to" },
       ...(!ready
         ? { emblem: "delivery-truck", state: "idle", stamp: "waiting" }
