@@ -8,7 +8,7 @@ const closeUp = (id: string, script: string, seconds: number) =>
 const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
 
 test("D counts only the prepares that match what the primary told it", () => {
-  expect(stamps(closeUp("ladder", "1-three-phases", 1.5))).toEqual([undefined, "2 of 2", "3 of 3"]);
+  expect(stamps(closeUp("ladder", "1-three-phases", 1.5))).toEqual([undefined, "enough", "enough"]);
   expect(stamps(closeUp("ladder", "3-two-orders", 1.41))).toEqual([undefined, "1 of 2", "0 of 3"]);
 });
 

@@ -23,7 +23,7 @@ function votesCard(replica: Replica, type: Vote["type"], slot: Slot | undefined)
         ? { label, ...chip(nameOf(vote.digest)), state: "gone" }
         : { label, text: "…", state: "open" };
     });
-  const stamp = `${Math.min(counted.length, needs)} of ${needs}`;
+  const stamp = counted.length >= needs ? "enough" : `${counted.length} of ${needs}`;
   return {
     ...card,
     fields,
