@@ -24,7 +24,7 @@ const TTL = 3;
 const REASONS: Readonly<Record<Choice["why"], Card>> = {
   "gave most": { stamp: "paid back" },
   optimistic: { stamp: "lucky", emblem: "game-die" },
-  "at random": { stamp: "at random" },
+  "at random": { stamp: "served" },
   "in turn": { stamp: "its turn" },
 };
 
@@ -44,7 +44,7 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
     if (nodes.length > MAX_NODES) return null;
     const cards = nodes.map(({ spec: { id }, stateName, status }): Card => ({
       title: id,
-      stamp: `${sent[id] ?? 0} sent`,
+      stamp: !(id in sent) && stateName === "uploading" ? "sending" : `${sent[id] ?? 0} sent`,
       ...(id in sent || stateName === "uploading"
         ? {
             emblem: "puzzle-piece",
