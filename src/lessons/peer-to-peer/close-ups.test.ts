@@ -18,7 +18,7 @@ test("the server uploads 10 of the swarm's 32 chunks", () => {
 });
 
 test.each([
-  [3.75, [{ title: "p4", stamp: "at random" }]],
+  [3.75, [{ title: "p4", stamp: "served" }]],
   [4.3, [{ title: "p1", stamp: "paid back" }]],
   [6.25, [{ title: "p2", stamp: "lucky" }]],
 ])("Carol's pick at %d s", (seconds, picks) => {
@@ -27,6 +27,10 @@ test.each([
   ).toMatchObject(picks);
 });
 
-test("a flood's first hop reaches the 12 neighbors", () => {
-  expect(cardsAt("5-hundred", 0, "flood")[0]).toMatchObject({ value: "+12" });
+test("a flood's three hops reach 97 peers", () => {
+  expect(cardsAt("5-hundred", 0, "flood").map((card) => card!.value)).toEqual([
+    "+12",
+    "+47",
+    "+38",
+  ]);
 });
