@@ -14,6 +14,12 @@ test("each mode waits for one more copy", () => {
   });
 });
 
+test("the promotion stays the current step until a client is served", () => {
+  expect(figureOf(play(scenario, "4-failover.txt", 3.51), "steps")).toMatchObject({
+    rows: [{ cards: [{}, {}, { state: "current" }, { state: "idle" }] }],
+  });
+});
+
 test("a failover promotes the longest log and then serves Bob", () => {
   expect(figureOf(play(scenario, "4-failover.txt", 3.8), "steps")).toMatchObject({
     rows: [{ cards: [{}, {}, { value: "n2" }, { value: "c2" }] }],

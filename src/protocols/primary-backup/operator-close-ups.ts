@@ -79,7 +79,7 @@ export const steps = defineChecks<typeof logEvents, ReplicationMessage>().define
       text: `${id} has ${length}`,
       ...(id === chosen && ({ severity: "good" } as const)),
     }));
-    const done = [suspected, chosen, chosen, served].filter(Boolean).length;
+    const done = [suspected, chosen, served, served].filter(Boolean).length;
     const cards: Card[] = [
       { title: "1. Detect", ...silenceOf(state, world) },
       { title: "2. Fence", emblem: "locked", tokens: reports, tokensPerLine: 1 },
