@@ -76,7 +76,12 @@ const atConsumer = ["heartbeat", "work", "fetchWait", "commitRetry", "setup"];
 
 export const scenario = lesson({
   id: "publish-subscribe",
-  emblems: { shop: "convenience-store", subscriber: "television", consumer: "envelope" },
+  emblems: {
+    shop: "convenience-store",
+    subscriber: "television",
+    consumer: "envelope",
+    s1: "package",
+  },
   version: 3,
   ...singleBroker({}),
   variant: (choices) => (choices["brokers"] === "replicated" ? replicated : singleBroker(choices)),
