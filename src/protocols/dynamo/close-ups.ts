@@ -46,7 +46,9 @@ export const overlap: typeof quorums = {
         value: `N = ${n}`,
         link: { sign: r + w > n ? ">" : r + w === n ? "=" : "<" },
         tokens: homeIn(world, "x").map((text) =>
-          both.includes(text) ? { text, severity: "good", state: "current" } : { text },
+          both.includes(text)
+            ? { text, severity: "good", state: "current" }
+            : { text, ...(world.node(text).status === "crashed" && { state: "gone" }) },
         ),
         ...(both.length > 0 && { severity: "good", stamp: `${both.join(", ")} in both` }),
         ...(both.length === 0 &&
@@ -54,7 +56,8 @@ export const overlap: typeof quorums = {
           answered.length >= r && { severity: "bad", stamp: "no overlap" }),
       },
     ];
-    const title = r + w > n ? "Someone has to be in both" : "They can miss each other";
+    const rule = r + w > n ? "Someone has to be in both" : "They can miss each other";
+    const title = stored.length > 0 && stored.length < w ? "The write has empty seats" : rule;
     return { type: "cards", title, rows: [{ cards }] };
   },
 };
@@ -112,7 +115,7 @@ export const responses = defineMetric<Read | null>({
         title,
         ...cityOf(version),
         fields: [{ label: "time", text: formatSeconds(version.tag.counter) }],
-        ...(wins && { state: "current", stamp: "newest" }),
+        ...(wins && { state: "current", stamp: "wins" }),
       };
     });
     const title = read ? `The responses to ${read.client}’s read` : "No one has read x yet";
