@@ -15,6 +15,15 @@ test("the count shows a split vote, and a server that voted twice", () => {
   expect(stamps(closeUp("tally", "6-a-vote-is-saved", 2.75))).toEqual([undefined, "wins"]);
 });
 
+test("a vote is dashed while it’s in flight, even if its voter has crashed", () => {
+  const dashed = (script: string, seconds: number) =>
+    closeUp("tally", script, seconds)
+      .rows[0]!.cards.at(-1)!
+      .tokens!.flatMap(({ text, state }) => (state === "open" ? [text] : []));
+  expect(dashed("6-a-vote-is-forgotten", 1.6)).toContain("n5");
+  expect(dashed("2-the-vote", 7)).toEqual([]);
+});
+
 test("the shortest timer belongs to the next candidate", () => {
   const { bars } = figureOf(play(scenario, "1-heartbeats.txt", 5.4), "timers") as Bars;
   const running = bars.filter(({ state }) => state !== "idle");

@@ -191,6 +191,7 @@ const own = lesson({
   keys: ["x", "y"],
   timers: raftTimers,
   renderers: { client: travelerRenderer, server: voteRenderer },
+  emblems: { c1: "guitar" },
   names: raftNames,
   childNames: raftChildNames,
   layout,

@@ -8,7 +8,9 @@ import {
   type Card,
   type NodeId,
   type Token,
+  type World,
 } from "#sdk";
+import type { RaftMessage } from "../messages.ts";
 import { raftOf, serversOf } from "../selectors.ts";
 
 /** Shows how long each server will wait before it starts an election. */
@@ -42,6 +44,18 @@ export const timers = figureMetric("timers", (world) => {
 /** The most candidates that the vote count has room for. */
 const MAX_CANDIDATES = 3;
 
+/** Returns the servers whose votes for this candidate and term are on their way to it. */
+function votesInFlight({ packets, nodes }: World, candidate: NodeId, term: number): NodeId[] {
+  const voters = packets.values().flatMap(({ from, to, message: sent }) => {
+    const message = sent as RaftMessage;
+    const isVote = message.type === "RequestVoteReply" && message.voteGranted;
+    return isVote && message.term === term && nodes[to]!.spec.id === candidate
+      ? [nodes[from]!.spec.id]
+      : [];
+  });
+  return [...new Set(voters)];
+}
+
 /** Shows a ballot box for each candidate in the newest term. A vote that hasn't reached its candidate is dashed. */
 export const tally = figureMetric("tally", (world) => {
   const servers = serversOf(world);
@@ -55,9 +69,7 @@ export const tally = figureMetric("tally", (world) => {
   const cards = candidates.map(({ id, granted }, i): Card => {
     // The canvas colors a vote by its candidate's number.
     const epoch = valueColor(id.slice(1));
-    const uncounted = voters.filter(
-      (voter) => voter.votedFor === id && !granted.includes(voter.id),
-    );
+    const uncounted = votesInFlight(world, id, term).filter((voter) => !granted.includes(voter));
     const leads = world.node(id).stateName === "leader";
     const tokens: Token[] = [
       ...granted.map((text): Token => ({
@@ -65,7 +77,7 @@ export const tally = figureMetric("tally", (world) => {
         epoch,
         ...(votedTwice(text) && { severity: "bad", state: "current" }),
       })),
-      ...uncounted.map((voter): Token => ({ text: voter.id, epoch, state: "open" })),
+      ...uncounted.map((voter): Token => ({ text: voter, epoch, state: "open" })),
     ];
     return {
       title: `For ${id}`,
