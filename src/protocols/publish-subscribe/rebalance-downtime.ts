@@ -10,6 +10,7 @@ import {
   isDisturbance,
   MILLISECOND,
   numberOf,
+  type Bar,
   type Micros,
   type NodeState,
   type World,
@@ -114,11 +115,11 @@ export const rebalanceDowntime = defineChecks().defineMetric<Outage>({
     ),
   ],
   figure({ stops: all, expected }, { time, settings: { parameters } }) {
-    const from = Math.min(time, ...all.flat().map((stop) => stop.from));
-    const lines = all.map((stops, p) => ({
-      label: `P${p}`,
-      spans: stops.map((stop) => ({ ...stop, tone: "traitor" as const })),
-    }));
+    const bars = all.map((stops, p): Bar => {
+      const value = mean([stops], time) / SECOND;
+      const severity = isStalled(stops) ? "bad" : "warning";
+      return { label: `P${p}`, value, text: value.toFixed(0), severity };
+    });
     const formula =
       typeof expected === "string"
         ? `. ${formulaNote(expected)}`
@@ -127,7 +128,8 @@ export const rebalanceDowntime = defineChecks().defineMetric<Outage>({
       ? `Stalled now: ${all.filter(isStalled).length} of ${all.length}`
       : `Average: ${seconds(mean(all, time))} measured${formula}`;
     const longest = numberOf(parameters["session"]) + numberOf(parameters["setup"]);
-    const to = Math.max(time, from + longest + 4 * SECOND);
-    return { type: "times", title: "When each partition is stalled", from, to, lines, below };
+    const max = Math.max(longest / SECOND, ...bars.map(({ value }) => value));
+    const title = "Seconds that each partition stalled";
+    return { type: "bars", title, direction: "columns", max, bars, below };
   },
 });
