@@ -116,7 +116,7 @@ const client: NodeRenderer = {
 export const travelerRenderer: NodeRenderer = {
   ...clientRenderer(viewMessage, ({ f, value }) => {
     if (f === "read") return "Where to?";
-    if (f === "members") return "change members …";
+    if (f === "members") return "Swap servers …";
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;
   }),
   answer(result) {
