@@ -14,7 +14,14 @@ const card = (action: string, value: string) => ({ value, tokens: [{ text: actio
 test("a linearizable store's order matches real time", () => {
   expect(orderAt("1-one-copy", 2.1)).toMatchObject({
     rows: [{ cards: [card("write x", "Sat"), card("write x", "Sun"), card("read x", "Sun")] }],
-    title: "This order works and matches real time",
+    title: "Operations, in real-time order",
+  });
+});
+
+test("a read that is still waiting comes last, without a value", () => {
+  const waiting = { ...card("read x", "?"), state: "open" };
+  expect(orderAt("1-one-copy", 1.5)).toMatchObject({
+    rows: [{ cards: [card("write x", "Sat"), card("write x", "Sun"), waiting] }],
   });
 });
 
@@ -22,7 +29,7 @@ test("a stale read comes earlier in the order than in real time", () => {
   const moved = { ...card("read x", "Sat"), stamp: "moved up" };
   expect(orderAt("2-own-copy", 1.45)).toMatchObject({
     rows: [{ cards: [card("write x", "Sat"), moved, card("write x", "Sun")] }],
-    title: "This order works but doesn’t match real time",
+    title: "An order that ignores real time",
   });
 });
 

@@ -82,7 +82,14 @@ export const explainingOrder: VisualMetric<Seen> = {
     const { answer, witness, evidence } = checkSequential(history, register, BUDGET);
     const describeOperations = (ids: readonly number[] = []) =>
       ids.map((id) => history.operations[id]!);
-    if (answer === "yes") return ordered(describeOperations(witness));
+    if (answer === "yes") {
+      // The order can leave out an operation that hasn't returned yet. Reads usually return sooner, so they go first.
+      const pending = history.operations.filter(
+        ({ id, returned }) => returned === null && !witness?.includes(id),
+      );
+      const last = pending.toSorted((a, b) => Number(a.f === "write") - Number(b.f === "write"));
+      return ordered([...describeOperations(witness), ...last]);
+    }
     return answer === "no" ? contradiction(describeOperations(evidence)) : null;
   },
 };
@@ -99,7 +106,9 @@ function ordered(operations: readonly HistoryOperation[]): Cards {
   }));
   return {
     type: "cards",
-    title: `This order works ${moved.includes(true) ? "but doesn’t match" : "and matches"} real time`,
+    title: moved.includes(true)
+      ? "An order that ignores real time"
+      : "Operations, in real-time order",
     rows: [{ cards: chained(cards.slice(-MAX_CARDS)) }],
   };
 }

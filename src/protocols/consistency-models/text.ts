@@ -212,7 +212,7 @@ export const rules: readonly Rule[] = [
     label: "total order",
     eli5: "The careful animals read their notes in number order. Without this rule, their signs can tell different stories.",
     expert:
-      "In the strong and sequential databases, replicas deliver operations in the sequencer’s order, with no gaps. Without this rule, two replicas can apply the same writes in opposite orders.",
+      "In the linearizable and sequential databases, replicas deliver operations in the sequencer’s order, with no gaps. Without this rule, two replicas can apply the same writes in opposite orders.",
     source: "Attiya & Welch 1994 (atomic broadcast)",
     realWorld:
       "ZooKeeper (Hunt et al. 2010) orders all writes through one leader over FIFO channels (Zab). Kafka’s documentation guarantees order only within a partition.",
@@ -222,7 +222,7 @@ export const rules: readonly Rule[] = [
     label: "ordered reads",
     eli5: "Even questions have to wait in line. Without this rule, an animal just reads its own sign, which might be old.",
     expert:
-      "In the strong database, a read gets a sequence number just like a write. Without this rule, replicas read their local copies, and the database is only sequentially consistent.",
+      "In the linearizable database, a read gets a sequence number just like a write. Without this rule, replicas read their local copies, and the database is only sequentially consistent.",
     source: "Attiya & Welch 1994",
     realWorld:
       "ZooKeeper serves reads from the client’s server, which can lag, and offers sync to catch it up (Hunt et al. 2010). In etcd, reads are linearizable by default, but serializable reads are local and can be stale.",
@@ -257,7 +257,7 @@ export const storeParameter: Parameter = {
   values: [
     {
       value: "strong",
-      label: "Strong",
+      label: "Linearizable",
       help: "Linearizable. The sequencer orders every read and write.",
     },
     {
