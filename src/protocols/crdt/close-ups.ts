@@ -8,6 +8,7 @@ import {
   type NodeId,
   type ORSet,
   type PNCounter,
+  type RGA,
   type World,
 } from "#sdk";
 import type { ReplicaMessage } from "./messages.ts";
@@ -73,8 +74,14 @@ function cardOf(
       ]);
       return { tokens, tokensPerLine: 1 };
     }
-    case "rga":
-      return { value };
+    case "rga": {
+      const tokens = (payload as RGA).map(({ text, id, deleted }) => ({
+        text: `${text} ${formatTag(id)}`,
+        epoch: valueColor(id.by.slice(1)),
+        ...(deleted && ({ state: "gone" } as const)),
+      }));
+      return { value, tokens, tokensPerLine: 2 };
+    }
   }
 }
 
@@ -118,7 +125,7 @@ function mergeOf(id: string, from: NodeId, to: NodeId) {
         ? { ...copy(merged), state: "current" }
         : { value: "?", state: "open" };
       const cards: Card[] = [
-        { title: `${to}’s copy`, ...copy(own) },
+        { title: last ? `${to} before` : `${to}’s copy`, ...copy(own) },
         { title: `${from}’s copy`, ...copy(received), link: { sign: "vs." } },
         { title: `Merged at ${to}`, ...result, link: { sign: "to" } },
       ];
@@ -136,7 +143,7 @@ const RULES = {
   "pn-counter": "Keep every cake baked and every sale",
   "lww-register": "Keep the higher timestamp",
   "or-set": "Keep every tag, unless it has a tombstone",
-  rga: "Keep every letter",
+  rga: "Keep every letter after the one it followed",
 };
 
 export const merges = [

@@ -140,8 +140,12 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
       fields: fieldsOf(schema, disk),
     }),
   });
-  return { [REPLICA]: replica, client: { ...clientRenderer(message), answer } };
+  return { [REPLICA]: replica, client: { ...clientRenderer(message, ask), answer } };
 }
+
+/** Words a new title while it's being saved. */
+const ask: Parameters<typeof clientRenderer>[1] = ({ f, value }) =>
+  f === "assign" ? `Saving ${formatValue(value)}…` : undefined;
 
 /** Words a result briefly enough for a phone. Removing something that isn't there is a valid answer, not a failure. */
 const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
