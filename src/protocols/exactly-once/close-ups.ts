@@ -18,7 +18,7 @@ function truthCard(transfer: TransferEffects, world: World): Card {
     : { ...who, emblem: "envelope", severity: "warning", stamp: "on its way" };
 }
 
-const HEARD = { ok: "“Done”", fail: "“Refused”", unknown: "nothing" };
+const HEARD = { ok: "“Done”", fail: "“Refused”", unknown: "silence" };
 
 /** Puts what happened to each client's latest payment above what that client has heard. */
 export function truthAndSilence(effects: Effects, world: World): Cards {

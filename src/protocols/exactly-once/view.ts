@@ -201,8 +201,11 @@ function opField(op: number): Field[] {
   return onDisk({ "last id": op });
 }
 
-function pendingCaption({ payment, attempts }: PayerContext): string {
-  return attempts > 1 ? `Trying again (${attempts})` : `Pay ${payment!.to} ${payment!.amount}`;
+function pendingCaption({ payment, attempts, queue }: PayerContext): string {
+  if (attempts > 1) return `Trying again (${attempts})`;
+  return queue.length > 0
+    ? `Tapped Pay ${queue.length + 1} times`
+    : `Pay ${payment!.to} ${payment!.amount}`;
 }
 
 function outcomeCaption({ last }: PayerContext): string {
