@@ -92,8 +92,8 @@ export const history = defineChecks<typeof logEvents>().defineMetric<Seen>({
     const cardOf = (title: string, emblem: string, state: Balances): Card => ({
       title,
       emblem,
-      tokens: state.map((balance) => ({
-        text: String(balance),
+      tokens: state.map((balance, i) => ({
+        text: `${String.fromCodePoint(65 + i)} ${balance}`,
         epoch: balance < CAPITAL ? 2 : 1,
       })),
       tokensPerLine: 1,
@@ -110,7 +110,6 @@ export const history = defineChecks<typeof logEvents>().defineMetric<Seen>({
         severity: occurred ? "good" : "warning",
       },
     ];
-    const title = `Balances from top to bottom: ${banks.names(world).join(", ")}`;
-    return { type: "cards", title, rows: [{ cards }] };
+    return { type: "cards", title: "Did these balances ever occur?", rows: [{ cards }] };
   },
 });
