@@ -26,6 +26,14 @@ test("aborting Bob breaks the cycle", () => {
     graphs: [{ verdict: "a cycle" }],
   });
   expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({
-    graphs: [{ verdict: "no cycle" }],
+    graphs: [{ verdict: "no cycle", vertices: [{ open: false }, { open: true }] }],
+  });
+});
+
+test("the first exercise opens on the patient count", () => {
+  const { state, spec } = play(scenario, "1-quiet.txt", 1).world.node("db");
+  expect(scenario.renderers["database"]!.view(state, spec)).toMatchObject({
+    photos: [{ label: "5 patients" }],
+    rows: [],
   });
 });

@@ -127,7 +127,7 @@ export const snapshots = defineMetric<Snapshots>({
 
 /** Draws an arrow from each doctor to the other one, if it read a row without seeing the other's write. */
 export const precedence = figureMetric("precedence", (world) => {
-  const { transactions = [] } = stores.getContext(stores.one(world)) ?? {};
+  const { transactions = [], versions = [] } = stores.getContext(stores.one(world)) ?? {};
   const by = (id: NodeId) => transactions.filter((txn) => txn.by === id);
   const pairs = [DOCTORS, DOCTORS.toReversed()].filter(([from, to]) =>
     by(from!).some((reader) => by(to!).some((writer) => misses(reader, writer))),
@@ -143,7 +143,11 @@ export const precedence = figureMetric("precedence", (world) => {
     id,
     label: id,
     tone: "client" as const,
-    open: !by(id).some(({ committed }) => committed),
+    // The store forgets a committed transaction once nothing overlaps it, but its writes remain.
+    open:
+      by(id).length > 0
+        ? !by(id).some(({ committed }) => committed)
+        : !versions.some(({ writer }) => writer?.startsWith(id)),
   }));
   return {
     type: "graphs",

@@ -38,12 +38,12 @@ export const orders = defineMetric<Tester["results"] | null>({
       if (i >= results.length) return { text, state: "open" };
       return results[i] ? { text: `${text} ✗`, tone: "traitor" } : { text, tone: "client" };
     });
-    const row = (i: number) => ({ label: `${i + 1}`, cells: cells.slice(i, i + 4) });
-    const below = `Measured: ${results.filter(Boolean).length} of ${results.length} go wrong. Computed: ${ORDERS.length - 2} overlap.`;
+    const row = (i: number) => ({ label: "", cells: cells.slice(i, i + 4) });
+    const below = `${results.filter(Boolean).length} of ${results.length} go wrong.`;
     const rows = [0, 4, 8, 12, 16].map(row);
     return {
       type: "table",
-      title: "All interleavings",
+      title: "Every schedule (a: Ann, b: Bob)",
       rows,
       ...(results.length > 0 && { below }),
     };
@@ -132,7 +132,7 @@ export const schedule = defineMetric<Schedule>({
       label,
       cells: steps.map(({ by, cell, anomaly }): TableCell | null => {
         if (by !== label) return null;
-        return anomaly ? { text: `${cell.text}\n!`, tone: "traitor" } : cell;
+        return anomaly ? { text: `${cell.text}!`, tone: "traitor" } : cell;
       }),
     }));
     const plain = isCut ? "Schedule (earlier steps hidden)" : "Schedule (left to right)";

@@ -13,9 +13,9 @@ import {
 } from "#sdk";
 import type { Database } from "./database.ts";
 import type { Doctor } from "./doctor.ts";
-import { describeRead, describeWrite, help, logEvents, formatValues } from "./text.ts";
+import { describeWrite, help, logEvents, formatValues } from "./text.ts";
 import type { TransactionMessage } from "./messages.ts";
-import { DOCTORS, documentOf, hasDocuments, ICU, INITIAL } from "./settings.ts";
+import { DOCTORS, documentOf, hasDocuments, ICU } from "./settings.ts";
 import {
   exists,
   inkOf,
@@ -86,7 +86,7 @@ function keysInUse({ versions, transactions }: Store): readonly Key[] {
     ...transactions.flatMap(({ reads, writes }) => [...reads, ...Object.keys(writes)]),
   ];
   const keys = TABLES.filter((table) => table.some((key) => used.includes(key))).flat();
-  return keys.length > 0 ? keys : Object.keys(INITIAL);
+  return keys.length > 0 ? keys : ["patients"];
 }
 
 const labelOf = (key: Key, value: Values[Key]): string =>
@@ -171,10 +171,16 @@ const ANSWERS: Readonly<Record<string, (result: string) => string>> = {
   "icu-list": (result) => `Saw ${result}`,
 };
 
-/** Describes a doctor's transaction while it runs, by what it last read. */
+/** Says what a doctor's running transaction last read, or asks for it before the first read returns. */
 function progressOf({ task, answers }: Doctor): string {
   const rows = answers.findLast((answer) => answer.type === "Rows")?.rows;
-  return `${rows ? describeRead(valuesOf(rows.filter(exists))) : task.replace("icu", "ICU").replace("-", " ")} …`;
+  const values = rows && valuesOf(rows.filter(exists));
+  if (task.startsWith("icu"))
+    return values ? `I see ${Object.keys(values).join(", ")}` : "Who’s there?";
+  if (!task.startsWith("sign")) return values ? `I see ${values["patients"]}` : "How many?";
+  if (!values) return "Who’s on?";
+  const onCall = DOCTORS.filter((id) => values[id] === "on");
+  return onCall.length === DOCTORS.length ? "We’re both on" : `${onCall[0] ?? "No one"} is on`;
 }
 
 const shared = { logEvents, help, message: createMessageRenderer(styles) };
