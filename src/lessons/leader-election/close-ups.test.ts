@@ -4,7 +4,7 @@ import { scenario } from "./scenario.ts";
 
 test("the bully’s worst case adds up to 29 messages", () => {
   expect(figureOf(play(scenario, "2-the-weakest.txt", 2.9), "sent")).toMatchObject({
-    below: "15 Election + 10 OK + 4 Coordinator = 29",
+    below: "15 + 10 OK + 4 “leads” = 29",
   });
 });
 

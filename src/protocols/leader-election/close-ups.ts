@@ -38,8 +38,7 @@ export const rent = figureMetric("rent", (world) => {
     severity,
     link: { sign: "to" },
   };
-  const title = ids.length > 1 ? "Split brain" : "Leader";
-  return { type: "cards", title, rows: [{ cards: [leaders, bill] }] };
+  return { type: "cards", title: "Who pays the rent?", rows: [{ cards: [leaders, bill] }] };
 });
 
 /** The most candidates that have a bar. */
@@ -52,7 +51,11 @@ export const sent = counting({
   figure({ messages, carried, replies }, world) {
     const ids = world.nodes.map(({ spec }) => spec.id).toSorted((a, b) => rankOf(a) - rankOf(b));
     const elections = Object.values(carried).reduce((sum, count) => sum + count, 0);
-    const others = `${replies} OK + ${messages - elections - replies} Coordinator`;
+    const announcements = messages - elections - replies;
+    const others = [
+      ...(replies > 0 ? [`${replies} OK`] : []),
+      ...(announcements > 0 ? [`${announcements} “leads”`] : []),
+    ];
     const total = plural(messages, "{n} message", "{n} messages");
     return {
       type: "bars",
@@ -66,7 +69,10 @@ export const sent = counting({
         const label = ids.length > MAX_BARS ? String(rankOf(id)) : id;
         return { label, value, text: String(value), ...colorOf(id) };
       }),
-      below: isRing(world) ? `${total} in all` : `${elections} Election + ${others} = ${messages}`,
+      below:
+        isRing(world) || others.length === 0
+          ? `${total} in all`
+          : `${[elections, ...others].join(" + ")} = ${messages}`,
     };
   },
 });
