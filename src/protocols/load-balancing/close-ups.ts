@@ -147,7 +147,7 @@ export const bill = defineChecks<typeof logEvents, BalancerMessage>().defineMetr
       title: id,
       tone: "follower",
       emblem: "credit-card",
-      ...(finished.includes(id) ? { value: `$${PRICE}` } : { value: "not yet", state: "open" }),
+      ...(finished.includes(id) ? { value: `$${PRICE}` } : { value: "$0", state: "open" }),
       ...(i > 0 && { link: { sign: "+" } }),
     }));
     const total: Card = {
