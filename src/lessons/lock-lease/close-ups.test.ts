@@ -8,6 +8,13 @@ test("a late write sells a seat twice", () => {
   });
 });
 
+test("the timeline marks a pause, before and after the lease expires", () => {
+  const spans = [{}, { from: 2.4e6, text: "frozen" }, { text: "frozen", tone: "traitor" }];
+  expect(figureOf(play(scenario, "4-after-the-check.txt", 6.9), "turns")).toMatchObject({
+    lines: [{}, { label: "alice", spans }, {}],
+  });
+});
+
 test("a slow clock shows time left on an expired lease", () => {
   expect(figureOf(play(scenario, "3-two-holders.txt", 5.2), "countdowns")).toMatchObject({
     bars: [{ text: "expired" }, { label: "alice", severity: "bad" }],

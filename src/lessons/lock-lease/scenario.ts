@@ -134,7 +134,7 @@ export const scenario = lesson({
     write: "coin",
     accepted: "okay",
     rejected: "too late",
-    "Highest seen": "Biggest so far",
+    "Highest before": "Biggest so far",
     Lease: "Turn",
     "Who thinks they hold the lock": "Who thinks it’s their turn",
     "someone else has the lock": "it’s someone else’s turn",

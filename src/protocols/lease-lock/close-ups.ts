@@ -100,7 +100,7 @@ export const fence = defineChecks<typeof logEvents>().defineMetric<Check | null>
         stamp: isAccepted ? "accepted" : "rejected",
       },
       {
-        title: "Highest seen",
+        title: "Highest before",
         emblem: "clipboard",
         value: newest > 0 ? `#${newest}` : "none",
         epoch: valueColor(String(newest)),

@@ -19,6 +19,7 @@ interface Turn {
 interface Turns {
   readonly lent: readonly Turn[];
   readonly believed: readonly Turn[];
+  readonly paused: readonly Turn[];
 }
 
 /** The number of turns to draw. */
@@ -39,12 +40,13 @@ function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time
 
 export const lockTurns: VisualMetric<Turns> = {
   id: "turns",
-  start: () => ({ lent: [], believed: [] }),
+  start: () => ({ lent: [], believed: [], paused: [] }),
   observe(state, { node }, world) {
-    if (!node) return state;
     const { time } = world;
-    let { lent, believed } = state;
-    if (node.spec.kind === HOLDER)
+    let { lent, believed, paused } = state;
+    for (const { spec, status } of world.nodes)
+      if (spec.kind === HOLDER) paused = track(paused, spec.id, status === "paused", time);
+    if (node?.spec.kind === HOLDER)
       believed = track(
         believed,
         node.spec.id,
@@ -54,10 +56,11 @@ export const lockTurns: VisualMetric<Turns> = {
     const holder = serviceOf(world)?.lease?.client ?? null;
     const before = lent.find(({ to }) => to === null)?.client ?? null;
     if (holder !== before) lent = track(track(lent, before, false, time), holder, true, time);
-    return lent === state.lent && believed === state.believed ? state : { lent, believed };
+    const isSame = lent === state.lent && believed === state.believed && paused === state.paused;
+    return isSame ? state : { lent, believed, paused };
   },
   read: () => [],
-  figure({ lent, believed }, { time }) {
+  figure({ lent, believed, paused }, { time }) {
     if (lent.length === 0) return null;
     const from = lent[0]!.from;
     const clients = [...new Set([...lent, ...believed].map(({ client }) => client))].toSorted();
@@ -84,13 +87,35 @@ export const lockTurns: VisualMetric<Turns> = {
           label: client,
           spans: believed
             .filter((turn) => turn.client === client)
-            .flatMap((turn) => beliefsOf(turn, lent, colorOf(client))),
+            .flatMap((turn) => beliefsOf(turn, lent, colorOf(client)))
+            .flatMap((span) =>
+              withPauses(
+                span,
+                paused.filter((pause) => pause.client === client),
+              ),
+            ),
         })),
       ],
       ...(mistaken ? { below: "Red: someone else has the lock." } : {}),
     };
   },
 };
+
+type Span = Timeline["spans"][number];
+
+/** Splits a span at the given pauses, which are in order, and labels the parts that they cover. */
+function withPauses(span: Span, pauses: readonly Turn[]): readonly Span[] {
+  const end = span.to ?? Infinity;
+  const pause = pauses.find(({ from, to }) => from < end && (to ?? Infinity) > span.from);
+  if (!pause) return [span];
+  const from = Math.max(span.from, pause.from);
+  const resumed = pause.to !== null && pause.to < end ? pause.to : null;
+  return [
+    ...(from > span.from ? [{ ...span, to: from }] : []),
+    { from, to: resumed ?? span.to, text: "frozen", tone: span.tone ?? "plain" },
+    ...(resumed === null ? [] : withPauses({ ...span, from: resumed }, pauses)),
+  ];
+}
 
 /** Splits a client's period where the lock was granted to another client, and colors the rest red. */
 function beliefsOf(
