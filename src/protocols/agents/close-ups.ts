@@ -30,20 +30,22 @@ const latestTask = (world: World): Task | undefined =>
 export const bids = figureMetric("bids", (world) => {
   const manager = managers.getContext(managers.one(world));
   if (!manager) return null;
-  const cards = manager.agents.map((title): Card => {
-    const [skill, bid] = [manager.skills[title], manager.bids[title]];
-    if (skill === undefined) return { title, value: "?", state: "open" };
+  const cards = manager.agents.map((agent): Card => {
+    const [skill, bid] = [manager.skills[agent], manager.bids[agent]];
+    if (skill === undefined) return { title: agent, value: "?", state: "open" };
     return {
-      title,
+      title: agent,
       epoch: valueColor(skill),
       emblem: skill === SKILL ? "scroll" : "artist-palette",
       tokens: [{ text: skill, epoch: valueColor(skill) }],
       ...(bid !== undefined && { value: `$${bid}` }),
       ...(skill !== SKILL && { state: "idle" }),
-      ...(title === manager.contractor && { state: "current", severity: "good", stamp: "hired" }),
+      ...(agent === manager.contractor && { state: "current", severity: "good", stamp: "hired" }),
     };
   });
-  return { type: "cards", title: "The agent cards that c1 has", rows: [{ cards }] };
+  const title =
+    Object.keys(manager.bids).length > 0 ? "The bids that c1 has" : "The agent cards that c1 has";
+  return { type: "cards", title, rows: [{ cards }] };
 });
 
 const STATE_EMBLEMS: Record<TaskState, string> = {
@@ -148,7 +150,7 @@ export const bill = defineChecks<typeof logEvents, AgentMessage>().defineMetric<
       title: `${agent}, ${taskName(taskId)}`,
       epoch: valueColor(state),
       emblem: STATE_EMBLEMS[state],
-      value: `$${prices[agent] ?? 0}`,
+      value: `$${state === "completed" ? (prices[agent] ?? 0) : 0}`,
       tokens: [{ text: `message ${job}`, tone: "client" }],
       ...(state !== "completed" && { state: "open" }),
       ...(i > 0 && { link: { sign: "+" } }),
