@@ -110,8 +110,9 @@ export const traffic = defineMetric<Traffic>({
       value: most === 0 ? "?" : `${percent.toFixed(1)}%`,
       meter: { value: percent, max: 100 },
       link: { sign: "to" },
-      stamp: `${numeral(hashes)} hashes`,
-      ...(most === 0 ? { state: "open" } : { severity: "warning" }),
+      ...(most === 0
+        ? { state: "open" }
+        : { severity: "warning", stamp: `${numeral(hashes)} hashes` }),
     };
     return {
       type: "cards",

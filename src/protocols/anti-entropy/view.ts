@@ -61,7 +61,7 @@ const messages: MessageStyles<ReplicaMessage> = {
     glyph: "ring",
     tone: "leader",
     legend: "hashes",
-    label: ({ level, hashes }) => (level === 0 ? "root hash" : `${hashes.length} hashes`),
+    label: ({ level, hashes }) => (level === 0 ? "root hash" : `${numeral(hashes.length)} hashes`),
     varies: ({ level }) => singleField("level", String(level)),
   },
   Equal: { glyph: "circle", tone: "leader", label: "equal" },
@@ -123,7 +123,7 @@ function photosOf(row: Row | undefined): NonNullable<NodeView["photos"]> {
 
 function statusOf(entries: readonly Entry[]): Pick<NodeView, "caption" | "severity"> {
   const corrupt = entries.find(([, row]) => !isIntact(row));
-  if (corrupt) return { caption: `${customerOf(corrupt[0])}: corrupt`, severity: "bad" };
+  if (corrupt) return { caption: `corrupt row: ${customerOf(corrupt[0])}`, severity: "bad" };
   const deleted = entries.find(([, row]) => row.value === null);
   return {
     caption: deleted ? `tombstone for ${customerOf(deleted[0])}` : rowCount(entries.length),
