@@ -143,11 +143,12 @@ export const counts = defineMetric<readonly Count[]>({
     }));
     const shown = parts.flatMap(({ own }) => own ?? []);
     if (cards.length > 1 && shown.length > 0) {
-      const span = Math.max(...shown.map((c) => c.last)) - Math.min(...shown.map((c) => c.first));
+      const start = Math.min(...shown.map((c) => c.first));
+      const span = Math.max(...shown.map((c) => c.last)) - start;
       const total = shown.reduce((sum, { count }) => sum + count, 0);
       const ratio = Number((total / limit).toFixed(1));
       cards.push({
-        title: `In ${Math.max(1, Math.ceil(span / SECOND))} s`,
+        title: `In ${Math.max(1, Math.round((world.time - start) / SECOND))} s`,
         value: String(total),
         link: { sign: "=" },
         severity: "good",
@@ -179,9 +180,9 @@ export const bucket = figureMetric("bucket", (world) => {
           ],
         };
   const cards: Card[] = [
-    { title: "In the bucket", tone: "leader", ...coins(stored) },
+    { title: "Saved", tone: "leader", ...coins(stored) },
     {
-      title: "Earned since",
+      title: "Newly earned",
       link: { sign: "+" },
       ...coins(Math.floor(level) - stored),
       meter: { value: level % 1, max: 1 },
@@ -209,7 +210,7 @@ export const versions = figureMetric("versions", (world) => {
     return {
       title,
       tone: "follower",
-      value: `${failed} of ${ok + failed} failed`,
+      value: ok + failed === 0 ? "none yet" : `${failed} of ${ok + failed} failed`,
       tokensPerLine: 12,
       tokens: [
         ...repeat(Math.min(failed, MAX_DOTS), { severity: "bad" }),

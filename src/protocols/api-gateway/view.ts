@@ -33,7 +33,7 @@ const byClient = (request: Pick<Request, "id">) => ({ value: inkOf(clientOf(requ
 const error = { glyph: "cross", tone: "traitor", label: "error", legend: "Error status" } as const;
 const styles = {
   Request: { ...requestStyles.Request, label: "request", varies: byClient },
-  Response: { ...requestStyles.Response, label: "200", varies: byClient },
+  Response: { ...requestStyles.Response, label: "200 OK", varies: byClient },
   ClientRequest: {
     ...requestStyles.Request,
     label: ({ operation, apiKey }: ApiRequest) =>
@@ -44,7 +44,7 @@ const styles = {
   },
   ClientReply: {
     ...requestStyles.Response,
-    label: ({ value }: ClientReply) => String(value).slice(0, 3),
+    label: ({ ok, value }: ClientReply) => (ok ? String(value) : String(value).slice(0, 3)),
     varies: ({ ok }: ClientReply) => (ok ? {} : { glyph: error.glyph, tone: error.tone }),
   },
 };
