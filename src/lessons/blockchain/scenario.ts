@@ -140,7 +140,7 @@ export const scenario = lesson({
     block: "page",
     blocks: "pages",
     Block: "Page",
-    "Each miner’s latest hash and nonce (#)": "What did each friend roll?",
+    "Each miner’s latest hash": "What did each friend roll?",
     "Only a hash below 0100 wins.": "It takes two zeros in front to win.",
     "Hash power (top) and blocks won (bottom)": "More dice, more pages",
     previous: "last page",

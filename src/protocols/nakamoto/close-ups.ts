@@ -36,7 +36,7 @@ const heightIn = (peer: PeerContext | null): number[] => (peer ? [heightOf(peer.
 const longestChain = (world: World): Chain =>
   honestChains(world).reduce((a, { chain }) => (heightOf(chain) > heightOf(a) ? chain : a), EMPTY);
 
-/** Shows each miner's latest nonce and hash. A winner stays in view until the other miners have its block. */
+/** Shows each miner's latest hash. A winner stays in view until the other miners have its block. */
 export const lottery = figureMetric("lottery", (world) => {
   const all = miners.all(world).slice(0, MAX_MINERS);
   const lowest = Math.min(...all.flatMap((node) => heightIn(miners.getContext(node))));
@@ -46,20 +46,17 @@ export const lottery = figureMetric("lottery", (world) => {
     const tip = miner.chain.blocks[miner.chain.tip];
     const hasWon = tip?.miner === title && tip.height > lowest;
     const tries = Math.floor((world.time * honestShare(miner)) / HASH_TIME);
-    const { nonce, hash } = hasWon
-      ? winningTicket(tip)
-      : losingTicket(miner.chain.tip + title, tries);
+    const { hash } = hasWon ? winningTicket(tip) : losingTicket(miner.chain.tip + title, tries);
     return {
       title,
       value: hash,
-      tokens: [{ text: `#${nonce}` }],
       ...colorOf(title),
       ...(hasWon ? { state: "current", severity: "good", stamp: "wins" } : { stamp: "no" }),
     };
   });
   return {
     type: "cards",
-    title: "Each miner’s latest hash and nonce (#)",
+    title: "Each miner’s latest hash",
     rows: [{ cards }],
     below: "Only a hash below 0100 wins.",
   };

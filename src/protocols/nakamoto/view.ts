@@ -66,7 +66,7 @@ const messages: MessageStyles<NakamotoMessage> = {
   GetBlocks: {
     glyph: "ring",
     tone: "plain",
-    label: "GetBlocks",
+    label: "what did I miss?",
     legend: "GetBlocks: asks for missed blocks",
     varies: ({ want, have }) => ({
       fields: fieldsOf({ want: want ?? "your tip", have: have.slice(0, 3).join(", ") || "–" }),
@@ -332,7 +332,7 @@ function attackStatus(attacker: AttackerContext): Status {
   const { settings, secret, coin } = attacker;
   const share = shareIn(settings);
   if (share === 0) return { caption: "not mining" };
-  if (secret.length > 0) return { caption: `in secret: ${describeLead(leadOf(attacker))}` };
+  if (secret.length > 0) return { caption: `secret chain: ${describeLead(leadOf(attacker))}` };
   // The severity sets her face, and for her, a theft is good news.
   return tookBackLastCoin(attacker)
     ? { caption: `took back coin ${coin - 1}`, severity: "good" }
