@@ -123,6 +123,8 @@ function cacheStatus({ copy, loader, revoked, ...settings }: Cache): Status {
 
 /** With more queries than this at the same time, the database is drawn as overloaded. */
 const MANY_QUERIES = 20;
+/** The number of queries that fills the database's queue: one from each server in the largest crowd. */
+const FULL_QUEUE = 100;
 
 const shared = { logEvents, help, message: createMessageRenderer(styles) };
 
@@ -168,7 +170,7 @@ export const renderersFor = (crowded: boolean) => ({
   cache: cacheRenderer,
   database: createRenderer<Database, Database>({
     body: "database",
-    room: crowded ? { rows: 1, queue: MANY_QUERIES } : { photos: 1 },
+    room: crowded ? { rows: 1, queue: FULL_QUEUE } : { photos: 1 },
     ...shared,
     stateStyles: { idle: db, busy: db },
     view: ({ row, running }) => ({
