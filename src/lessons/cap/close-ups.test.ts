@@ -8,6 +8,11 @@ test("CP mode gives up availability", () => {
   });
 });
 
+test("a client that gets an error has no meeting place", () => {
+  const figure = figureOf(play(scenario, "10-a-linearizable-read.txt", 3.5), "meeting");
+  expect(figure).toHaveProperty("rows.0.cards.0", expect.objectContaining({ value: "?" }));
+});
+
 test("AP mode gives up consistency", () => {
   expect(figureOf(play(scenario, "3-same-script-ap.txt", 2.8), "meeting")).toMatchObject({
     rows: [{ cards: [{}, { stamp: "stale" }, { stamp: "violated" }, { stamp: "so far" }] }],

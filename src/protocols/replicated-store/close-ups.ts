@@ -32,7 +32,7 @@ function placeOf(value: string): Card {
 }
 
 interface Meeting {
-  /** The value that each client last read or wrote successfully. */
+  /** The value that each client last read or wrote, unless a request has failed since. */
   readonly places: Readonly<Record<NodeId, string>>;
   /** How each client's latest request went. */
   readonly results: Readonly<Record<NodeId, Card>>;
@@ -63,11 +63,14 @@ export const meeting = defineMetric<Meeting>({
         const answered = clients.getContext(world.node(node))?.last?.answered === true;
         const stamp = answered ? "error" : "no answer";
         const wasRefused = state.wasRefused || answered;
-        return withResult({ ...state, wasRefused }, node, { severity: "bad", stamp });
+        const { [node]: _, ...places } = state.places;
+        return withResult({ ...state, places, wasRefused }, node, { severity: "bad", stamp });
       }
       const place = formatValue(operation.f === "read" ? value : operation.value);
       const places = operation.key === "x" ? { ...state.places, [node]: place } : state.places;
-      return withResult({ ...state, places }, node, { stamp: `in ${formatSeconds(time - began)}` });
+      return withResult({ ...state, places }, node, {
+        stamp: `took ${formatSeconds(time - began)}`,
+      });
     },
     remark: (state, { node }) =>
       withResult({ ...state, wasStale: true }, node, { severity: "bad", stamp: "stale" }),
