@@ -90,7 +90,9 @@ export const lookup = defineMetric<Lookup | null>({
     const isDirty = dirty.length > 0;
     const tail: Card =
       version === null
-        ? { value: isDirty ? "?" : "no need", state: isDirty ? "open" : "idle" }
+        ? isDirty
+          ? { ...UNKNOWN, title: "Next step" }
+          : { value: "no need", state: "idle" }
         : { value: `version ${version}`, tone: "candidate" };
     const cards: Card[] = [
       {
