@@ -6,6 +6,7 @@ import { scenario } from "./scenario.ts";
 test.each([
   ["2-four-attempts", 13.05, "attempts", "rows.0.cards.3", { stamp: "wasted" }],
   ["2-four-attempts", 13.05, "attempts", "rows.0.cards.3.link", { text: "2 s" }],
+  ["3-the-storm", 18, "backlog", "bars.8", { label: "18 s", value: 187, severity: "bad" }],
   ["3-the-storm", 18, "traffic", "bars.2", { label: "Goodput", value: 0 }],
   ["4-a-budget", 10, "budgets", "rows.0.cards.0", { stamp: "can’t retry" }],
   ["5-the-breaker-opens", 8.12, "breaker", "rows.0.cards.1", { state: "current" }],

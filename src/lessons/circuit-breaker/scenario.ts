@@ -14,6 +14,7 @@ import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
 import {
   attempts,
+  backlog,
   breaker,
   budgets,
   herd,
@@ -57,6 +58,7 @@ export const scenario = lesson({
     overload: "too many",
     "Maximum retries": "Extra airplanes",
     "One shopper’s request": "Mia’s order",
+    "queue over time": "pile as time goes by",
     "New requests": "New orders",
     "With retries": "All airplanes",
     Goodput: "Happy kids",
@@ -84,7 +86,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd],
+  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd, backlog],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

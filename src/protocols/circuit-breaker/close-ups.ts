@@ -1,4 +1,4 @@
-/** Close-ups of one request's attempts, the traffic in a storm, the retry budgets, the breaker, and a herd of retries. */
+/** Close-ups of one request's attempts, the queue and traffic in a storm, the retry budgets, the breaker, and a herd of retries. */
 import {
   contextOf,
   defineChecks,
@@ -9,15 +9,17 @@ import {
   totalsAt,
   valueColor,
   withSample,
+  type Bar,
   type Card,
   type Micros,
+  type QueueContext,
   type Request,
   type Response,
   type SlidingWindow,
   type Token,
   type World,
 } from "#sdk";
-import { callersIn } from "./selectors.ts";
+import { callersIn, serverIn } from "./selectors.ts";
 import type { CallerConfig, CallerContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
@@ -77,6 +79,43 @@ export const attempts = defineMetric<Attempts>({
       };
     });
     return { type: "cards", title: "One shopper’s request", rows: [{ cards }] };
+  },
+});
+
+const COLUMN = 2 * SECOND;
+const COLUMNS = 9;
+
+/** Charts the length of the server's queue at the end of every two seconds, for the first 18 seconds. */
+export const backlog = defineMetric<readonly number[]>({
+  id: "backlog",
+  current: true,
+  start: () => [],
+  step(lengths, _, world) {
+    const column = Math.max(0, Math.ceil(world.time / COLUMN) - 1);
+    const length = contextOf<QueueContext>(serverIn(world))?.queue.length ?? 0;
+    if (column >= COLUMNS || lengths[column] === length) return lengths;
+    return Array.from({ length: column + 1 }, (__, i) => (i < column ? (lengths[i] ?? 0) : length));
+  },
+  read: () => [],
+  figure(lengths, world) {
+    const { workers, service, timeout } = configOf(world);
+    const inTime = (workers * timeout) / service;
+    const bars = Array.from({ length: COLUMNS }, (_, i): Bar => {
+      const value = lengths[i] ?? 0;
+      return {
+        label: seconds((i + 1) * COLUMN),
+        value,
+        text: value > 0 ? String(value) : "",
+        ...(value > inTime ? { severity: "bad" } : { epoch: colorOf(1) }),
+      };
+    });
+    return {
+      type: "bars",
+      title: "s1’s queue over time",
+      direction: "columns",
+      max: 200,
+      bars,
+    };
   },
 });
 
