@@ -58,7 +58,7 @@ export const trick = roundsFigure("trick", (rounds, world) => {
     link: { sign: "to" },
     stamp: `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
-      tokens: delayed.map(({ from, to }) => ({ text: `${from} → ${to}`, tone: "candidate" })),
+      tokens: delayed.map(({ from, to }) => ({ text: `${from}→${to}`, tone: "candidate" })),
       tokensPerLine: 1,
     }),
   };
