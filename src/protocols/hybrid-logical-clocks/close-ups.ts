@@ -21,6 +21,7 @@ const writeCard = ({ client, value, stamp, at }: Write): Card => ({
   fields: [{ label: "true time", text: `${(at / SECOND).toFixed(1)} s` }],
 });
 
+const FIRST_WRITE: Card = { title: "First write", value: "?", state: "open" };
 const NEXT_WRITE: Card = { title: "Next write", value: "?", state: "open", link: { sign: "vs." } };
 
 /** Compares the timestamps of the latest two writes. */
@@ -32,9 +33,10 @@ export const duel = defineMetric<readonly Write[]>({
   read: () => [],
   figure([older, newer]) {
     const title = "The later timestamp wins";
-    if (!older) return null;
-    if (!newer)
-      return { type: "cards", title, rows: [{ cards: [writeCard(older), NEXT_WRITE] }], below: "" };
+    if (!older || !newer) {
+      const cards = [older ? writeCard(older) : FIRST_WRITE, NEXT_WRITE];
+      return { type: "cards", title, rows: [{ cards }], below: "" };
+    }
     const order = Math.sign(compare(older.stamp, newer.stamp));
     // The replica with the higher ID wins a tie.
     const isLost = order === 0 ? older.by > newer.by : order > 0;
