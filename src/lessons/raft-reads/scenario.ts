@@ -153,7 +153,7 @@ const own = lesson({
     ...raftChildNames,
     "answers a read": "answers",
     "Read index": "Sure up to",
-    index: "line",
+    entry: "line",
     "Lease and promises": "Egg timers",
     lease: "can answer alone",
     "no lease": "has to ask",

@@ -2,6 +2,7 @@
 import {
   figureMetric,
   readMonotonic,
+  SECOND,
   TRUE_RATE,
   type Clock,
   type Micros,
@@ -49,13 +50,16 @@ function spanOf(node: NodeState, now: Micros) {
       from: at(raft.confirmed!),
       to: at(end),
       tone: "leader",
-      text: `lease${speed}`,
+      text: `lease: ${lengthOf(end - raft.confirmed!)}${speed}`,
     } as const;
   }
   if (raft.lastHeard === null) return null;
   const to = at(raft.lastHeard + raft.config.electionLow);
-  return { from: at(raft.lastHeard), to, tone: "follower", text: `won’t vote${speed}` } as const;
+  const text = `won’t vote: ${lengthOf(raft.config.electionLow)}${speed}`;
+  return { from: at(raft.lastHeard), to, tone: "follower", text } as const;
 }
+
+const lengthOf = (span: Micros) => `${Number((span / SECOND).toFixed(1))} s`;
 
 /** Returns the true time at which a monotonic clock shows `local`, assuming that its rate doesn't change. */
 function trueTime(clock: Clock, local: Micros, now: Micros): Micros {

@@ -177,6 +177,9 @@ export const logRenderer = createRenderer<RaftContext, RaftDisk>({
 export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
   room: { rows: 1, photos: 1 },
+  // A reply to a client shows the place, so that a stale answer is visible on its way.
+  message: (message, isBrief) =>
+    viewMessage(message.type === "ClientReply" ? { ...message, reads: "x" } : message, isBrief),
   view: (server, stateName) => ({
     ...style.view(server, stateName),
     rows: unappliedRows(server),

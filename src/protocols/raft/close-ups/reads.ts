@@ -41,7 +41,7 @@ export const checklist = figureMetric("checklist", (world) => {
     termAt(log, commitIndex) === currentTerm
       ? {
           title: cards[0].title!,
-          tokens: [{ text: `index ${commitIndex}`, epoch: currentTerm }],
+          tokens: [{ text: `entry ${commitIndex}`, epoch: currentTerm }],
           severity: "good",
           stamp: "known",
         }
