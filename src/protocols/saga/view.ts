@@ -33,7 +33,9 @@ const style = (
   glyph,
   tone,
   legend,
-  label: ({ trip }) => `${nameOf(trip)}: ${legend}`,
+  // A request reads “book A1,” and its reply reads “A1 booked.”
+  label: ({ trip }) =>
+    ["book", "cancel"].includes(legend) ? `${legend} ${nameOf(trip)}` : `${nameOf(trip)} ${legend}`,
   ...(value !== undefined && { varies: () => ({ value }) }),
 });
 
@@ -170,7 +172,7 @@ const service = createRenderer<Service, Stored>({
     return {
       ...stored(context, step),
       badge: { text: String(step), title: `step ${step}` },
-      caption: places === null ? `${booked} booked` : `${booked} of ${places} booked`,
+      ...(places !== null && { caption: `${booked} of ${places} booked` }),
       ...(stateName === "soldOut" && {
         severity: "warning",
         ...(places === null && { caption: "sold out" }),
@@ -186,7 +188,7 @@ export const renderers: Readonly<Record<string, NodeRenderer>> = {
     down: (disk, node) => stored(disk, SERVICES.indexOf(node?.id ?? "") + 1),
   },
   client: {
-    ...clientRenderer(message),
+    ...clientRenderer(message, () => "One trip, please"),
     answer: ({ outcome }) => ({
       ...(outcome !== "unknown" && { text: outcome === "ok" ? "Trip booked" : "No trip" }),
       note: undefined,
