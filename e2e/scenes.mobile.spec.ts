@@ -116,7 +116,7 @@ test("in landscape, the results of two runs stay clear of the nodes", async ({ p
   await expect(page.getByText(/^Violated: /)).toBeHidden();
 });
 
-for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.2"])
+for (const at of ["cap?scene=3.4", "scatter-gather?scene=1.3"])
   test(`the stage of ${at} grows to keep the nodes' rows`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: "reduce" });

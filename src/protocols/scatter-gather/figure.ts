@@ -17,7 +17,7 @@ import { STALL } from "./leaf.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, USER, type Root } from "./root.ts";
 import { COUNT_ONCE, tuning } from "./settings.ts";
-import { scoresOf, shardsUpTo, type Hit } from "./shards.ts";
+import { shardsUpTo, type Hit } from "./shards.ts";
 import type { logEvents } from "./text.ts";
 
 const roots = nodeSelectors<Root>(ROOT);
@@ -55,6 +55,8 @@ const emptySearch = ({ settings }: World): Search => ({
   waited: null,
 });
 
+const secondsOf = (time: Micros): number => Number((time / SECOND).toFixed(2));
+
 function spansOf(
   { began, hedged, ended, responses }: Search,
   shard: number,
@@ -69,7 +71,7 @@ function spansOf(
   const text = response?.countedTwice
     ? "counted twice"
     : response
-      ? scoresOf(response.hits)
+      ? `${secondsOf(response.at - began)} s`
       : "missing";
   const last = to === null ? { to, ...style, state: "open" as const } : { to, ...style, text };
   if (hedged === null || (response && response.at <= hedged)) return [{ from: began, ...last }];
@@ -125,10 +127,7 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
     const subject = shards > MAX_LINES ? "The slowest shards" : "The wait for each shard";
     return {
       type: "times",
-      title:
-        waited === null
-          ? subject
-          : `${USER} waited ${Number((waited / SECOND).toFixed(2))} seconds`,
+      title: waited === null ? subject : `${USER} waited ${secondsOf(waited)} seconds`,
       from,
       to: Math.max(from + MIN_LENGTH, ended ?? time),
       lines: shownShards(search).map((shard) => ({

@@ -97,7 +97,11 @@ export const renderers = {
         severity: conflict ? "bad" : "plain",
         rows: [
           { ...row, text: `${searched} of ${shards}`, title: `The root has counted ${caption}.` },
-          { ...row, text: scoresOf(hits) || "no hits", title: "The best scores so far." },
+          {
+            ...row,
+            text: hits[0] ? `best: ${hits[0].score}` : "no hits",
+            title: "The best score so far.",
+          },
         ],
         cells: cellsOf(hits),
         fields: inMemory({ word, missing: missing.join(", ") || "none" }),
