@@ -38,6 +38,6 @@ test("with ten shards, the busiest one gets all of the pandas", () => {
       { cards: [{ title: "The busiest shard: 19%" }] },
       { cards: [{ title: "A typical shard: 9%" }] },
     ],
-    below: "10 shards do the work of 5.3.",
+    below: "10 shards do the work of 5.3 machines.",
   });
 });

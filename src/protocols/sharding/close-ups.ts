@@ -184,7 +184,7 @@ function hotKey(loads: Loads, world: World): Cards {
     below:
       factor === null
         ? ""
-        : `${shards.all(world).length} shards do the work of ${factor.toFixed(1)}.`,
+        : `${shards.all(world).length} shards do the work of ${factor.toFixed(1)} machines.`,
   };
 }
 
