@@ -280,7 +280,7 @@ export const tally = defineMetric<Tally>({
       value: `${percentOf(now, end)}%`,
       meter: { value: percentOf(now, end), max: 100 },
       ...(now.fault === null && {
-        fields: [{ label: "formula", text: formatProbability(probabilities[end]) }],
+        fields: [{ label: "expected", text: formatProbability(probabilities[end]) }],
       }),
     }));
     return {
