@@ -13,7 +13,7 @@ import {
   type WrongAnswer,
 } from "#sdk";
 import type { Decision, Tx } from "./messages.ts";
-import { isPrepared, type ParticipantConfig } from "./participant-state.ts";
+import { isPrepared } from "./participant-state.ts";
 import {
   coordinatorIn,
   participantIn,
@@ -120,7 +120,7 @@ export const locks: VisualMetric<readonly Lock[]> = {
       from,
       to: Math.max(world.time, from + SHORTEST),
       lines: participantsOf(world).map((id): Timeline => ({
-        label: (world.node(id).spec.config as ParticipantConfig).good,
+        label: id,
         spans: state
           .filter(({ node }) => node === id)
           .map((lock) => ({
