@@ -173,13 +173,17 @@ export const logRenderer = createRenderer<RaftContext, RaftDisk>({
   }),
 });
 
+/** Labels a reply to a client with its place, so that a stale answer is visible on its way. */
+const viewWithPlace: typeof viewMessage = (message, isBrief) => {
+  const withKey = { ...message, reads: "x" };
+  return viewMessage(message.type === "ClientReply" ? withKey : message, isBrief);
+};
+
 /** Draws a server with a postcard of what a local read would return, below the entries that it hasn't applied yet. */
 export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
   room: { rows: 1, photos: 1 },
-  // A reply to a client shows the place, so that a stale answer is visible on its way.
-  message: (message, isBrief) =>
-    viewMessage(message.type === "ClientReply" ? { ...message, reads: "x" } : message, isBrief),
+  message: viewWithPlace,
   view: (server, stateName) => ({
     ...style.view(server, stateName),
     rows: unappliedRows(server),
