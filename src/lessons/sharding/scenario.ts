@@ -104,6 +104,7 @@ export const scenario = lesson({
     ranges: "boxes",
     shard: "clerk",
     shards: "clerks",
+    machines: "clerks",
     fenced: "stopped",
     reads: "questions",
     "Shard by": "Cards are",
