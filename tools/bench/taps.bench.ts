@@ -7,6 +7,9 @@
  * any of its events to the frame that follows. That frame shows the control pressed, or the result. The browser rounds
  * to 8 ms, so the figure is the mean of the middle half of the taps. The last column is the time from lifting the
  * finger until the result is in a frame too, such as the crashed node or the new text.
+ *
+ * DevTools stamps a touch with the time of the command, but holds it back until the page has produced a frame, which no
+ * finger does. A trace shows that wait, and it's subtracted on both pages. The "with wait" column leaves it in.
  */
 import { devices, type CDPSession, type Page } from "@playwright/test";
 import { openBuilt } from "./browser.ts";
@@ -69,21 +72,32 @@ interface Tab {
 /** One tap's times, in wall ms. */
 interface Sample {
   response: number;
+  /** The response, including the time for which DevTools held back the touch. */
+  withWait: number;
   result: number;
 }
 
+/** What the page sees of one tap, in wall ms. */
+interface Seen {
+  /** The longest event of touching the screen, and of lifting the finger. */
+  down: number;
+  up: number;
+  result: number;
+}
+
+/** The browser reports no event that takes less than this many wall ms, which is one frame. */
+const SHORTEST = 16;
+
 const built = await openBuilt("taps");
-const phone = await built.page
-  .context()
-  .browser()!
-  .newContext({
-    ...devices["Pixel 7"],
-    serviceWorkers: "block",
-  });
+const browser = built.page.context().browser()!;
+const phone = await browser.newContext({
+  ...devices["Pixel 7"],
+  serviceWorkers: "block",
+});
 const bare = await newTab();
 await bare.page.setContent(BARE_PAGE);
 
-printRow(`${SLOWDOWN} times slower, ms`, "response", "bare page", "ratio", "result");
+printRow(`${SLOWDOWN} times slower, ms`, "response", "bare page", "ratio", "with wait", "result");
 for (const { name, address, controls, result, menu, playing = false } of CASES) {
   const tab = await newTab();
   await tab.page.goto(built.address + address);
@@ -109,6 +123,7 @@ for (const { name, address, controls, result, menu, playing = false } of CASES) 
     response.toFixed(0),
     bareResponse.toFixed(0),
     ratio.toFixed(2),
+    (typical(own, "withWait") / typical(baseline, "withWait")).toFixed(2),
     own.some((sample) => sample.result === 0) ? "NO RESULT" : typical(own, "result").toFixed(0),
     ratio > GOAL ? `goal ${GOAL}  MISSED` : "",
   );
@@ -130,6 +145,7 @@ async function tap({ page, session }: Tab, control: string, result: string): Pro
   await target.scrollIntoViewIfNeeded();
   const { x, y, width, height } = (await target.boundingBox())!;
   const sample = await page.evaluateHandle(watchTap, result);
+  await browser.startTracing(page, { categories: ["input"] });
   await session.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
   await page.waitForTimeout(REST / 2);
   const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
@@ -143,15 +159,45 @@ async function tap({ page, session }: Tab, control: string, result: string): Pro
   await page
     .waitForFunction((seen) => seen.result > 0, sample, { timeout: 5_000 })
     .catch(() => null);
-  return await sample.evaluate(({ stop, ...times }) => (stop(), times));
+  const seen = await sample.evaluate(({ stop, ...times }) => (stop(), times));
+  const [downWait, upWait] = waitsIn(await browser.stopTracing());
+  return {
+    response: Math.max(SHORTEST, seen.down - downWait!, seen.up - upWait!),
+    withWait: Math.max(SHORTEST, seen.down, seen.up),
+    result: seen.result,
+  };
+}
+
+/**
+ * Returns how long DevTools held back the start and the end of a tap, in wall ms.
+ * @throws If the trace lacks the events, which a new version of Chromium may have renamed.
+ */
+function waitsIn(trace: Buffer): number[] {
+  const { traceEvents } = JSON.parse(trace.toString()) as {
+    traceEvents: { name: string; ts: number }[];
+  };
+  const timesOf = (name: RegExp): number[] =>
+    traceEvents
+      .filter((event) => name.test(event.name))
+      .map(({ ts }) => ts / 1_000)
+      .toSorted((a, b) => a - b);
+  const forwarded = timesOf(/::ForwardTouchEvent$/);
+  return [/^InputLatency::TouchStart$/, /^InputLatency::TouchEnd$/].map((name, i) => {
+    const wait = forwarded[i]! - timesOf(name)[0]!;
+    if (!(wait >= 0)) throw new Error("The trace doesn’t show when the touch was sent.");
+    return wait;
+  });
 }
 
 /** Runs in the page, and fills in a sample during the next tap. */
-function watchTap(selector: string): Sample & { stop: () => void } {
-  // The browser reports no event that takes less than 16 ms.
-  const seen = { response: 16, result: 0, stop: () => timing.disconnect() };
+function watchTap(selector: string): Seen & { stop: () => void } {
+  const seen = { down: 0, up: 0, result: 0, stop: () => timing.disconnect() };
+  let liftedAt = Infinity;
   const timing = new PerformanceObserver((list) => {
-    for (const { duration } of list.getEntries()) seen.response = Math.max(seen.response, duration);
+    for (const { startTime, duration } of list.getEntries()) {
+      const part = startTime < liftedAt - 1 ? "down" : "up";
+      seen[part] = Math.max(seen[part], duration);
+    }
   });
   timing.observe({ type: "event", durationThreshold: 16 } as PerformanceObserverInit);
   const read = (): string => {
@@ -160,6 +206,7 @@ function watchTap(selector: string): Sample & { stop: () => void } {
   };
   const before = read();
   const watchResult = ({ timeStamp }: Event): void => {
+    liftedAt = timeStamp;
     const changes = new MutationObserver(() => {
       if (read() === before) return;
       changes.disconnect();
