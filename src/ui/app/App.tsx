@@ -81,7 +81,6 @@ export function App() {
   const task = useStore(assignedTask);
   return (
     <>
-      {/* The router comes first, so that it reads the URL before a lesson’s effect rewrites it. */}
       <Router />
       {task && route !== "assignment" && route !== "teach" && (
         <LazyBoundary>

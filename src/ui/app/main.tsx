@@ -24,6 +24,7 @@ import { followSystem, isDark, isReduced, whenIdle } from "./system.ts";
 import { watchTaps } from "./watch-taps.ts";
 import { keepTrying } from "../../loading/download.ts";
 import { watchFetchedFiles } from "../../loading/fetched-files.ts";
+import { followLesson } from "./scenes/follow-lesson.ts";
 import { preloadScenes } from "./scenes/SceneLayout.tsx";
 
 const fetched = watchFetchedFiles();
@@ -96,7 +97,8 @@ if (import.meta.env.PROD && window.name !== LMS_FRAME && !isPreviewFrame()) {
 const root = document.getElementById("root");
 if (root) {
   replaceStaticPage(lab, root);
-  const render = (): void =>
+  const render = (): void => {
+    followLesson(lab);
     createRoot(root).render(
       <StrictMode>
         <LabContext value={lab}>
@@ -104,6 +106,7 @@ if (root) {
         </LabContext>
       </StrictMode>,
     );
+  };
   // Waiting for a lesson's text saves a render, and lets the worker start first.
   whenStyled(() => (text ? void text.then(render) : render()));
 }

@@ -16,7 +16,6 @@ import { CUSTOM_LABEL, isCustomLesson, preloadLesson } from "../../store/lesson-
 import { getLessonPlayer } from "../../store/lesson-player.ts";
 import { useLecture } from "../presenter/use-lecture.tsx";
 import { useMedia } from "../use-media.ts";
-import { followLesson } from "./follow-lesson.ts";
 import { listenToSceneKeys } from "./keys.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -75,7 +74,6 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   // Whether the lecturer last used the pointer rather than the keyboard. The caption's buttons appear on hover only
   // while this is true. Otherwise a resting pointer would keep them on the screen.
   const [pointing, setPointing] = useState(false);
-  useEffect(() => followLesson(lab), [lab]);
   useLayoutEffect(() => listenToSceneKeys(lab, getLessonPlayer(lab)), [lab]);
   useEffect(() => {
     if (!presenter) return;

@@ -4,19 +4,16 @@ import type { Route } from "../../store/routes.ts";
 
 /**
  * Has the lesson player enter each lesson that the route names, and keeps the URL on the current step, so that a reload
- * returns to it. The player enters before React renders the new route, so a preloaded lesson takes only one render.
- *
- * @returns A function that leaves the lesson and stops following.
+ * returns to it. The player enters before React renders the route, so a preloaded lesson takes only one render.
  */
-export function followLesson(lab: Lab): () => void {
+export function followLesson(lab: Lab): void {
   const player = getLessonPlayer(lab);
   let entered: Extract<Route, { type: "scenes" }> | null = null;
-  const enter = (): void => {
+  const follow = (): void => {
     const { route } = lab.page.getState();
-    if (route.type !== "scenes") return;
     if (entered) player.leave();
-    entered = route;
-    void player.enter(route.lesson, route.at);
+    entered = route.type === "scenes" ? route : null;
+    if (entered) void player.enter(entered.lesson, entered.at);
   };
   const showStep = (): void => {
     if (lab.page.getState().route !== entered) return;
@@ -24,16 +21,10 @@ export function followLesson(lab: Lab): () => void {
     const hash = player.link("lecturer");
     if (hash !== lab.loader.address) lab.loader.replaceAddress(hash);
   };
-  const subscriptions = [
-    player.state.subscribe(showStep),
-    lab.page.subscribe((page, before) => {
-      if (page.route !== before.route) enter();
-      else if (page.presenter !== before.presenter) showStep();
-    }),
-  ];
-  enter();
-  return () => {
-    for (const unsubscribe of subscriptions) unsubscribe();
-    player.leave();
-  };
+  player.state.subscribe(showStep);
+  lab.page.subscribe((page, before) => {
+    if (page.route !== before.route) follow();
+    else if (page.presenter !== before.presenter) showStep();
+  });
+  follow();
 }
