@@ -64,6 +64,8 @@ test("a message shows the line that sent it, and a partition breaks the first pr
     /sent “broadcast \d+” to n\d, but the link was cut\. n\d didn’t send it again\. main\.js:15/,
   );
   await expect(workshop.moment("Lost message")).toHaveAttribute("aria-pressed", "true");
+  // A number on the timeline would look like the number of a moment.
+  await expect(page.locator("[data-several=true]").first()).toHaveText("");
   await expect(workshop.region("Explanation")).toContainText("still missing");
   const clients = page.locator('[data-node^="c"]');
   await expect(clients).toHaveCount(2);

@@ -58,30 +58,36 @@ interface Props {
   readonly isButton: boolean;
 }
 
-/** Marks a group of interventions on the timeline. Clicking the mark jumps to the last one. */
+/**
+ * Marks a group of interventions on the timeline with the icon of the most serious one. A count would look like the number
+ * of a step, so several interventions appear as a stack. Clicking the mark jumps to the last one.
+ */
 export function InterventionMark({ group, left, isButton }: Props) {
   const lab = useLab();
   const [first, ...more] = group.actions;
   if (!first) return null;
-  const Icon = ICONS[first.type] ?? Waves;
   const faults = group.actions.filter(({ type: verb }) => !NEUTRAL.has(verb));
-  const isRepair = faults.every(({ type: verb }) => REPAIRS.has(verb));
-  const tone = faults.length === 0 ? "neutral" : isRepair ? "repair" : "fault";
+  const fault = faults.find(({ type: verb }) => !REPAIRS.has(verb));
+  const tone = fault ? "fault" : faults.length > 0 ? "repair" : "neutral";
+  const Icon = ICONS[(fault ?? faults[0] ?? first).type] ?? Waves;
   const texts = group.actions.map((action) => action.text);
   const last = group.actions.at(-1) ?? first;
-  const face = more.length === 0 ? <Icon aria-hidden="true" /> : group.actions.length;
+  const look = {
+    className: styles.mark,
+    "data-tone": tone,
+    "data-several": more.length > 0,
+    style: { left },
+  };
   if (!isButton)
     return (
-      <span aria-hidden="true" className={styles.mark} data-tone={tone} style={{ left }}>
-        {face}
+      <span aria-hidden="true" {...look}>
+        <Icon />
       </span>
     );
   return (
     <button
       type="button"
-      className={styles.mark}
-      data-tone={tone}
-      style={{ left }}
+      {...look}
       aria-label={`${texts.join("; ")}, at ${seconds(group.at)}`}
       title={`${seconds(group.at)}\n${texts.join("\n")}`}
       onClick={() =>
@@ -90,7 +96,7 @@ export function InterventionMark({ group, left, isButton }: Props) {
           : lab.playbackControls.visit(last.event))
       }
     >
-      {face}
+      <Icon aria-hidden="true" />
     </button>
   );
 }
