@@ -1,6 +1,7 @@
 /** Turns whatever stopped a program into a sentence and a line. */
 import type { Problem, Program, SourceLine } from "../../sim/program.ts";
 import { LIBRARY } from "../library-api.ts";
+import { endlessLoopIn } from "./endless-loop.ts";
 import type { Handle } from "./exports.ts";
 import { EXCEEDED } from "./limits.ts";
 import { Stopped, Thrown, type QuickJs } from "./quickjs.ts";
@@ -43,8 +44,9 @@ export function describeFailure(
   } catch {
     // The thrown value's own code failed, so the default text applies.
   }
-  const at = linesIn(stack, program)[0] ?? null;
-  if (wasInterrupted) return { message: EXCEEDED.work, at };
+  const lines = linesIn(stack, program);
+  if (wasInterrupted) return { message: EXCEEDED.work, at: endlessLoopIn(lines, program) };
+  const at = lines[0] ?? null;
   // QuickJS throws null if it doesn't even have the memory for an error.
   if (/^(?:null|InternalError: (?:out of memory|string too long))$/.test(text))
     return { message: EXCEEDED.memory, at };
