@@ -11,6 +11,7 @@ import { offline } from "./tools/vite/offline.ts";
 import { packedEngine } from "./tools/vite/packed-engine.ts";
 import { staticPages } from "./tools/vite/pages/plugin.ts";
 import { plainExports } from "./tools/vite/plain-exports.ts";
+import { runtimeBytecode } from "./tools/vite/runtime-bytecode.ts";
 import { findSizedTests } from "./tools/vite/sized-tests.ts";
 import { startup } from "./tools/vite/startup.ts";
 import { texts } from "./tools/vite/texts.ts";
@@ -39,6 +40,7 @@ export default defineConfig({
     licenses(),
     chunks(),
     packedEngine(),
+    runtimeBytecode(),
     unusedModules(),
     sharedWorkers(),
     compileHints(),

@@ -25,7 +25,8 @@ export function mix(value: number): number {
 /** Returns a 32-bit hash of a string (FNV-1a, then {@link mix}). Not cryptographic. */
 export function fingerprint(text: string): number {
   let h = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  for (let i = 0, { length } = text; i < length; i++)
+    h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
   return mix(h);
 }
 

@@ -8,6 +8,7 @@ import { basename, dirname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { defineConfig, type Plugin } from "vite";
 import { checkBundle } from "../vite/check-bundle.ts";
+import { runtimeBytecode } from "../vite/runtime-bytecode.ts";
 import { texts } from "../vite/texts.ts";
 
 function benchmarks(): Record<string, string> {
@@ -32,7 +33,7 @@ const externalScripts: Plugin = {
 };
 
 export default defineConfig(({ mode }) => ({
-  plugins: [texts(), externalScripts, mode !== "bench" && checkBundle],
+  plugins: [texts(), runtimeBytecode(), externalScripts, mode !== "bench" && checkBundle],
   publicDir: false,
   logLevel: "warn",
   // Bundling these two makes the CLI start faster.

@@ -6,17 +6,14 @@ import type { Handle } from "./exports.ts";
 import { describeFailure } from "./failure.ts";
 import { LIMITS } from "./limits.ts";
 import { QuickJs, Thrown } from "./quickjs.ts";
+import RUNTIME from "./runtime/loader.js?bytecode";
 import type { Snapshot } from "./snapshot.ts";
-
-/** The code that runs inside QuickJS next to the program. `loader.js` comes first, and the rest are its modules. */
-const RUNTIME = import.meta.glob<string>("./runtime/*.js", {
-  query: "?raw",
-  import: "default",
-  eager: true,
-});
 
 /** The functions that `runtime/host.js` exports. */
 const ENTRIES = ["start", "step", "drain", "traceSends", "describe", "rescue"] as const;
+
+/** The free heap that a node starts with, in bytes. It's enough for most runs. */
+const HEADROOM = 256 << 10;
 
 export interface Compiled {
   readonly engine: WebAssembly.Module;
@@ -30,18 +27,14 @@ export interface Compiled {
 export async function compile(engine: WebAssembly.Module, program: Program): Promise<Compiled> {
   const vm = new QuickJs(engine);
   vm.initialize();
-  const loader = vm.evaluate(RUNTIME["./runtime/loader.js"]!, "<loader>");
+  const loader = vm.load(RUNTIME);
   const define = vm.property(loader, "define");
-  for (const [path, text] of Object.entries(RUNTIME)) {
-    const name = `<runtime>/${path.split("/").at(-1)!}`;
-    if (!name.endsWith("/loader.js"))
-      vm.call(define, vm.string(name), vm.evaluate(asFunction(text, ""), name));
-  }
   const host = vm.call(
     vm.property(loader, "install"),
     vm.string(JSON.stringify(LIMITS)),
     vm.hostFunction("random"),
     vm.hostFunction("stringify"),
+    vm.hostFunction("spend"),
   );
   const entries = Object.fromEntries(
     ENTRIES.map((name) => [name, vm.property(host, name)]),
@@ -59,6 +52,7 @@ export async function compile(engine: WebAssembly.Module, program: Program): Pro
       );
     }
   }
+  vm.reserve(HEADROOM);
   return { engine, program, entries, snapshot: vm.snapshot(null) };
 }
 

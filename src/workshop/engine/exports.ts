@@ -32,6 +32,7 @@ export interface Exports {
   qjs_set_interrupt_handler(on: number): void;
   qjs_set_promise_rejection_handler(on: number): void;
   qjs_eval(code: number, length: number, file: number, flags: number): Handle;
+  qjs_eval_bytecode(address: number, length: number): Handle;
   qjs_call(callee: Handle, self: Handle, count: number, values: number): Handle;
   qjs_new_string(address: number, length: number): Handle;
   qjs_new_number(value: number): Handle;
@@ -44,32 +45,25 @@ export interface Exports {
   qjs_free_value(value: Handle): void;
   qjs_new_host_function(name: number, nameLength: number, parameters: number): Handle;
   qjs_get_undefined(): Handle;
-  qjs_is_array(value: Handle): number;
   qjs_is_number(value: Handle): number;
-  qjs_is_string(value: Handle): number;
   qjs_get_float64(value: Handle): number;
   qjs_get_context_ptr(): number;
   JS_Call(context: number, callee: Value, self: Value, count: number, values: number): Value;
   JS_NewNumber(context: number, value: number): Value;
   JS_NewStringLen(context: number, address: number, length: number): Value;
   JS_NewAtomLen(context: number, address: number, length: number): number;
-  JS_NewAtomUInt32(context: number, index: number): number;
-  JS_DupAtom(context: number, atom: number): number;
   JS_FreeAtom(context: number, atom: number): void;
-  JS_AtomToCStringLen(context: number, lengthAddress: number, atom: number): number;
+  JS_NewObject(context: number): Value;
+  JS_NewArrayFrom(context: number, count: number, values: number): Value;
+  JS_DefinePropertyValue(
+    context: number,
+    object: Value,
+    atom: number,
+    value: Value,
+    flags: number,
+  ): number;
   JS_ToCStringLen2(context: number, lengthAddress: number, value: Value, cesu8: 0): number;
   JS_FreeCString(context: number, address: number): void;
   JS_FreeValue(context: number, value: Value): void;
-  JS_GetClassID(value: Value): number;
-  JS_GetLength(context: number, array: Value, lengthAddress: number): number;
-  JS_GetProperty(context: number, object: Value, atom: number): Value;
-  JS_GetOwnProperty(context: number, descriptor: number, object: Value, atom: number): number;
-  JS_GetOwnPropertyNames(
-    context: number,
-    listAddress: number,
-    countAddress: number,
-    object: Value,
-    flags: number,
-  ): number;
-  JS_FreePropertyEnum(context: number, list: number, count: number): void;
+  js_realloc(context: number, address: number, bytes: number): number;
 }

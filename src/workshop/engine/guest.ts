@@ -17,6 +17,7 @@ import { charge, exhausted, UNUSED, type Usage } from "./budgets.ts";
 import { applyWrites } from "./disk.ts";
 import type { History, Processes } from "./history.ts";
 import { EXCEEDED, LIMITS } from "./limits.ts";
+import { lineOf, type Line } from "./line.ts";
 import type { Input, Output } from "./process.ts";
 import { HARNESS, readMessage, Sent } from "./read-message.ts";
 import { NOTHING_SHOWN, readShown, type Shown } from "./shown.ts";
@@ -57,11 +58,13 @@ const NO_INIT_OK =
   "The program didn’t answer “init.” Every node must first reply to that message with “init_ok”";
 /** How long a message from a node to itself takes, in local µs. */
 const LOOPBACK_DELAY = 100;
+/** What a timer adds to the digest in place of a line. */
+const FIRED = fingerprint("");
 
 type Clocks = Pick<NodeEvent, "now" | "monotonic">;
 /** A message also has an {@link Envelope}'s fields, and the line that its sender wrote if that can be passed on. */
 type GuestEvent = NodeEvent &
-  Partial<Omit<Envelope, keyof Message>> & { readonly line?: string | undefined };
+  Partial<Omit<Envelope, keyof Message>> & { readonly line?: Line | undefined };
 
 export class Guest implements Behavior<GuestState> {
   /** While {@link Guest.traceSends} runs, this maps each message to a function that finds its stack. */
@@ -85,7 +88,7 @@ export class Guest implements Behavior<GuestState> {
     };
     const start: Input = {
       type: "start",
-      text: JSON.stringify(disk),
+      line: lineOf(JSON.stringify(disk)),
       seed: random,
       now,
       monotonic,
@@ -124,7 +127,7 @@ export class Guest implements Behavior<GuestState> {
     }
     if (type === INIT_TIMER) effects.push(fail(NO_INIT_OK));
     if (type !== TIMER) return { state, effects };
-    const input: Input = { type: "fire", text: "", now, monotonic };
+    const input: Input = { type: "fire", line: null, now, monotonic };
     return { state: this.#step(state, input, null, effects), effects };
   }
 
@@ -152,9 +155,9 @@ export class Guest implements Behavior<GuestState> {
     { type, src, body }: Envelope,
     { now, monotonic }: Clocks,
     effects: Effect[],
-    text = JSON.stringify({ src, dest: state.id, body }),
+    line = lineOf(JSON.stringify({ src, dest: state.id, body })),
   ): GuestState {
-    return this.#step(state, { type: "receive", text, now, monotonic }, type, effects);
+    return this.#step(state, { type: "receive", line, now, monotonic }, type, effects);
   }
 
   /** Runs one step of the program and appends its effects. `received` is the type of the message that caused it. */
@@ -190,7 +193,7 @@ export class Guest implements Behavior<GuestState> {
       id: before.id,
       config: before.config,
       history,
-      digest: mix(before.digest ^ fingerprint(input.text)) ^ input.monotonic,
+      digest: mix(before.digest ^ (input.line?.fingerprint ?? FIRED)) ^ input.monotonic,
       time: input.monotonic,
       wake,
       held: sends.answersInit ? null : before.held,

@@ -12,14 +12,15 @@ import type { Snapshot } from "./snapshot.ts";
 
 export interface History {
   readonly snapshot: Snapshot;
-  /** The latest input since the snapshot and the history before it, or null if the snapshot is current. */
-  readonly last: { readonly input: Input; readonly before: History } | null;
+  /** The latest input since the snapshot and the history before it. Both are null if the snapshot is current. */
+  readonly input: Input | null;
+  readonly before: History | null;
   /** The cost of replaying the inputs since the snapshot, where a typical input counts as 1. */
   readonly replayCost: number;
 }
 
 /** The replay cost at which a snapshot is due. */
-const SNAPSHOT_SPACING = 512;
+const SNAPSHOT_SPACING = 768;
 /** The replay cost of one unit of work. */
 const WORK_COST = 8;
 /** The snapshot bytes that each unit of replay cost pays for. A program that changes more memory is saved less often. */
@@ -34,7 +35,7 @@ export class Processes {
   readonly #live = new Map<NodeId, { readonly process: Process; at: History | null }>();
 
   constructor(private readonly compiled: Compiled) {
-    this.empty = { snapshot: compiled.snapshot, last: null, replayCost: 0 };
+    this.empty = { snapshot: compiled.snapshot, input: null, before: null, replayCost: 0 };
   }
 
   /** Runs one step. If the output has a `problem`, the returned history must not be used. */
@@ -46,8 +47,8 @@ export class Processes {
     const replayCost = before.replayCost + 1 + WORK_COST * output.work;
     live.at =
       replayCost < Math.max(SNAPSHOT_SPACING, snapshot.ownBytes / SNAPSHOT_BUDGET)
-        ? { snapshot, last: { input, before }, replayCost }
-        : { snapshot: live.process.snapshot(snapshot), last: null, replayCost: 0 };
+        ? { snapshot, input, before, replayCost }
+        : { snapshot: live.process.snapshot(snapshot), input: null, before: null, replayCost: 0 };
     return { history: live.at, output };
   }
 
@@ -69,7 +70,7 @@ export class Processes {
     if (at === history) return live;
     const inputs: Input[] = [];
     let from = history;
-    for (; from !== at && from.last; from = from.last.before) inputs.push(from.last.input);
+    for (; from !== at && from.before; from = from.before) inputs.push(from.input!);
     if (from !== at) live.process.restore(from.snapshot);
     for (const input of inputs.reverse()) live.process.step(input);
     return live;

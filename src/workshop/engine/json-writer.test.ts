@@ -46,6 +46,9 @@ test("unusual values have the same JSON or the same error", async () => {
     Object.create(new Proxy({}, { get: () => () => 7 })),
     Object.create({ get toJSON() { JSON.stringify({ other: "text" }); } }),
     Object.create({ get toJSON() { throw new Error("no"); } }),
+    { a: 1, 4294967294: 2 }, { "": 1 }, "abc".repeat(2000).slice(7), Array(2), Object.freeze([1, 2]),
+    Object.assign([1], { length: 3 }), Object.setPrototypeOf({ a: 1 }, [2]), Object.seal({ a: 1 }),
+    ((o) => (delete o.b, o))({ a: 1, b: 2, c: 3 }), (function () { return arguments; })(1), Math,
     cycle, deep,
   ]`;
   expect(
@@ -64,24 +67,56 @@ test("a Buffer has the same JSON as in Node", async () => {
   ]);
 });
 
-test("a getter runs once", async () => {
-  expect(
-    await outputOf("let n = 0; log(JSON.stringify({ a: 1, get b() { return ++n; } }), n);"),
-  ).toEqual(['{"a":1,"b":1} 1', "done"]);
+test.each([
+  ["a getter", "{ a: 1, get b() { n++; } }"],
+  ["a getter for toJSON", "{ get toJSON() { n++; return () => 1; } }"],
+  ["an inherited getter for toJSON", "[Object.create({ get toJSON() { n++; } }), () => {}]"],
+  ["a prototype's proxy", "[Object.create(new Proxy({}, { get() { n++; } })), () => {}]"],
+])("%s runs once", async (_, value) => {
+  expect(await outputOf(`let n = 0; JSON.stringify(${value}); log(n);`)).toEqual(["1", "done"]);
 });
 
-test("a key that has been freed isn't mistaken for a new one", async () => {
-  expect(await outputOf("for (let i = 0; i < 500; i++) compare({ [`key${i}`]: i });")).toEqual([
-    "done",
-  ]);
+test("toJSON is found among any number of properties, and on the built-in prototypes", async () => {
+  expect(
+    await outputOf(
+      "const wide = {};",
+      "for (let i = 0; i < 200; i++) { compare({ toJSON: () => 1, ...wide }); wide[`k${i}`] = i; compare(wide); }",
+      "for (const { prototype } of [Array, Object]) {",
+      "  prototype.toJSON = () => 1; compare({ a: [] }); delete prototype.toJSON;",
+      "}",
+    ),
+  ).toEqual(["done"]);
 });
 
 test("writing leaks nothing, even when the writer gives up", async () => {
-  // These strings add up to more than the memory limit.
-  const loop = `for (let i = 0; i < 200; i++) {
-    const text = String(i).padEnd(1e5);
+  // These strings add up to more than the memory that the program has left.
+  const loop = `const ballast = new Uint8Array(14 << 20);
+  for (let i = 0; i < 200; i++) {
+    const text = String(i).padEnd(15e3);
     JSON.stringify({ text }); JSON.stringify({ [text]: [text, undefined] });
     JSON.stringify({ get a() { return text.length; } });
   }`;
   expect(await outputOf(loop)).toEqual(["done"]);
+});
+
+test("functions that replace JavaScript's own have the same names and lengths", async () => {
+  const expected = [JSON.parse, JSON.stringify, Math.random].map(({ name, length }) => [
+    name,
+    length,
+  ]);
+  expect(
+    await outputOf(
+      "log([JSON.parse, JSON.stringify, Math.random].map((f) => [f.name, f.length]));",
+    ),
+  ).toEqual([JSON.stringify(expected), "done"]);
+});
+
+test("every function of the library and of Node's globals has a name", async () => {
+  expect(
+    await outputOf(
+      'const library = require("netsplit");',
+      "for (const owner of [library, disk, console, process, crypto, { setTimeout, setInterval, clearTimeout }])",
+      '  for (const [key, value] of Object.entries(owner)) if (value?.name === "") log(key);',
+    ),
+  ).toEqual(["done"]);
 });

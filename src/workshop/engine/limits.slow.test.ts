@@ -3,9 +3,7 @@ import { expect, test } from "vitest";
 import { EXCEEDED } from "./limits.ts";
 import { firstProblem, logOf, play, withLibrary } from "./testing/play.ts";
 
-// QuickJS has no line for the jump at the end of a loop. If a change to the runtime makes the interrupt land on that
-// jump, it reports the start of the function instead.
-test.each([
+test.each<[string, string, string, number | null]>([
   ["a long loop", "for (let i = 0; i < 2e7; i++);", EXCEEDED.work, 2],
   [
     "a long loop that catches errors",
@@ -19,6 +17,16 @@ test.each([
     EXCEEDED.work,
     2,
   ],
+  ["many random numbers", "for (let i = 0; i < 6e5; i++) Math.random();", EXCEEDED.work, 2],
+  ["writing JSON often", "for (let i = 0; i < 5e5; i++) JSON.stringify(i);", EXCEEDED.work, 2],
+  ...["JSON.stringify(text)", "JSON.stringify(text, null, 2)", "JSON.parse(text)"].map(
+    (call): [string, string, string, number] => [
+      `repeating a long ${call}`,
+      `const text = "1".padEnd(1e5); for (let i = 0; i < 800; i++) ${call};`,
+      EXCEEDED.work,
+      2,
+    ],
+  ),
   [
     "many promise callbacks",
     "(async () => { for (let i = 0; i < 11e4; i++) await 0; })();",
@@ -59,6 +67,23 @@ test.each([
     at: line && { file: "main.js", line },
   });
   expect(run.world.node("n0").status).toBe("crashed");
+});
+
+// The comment marks the lines that can take the blame. These loops have no end, but the cases above check the guard.
+test.each([
+  "for (;;) {} // here\nlog(1);",
+  "log(1);\nfor (;;) {} // here\nlog(2);",
+  "log(1);\n\ndo {} while (true); // here\nlog(2);",
+  "while (true) { // here\n  node.id; // here\n}\nlog(1);\nlog(2);",
+  "log('for (');\nwhile (node.id) // here\n  node.id; // here\nfor (const id of node.ids) log(id);",
+  "for (const id of node.ids) log(id);\nif (node.id) {\n  log(1);\n}\nfor (let i = 0; ; i++); // here",
+  "const isReady = () => {\n  return node.id ? false : true;\n};\nwhile (!isReady()); // here",
+  "function spin() {\n  for (;;); // here\n  log(1);\n}\nfor (const id of node.ids) spin();",
+])("an endless loop is reported at its own line in %j", async (code) => {
+  const lines = ["after(10, () => {", ...code.split("\n"), "});"];
+  const problem = firstProblem(await play(withLibrary(...lines)));
+  expect(problem?.message).toContain(EXCEEDED.work);
+  expect(lines[problem!.at!.line - 1]).toContain("// here");
 });
 
 test("a node that has hit a limit works again after a restart", async () => {

@@ -1,6 +1,6 @@
 /** The limits on one step of a program. They're counted rather than timed, so they're the same on every machine. */
 export const LIMITS = {
-  /** Units of work. QuickJS reports one unit for every 10,000 branches and calls. */
+  /** Units of work. QuickJS reports one unit for every 10,000 branches and calls, and the host adds its own work. */
   work: 500,
   /** Promise callbacks. */
   jobs: 100_000,

@@ -9,8 +9,8 @@ import { restoreSnapshot, takeSnapshot, type Snapshot } from "./snapshot.ts";
 const C_STACK = 1 << 20;
 /** The sizes of the host's areas, in bytes. */
 const RANDOM_BYTES = 16;
-export const KEY_BYTES = 2_048;
-const VALUE_BYTES = 2_048;
+export const CACHE_BYTES = 4_096;
+const VALUE_BYTES = 32;
 const TEXT_BYTES = 256 << 10;
 
 const encoder = new TextEncoder();
@@ -19,8 +19,8 @@ const decoder = new TextDecoder();
 export class Memory {
   /** The address of the random generator's state. Snapshots keep this area and the next one. */
   readonly random: number;
-  /** The address of the JSON writer's cache of keys. */
-  readonly keys: number;
+  /** The address of the JSON reader's caches. */
+  readonly caches: number;
   /** The address of the spare bytes for the arguments and results of QuickJS's functions. */
   readonly values: number;
   /** The start and the end of the spare bytes for a text. */
@@ -28,23 +28,29 @@ export class Memory {
   readonly textEnd: number;
   readonly #stackTop: number;
   #bytes!: Uint8Array;
+  #words!: Int32Array;
   #data!: DataView;
   #text!: Uint8Array;
 
   constructor(private readonly wasm: Exports) {
     this.#stackTop = wasm.__stack_pointer.value;
     this.random = this.#stackTop - C_STACK + 64;
-    this.keys = this.random + RANDOM_BYTES;
-    this.values = this.keys + KEY_BYTES;
+    this.caches = this.random + RANDOM_BYTES;
+    this.values = this.caches + CACHE_BYTES;
     this.text = this.values + VALUE_BYTES;
     this.textEnd = this.text + TEXT_BYTES;
     this.#createViews();
   }
 
-  /** The whole memory. Any call that allocates can grow the memory, which detaches this view and {@link data}. */
+  /** The whole memory. Any call that allocates can grow the memory, which detaches this view and the next two. */
   get bytes(): Uint8Array {
     if (this.#bytes.length === 0) this.#createViews();
     return this.#bytes;
+  }
+
+  get words(): Int32Array {
+    if (this.#bytes.length === 0) this.#createViews();
+    return this.#words;
   }
 
   get data(): DataView {
@@ -55,6 +61,7 @@ export class Memory {
   #createViews(): void {
     const { buffer } = this.wasm.memory;
     this.#bytes = new Uint8Array(buffer);
+    this.#words = new Int32Array(buffer);
     this.#data = new DataView(buffer);
     this.#text = this.#bytes.subarray(this.text, this.textEnd);
   }

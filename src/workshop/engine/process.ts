@@ -4,6 +4,7 @@ import type { Micros } from "../../sim/time.ts";
 import type { Compiled } from "./compile.ts";
 import { describeFailure } from "./failure.ts";
 import { LIMITS } from "./limits.ts";
+import type { Line } from "./line.ts";
 import { QuickJs, Thrown } from "./quickjs.ts";
 import type { Snapshot } from "./snapshot.ts";
 
@@ -11,8 +12,8 @@ import type { Snapshot } from "./snapshot.ts";
 export interface Input {
   /** `start` runs the main file, `receive` delivers a line of standard input, and `fire` fires the earliest timer. */
   readonly type: "start" | "receive" | "fire";
-  /** The line, or for `start`, the JSON of the disk. */
-  readonly text: string;
+  /** The line, or for `start`, the JSON of the disk. It's null for `fire`. */
+  readonly line: Line | null;
   /** The seed of the program's random stream, which only `start` has. */
   readonly seed?: number;
   readonly now: Micros;
@@ -62,14 +63,14 @@ export class Process {
     this.#vm.call(this.compiled.entries.traceSends);
   }
 
-  step({ type, text, seed, now, monotonic }: Input): Output {
+  step({ type, line, seed, now, monotonic }: Input): Output {
     const vm = this.#vm;
     const { entries, program } = this.compiled;
     vm.beginStep(now);
     if (seed !== undefined) vm.seed(seed);
     try {
       const entry = type === "start" ? entries.start : entries.step;
-      const early = vm.callForText(entry, monotonic, type === "fire" ? null : text);
+      const early = vm.callForText(entry, monotonic, line);
       const hadJobs = vm.runJobs(entries.rescue);
       return hadJobs || early === null ? this.#drain(null) : this.#read(early, null);
     } catch (error) {

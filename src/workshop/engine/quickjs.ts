@@ -3,8 +3,11 @@
  * the instance's memory, where a snapshot would miss it. The imports below are all that a program can reach.
  */
 import { EXCEPTION, UNDEFINED, type Exports, type Handle, type Value } from "./exports.ts";
+import { JsonReader } from "./json-reader.ts";
 import { JsonWriter } from "./json-writer.ts";
+import { CONTEXT } from "./layout.ts";
 import { LIMITS } from "./limits.ts";
+import type { Line } from "./line.ts";
 import { Memory } from "./memory.ts";
 import { nextRandom, seedStream } from "./random-stream.ts";
 import type { Snapshot } from "./snapshot.ts";
@@ -35,9 +38,11 @@ const ENOSYS = 52;
 const PARSE_ONLY = (1 << 5) | (1 << 7);
 /** The units of work that an interrupted program gets to unwind its stack, which produces a line number. */
 const GRACE = 20;
+/** The units of work that a call to the host costs, and that each character of JSON costs. */
+const COST = { call: 1 / 1_024, character: 1 / 65_536 } as const;
 
 /** The functions that the host provides to the runtime. QuickJS identifies each one by a name, which is its index here. */
-const HOST_FUNCTIONS = ["random", "stringify"] as const;
+const HOST_FUNCTIONS = ["random", "stringify", "spend"] as const;
 
 export class QuickJs {
   /** The units of work left in this step. It's negative once the program has been interrupted. */
@@ -48,7 +53,8 @@ export class QuickJs {
   #context = 0;
   #wasm!: Exports;
   #memory!: Memory;
-  #json!: JsonWriter;
+  #reader!: JsonReader;
+  #writer!: JsonWriter;
   /** The rejected promises that have no handler yet, by address. Holding a promise keeps its address from being reused. */
   readonly #rejections = new Map<number, { promise: Handle; reason: Handle }>();
 
@@ -61,8 +67,8 @@ export class QuickJs {
     const unsupported = () => ENOSYS;
     const { exports } = new WebAssembly.Instance(this.engine, {
       env: {
-        host_call: (name: number, _length: number, _self: Handle, count: number, list: number) =>
-          this.#answer(name, count, list),
+        host_call: (name: number, _length: number, _self: Handle, _count: number, list: number) =>
+          this.#answer(name, list),
         host_module_load: nothing,
         host_module_normalize: nothing,
         host_get_timezone_offset: nothing,
@@ -94,16 +100,32 @@ export class QuickJs {
     });
     this.#wasm = exports as unknown as Exports;
     this.#memory = new Memory(this.#wasm);
-    this.#json = new JsonWriter(this.#wasm, this.#memory);
+    this.#reader = new JsonReader(this.#wasm, this.#memory);
+    this.#writer = new JsonWriter(this.#wasm, this.#memory);
   }
 
-  /** Runs a host function. Its `count` arguments are the handles at the address `list`. */
-  #answer(name: number, count: number, list: number): Handle {
+  /** Runs a host function. Its arguments are the handles at the address `list`. */
+  #answer(name: number, list: number): Handle {
+    const wasm = this.#wasm;
     const memory = this.#memory;
-    if (HOST_FUNCTIONS[memory.bytes[name]!] === "random")
-      return this.#wasm.qjs_new_number(nextRandom(memory));
-    const json = count === 1 ? this.#json.stringify(memory.data.getUint32(list, true)) : null;
-    return json ?? this.#wasm.qjs_get_undefined();
+    const called = HOST_FUNCTIONS[memory.bytes[name]!];
+    this.#spend(COST.call);
+    if (called === "random") return wasm.qjs_new_number(nextRandom(memory));
+    const argument = memory.words[list >> 2]!;
+    if (called === "spend") {
+      this.#spend(COST.character * (wasm.qjs_get_float64(argument) >>> 0));
+      return wasm.qjs_get_undefined();
+    }
+    const json = this.#writer.stringify(this.#context, argument);
+    this.#spend(COST.character * this.#writer.written);
+    return json ?? wasm.qjs_get_undefined();
+  }
+
+  /** Counts work that the interpreter doesn't see. If none is left, the interpreter stops at its next branch or call. */
+  #spend(work: number): void {
+    if (this.fuel > work) return void (this.fuel -= work);
+    this.fuel = Math.min(this.fuel, 0);
+    this.#memory.words[(this.#context >> 2) + CONTEXT.ticks] = 0;
   }
 
   /** Returns a function for the runtime to call. */
@@ -128,6 +150,11 @@ export class QuickJs {
     wasm.qjs_set_max_stack_size(LIMITS.stack);
     wasm.qjs_set_interrupt_handler(1);
     wasm.qjs_set_promise_rejection_handler(1);
+  }
+
+  /** Makes sure that the heap has this many free bytes. A memory that has grown needs a new instance for the next run. */
+  reserve(bytes: number): void {
+    this.#wasm.wasm_free(this.#wasm.wasm_malloc(bytes));
   }
 
   snapshot(previous: Snapshot | null): Snapshot {
@@ -163,6 +190,14 @@ export class QuickJs {
     return this.#check(value);
   }
 
+  /** Runs trusted bytecode, given in hexadecimal, and returns its value. */
+  load(hex: string): Handle {
+    const { bytes, text } = this.#memory;
+    const length = hex.length / 2;
+    for (let i = 0; i < length; i++) bytes[text + i] = parseInt(hex.slice(2 * i, 2 * i + 2), 16);
+    return this.#check(this.#wasm.qjs_eval_bytecode(text, length));
+  }
+
   /** Checks a script's syntax without running it. @throws Thrown */
   parse(code: string, file: string): void {
     this.free(this.evaluate(code, file, PARSE_ONLY));
@@ -194,19 +229,24 @@ export class QuickJs {
   }
 
   /**
-   * Calls a function with a number and an optional text, and returns its result as a string, or null if it's undefined.
-   * Every step makes this call, so it passes the values themselves, which saves allocating their handles.
+   * Calls a function with a number, an optional line, and that line's JSON value if the host's reader can build it.
+   * Returns the result as a string, or null if it's undefined. Every step makes this call, so it passes the values themselves, which saves allocating their handles.
    * @throws Thrown, Stopped
    */
-  callForText(callee: Handle, number: number, text: string | null): string | null {
+  callForText(callee: Handle, number: number, line: Line | null): string | null {
     const wasm = this.#wasm;
     const context = this.#context;
-    const second = text === null ? UNDEFINED : this.#stringValue(text);
-    const { data, values } = this.#memory;
+    const second = line === null ? UNDEFINED : this.#stringValue(line.text);
+    const { values } = this.#memory;
+    const isRead = line !== null && this.#reader.read(context, line, values + 16);
+    const { data } = this.#memory;
+    const third = data.getBigInt64(values + 16, true);
     data.setBigInt64(values, wasm.JS_NewNumber(context, number), true);
     data.setBigInt64(values + 8, second, true);
-    const result = wasm.JS_Call(context, data.getBigInt64(callee, true), UNDEFINED, 2, values);
-    if (text !== null) wasm.JS_FreeValue(context, second);
+    const count = isRead ? 3 : 2;
+    const result = wasm.JS_Call(context, data.getBigInt64(callee, true), UNDEFINED, count, values);
+    if (line !== null) wasm.JS_FreeValue(context, second);
+    if (isRead) wasm.JS_FreeValue(context, third);
     if (result === EXCEPTION) throw new Thrown(wasm.qjs_get_exception());
     return result === UNDEFINED ? null : this.#takeText(result);
   }

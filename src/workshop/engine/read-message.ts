@@ -1,7 +1,8 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import { envelopeOf, type Body, type Envelope } from "../envelope.ts";
-import { isDeeperThan, isRecord, parseJson } from "./json.ts";
+import { isDeeperThan, isRecord } from "./json.ts";
 import { EXCEEDED, LIMITS } from "./limits.ts";
+import { lineOf, type Line } from "./line.ts";
 
 /** The sender of `init` and `topology`. It isn't a node of the run. */
 export const HARNESS = "c0";
@@ -11,34 +12,18 @@ export class Sent implements Envelope {
   readonly type: string;
   readonly src: string;
   readonly body: Body;
-  readonly #line: string;
+  readonly #line: Line;
 
-  constructor({ type, src, body }: Envelope, line: string) {
+  constructor({ type, src, body }: Envelope, line: Line) {
     this.type = type;
     this.src = src;
     this.body = body;
     this.#line = line;
   }
 
-  get line(): string {
+  get line(): Line {
     return this.#line;
   }
-}
-
-/** The number of lines that are remembered, and the length of the longest one. */
-const MAX_KNOWN = 256;
-const MAX_KNOWN_LENGTH = 1_000;
-/** The JSON values of recent lines. Heartbeats and retries repeat a line, and a body never changes, so they can share it. */
-const known = new Map<string, unknown>();
-
-function parseLine(line: string): unknown {
-  if (line.length > MAX_KNOWN_LENGTH) return parseJson(line);
-  let value = known.get(line);
-  if (value === undefined) {
-    if (known.size >= MAX_KNOWN) known.clear();
-    known.set(line, (value = parseJson(line)));
-  }
-  return value;
 }
 
 /** Parses one line of a program's standard output. Returns a sentence that says what's wrong if it isn't a message. */
@@ -46,7 +31,8 @@ export function readMessage(
   line: string,
   nodes: ReadonlySet<NodeId>,
 ): { readonly dest: NodeId; readonly envelope: Envelope } | string {
-  const message = parseLine(line);
+  const parsed = lineOf(line);
+  const message = parsed.value;
   if (!isRecord(message))
     return `Standard output is only for messages, each on one line of JSON. Use console.error to log “${line.slice(0, 40)}”`;
   const { src, dest, body } = message;
@@ -62,6 +48,6 @@ export function readMessage(
   // The receiver must not see any other fields.
   return {
     dest,
-    envelope: Object.keys(message).length === 3 ? new Sent(envelope, line) : envelope,
+    envelope: Object.keys(message).length === 3 ? new Sent(envelope, parsed) : envelope,
   };
 }

@@ -30,21 +30,20 @@ export function takeSnapshot(
       continue;
     }
     const old = previous?.pages[pages.length] ?? EMPTY_PAGE;
-    const page = words.subarray(start, start + PAGE_WORDS);
-    const isSame = arePagesEqual(page, old);
+    const isSame = hasPage(words, start, old);
     if (!isSame) ownBytes += PAGE_BYTES;
-    pages.push(isSame ? old : page.slice());
+    pages.push(isSame ? old : words.slice(start, start + PAGE_WORDS));
   }
   return { pages, size: words.byteLength, ownBytes };
 }
 
-function arePagesEqual(a: Int32Array, b: Int32Array): boolean {
-  for (let i = 0; i < PAGE_WORDS; i += 4)
+function hasPage(words: Int32Array, start: number, page: Int32Array): boolean {
+  for (let i = 0, at = start; i < PAGE_WORDS; i += 4, at += 4)
     if (
-      (a[i]! ^ b[i]!) |
-      (a[i + 1]! ^ b[i + 1]!) |
-      (a[i + 2]! ^ b[i + 2]!) |
-      (a[i + 3]! ^ b[i + 3]!)
+      (words[at]! ^ page[i]!) |
+      (words[at + 1]! ^ page[i + 1]!) |
+      (words[at + 2]! ^ page[i + 2]!) |
+      (words[at + 3]! ^ page[i + 3]!)
     )
       return false;
   return true;

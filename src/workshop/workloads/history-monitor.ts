@@ -59,8 +59,8 @@ export function historyMonitor<S>(check: HistoryCheck<S>, { latency }: WorkloadS
   }
 
   function withResult(state: MonitorState<S>, inner: S | Violation): MonitorState<S> {
-    if (inner instanceof Violation) return { ...state, violation: inner.result };
-    return inner === state.inner ? state : { ...state, inner };
+    if (inner === state.inner) return state;
+    return inner instanceof Violation ? { ...state, violation: inner.result } : { ...state, inner };
   }
 
   const monitor: Monitor<MonitorState<S>> = {

@@ -3,6 +3,7 @@ const bytes = require("./bytes.js");
 const EventEmitter = require("./events.js");
 const { format, inspect } = require("./format.js");
 const io = require("./io.js");
+const json = require("./json.js");
 const { crypto } = require("./random.js");
 const { show } = require("./show.js");
 const { console, readline, stderr, stdin, stdout } = require("./stdio.js");
@@ -56,13 +57,9 @@ function promisify(run) {
     });
 }
 
-const { stringify: stringifyPlainData } = io.host;
-const { stringify } = JSON;
-// The host's version is faster, but it returns undefined for anything except plain data.
-JSON.stringify = (value, replacer, space) =>
-  (replacer === undefined && space === undefined && stringifyPlainData(value)) ||
-  stringify(value, replacer, space);
-Math.random = io.host.random;
+JSON.parse = json.parse;
+JSON.stringify = json.stringify;
+Math.random = Object.defineProperty(io.host.random, "name", { value: "random" });
 Error.stackTraceLimit = 24;
 // These two would reveal when the garbage collector runs.
 delete globalThis.WeakRef;

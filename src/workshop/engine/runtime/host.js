@@ -22,12 +22,15 @@ exports.start = (time, text) => {
 };
 
 // Most steps leave nothing but messages and a timer behind. Returning those here saves the host a call to `drain`.
-exports.step = (time, line) => {
+exports.step = (time, line, message) => {
   io.time = time;
   io.stdout = "";
   try {
     if (line === undefined) fireEarliest();
-    else io.reader.receive(line);
+    else {
+      io.message = message;
+      io.reader.receive((io.line = line));
+    }
   } catch (error) {
     uncaught(error);
   }

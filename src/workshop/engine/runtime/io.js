@@ -17,6 +17,9 @@ let isSimple = true;
 const io = {
   /** The node's monotonic clock, in µs. */
   time: 0,
+  /** The latest line of standard input, and its value if the host has built that and the program hasn't taken it. */
+  line: "",
+  message: undefined,
   /** The complete lines of standard output. */
   stdout: "",
   /** Whether there is anything for the host besides `stdout`. */

@@ -61,10 +61,10 @@
       files.set(path, { path, run });
       if (!path.startsWith(RUNTIME)) main ??= files.get(path);
     },
-    install(limits, random, stringify) {
+    install(limits, random, stringify, spend) {
       files.set(`${RUNTIME}limits.js`, { module: { exports: JSON.parse(limits) } });
       const io = load(files.get(`${RUNTIME}io.js`));
-      io.host = { random, stringify };
+      io.host = { random, stringify, spend };
       io.runMain = () => load(main);
       builtIns = load(files.get(`${RUNTIME}built-ins.js`));
       return load(files.get(`${RUNTIME}host.js`));

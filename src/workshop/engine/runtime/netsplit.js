@@ -30,12 +30,23 @@ const calls = new Map();
 let lastId = io.time;
 
 class RpcError extends Error {
-  constructor(code, text = `error ${code}`) {
-    super(text);
-    this.name = "RpcError";
-    this.code = code;
-    this.text = text;
+  constructor(code, text) {
+    super();
+    describe(this, code, text);
   }
+}
+
+/** Fills in an `RpcError`. Recording a stack is slow, so `rpc` reuses an error that already has one. */
+function describe(error, code, text = `error ${code}`) {
+  Object.defineProperty(error, "message", {
+    value: String(text),
+    writable: true,
+    configurable: true,
+  });
+  error.name = "RpcError";
+  error.code = code;
+  error.text = text;
+  return error;
 }
 
 function keepCollections(_key, value) {
@@ -45,6 +56,9 @@ function keepCollections(_key, value) {
 
 /** Returns a value's JSON, in which a set is an array and a map is an object. Both would otherwise become `{}`. */
 function toJson(value) {
+  // The host's writer refuses both, so its result needs no search.
+  const plain = io.host.stringify(value);
+  if (plain) return plain;
   const json = JSON.stringify(value);
   return json?.includes("{}") ? JSON.stringify(value, keepCollections) : json;
 }
@@ -86,15 +100,30 @@ function reply(message, body = {}) {
   write(message.src, answer);
 }
 
+/** The third frame is the one that called `rpc`. */
+function callerOnly(_error, frames) {
+  return `    at ${frames[2]?.getFileName()}:${frames[2]?.getLineNumber()}\n`;
+}
+
+/** Returns an error whose stack has only the line that called `rpc`. Formatting a whole stack for every call is slow. */
+function errorAtCaller() {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.prepareStackTrace = callerOnly;
+  Error.stackTraceLimit = 3;
+  const error = new Error();
+  Error.prepareStackTrace = prepareStackTrace;
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
+}
+
 function rpc(dest, body, { timeout = 1000 } = {}) {
   checkRequest("rpc", dest, body);
   const id = ++lastId;
   write(dest, { ...body, msg_id: id, in_reply_to: undefined });
-  // The error is created now, so that its stack has the caller's line.
-  const caller = new Error();
+  const error = errorAtCaller();
   return new Promise((resolve, reject) => {
     const fail = (code, text) =>
-      reject(Object.defineProperty(new RpcError(code, text), "stack", { value: caller.stack }));
+      reject(describe(Object.setPrototypeOf(error, RpcError.prototype), code, text));
     const expire = () => {
       calls.delete(id);
       fail(TIMEOUT, `${dest} didn’t answer “${body.type}” within ${timeout} ms`);
@@ -146,13 +175,14 @@ function receive(line) {
 }
 
 function starter(name, start) {
-  return (ms, callback) => {
+  const run = (ms, callback) => {
     if (typeof ms !== "number" || typeof callback !== "function")
       throw new TypeError(
         `${name} needs milliseconds and a function, as in ${name}(100, () => {})`,
       );
     return start(callback, ms);
   };
+  return Object.defineProperty(run, "name", { value: name });
 }
 
 const disk = {

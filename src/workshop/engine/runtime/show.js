@@ -18,7 +18,7 @@ function preview(value) {
   return items;
 }
 
-exports.show = (view) => {
+exports.show = function show(view) {
   if (typeof view !== "object" || view === null)
     throw new TypeError('show needs an object, as in show({ role: "leader" })');
   io.shown = view;

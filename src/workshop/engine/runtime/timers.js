@@ -87,4 +87,5 @@ exports.timers = {
   clearImmediate: clear,
 };
 
-exports.sleep = (ms, value) => new Promise((resolve) => setTimeout(resolve, ms, value));
+const sleep = (ms, value) => new Promise((resolve) => setTimeout(resolve, ms, value));
+exports.sleep = sleep;
