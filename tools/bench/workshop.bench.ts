@@ -2,6 +2,7 @@
  * Measures the Workshop, and prints each result next to its baseline and its target. The ratios use CPU time, and the
  * Rafts alternate in one process, so that a change in the machine's load affects both sides of their ratio.
  */
+import { execFileSync } from "node:child_process";
 import { readProgram } from "../../src/cli/read-program.ts";
 import { scenario as replication } from "../../src/lessons/raft-replication/scenario.ts";
 import type { LessonScenario } from "../../src/sdk/lesson-scenario.ts";
@@ -15,9 +16,15 @@ import { finish, runTests } from "../../src/workshop/testing/run-tests.ts";
 import { cpuTime } from "./playback.ts";
 import * as election from "./steady-raft.ts";
 
-const ROUNDS = 5;
+/** V8 keeps optimizing the built-in Rafts for several rounds, and the time that its compiler takes would count against them. */
+const WARM_UP_ROUNDS = 8;
+/** A built-in Raft's round is so short that one major garbage collection can double it, so it takes many to average out. */
+const ROUNDS = 24;
 /** The messages that one round of a Raft delivers. */
 const MESSAGES = 10_000;
+/** The number of processes that each time one broadcast test, and the argument that tells them to. */
+const NEW_PROCESSES = 5;
+const COLD = "--cold";
 
 /** Forwards each new value to its neighbors, and retries until they acknowledge it. */
 const BROADCAST = `
@@ -48,34 +55,50 @@ function scriptOf(program: Program, options: TestOptions): Script {
   return { ...emptyScript(WORKSHOP, 1), program, parameters: parametersOf(options) };
 }
 
-/** Runs Gossip Glomers' fault-tolerant broadcast test. The first row's CPU time includes V8's compiler threads. */
-async function measureBroadcast(): Promise<void> {
+/** The times that a test took and simulated, in seconds. `cpu` includes V8's compiler threads. */
+type Times = Readonly<Record<"wall" | "cpu" | "simulated", number>>;
+
+/** Runs Gossip Glomers' fault-tolerant broadcast test, starting from the program's text. */
+async function timeBroadcast(seeds: number): Promise<Times> {
   const program = { main: "main.js", files: { "main.js": BROADCAST } };
-  const base = {
+  const options: TestOptions = {
     workload: "broadcast",
     nodes: 5,
     rate: 10,
     timeLimit: 20,
     searchSteps: 0,
-  } as const;
+    nemesis: ["partition"],
+    seeds,
+  };
+  const [start, wallStart] = [cpuTime(), performance.now()];
+  const scenario = await openWorkshop(program);
+  const result = finish(
+    runTests(scenario, { script: scriptOf(program, options), options, seed: 1 }),
+  );
+  const [cpu, wall] = [cpuTime() - start, (performance.now() - wallStart) / 1000];
+  if (result.failure) throw new Error(result.failure.sentence);
+  return { wall, cpu, simulated: result.simulated / SECOND };
+}
+
+function timeInNewProcess(): Times {
+  const args = [...process.execArgv, process.argv[1]!, COLD];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" })) as Times;
+}
+
+async function measureBroadcast(): Promise<void> {
   print("Five-node broadcast with partitions", "wall s", "CPU s", "simulated", "ratio", "target");
-  for (const [label, seeds] of [
-    ["One seed in a new process", 1],
-    ["Ten seeds", 10],
+  const cold = Array.from({ length: NEW_PROCESSES }, timeInNewProcess).sort(
+    (a, b) => a.cpu - b.cpu,
+  );
+  for (const [label, { wall, cpu, simulated }] of [
+    [`One seed in a new process (median of ${NEW_PROCESSES})`, cold[NEW_PROCESSES >> 1]!],
+    ["Ten seeds", await timeBroadcast(10)],
   ] as const) {
-    const options: TestOptions = { ...base, nemesis: ["partition"], seeds };
-    const [start, wallStart] = [cpuTime(), performance.now()];
-    const scenario = await openWorkshop(program);
-    const result = finish(
-      runTests(scenario, { script: scriptOf(program, options), options, seed: 1 }),
-    );
-    const [spent, simulated] = [cpuTime() - start, result.simulated / SECOND];
-    if (result.failure) throw new Error(result.failure.sentence);
-    const ratio = simulated / spent;
+    const ratio = simulated / cpu;
     print(
       label,
-      ((performance.now() - wallStart) / 1000).toFixed(2),
-      spent.toFixed(2),
+      wall.toFixed(2),
+      cpu.toFixed(2),
       `${whole(simulated)} s`,
       `1/${whole(ratio)}`,
       "≤ 1/30",
@@ -105,19 +128,20 @@ async function measureRaft(): Promise<void> {
     timeLimit: 600,
   } as const;
   const script = scriptOf(program, options);
-  // The first round is a warm-up.
-  const rounds = Array.from({ length: ROUNDS + 1 }, () => [
+  const rounds = Array.from({ length: WARM_UP_ROUNDS + ROUNDS }, () => [
     rateOf(scenario, script),
     rateOf(replication, emptyScript(replication.id, 1)),
     rateOf(election.steady, election.script),
-  ]).slice(1);
-  const medianOf = (column: number) => median(rounds.map((round) => round[column]!));
+  ]).slice(WARM_UP_ROUNDS);
+  // Every round has about as many messages, so the harmonic mean is the rate over all of them.
+  const overall = (column: number) =>
+    ROUNDS / rounds.reduce((sum, round) => sum + 1 / round[column]!, 0);
   print("Raft's messages per CPU second", "program", "built-in", "ratio", "target");
   for (const [label, column] of [
     ["Against the replication lesson", 1],
     ["Against the election lesson (fewer checks)", 2],
   ] as const) {
-    const [own, baseline] = [medianOf(0), medianOf(column)];
+    const [own, baseline] = [overall(0), overall(column)];
     const ratio = own / baseline;
     print(
       label,
@@ -140,6 +164,9 @@ async function measureRaft(): Promise<void> {
   print("Median seek in a minute of Raft (CPU ms)", median(seeks).toFixed(1));
 }
 
-await measureBroadcast();
-console.log();
-await measureRaft();
+if (process.argv[2] === COLD) console.log(JSON.stringify(await timeBroadcast(1)));
+else {
+  await measureBroadcast();
+  console.log();
+  await measureRaft();
+}
