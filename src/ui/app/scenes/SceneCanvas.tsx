@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { keepTrying } from "../../../loading/download.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
@@ -41,7 +41,8 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   useEffect(() => {
     if (turn) void loadPress();
   }, [turn]);
-  useEffect(() => {
+  // Mounting before the paint lets the canvas draw in the same frame as the page around it.
+  useLayoutEffect(() => {
     const element = container.current;
     if (!element) return;
     let pressed = { x: 0, y: 0 };
