@@ -17,7 +17,7 @@ import { launchBrowser } from "./browser.ts";
 const BASELINE = "b703c82f";
 const SLOW_4G = { roundTrip: 150, bytesPerSecond: 200_000 };
 const SLOWDOWN = 4;
-const ROUNDS = 3;
+const ROUNDS = 7;
 const MINUTE = 60_000;
 const LESSONS = ["cap", "raft-election"];
 
@@ -112,11 +112,11 @@ async function stay(folder: string, address: string) {
   return { ...minute, whole, page, close };
 }
 
-/** Returns the wall ms from following a link to a lesson until the frames after its text shows, its run opens, and its canvas is drawn. */
+/** Returns the wall ms from tapping a link to a lesson until the frames after its text shows, its run opens, and its canvas is drawn. */
 async function timeNext(page: Page, lesson: string) {
   await page.waitForTimeout(3_000);
   await throttle(page, SLOWDOWN);
-  const wait = await page.evaluate(async (id) => {
+  const waiting = page.evaluate(async (id) => {
     const read = (selector: string): string =>
       [...document.querySelectorAll(selector)]
         .map((one) => `${one.ariaLabel} ${one.textContent}`)
@@ -128,7 +128,13 @@ async function timeNext(page: Page, lesson: string) {
         observer.observe(document.body, { subtree: true, ...changes });
       });
     const nextFrame = () => new Promise(requestAnimationFrame);
-    const start = performance.now();
+    // The two builds put their links in different places, so this one covers the page.
+    const link = Object.assign(document.createElement("a"), { href: `#/${id}`, id: "next" });
+    link.style.cssText = "position: fixed; inset: 0; z-index: 9999";
+    document.body.append(link);
+    const start = await new Promise<number>((resolve) =>
+      link.addEventListener("click", () => resolve(performance.now())),
+    );
     // A message arrives right after the frame, while a timer could wait behind the next task too.
     const elapsed = () =>
       new Promise<number>((resolve) => {
@@ -148,11 +154,13 @@ async function timeNext(page: Page, lesson: string) {
       // The canvas counts its drawings from inside a frame.
       opened.then(() => until(hasNodes, { attributeFilter: ["data-draws"] })).then(elapsed),
     ] as const;
-    location.hash = `#/${id}`;
     const [text, run, picture] = await Promise.all(waits);
     return { text, run, picture };
   }, lesson);
-  await page.goto("about:blank");
+  await page.locator("#next").tap();
+  const wait = await waiting;
+  // A slowed tab keeps a core busy, which would count against the next measurement.
+  await page.close();
   return wait;
 }
 

@@ -10,6 +10,9 @@
  *
  * DevTools stamps a touch with the time of the command, but holds it back until the page has produced a frame, which no
  * finger does. A trace shows that wait, and it's subtracted on both pages. The "with wait" column leaves it in.
+ *
+ * While anything animates, the browser needs a second frame to show a response. The last row measures that on the bare
+ * page, for comparison with the taps during playback.
  */
 import { devices, type CDPSession, type Page } from "@playwright/test";
 import { openBuilt } from "./browser.ts";
@@ -23,6 +26,16 @@ const REST = 500;
 
 const BARE_PAGE = `<meta name="viewport" content="width=device-width">
   <button onclick="this.textContent = this.textContent === 'Play' ? 'Pause' : 'Play'">Play</button>`;
+
+/** The bare page with the smallest possible animation. */
+const ANIMATED_PAGE = `${BARE_PAGE}<canvas width="9" height="9"></canvas><script>
+  const context = document.querySelector("canvas").getContext("2d");
+  requestAnimationFrame(function draw(time) {
+    context.fillStyle = "hsl(" + time + " 50% 50%)";
+    context.fillRect(0, 0, 9, 9);
+    requestAnimationFrame(draw);
+  });
+</script>`;
 
 interface Case {
   readonly name: string;
@@ -116,6 +129,26 @@ for (const { name, address, controls, result, menu, playing = false } of CASES) 
     baseline.push(await tap(bare, "button", "button"));
   }
   await tab.page.close();
+  printResult(name, own, baseline);
+}
+await measureAnimatedPage();
+await built.close();
+
+async function measureAnimatedPage(): Promise<void> {
+  const [own, baseline]: [Sample[], Sample[]] = [[], []];
+  for (let i = 0; i < TAPS; i++) {
+    const tab = await newTab();
+    await tab.page.setContent(ANIMATED_PAGE);
+    // A page's first tap is slower, because its code is cold.
+    await tab.page.tap("button");
+    own.push(await tap(tab, "button", "button"));
+    await tab.page.close();
+    baseline.push(await tap(bare, "button", "button"));
+  }
+  printResult("bare page, animating", own, baseline);
+}
+
+function printResult(name: string, own: readonly Sample[], baseline: readonly Sample[]): void {
   const [response, bareResponse] = [typical(own, "response"), typical(baseline, "response")];
   const ratio = response / bareResponse;
   printRow(
@@ -128,7 +161,6 @@ for (const { name, address, controls, result, menu, playing = false } of CASES) 
     ratio > GOAL ? `goal ${GOAL}  MISSED` : "",
   );
 }
-await built.close();
 
 async function newTab(): Promise<Tab> {
   const page = await phone.newPage();
@@ -145,7 +177,7 @@ async function tap({ page, session }: Tab, control: string, result: string): Pro
   await target.scrollIntoViewIfNeeded();
   const { x, y, width, height } = (await target.boundingBox())!;
   const sample = await page.evaluateHandle(watchTap, result);
-  await browser.startTracing(page, { categories: ["input"] });
+  await browser.startTracing(page, { categories: ["input", "latencyInfo"] });
   await session.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
   await page.waitForTimeout(REST / 2);
   const touchPoints = [{ x: x + width / 2, y: y + height / 2 }];
