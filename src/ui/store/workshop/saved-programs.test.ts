@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { readSettings } from "./free-play.ts";
-import { earlierPrograms, savedProgram, saveProgram } from "./saved-programs.ts";
+import { earlierPrograms, isReplacedBy, savedProgram, saveProgram } from "./saved-programs.ts";
 
 const OWN = { challenge: "echo", isShared: false };
 const version = (text: string) => ({
@@ -25,6 +25,16 @@ test("typing overwrites the edited version, but keeps what another tab saved", (
   expect(earlierTexts()).toEqual([]);
   saveProgram(OWN, version("ac"), version("a").program);
   expect(earlierTexts()).toEqual(["ab"]);
+});
+
+test("a tab learns that another one has replaced its code, but not that it has continued it", () => {
+  const event = { key: "netsplit.program.own.echo" };
+  saveProgram(OWN, version("a"), null);
+  saveProgram(OWN, version("ab"), version("a").program);
+  expect(isReplacedBy(event, OWN, version("a").program)).toBe(false);
+  saveProgram(OWN, version("ac"), version("a").program);
+  expect(isReplacedBy(event, OWN, version("ab").program)).toBe(true);
+  expect(isReplacedBy({ key: "other" }, OWN, version("ab").program)).toBe(false);
 });
 
 test("shared code can't push out the user's own versions", () => {

@@ -107,3 +107,16 @@ export function earlierPrograms(): EarlierProgram[] {
     return { ...saved, challenge, isShared: entry.isShared !== false, time: entry.time };
   });
 }
+
+/** Returns whether a `storage` event says that another tab has saved something other than `program` in its home. */
+export function isReplacedBy(
+  { key }: { readonly key: string | null },
+  home: ProgramHome,
+  program: Program,
+): boolean {
+  return (
+    key === keyOf(home) &&
+    !isSameProgram(program, savedProgram(home)?.program ?? null) &&
+    earlierPrograms().some((one) => isSameProgram(one.program, program))
+  );
+}

@@ -16,13 +16,14 @@ import type { Lab } from "../lab.ts";
 import { unpack } from "../link.ts";
 import type { OpenableScript } from "../load-run.ts";
 import { errorText, type Rejection } from "../rejection.ts";
-import { challengeIn, linkToWorkshop, WORKSHOP, type Address } from "../routes.ts";
+import { challengeIn, isWorkshop, linkToWorkshop, WORKSHOP, type Address } from "../routes.ts";
 import { followRun } from "./follow-run.ts";
 import { readSettings, settingsIn, watchedOptions, type FreePlaySettings } from "./free-play.ts";
 import { castOf, momentsOf, type Moment } from "./moments.ts";
 import { runTests } from "./run-tests.ts";
 import {
   isSameProgram,
+  isReplacedBy,
   savedProgram,
   saveProgram,
   type ProgramHome,
@@ -31,6 +32,8 @@ import {
 import { reveal, type WorkshopState } from "./state.ts";
 import { repeatWhileLost } from "../lost-files.ts";
 
+const REPLACED =
+  "Another tab has saved different code for this task. To get this version back after a reload, open My code.";
 const NOT_SAVED =
   "This browser’s storage is full or blocked, so your code isn’t being saved. Use Download or Share to keep it.";
 const NO_RUN = { refusal: null, failure: null, output: [], sent: null, revealed: null } as const;
@@ -177,6 +180,12 @@ function createWorkshop(lab: Lab) {
     const hash = linkTo({ challenge, isShared });
     if (lab.loader.address !== hash) lab.loader.replaceAddress(hash);
   }
+
+  globalThis.addEventListener?.("storage", (event) => {
+    const state = store.getState();
+    if (isWorkshop(page.getState().route) && isReplacedBy(event, state, state.program))
+      page.setState({ notice: REPLACED });
+  });
 
   function load(home: ProgramHome, saved: SavedProgram): void {
     testing.abort();
