@@ -311,7 +311,7 @@ test("an error in protocol code stops the run and shows its cause, and stepping 
   }
   expect(mirror.frame.breakReason).toMatchObject({
     type: "error",
-    expert: "n4’s protocol code threw an error: index 7 is out of range.",
+    expert: "n4 stopped: index 7 is out of range.",
   });
   expect(mirror.nodes.get("n4")!.status).toBe("crashed");
   const fault = mirror.rows.find((row) => row.type === "error")!;

@@ -294,7 +294,7 @@ export class Rows {
         return {
           label: "protocol error",
           eli5: `${node} stopped working because of a mistake in its program.`,
-          expert: `${node}’s protocol code threw an error: ${event.data.error}.`,
+          expert: `${node} stopped: ${event.data.error}.`,
           weight: "turn",
         };
     }

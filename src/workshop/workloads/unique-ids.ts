@@ -23,7 +23,12 @@ export function uniqueIds(): Workload<null, PersistentMap<Return>> {
         const id = canonicalString(answer.answer);
         const first = get(given, id);
         if (!first) return set(given, id, answer);
-        const sentence = `${serverOf(answer)} gave ${answer.client} the ID ${quote(answer.answer)}, but ${serverOf(first)} had already given it to ${first.client}.`;
+        const [server, earlier] = [serverOf(answer), serverOf(first)];
+        const gave = `${server} gave ${answer.client} the ID ${quote(answer.answer)}`;
+        const sentence =
+          server === earlier && answer.client === first.client
+            ? `${gave} twice.`
+            : `${gave}, but ${server === earlier ? "" : `${earlier} `}had already given it to ${first.client}.`;
         return wrongAnswer(answer, "duplicate", sentence, first);
       },
     },

@@ -23,7 +23,7 @@ export function BreakBanner() {
     ? title === undefined
       ? "Guarantee violated."
       : `Guarantee violated: ${title}.`
-    : "A node’s program threw an error.";
+    : "Program error.";
   // If the message starts with the same text as the banner's heading, remove that text so that it doesn't appear twice.
   const message = breakReason[wording].startsWith(`${head} `)
     ? breakReason[wording].slice(head.length + 1)
