@@ -194,8 +194,7 @@ class MountedCanvas implements CanvasView, ExtensionHost {
 
   freeze(): void {
     this.isFrozen = true;
-    // A key figure can come or go meanwhile, which would otherwise stretch the picture.
-    this.canvas.style.objectFit = "contain";
+    this.canvas.toggleAttribute("data-frozen", true);
   }
 
   svg(): Promise<string> {
@@ -340,7 +339,7 @@ class MountedCanvas implements CanvasView, ExtensionHost {
   /** Catches up with a resize that happened while the canvas was frozen. */
   private thaw(): void {
     this.isFrozen = false;
-    this.canvas.style.objectFit = "";
+    this.canvas.toggleAttribute("data-frozen", false);
     const { width, height } = this;
     this.measure();
     // The page may still make room for the new scene. Checking before the first drawing saves a second one.
