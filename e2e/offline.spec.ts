@@ -178,11 +178,22 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   await page.goto(`${site}quorum/`);
   await expect(lab.node("n1")).toBeAttached();
   await waitUntilCached(page);
+  await expect(page.locator("[data-loading-figure]")).toHaveCount(0);
+  const emblems = host.sent.map(({ path }) => path).filter((path) => path.startsWith("emblems/"));
+  expect(emblems).not.toEqual([]);
+  const isSaved = (path: string) =>
+    page.evaluate(async (url) => (await caches.match(url)) !== undefined, site + path);
+  for (const path of emblems) await expect.poll(() => isSaved(path)).toBe(true);
   await page.goto("about:blank");
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   host.intercept = () => "drop";
   await page.goto(`${site}quorum/`);
   await expect(lab.node("n1")).toBeAttached();
+
+  // The lab was never opened, so it's missing, but the way back to the lesson isn't.
+  await page.getByRole("button", { name: "Lab", exact: true }).click();
+  await page.getByRole("button", { name: "Go back" }).click();
+  await expect(page.getByRole("heading", { name: "Before you start" })).toBeVisible();
 
   release(host);
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));

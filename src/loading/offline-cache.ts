@@ -1,6 +1,6 @@
 /** The site's offline copy in the browser's Cache Storage. Both the page and the service worker use it. */
 import { DownloadError } from "./download.ts";
-import { isHashed, SITE_FILES, type SiteFiles } from "./site-files.ts";
+import { neverChanges, SITE_FILES, type SiteFiles } from "./site-files.ts";
 
 /** The page that can start the app at any address. */
 export const START_PAGE = "index.html";
@@ -88,7 +88,7 @@ export class OfflineCache {
   async #fetch(path: string): Promise<Response> {
     const url = this.root + path;
     try {
-      const response = await fetch(url, { cache: isHashed(path) ? "default" : "no-cache" });
+      const response = await fetch(url, { cache: neverChanges(path) ? "default" : "no-cache" });
       const headers = { "content-type": response.headers.get("content-type") ?? "" };
       if (response.ok) return new Response(await response.arrayBuffer(), { headers });
     } catch {

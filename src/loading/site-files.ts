@@ -55,6 +55,11 @@ export function isHashed(path: string): boolean {
   return path.startsWith("assets/");
 }
 
+/** Returns whether a cached copy of a file is as good as the server's. An emblem's name stands for one picture. */
+export function neverChanges(path: string): boolean {
+  return isHashed(path) || path.startsWith("emblems/");
+}
+
 function withoutHash(path: string): string {
   return isHashed(path) ? path.replace(/-[\w-]{8}(?=\.\w+$)/, "") : path;
 }

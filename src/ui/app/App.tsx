@@ -87,7 +87,7 @@ export function App() {
           <TaskBar task={task} />
         </LazyBoundary>
       )}
-      <LazyBoundary key={route}>
+      <LazyBoundary key={route} failure={<LoadError isPage />}>
         <NamesContext value={showsRun && names ? names.rename : asWritten}>
           <RunViewContext value={WorkedRun}>
             <Layout />
@@ -123,7 +123,7 @@ const Layout = memo(function Layout() {
   if (route.type !== "lesson") {
     return (
       <div className={styles.app}>
-        <LazyBoundary>
+        <LazyBoundary failure={<LoadError isPage />}>
           {route.type === "home" && <HomePage />}
           {route.type === "check" && <CheckPage />}
           {route.type === "practice" && <PracticePage {...route} />}

@@ -71,6 +71,8 @@ interface LoadErrorProps {
    * has no place for the message.
    */
   readonly onClose?: () => void;
+  /** Set this if the error replaces a whole page, which leaves the user with no other way out. */
+  readonly isPage?: true;
 }
 
 /**
@@ -80,6 +82,7 @@ interface LoadErrorProps {
 export function LoadError({
   message = "Couldn’t load this part of the page.",
   onClose,
+  isPage,
 }: LoadErrorProps) {
   const lab = useLab();
   const isRetrying = use(IsRetrying);
@@ -98,6 +101,7 @@ export function LoadError({
       <Button variant="act" onClick={() => void tryAgain()}>
         Try again
       </Button>
+      {isPage && history.length > 1 && <Button onClick={() => history.back()}>Go back</Button>}
       {onClose && <Button onClick={onClose}>Close</Button>}
     </div>
   );

@@ -4,7 +4,7 @@ import type { FetchedFiles } from "../../../loading/fetched-files.ts";
 import { OfflineCache, START_PAGE } from "../../../loading/offline-cache.ts";
 import {
   indexesOf,
-  isHashed,
+  neverChanges,
   SITE_FILES,
   withImports,
   type SiteFiles,
@@ -41,7 +41,7 @@ export async function keep(paths: readonly string[]): Promise<void> {
 export async function keepFetchedFiles(fetched: FetchedFiles): Promise<void> {
   await keepStartPage();
   // One attempt is enough, because a file that is lost didn't reach the page either.
-  await followFetched(fetched, (paths) => keep(paths.filter(isHashed)).catch(() => undefined));
+  await followFetched(fetched, (paths) => keep(paths.filter(neverChanges)).catch(() => undefined));
 }
 
 /** Downloads the list of the site's files, and from then on saves everything that a fetched file can't run without. */
