@@ -175,7 +175,7 @@ test("a lesson that was left in its first minute opens offline, even after a rel
 }) => {
   const lab = new Lab(page, { offline: true });
   await holdFirstMinute(page);
-  await page.goto(`${site}quorum/`);
+  await page.goto(`${site}multi-leader/`);
   await expect(lab.node("n1")).toBeAttached();
   await waitUntilCached(page);
   await expect(page.locator("[data-loading-figure]")).toHaveCount(0);
@@ -187,7 +187,7 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   await page.goto("about:blank");
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   host.intercept = () => "drop";
-  await page.goto(`${site}quorum/`);
+  await page.goto(`${site}multi-leader/`);
   await expect(lab.node("n1")).toBeAttached();
 
   // The lab was never opened, so it's missing, but the way back to the lesson isn't.
@@ -202,7 +202,7 @@ test("a lesson that was left in its first minute opens offline, even after a rel
     .toBe(true);
   expect(host.sent.map(({ path }) => path)).toContain("files.json");
   await goOffline(page, host);
-  await page.goto(`${site}quorum/`);
+  await page.goto(`${site}multi-leader/`);
   await expect(lab.node("n1")).toBeAttached();
 });
 
