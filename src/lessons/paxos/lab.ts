@@ -9,7 +9,7 @@ export const lab: LabGuide = {
       "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
   },
   mainSetting: { rule: "adopt-highest-accepted" },
-  phoneHeight: 630,
+  phoneHeight: 680,
   start: ["fire p1 begin", "fire p1 again"],
   window: 8 * SECOND,
   metrics: [
