@@ -16,3 +16,13 @@ test("phi accrual calls one helicopter where a fixed timeout calls six", () => {
     rows: [{ cards: [{ stamp: "$5,000" }] }, { cards: [{ stamp: "$30,000" }] }, {}],
   });
 });
+
+test("a tenfold drop in false alarms draws a tenth as many helicopters", () => {
+  expect(figureOf(play(scenario, "3-ten.txt", 200.035), "alarms")).toMatchObject({
+    rows: [
+      { cards: [{ tokens: { length: 32 } }] },
+      { cards: [{ tokens: { length: 3 } }] },
+      { cards: [{ tokens: [{ text: "× 0.3" }] }] },
+    ],
+  });
+});

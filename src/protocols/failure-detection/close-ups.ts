@@ -11,6 +11,7 @@ import {
   type Cards,
   type Micros,
   type NodeId,
+  type Token,
 } from "#sdk";
 import { lossIn } from "./assumptions.ts";
 import { members, timeoutOf, watchOf } from "./machine.ts";
@@ -21,6 +22,13 @@ const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
 /** The most helicopters that a card has room for on a phone. */
 const MAX_HELICOPTERS = 32;
 
+/** Rounds to whole helicopters. Less than half of one is written as a fraction, so that it doesn't look like none. */
+function helicopters(amount: number): Token[] {
+  if (amount > 0 && amount < 0.5)
+    return [{ emblem: "helicopter", text: `× ${amount.toPrecision(1)}` }];
+  return Array.from({ length: Math.round(amount) }, () => ({ emblem: "helicopter" }));
+}
+
 /** Draws each detector's false alarms as helicopters, with their bill. `wait` is its mean timeout. */
 export function drawBills(
   detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
@@ -28,14 +36,12 @@ export function drawBills(
   const scale = Math.max(1, ...detectors.map(({ count }) => Math.ceil(count / MAX_HELICOPTERS)));
   return {
     type: "cards",
-    title: `One helicopter per ${scale === 1 ? "false alarm" : `${scale} alarms, rounded up`}`,
+    title: `One helicopter per ${scale === 1 ? "false alarm" : `${scale} alarms, rounded`}`,
     rows: detectors.map(({ name, wait, count }) => ({
       label: `${name} ${seconds(wait)} s\n${plural(count, "{n} alarm", "{n} alarms")}`,
       cards: [
         {
-          tokens: Array.from({ length: Math.ceil(count / scale) }, () => ({
-            emblem: "helicopter",
-          })),
+          tokens: helicopters(count / scale),
           tokensPerLine: 8,
           stamp: `$${numeral(1_000 * BILL * count)}`,
           severity: count > 0 ? "bad" : "good",
