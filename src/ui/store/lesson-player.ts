@@ -71,6 +71,11 @@ export class LessonPlayer {
     });
   }
 
+  /** Whether the player has entered a lesson. Until it has, the state still holds the previous position. */
+  get hasEntered(): boolean {
+    return this.#source !== null;
+  }
+
   /** Subscribes to the learner's answers or completions. Returns a function that unsubscribes. */
   on(event: keyof LessonEvents, listener: (value: unknown) => void): () => void {
     const filtered = (type: string, value: unknown): void =>

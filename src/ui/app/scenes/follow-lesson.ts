@@ -16,12 +16,13 @@ export function followLesson(lab: Lab): void {
     if (entered) void player.enter(entered.lesson, entered.at);
   };
   const showStep = (): void => {
-    if (lab.page.getState().route !== entered) return;
+    if (lab.page.getState().route !== entered || !player.hasEntered) return;
     if (player.state.getState().id !== entered.lesson) return;
     const hash = player.link("lecturer");
     if (hash !== lab.loader.address) lab.loader.replaceAddress(hash);
   };
-  player.state.subscribe(showStep);
+  // Entering a lesson passes through its previous position, which a reload must not find in the URL.
+  player.state.subscribe(() => queueMicrotask(showStep));
   lab.page.subscribe((page, before) => {
     if (page.route !== before.route) follow();
     else if (page.presenter !== before.presenter) showStep();
