@@ -23,8 +23,12 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   await expect(picture(page, "2.2")).not.toContainText("stale");
   await expect(picture(page, "2.3")).toHaveCount(0);
   await expect(picture(page, "1.2")).toContainText("Will they meet?");
-  for (const one of await pictures(page).all())
-    await expect(one.locator("[data-canvas] > svg")).toContainText("Alice");
+  // A step shows the canvas, or else close-ups in its place.
+  for (const one of await pictures(page).all()) {
+    const canvas = one.locator("[data-canvas] > svg", { hasText: "Alice" });
+    const instead = one.locator("[data-close-up]:not([data-board] *)");
+    await expect(canvas.or(instead).first()).toBeAttached();
+  }
   const stage = picture(page, "2.2").locator("[inert] > div");
   await expect(stage).toHaveCSS("background-color", "rgb(255, 255, 255)");
 

@@ -84,6 +84,11 @@ test("the spotlight follows the pointer, or the node that has keyboard focus", a
       shade.style.getPropertyValue("--x"),
       shade.style.getPropertyValue("--y"),
     ]);
+  // The pointer is tracked once the spotlight's code has arrived.
+  for (const count of [1, 0]) {
+    await page.keyboard.press("Shift+L");
+    await expect(spotlight).toHaveCount(count);
+  }
   await page.mouse.move(400, 300);
   await page.keyboard.press("Shift+L");
   await expect(spotlight).toBeAttached();
