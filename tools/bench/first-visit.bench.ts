@@ -27,6 +27,9 @@ interface Milestones {
   canvas?: number;
 }
 
+/** The wall ms from tapping a link to the next lesson until each part shows, and the requests that the server got meanwhile. */
+type Waits = Record<"text" | "picture" | "requests", number>;
+
 if (ensureBuilt("page", { quiet: true }) !== 0) process.exit(1);
 const before = process.env["NETSPLIT_BASELINE"] ?? buildBaseline();
 const browser = await launchBrowser();
@@ -50,17 +53,23 @@ const minutes = await Promise.all(
   LESSONS.map((lesson) => Promise.all([stay(before, `#/${lesson}`), stay("dist", `${lesson}/`)])),
 );
 for (const [i, [old, now]] of minutes.entries()) {
-  const next = lessonAfter(lessons, [], LESSONS[i]!)!.id;
   console.log(`${LESSONS[i]}, first minute`);
   printRow("kB, against the whole old visit", old.whole / 1_000, now.bytes / 1_000, 1 / 6);
   printRow("kB, against its first minute", old.bytes / 1_000, now.bytes / 1_000, 1 / 6);
   printRow("requests", old.requests, now.requests);
-  const [slow, fast] = [await timeNext(old.page, next), await timeNext(now.page, next)];
-  printRow("next lesson: text, ms", slow.text, fast.text);
-  printRow("next lesson: run opens, ms", slow.run, fast.run);
-  printRow("next lesson: picture, ms", slow.picture, fast.picture);
 }
-for (const { close } of minutes.flat()) await close();
+
+for (const lesson of LESSONS) {
+  const [old, now]: [Waits[], Waits[]] = [[], []];
+  for (let round = 0; round < ROUNDS; round++) {
+    old.push(await timeNext(before, lesson));
+    now.push(await timeNext("dist", lesson));
+  }
+  console.log(`The lesson after ${lesson}, median of ${ROUNDS} taps`);
+  printRow("text, ms", median(old, "text"), median(now, "text"));
+  printRow("picture, ms", median(old, "picture"), median(now, "picture"));
+  printRow("requests", median(old, "requests"), median(now, "requests"));
+}
 await browser.close();
 
 function buildBaseline(): string {
@@ -71,8 +80,13 @@ function buildBaseline(): string {
 }
 
 /** Opens an address with empty caches, and waits until the canvas is interactive. */
-async function visit(folder: string, address: string, slowdown: number) {
-  const host = new StaticHost(folder, SLOW_4G);
+async function visit(
+  folder: string,
+  address: string,
+  slowdown: number,
+  network: typeof SLOW_4G | null = SLOW_4G,
+) {
+  const host = new StaticHost(folder, network ?? undefined);
   const context = await browser.newContext({ ...devices["Pixel 7"], serviceWorkers: "allow" });
   const page = await context.newPage();
   await throttle(page, slowdown);
@@ -108,13 +122,19 @@ async function stay(folder: string, address: string) {
   host.network = undefined;
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   const whole = host.bytes;
-  host.network = SLOW_4G;
-  return { ...minute, whole, page, close };
+  await close();
+  return { ...minute, whole };
 }
 
-/** Returns the wall ms from tapping a link to a lesson until the frames after its text shows, its run opens, and its canvas is drawn. */
-async function timeNext(page: Page, lesson: string) {
+/** Goes to the end of a lesson, lets the page finish its downloads, and taps a link to the next lesson. */
+async function timeNext(folder: string, from: string): Promise<Waits> {
+  const lesson = lessonAfter(lessons, [], from)!.id;
+  const { host, page, close } = await visit(folder, `#/${from}`, 1, null);
+  await page.evaluate((hash) => void (location.hash = hash), `#/${from}?scene=end`);
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.waitForTimeout(3_000);
+  host.network = SLOW_4G;
+  const sent = host.sent.length;
   await throttle(page, SLOWDOWN);
   const waiting = page.evaluate(async (id) => {
     const read = (selector: string): string =>
@@ -147,21 +167,17 @@ async function timeNext(page: Page, lesson: string) {
     const hasNodes = () => ![oldNodes, ""].includes(read("[data-node]"));
     const waits = [
       until(hasText, { childList: true }).then(nextFrame).then(elapsed),
-      opened
-        .then(nextFrame)
-        .then(() => new Promise((resolve) => setTimeout(resolve)))
-        .then(() => performance.now() - start),
       // The canvas counts its drawings from inside a frame.
       opened.then(() => until(hasNodes, { attributeFilter: ["data-draws"] })).then(elapsed),
     ] as const;
-    const [text, run, picture] = await Promise.all(waits);
-    return { text, run, picture };
+    const [text, picture] = await Promise.all(waits);
+    return { text, picture };
   }, lesson);
   await page.locator("#next").tap();
   const wait = await waiting;
-  // A slowed tab keeps a core busy, which would count against the next measurement.
-  await page.close();
-  return wait;
+  const requests = host.sent.length - sent;
+  await close();
+  return { ...wait, requests };
 }
 
 /** Runs in the page. Notes the first frame that shows a paragraph of the lesson, and the first in which a node can be tapped. */
@@ -191,7 +207,10 @@ function watchMilestones(): void {
   Object.assign(window, { milestones });
 }
 
-function median(visits: readonly Milestones[], milestone: keyof Milestones): number {
+function median<Key extends string>(
+  visits: readonly Partial<Record<Key, number>>[],
+  milestone: Key,
+): number {
   return visits.map((one) => one[milestone]!).toSorted((a, b) => a - b)[visits.length >> 1]!;
 }
 
@@ -199,6 +218,6 @@ function printRow(name: string, old: number, now: number, goal?: number): void {
   const column = (value: number): string => Math.round(value).toLocaleString("en").padStart(9);
   const verdict = goal ? `  goal ${goal.toFixed(3)}${now / old > goal ? "  MISSED" : ""}` : "";
   console.log(
-    `  ${name.padEnd(32)}${column(old)}${column(now)}   ${(now / old).toFixed(3)}${verdict}`,
+    `  ${name.padEnd(32)}${column(old)}${column(now)}   ${old > 0 ? (now / old).toFixed(3) : ""}${verdict}`,
   );
 }

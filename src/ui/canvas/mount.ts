@@ -343,7 +343,7 @@ class MountedCanvas implements CanvasView, ExtensionHost {
     const { width, height } = this;
     this.measure();
     // The page may still make room for the new scene. Checking before the first drawing saves a second one.
-    requestAnimationFrame(() => this.resize());
+    this.painter.beforeNextFrame(() => this.resize());
     if (this.width === width && this.height === height) return;
     this.magnify();
     // The old size can return before the observer's next check, which would then see no change. Restart the observer.

@@ -43,6 +43,7 @@ export class Painter {
   private height = 0;
 
   private ticking: Timer | null = null;
+  private beforeFrame: (() => void) | null = null;
   private missingParts = 0;
   private dirty = false;
   private updated = 0;
@@ -110,6 +111,12 @@ export class Painter {
   /** Draws synchronously. A resized canvas is blank until it's drawn again. */
   drawNow(): void {
     this.draw(performance.now());
+  }
+
+  /** Calls `prepare` once, in the next frame and before anything is drawn in it. */
+  beforeNextFrame(prepare: () => void): void {
+    this.beforeFrame = prepare;
+    this.startLoop();
   }
 
   /** Schedules a redraw even though the scene hasn't changed. */
@@ -227,7 +234,9 @@ export class Painter {
   }
 
   private tick(): void {
-    const { scene } = this;
+    const { scene, beforeFrame } = this;
+    this.beforeFrame = null;
+    beforeFrame?.();
     if (!scene || !this.plan) return this.stopLoop();
     if (this.taps.answering) {
       this.stopLoop();

@@ -142,10 +142,13 @@ export class Renderer {
     this.width = width;
     this.height = height;
     this.scale = scale;
-    for (const one of [this.canvas, this.backdrop.canvas, this.ground.canvas, this.before.canvas]) {
-      one.width = Math.round(width * scale);
-      one.height = Math.round(height * scale);
-    }
+    const size = { width: Math.round(width * scale), height: Math.round(height * scale) };
+    Object.assign(this.canvas, size);
+    // Allocating a layer takes longer than drawing it, so one that's somewhat too large is kept.
+    const suits = (has: number, needs: number): boolean => has >= needs && has <= 2 * needs;
+    for (const { canvas } of [this.backdrop, this.ground, this.before])
+      if (!suits(canvas.width, size.width) || !suits(canvas.height, size.height))
+        Object.assign(canvas, size);
     this.stale = true;
   }
 
@@ -264,7 +267,8 @@ export class Renderer {
       this.damage = null;
       this.paintBackdrop(renderFrame);
       this.ground.ctx.setTransform(1, 0, 0, 1, 0, 0);
-      this.ground.ctx.drawImage(this.backdrop.canvas, 0, 0);
+      const { width, height } = this.canvas;
+      copy(this.backdrop.canvas, this.ground.ctx, { x: 0, y: 0, width, height });
       this.toWorld(this.ground.ctx);
       for (const id of scene.nodes.keys()) this.nodes.paint(this.ground.ctx, id, renderFrame);
       this.labels = labelBoxes(this.backdrop.ctx, renderFrame);
@@ -280,7 +284,7 @@ export class Renderer {
     const { ctx } = this.backdrop;
     ctx.setTransform(1, 0, 0, 1, 0, 0);
     ctx.fillStyle = renderFrame.palette.paper;
-    ctx.fillRect(0, 0, ctx.canvas.width, ctx.canvas.height);
+    ctx.fillRect(0, 0, this.canvas.width, this.canvas.height);
     this.toWorld(ctx);
     this.drawBackdrop(ctx, renderFrame);
   }

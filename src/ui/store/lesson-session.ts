@@ -21,6 +21,7 @@ import type { ToolActions, ToolsSlice } from "./slices/tools.ts";
 import type { PlaybackSlice } from "./slices/playback.ts";
 import type { Playback } from "./playback.ts";
 import type { PlaybackControls } from "./playback-controls.ts";
+import type { Taps } from "./taps.ts";
 
 export interface LessonPlayerState extends Position {
   readonly id: string | null;
@@ -77,6 +78,7 @@ type State = AppearanceSlice &
 
 /** The parts of the lab that a lesson's scenes use. */
 export interface LessonPlayerDependencies {
+  readonly taps: Pick<Taps, "painted">;
   readonly page: StoreApi<State>;
   readonly live: StoreApi<Run>;
   readonly attempts: Attempts;

@@ -22,6 +22,8 @@ export interface OpenRun {
 
 export class SceneRuns {
   #open: OpenRun | null = null;
+  /** The ID of the lesson whose run was opened last. */
+  #lesson: string | null = null;
 
   constructor(private readonly session: LessonSession) {}
 
@@ -48,6 +50,13 @@ export class SceneRuns {
     lab.page.setState({ staged: null });
     const isCurrent = this.session.watch();
     this.#open = null;
+    const before = this.#lesson;
+    this.#lesson = this.session.state.getState().id;
+    // The next lesson's run is ready at once, so drawing it would otherwise hold up the lesson's text.
+    if (before !== null && before !== this.#lesson) {
+      await lab.taps.painted();
+      if (!isCurrent()) return null;
+    }
     const rejection = await repeatReporting(
       lab.page,
       () => lab.loader.open({ script: segment.script, at: segment.opens, quiet: true }),

@@ -49,6 +49,13 @@ export class Taps {
     this.nextFrame(() => this.#endIn(0));
   }
 
+  /** Treats the page's latest change like the response to a tap, and resolves once it has been painted. */
+  painted(): Promise<void> {
+    this.#waiting ??= new Set();
+    this.clicked();
+    return new Promise((resolve) => this.after(resolve));
+  }
+
   /** Runs all deferred work immediately. */
   end(): void {
     clearTimeout(this.#due);

@@ -47,7 +47,9 @@ export function useStageGrowth(ref: RefObject<HTMLElement | null>, on: boolean):
       fitted = room();
       const size = { width: canvas.clientWidth, height: canvas.clientHeight };
       const most = (pane.offsetHeight - reserved) / runs;
-      main.style.setProperty("--growth", `${runs * extraHeight(nodes, size, most, options)}px`);
+      const growth = runs * extraHeight(nodes, size, most, options);
+      // Setting the variable restyles everything on the stage, even if the value is zero.
+      if (growth > 0) main.style.setProperty("--growth", `${growth}px`);
     };
     fit();
     // A longer caption or a key figure changes the room. Resizing inside the observer's callback would be an error.

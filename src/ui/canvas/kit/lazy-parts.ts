@@ -30,12 +30,9 @@ export const lazyParts: { [N in Name]?: Awaited<ReturnType<(typeof PARTS)[N]["lo
 
 /** Starts to load the parts and emblems that a scene lacks. Returns a promise for each, which never rejects. */
 export function loadMissingParts(scene: Scene): Promise<void>[] {
-  const parts = Object.entries(PARTS)
-    .filter(([name, { isUsed }]) => !(name in lazyParts) && isUsed(scene))
-    .map(async ([name, { load }]) => {
-      const module = await keepTrying<object>(load).catch(() => null);
-      if (module) Object.assign(lazyParts, { [name]: module });
-    });
+  const parts = missingParts()
+    .filter((name) => PARTS[name].isUsed(scene))
+    .map(loadPart);
   const emblems = new Set(scene.manifest.nodes.flatMap(({ emblem }) => emblem ?? []));
   return [
     ...parts,
@@ -43,4 +40,19 @@ export function loadMissingParts(scene: Scene): Promise<void>[] {
       hasEmblem(name) ? [] : [loadEmblem(name, scene.emblemFolder)],
     ),
   ];
+}
+
+/** Loads every part and these emblems, one at a time, so that a later scene needs only one drawing. Never rejects. */
+export async function preloadParts(emblems: readonly string[], folder: string): Promise<void> {
+  for (const name of missingParts()) await loadPart(name);
+  for (const name of emblems) await loadEmblem(name, folder);
+}
+
+function missingParts(): Name[] {
+  return (Object.keys(PARTS) as Name[]).filter((name) => !(name in lazyParts));
+}
+
+async function loadPart(name: Name): Promise<void> {
+  const module = await keepTrying<object>(PARTS[name].load).catch(() => null);
+  if (module) Object.assign(lazyParts, { [name]: module });
 }

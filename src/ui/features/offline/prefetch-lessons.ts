@@ -2,6 +2,8 @@
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { keepTrying } from "../../../loading/download.ts";
 import { withImports } from "../../../loading/site-files.ts";
+import { preloadParts } from "../../canvas/kit/lazy-parts.ts";
+import { siteUrl } from "../../components/address.ts";
 import type { Lab } from "../../store/lab.ts";
 import { preloadLesson } from "../../store/lesson-loader.ts";
 import type { Page } from "../../store/page.ts";
@@ -9,6 +11,7 @@ import { progress } from "../../store/progress.ts";
 import { followedPath } from "../home/followed-path.ts";
 import { progressMark } from "../home/marks.ts";
 import { lessonAfter } from "../home/next-lesson.ts";
+import { preloadFigures } from "../scenes/figures/LazyFigure.tsx";
 import { keep, siteFiles } from "./offline-copy.ts";
 
 /** How long a lesson gets to open before the prefetching for it starts, in wall ms. */
@@ -31,13 +34,13 @@ async function prefetch(lab: Lab, lesson: string): Promise<void> {
   const next = lessonToPrefetch(lesson) ?? "";
   await preloadLesson(lab, next);
   const site = await siteFiles();
-  const paths = withImports(site, [
-    // A lesson opens with its text and its first scenario.
-    ...(site.lessons[next]?.slice(0, 2) ?? []),
-    ...(site.lessons[lesson] ?? []),
-    ...site.lessonParts,
-  ]);
-  await keepTrying(() => keep(paths));
+  // A lesson opens with its text and its first scenario.
+  const opening = withImports(site, site.lessons[next]?.slice(0, 2) ?? []);
+  const rest = withImports(site, [...(site.lessons[lesson] ?? []), ...site.lessonParts]);
+  await keepTrying(() => keep([...new Set([...opening, ...rest])]));
+  const emblems = opening.flatMap((path) => /^emblems\/(.+)\.svg$/.exec(path)?.[1] ?? []);
+  await preloadFigures();
+  await preloadParts(emblems, siteUrl("emblems/"));
   performance.mark("netsplit:prefetched");
 }
 
