@@ -84,7 +84,7 @@ describe("parsing", () => {
     ["1. `else` `try heal` Text.", 0, "each action needs a time"],
     ["1. `else` Text.\n2. `if A` Text.", 1, "put “else” last"],
     ["Do it.", 0, "the heading states the task"],
-    ["- `else` Text.", 0, "only a numbered list of hints"],
+    ["- `else` Text.", 0, "and a numbered list of hints"],
     [`${SOLVED}\n\n1. \`else\` Text.`, 2, "hints go in a numbered list before"],
   ])("%j is an error", (body, offset, message) => {
     const line = START.split("\n").length + offset;

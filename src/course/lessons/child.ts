@@ -26,7 +26,15 @@ import {
   type Section,
 } from "./markdown.ts";
 import { OPENING, parseOpening } from "./opening.ts";
-import { EXERCISE_PREFIX, parseBeatText, parseQuestion, REMEMBER, SOLVED_LABEL } from "./text.ts";
+import {
+  EXERCISE_PREFIX,
+  parseBeatText,
+  parseQuestion,
+  parseTimers,
+  REMEMBER,
+  SOLVED_LABEL,
+  splitExerciseText,
+} from "./text.ts";
 
 /**
  * How much of the child's story a lesson must tell. In an `optional` story, a scene or a part without a blockquote is
@@ -216,23 +224,27 @@ function relabel(
 
 function childExercise(exercise: Exercise, quote: Section | null): Exercise | null {
   if (!quote) return null;
-  applyDirectives(quote, {});
+  let { timers } = exercise;
+  applyDirectives(quote, { timers: (rest, at) => void (timers = parseTimers(rest, at)) });
   const line = lineOf(quote.heading);
   if (!quote.title.startsWith(EXERCISE_PREFIX))
     throw new LessonError(line, `start the heading with “${EXERCISE_PREFIX}”`);
-  const hints = quote.body[0]?.ordered ? quote.body[0].children! : [];
+  const { watch, rest: body } = splitExerciseText(quote.body);
+  const hints = body[0]?.ordered ? body[0].children! : [];
   if (hints.length !== exercise.hints.length)
     throw new LessonError(
       line,
       `the child’s version needs ${exercise.hints.length} numbered hints, but it has ${hints.length}`,
     );
-  const [done, ...more] = quote.body.slice(hints.length > 0 ? 1 : 0);
+  const [done, ...more] = body.slice(hints.length > 0 ? 1 : 0);
   if (!done || !hasLabel(done, SOLVED_LABEL))
     throw new LessonError(line, `the child’s version needs a **${SOLVED_LABEL}** paragraph`);
   return {
     ...exercise,
     title: quote.title.slice(EXERCISE_PREFIX.length),
     task: renderParagraph(quote.heading.children!, EXERCISE_PREFIX.length),
+    watch,
+    timers,
     hints: exercise.hints.map((hint, i) => ({ ...hint, text: renderHtml(hints[i]!.children!) })),
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };

@@ -53,7 +53,15 @@ import {
 import { withMinutes } from "./minutes.ts";
 import { OPENING, parseOpening } from "./opening.ts";
 import { parsePseudocode, PSEUDOCODE } from "./pseudocode.ts";
-import { EXERCISE_PREFIX, parseBeatText, parseQuestion, REMEMBER, SOLVED_LABEL } from "./text.ts";
+import {
+  EXERCISE_PREFIX,
+  parseBeatText,
+  parseQuestion,
+  parseTimers,
+  REMEMBER,
+  SOLVED_LABEL,
+  splitExerciseText,
+} from "./text.ts";
 import { linkRuns } from "./run-links.ts";
 import { parseSlider, secondRunDirectives } from "./two-runs.ts";
 
@@ -118,7 +126,7 @@ function parseHighlight(text: string, line: number): Highlight {
   };
 }
 
-/** Parses the `board` and `flag` directives, which work the same way in a scene and in a beat. */
+/** Parses the `board` and `flag` directives, which work the same way in a scene, a beat, and an exercise. */
 function stageDirectives() {
   const values: { board?: Board | null; flags?: readonly string[] } = {};
   const handlers = {
@@ -290,8 +298,10 @@ function parseHints(list: Node | undefined): readonly Hint[] {
   return hints;
 }
 
-/** Parses an exercise's task, which is its heading, followed by its hints and its explanation. */
-function parseExerciseText({ heading, body }: Section): Pick<Exercise, "task" | "hints" | "done"> {
+/** Parses an exercise's task, which is its heading, followed by its Watch line, its hints, and its explanation. */
+function parseExerciseText(section: Section): Pick<Exercise, "task" | "watch" | "hints" | "done"> {
+  const { heading } = section;
+  const { watch, rest: body } = splitExerciseText(section.body);
   if (!body.some((node) => hasLabel(node, SOLVED_LABEL)))
     throw new LessonError(
       lineOf(heading),
@@ -303,7 +313,7 @@ function parseExerciseText({ heading, body }: Section): Pick<Exercise, "task" | 
   if (!hasLabel(done, SOLVED_LABEL))
     throw new LessonError(
       lineOf(done),
-      `only a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
+      `only a Watch line and a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
     );
   const stray = more.find(
     ({ type, children }) =>
@@ -314,6 +324,7 @@ function parseExerciseText({ heading, body }: Section): Pick<Exercise, "task" | 
     throw new LessonError(lineOf(stray), "hints go in a numbered list before the explanation");
   return {
     task: renderParagraph(heading.children!, EXERCISE_PREFIX.length),
+    watch,
     hints,
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };
@@ -331,7 +342,11 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   const never: TaskEvent[] = [];
   const where: string[] = [];
   let figures: Pick<Exercise, "figures"> = {};
+  let timers: Exercise["timers"] = [];
+  const drawing = stageDirectives();
   applyDirectives(section, {
+    timers: (rest, at) => void (timers = parseTimers(rest, at)),
+    ...drawing.handlers,
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
     run: (name, at) => void (script = runNamed(name, at, runs)),
     opens: (rest, at) => void (opens = duration(rest, at)),
@@ -362,6 +377,8 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     never,
     until,
     ...figures,
+    ...drawing.values,
+    timers,
     ends: until ?? ends ?? defaultEnd(script),
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
     pace,

@@ -1,5 +1,5 @@
 /** Parses the text of beats and questions, which is written the same way in the student's and the child's track. */
-import type { Answer, Beat, Question } from "../../sdk/teaching/scenes.ts";
+import type { Answer, Beat, Exercise, Question } from "../../sdk/teaching/scenes.ts";
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
@@ -16,7 +16,7 @@ export const REMEMBER = "Remember this";
 export const SOLVED_LABEL = "Solved:";
 const WATCH_LABEL = "Watch:";
 const EXPERT_LABEL = "Expert:";
-const MAX_WATCH_WORDS = 20;
+const MAX_WATCH_WORDS = { beat: 20, exercise: 30 };
 
 /** Parses a beat's caption, Watch line, and explanation. @throws LessonError if the Watch line is missing or malformed. */
 export function parseBeatText({
@@ -33,14 +33,40 @@ export function parseBeatText({
   const [first, ...rest] = body;
   if (!first || !hasLabel(first, WATCH_LABEL))
     throw new LessonError(lineOf(heading), `this beat needs a **${WATCH_LABEL}** line`);
-  const watch = textOf(first).slice(WATCH_LABEL.length).trim();
-  const words = watch.match(/\S+/g)?.length ?? 0;
-  if (words === 0 || words > MAX_WATCH_WORDS)
-    throw new LessonError(
-      lineOf(first),
-      `a Watch line needs 1 to ${MAX_WATCH_WORDS} words, but this one has ${words}`,
-    );
+  const watch = parseWatch(first, MAX_WATCH_WORDS.beat);
   return { caption: title, watch, texts: textsByLevel(rest) };
+}
+
+/** Splits an exercise's text into its optional Watch line and the rest. @throws LessonError if the line is too long. */
+export function splitExerciseText(body: readonly Node[]): {
+  readonly watch: string | null;
+  readonly rest: readonly Node[];
+} {
+  const [first, ...rest] = body;
+  return first && hasLabel(first, WATCH_LABEL)
+    ? { watch: parseWatch(first, MAX_WATCH_WORDS.exercise), rest }
+    : { watch: null, rest: body };
+}
+
+function parseWatch(paragraph: Node, limit: number): string {
+  const watch = textOf(paragraph).slice(WATCH_LABEL.length).trim();
+  const words = watch.match(/\S+/g)?.length ?? 0;
+  if (words === 0 || words > limit)
+    throw new LessonError(
+      lineOf(paragraph),
+      `a Watch line needs 1 to ${limit} words, but this one has ${words}`,
+    );
+  return watch;
+}
+
+/** Parses a `timers` directive, such as `gossip = Tell a friend | retry = Try again`. @throws LessonError */
+export function parseTimers(text: string, line: number): Exercise["timers"] {
+  return text.split("|").map((entry) => {
+    const [timer, label, ...more] = entry.split("=").map((part) => part.trim());
+    if (!timer || !label || more.length > 0)
+      throw new LessonError(line, "name each timer’s action, as in: timers gossip = Tell a friend");
+    return { timer, label };
+  });
 }
 
 /**

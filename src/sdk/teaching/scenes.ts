@@ -300,6 +300,14 @@ export interface Exercise extends Task {
   /** The task as plain text. */
   readonly title: string;
   readonly task: Html;
+  /** Plain text that says what will happen if the learner does nothing, or null. */
+  readonly watch: string | null;
+  /** What firing each timer means in the story. If any are listed, a click on a node offers only these. */
+  readonly timers: readonly { readonly timer: string; readonly label: string }[];
+  /** Replaces the scene's key figure. */
+  readonly board?: Board | null;
+  /** Replaces the scene's list of invariants to flag. */
+  readonly flags?: readonly string[];
   /** The explanation shown after the learner solves it. */
   readonly done: Html;
   /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */
