@@ -40,6 +40,7 @@ const scene = (title: string, parts: LessonScene["parts"]): LessonScene => ({
 const turn: LessonScene["turn"] = {
   ...{ title: "Cut it", task: "", done: "", script: OWN, tools: ["cut"], goals: [], where: [] },
   ...{ never: [], until: null, ends: 12 * S, acts: 3 * S, pace: null, solution: [] },
+  ...{ watch: null, timers: [] },
   ...{ opens: 0, hints: [] },
 };
 const lesson: SceneLesson = {
