@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
 import { visit } from "./pages/visit.ts";
 
 test("a learner who acts too late can rewind and try again earlier @fast", async ({ page }) => {
@@ -160,4 +161,45 @@ test("T opens the exercise and focuses its tools, and Space plays it", async ({ 
   await expect(page.getByRole("group", { name: "Tools" })).toBeFocused();
   for (const key of ["ArrowRight", "Space"]) await page.keyboard.press(key);
   await expect(reader.button("Pause")).toBeVisible();
+});
+
+test("an exercise marks what can be clicked, and its menu offers only its own moves", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/cap?scene=1.exercise");
+  await expect(reader.text).toContainText(
+    await reader.named(scenesOf("cap").scenes[0]!.turn!.title),
+  );
+  await expect(lab.node("n1")).toHaveAccessibleDescription("Press to crash");
+  const marker = () => lab.node("n3").evaluate((node) => getComputedStyle(node, "::after").content);
+  await expect.poll(marker).toBe('""');
+  await lab.node("n1").click({ button: "right" });
+  await expect(page.getByRole("menuitem")).toHaveText(["Crash"]);
+  await page.getByRole("menuitem").click();
+  await expect(lab.node("n1")).toHaveAccessibleName(/down/);
+  await expect.poll(marker).toBe("none");
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test("one click sends a request, from a button or from the client itself", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const { scenes } = scenesOf("saga");
+  const scene = scenes.findIndex(({ turn }) => turn?.tools.includes("client book"));
+  await page.goto(`./#/saga?scene=${scene + 1}.exercise`);
+  const count = async () => (await page.evaluate(() => window.netsplit.history())).length;
+  const button = page.getByRole("group", { name: "Requests from Bob" }).getByRole("button");
+  for (const control of [button, lab.node("c2")]) {
+    await expect(button).toBeVisible();
+    await lab.goTo(2);
+    const before = await count();
+    await control.click();
+    await expect.poll(count).toBe(before + 1);
+    await reader.button("Try again").click();
+    await expect.poll(async () => (await lab.state()).time).toBe(scenes[scene]!.turn!.opens);
+  }
 });

@@ -101,7 +101,7 @@ test("the violation, the caption, and the exercise's offer cover nothing", async
   for (const name of ["Back", "Your turn", "Next"])
     await expect(reader.button(name)).toBeInViewport({ ratio: 1 });
   await reader.button("Your turn").tap();
-  await expect(reader.text.getByRole("timer")).toBeVisible();
+  await expect(page.getByRole("timer")).toBeInViewport();
 });
 
 test("in landscape, the results of two runs stay clear of the nodes", async ({ page }) => {

@@ -23,7 +23,7 @@ const LESSON_PARTS = [
   "ui/features/scenes/figures/Diagram.tsx",
   "ui/features/scenes/ExerciseCard.tsx",
   "sdk/teaching/attempt.ts",
-  "ui/app/scenes/press-with-tools.ts",
+  "ui/store/exercise-moves.ts",
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",
   "ui/features/scenes/Dials.tsx",

@@ -252,9 +252,12 @@ class MountedCanvas implements CanvasView, ExtensionHost {
 
   /** Describes what a click on the target does, such as `crash n1`. Returns null if the click only selects it. */
   private describeClick(target: Target): string | null {
-    if (this.scene?.tool !== "direct") return null;
-    const action = this.handlers.clickAction?.(target);
-    return action ? this.named(action.description) : null;
+    const { scene, handlers } = this;
+    const description =
+      scene?.tool === "direct"
+        ? handlers.clickAction?.(target)?.description
+        : scene?.tool === "point" && handlers.describeSelection?.(target);
+    return description ? this.named(description) : null;
   }
 
   private named(text: string): string {

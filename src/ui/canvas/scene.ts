@@ -139,6 +139,8 @@ export interface CanvasHandlers {
   point(target: Target | null): void;
   /** Returns what a click on the target does with the `direct` tool, or null if the click only selects it. */
   clickAction?(target: Target): { readonly description: string; readonly line: string } | null;
+  /** Says what selecting the target does, such as `crash` in an exercise, or returns null if it does nothing more. */
+  describeSelection?(target: Target): string | null;
   /** Opens the inspector. If this callback is omitted, the hover tooltip has no “Inspect” button. */
   inspect?(target: Target): void;
   /** Pauses the simulation while the user drags a message. Returns a function to call when the message is released. */
@@ -151,6 +153,8 @@ export interface CanvasView {
   /** The canvas element, for exporting images and video clips. */
   readonly canvas: HTMLCanvasElement;
   update(scene: Scene): void;
+  /** Draws the scene again, and asks the handlers again what a click does. */
+  refresh(): void;
   /** Keeps the picture as it is until the next update. If the canvas is resized meanwhile, the picture is only scaled. */
   freeze(): void;
   /** Returns the current frame as a standalone SVG document. */

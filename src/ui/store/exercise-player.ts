@@ -1,4 +1,6 @@
 /** Plays a scene's exercise: it opens the run, sets its speed, follows the attempt, and rewinds it. */
+import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
 import { ExerciseStarter } from "./exercise-starter.ts";
 import type { LessonSession } from "./lesson-session.ts";
 import { repeatReporting } from "./lost-files.ts";
@@ -22,6 +24,16 @@ const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", 
 
 /** The exercise tools that need the learner to find a working link. */
 const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "stall", "latency"]);
+
+/** An exercise in progress. */
+export interface Playing {
+  readonly exercise: Pick<Exercise, "tools" | "timers" | "solution" | "hints" | "title">;
+  readonly manifest: Manifest;
+  /** The IDs of the nodes on the canvas. */
+  readonly cast: readonly string[];
+  /** Whether to use a child's words. */
+  readonly isChild: boolean;
+}
 
 export class ExercisePlayer {
   readonly #starter: ExerciseStarter;
@@ -54,10 +66,14 @@ export class ExercisePlayer {
     lab.live.subscribe(({ time }) => this.#setPace(time));
   }
 
-  /** The tools that the current exercise allows, or null outside an exercise. */
-  get tools(): readonly string[] | null {
-    const { lesson, scene, exercise } = this.session.state.getState();
-    return (exercise && lesson?.scenes[scene]?.turn?.tools) ?? null;
+  /** The current exercise with its setting, or null outside an exercise. */
+  get playing(): Playing | null {
+    const { lesson, scene, exercise: attempt } = this.session.state.getState();
+    const { manifest, staged, level } = this.session.lab.page.getState();
+    const exercise = attempt && lesson?.scenes[scene]?.turn;
+    if (!exercise || !manifest) return null;
+    const cast = (staged?.places ?? manifest.nodes).map(({ id }) => id);
+    return { exercise, manifest, cast, isChild: level === "five" };
   }
 
   /** Opens the scene's exercise. Its run then starts by itself, as {@link ExerciseStarter} describes. */

@@ -1,7 +1,8 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { keepTrying } from "../../../loading/download.ts";
-import { useLab, usePage } from "../../components/lab-context.ts";
+import type { CanvasView } from "../../canvas/scene.ts";
+import { useInPhase, useLab, usePage } from "../../components/lab-context.ts";
 import { NodePeek } from "../../features/scenes/NodePeek.tsx";
 import { RunStage } from "../../features/scenes/RunStage.tsx";
 import { RunTitle } from "../../features/scenes/RunTitle.tsx";
@@ -9,6 +10,7 @@ import twoRuns from "../../features/scenes/TwoRuns.module.css";
 import { ComparisonCanvas } from "../ComparisonCanvas.tsx";
 import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
+import type { Menu } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
 import styles from "../App.module.css";
 import { LazyCanvasMenu } from "../LazyCanvasMenu.tsx";
@@ -17,7 +19,10 @@ import { useStageGrowth } from "./use-stage-growth.ts";
 
 export { CanvasNotes } from "./CanvasNotes.tsx";
 
-const loadPress = () => keepTrying(() => import("./press-with-tools.ts"));
+/** The code that lists an exercise's moves, once it has loaded. */
+let moves: typeof import("../../store/exercise-moves.ts") | null = null;
+const loadMoves = async () =>
+  (moves ??= await keepTrying(() => import("../../store/exercise-moves.ts")));
 
 interface SceneCanvasProps {
   /** Whether the canvas may take height from the text below it. */
@@ -38,8 +43,16 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   const round = usePage((page) => page.manifest?.hashRing !== undefined);
   const container = useRef<HTMLDivElement>(null);
   useStageGrowth(container, grows);
+  const view = useRef<CanvasView>(null);
+  const isUntouched = useStore(
+    getLessonPlayer(lab).state,
+    ({ exercise }) => !exercise?.status?.actions,
+  );
+  const isPlaying = useInPhase("playing");
   useEffect(() => {
-    if (turn) void loadPress();
+    if (!turn) return;
+    void loadMoves().then(() => view.current?.refresh());
+    return () => view.current?.refresh();
   }, [turn]);
   // Mounting before the paint lets the canvas draw in the same frame as the page around it.
   useLayoutEffect(() => {
@@ -56,19 +69,36 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
       { live: lab.live, manifest: () => lab.page.getState().manifest },
       {
         act: (text) => void lab.interventions.tryIntervene(text),
-        select: (target) => press(lab, target, pressed),
+        select(target) {
+          if (target && getLessonPlayer(lab).exercise.playing)
+            void offerMoves(lab, target, pressed, "click");
+          else lab.page.setState({ selected: target });
+        },
         point: (target) => lab.selection.point(target),
         // Pause without resuming afterward. In a lesson, playback continues only when the learner asks for it.
         hold() {
           lab.playbackControls.pause();
           return () => undefined;
         },
-        menu: (target, at) => lab.selection.openMenu(target, at),
+        menu(target, at) {
+          if (getLessonPlayer(lab).exercise.playing) void offerMoves(lab, target, at, "menu");
+          else lab.selection.openMenu(target, at);
+        },
+        describeSelection(target) {
+          const { playing } = getLessonPlayer(lab).exercise;
+          return (
+            moves &&
+            playing &&
+            moves.describeMoves(moves.movesFor(target, lab.live.getState(), playing))
+          );
+        },
       },
     );
+    view.current = stage;
     const unregister = lab.registerCanvasImage(stage);
     return () => {
       element.removeEventListener("pointerdown", watch, true);
+      view.current = null;
       unregister();
       unmount();
     };
@@ -78,7 +108,13 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
       <div className={twoRuns.run} data-round={(round && second && !hidden) || undefined}>
         {second && <RunTitle second={second} which="top" />}
         <RunStage store={null} paired={second !== null}>
-          <div ref={container} className={styles.canvas} inert={hidden} data-canvas />
+          <div
+            ref={container}
+            className={styles.canvas}
+            inert={hidden}
+            data-canvas
+            data-exercise={turn ? (isUntouched && !isPlaying ? "inviting" : "started") : undefined}
+          />
         </RunStage>
       </div>
       {second && (
@@ -95,9 +131,19 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   );
 }
 
-/** Handles a click on the canvas, which selects the clicked item unless an exercise has tools for it. */
-function press(lab: Lab, target: Target | null, at: { readonly x: number; readonly y: number }) {
-  const tools = getLessonPlayer(lab).exercise.tools;
-  if (!tools || !target) return lab.page.setState({ selected: target });
-  void loadPress().then(({ pressWithTools }) => pressWithTools(lab, tools, target, at));
+/** Handles a click or a request for a menu during an exercise. A click makes the only move, if there is just one. */
+async function offerMoves(lab: Lab, target: Target, at: Menu["at"], how: "click" | "menu") {
+  const { movesFor } = await loadMoves();
+  const { playing } = getLessonPlayer(lab).exercise;
+  const offered = playing ? movesFor(target, lab.live.getState(), playing) : [];
+  const items = offered.map(({ line, ...move }) => ({
+    ...move,
+    run: () => void lab.interventions.tryIntervene(line),
+  }));
+  if (items.length === 0) lab.page.setState({ selected: target });
+  else if (items.length === 1 && how === "click") items[0]!.run();
+  else {
+    const title = target.type === "node" ? target.id : `This ${target.type}`;
+    lab.page.setState({ menu: { target, at, custom: { title, groups: [items] } } });
+  }
 }

@@ -59,7 +59,9 @@ function ParameterControl({
     parameter.values.length === 2 && parameter.values.every((v) => /^(on|off)$/.test(v.value));
   const choices = inDisplayOrder(choicesWith(parameter, now));
   const width = choices.reduce((sum, { label }) => sum + label.length + 4, 0);
-  const fitsSideBySide = choices.length <= 4 && (!roomy || width <= MAX_SEGMENTED_WIDTH);
+  const fitsSideBySide = roomy
+    ? choices.length <= 4 && width <= MAX_SEGMENTED_WIDTH
+    : choices.length <= 4 || width <= MAX_SEGMENTED_WIDTH;
   const { range } = parameter;
   const choose =
     range && roomy ? (

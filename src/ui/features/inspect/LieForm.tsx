@@ -108,7 +108,6 @@ export function LieForm({ only }: LieFormProps) {
       <Button variant="act" type="submit" disabled={lines.length === 0}>
         Apply
       </Button>
-      {lines.length > 0 && <small>{lines.join("; ")}</small>}
     </form>
   );
 }

@@ -1,4 +1,4 @@
-import { ChevronLeft, Pause, Play, RotateCcw } from "lucide-react";
+import { ChevronLeft, Flag, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
@@ -123,6 +123,7 @@ function ExerciseControls() {
   const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
   const late = useRun((run) => ends !== undefined && run.time > ends);
   const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
+  const seconds = useRun((run) => (run.time / 1e6).toFixed(1));
   const playing = usePhase() === "playing";
   const { id, scene } = useStore(player.state);
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
@@ -150,15 +151,21 @@ function ExerciseControls() {
             : "Make your move. The run starts by itself.";
   return (
     <div className={styles.under}>
-      <div
-        className={hint ? styles.hint : met || failed ? styles.caption : styles.prompt}
-        role="status"
-      >
-        {hint ? <Text html={hint.text} /> : message}
-        {met && !isShown && <StarBurst />}
+      <div className={styles.outcome} data-outcome={met ? "solved" : failed ? "failed" : undefined}>
+        {failed && <Lightbulb aria-hidden="true" />}
+        <div role="status">
+          {hint ? <Text html={hint.text} /> : message}
+          {met && !isShown && <StarBurst />}
+        </div>
       </div>
-      <div className={styles.left} data-done={met} aria-hidden="true">
-        <span style={{ width: `${100 * (1 - passed)}%` }} />
+      <div className={styles.time} data-done={met}>
+        <span role="timer" aria-label="Simulated time">
+          {seconds} s
+        </span>
+        <div aria-hidden="true">
+          <span style={{ width: `${100 * passed}%` }} />
+        </div>
+        <Flag aria-hidden="true" />
       </div>
       <div className={styles.steps}>
         <button type="button" className={styles.back} onClick={tap(() => player.restore())}>

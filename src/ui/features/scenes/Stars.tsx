@@ -35,7 +35,7 @@ export function StarCount() {
   );
 }
 
-const SPARKS = 10;
+const SPARKS = 14;
 
 /** A star that bursts into view when the learner succeeds. */
 export function StarBurst() {

@@ -1,0 +1,88 @@
+/** Explains the exercise tools that the learner uses directly on the canvas. */
+import type { Playing } from "../../store/exercise-player.ts";
+import type { MenuAction } from "../../store/menu-actions.ts";
+
+export interface Instruction {
+  /** The type of action, which selects the icon. */
+  readonly type: MenuAction["type"];
+  readonly text: string;
+  /** Set if the tool divides the nodes into groups. */
+  readonly divides?: boolean;
+}
+
+/** Each tool's type of action, its instruction, and the child's version of that. */
+const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, string]>> = {
+  cut: ["cut", "Click a link to cut it.", "Click a line to snip it."],
+  stall: ["stall", "Click a link to stall it.", "Click a line to make its messages wait."],
+  "stall |": [
+    "stall",
+    "Drag between nodes to stall the links you cross.",
+    "Draw a wall that makes messages wait.",
+  ],
+  heal: ["heal", "Click a cut link to heal it.", "Click a snipped line to fix it."],
+  crash: ["crash", "Click a node to crash it.", "Click someone to send them to bed."],
+  restart: [
+    "restart",
+    "Click a crashed node to restart it.",
+    "Click someone who’s asleep to wake them up.",
+  ],
+  pause: ["pause", "Click a node to pause it.", "Click someone to freeze them."],
+  resume: [
+    "resume",
+    "Click a paused node to resume it.",
+    "Click someone who’s frozen to unfreeze them.",
+  ],
+  partition: [
+    "isolate",
+    "Drag between nodes to partition the network.",
+    "Draw a wall across the picture.",
+  ],
+  fire: ["fire", "Click a node to fire its timer.", "Click someone to ring their alarm clock."],
+  "fire to": [
+    "send",
+    "Click a node, then pick a recipient.",
+    "Click someone, then pick who they talk to.",
+  ],
+  deliver: [
+    "deliver",
+    "Click a message to deliver it now.",
+    "Click a message to make it arrive now.",
+  ],
+  drop: ["drop", "Click a message to drop it.", "Click a message to make it disappear."],
+  duplicate: ["duplicate", "Click a message to duplicate it.", "Click a message to copy it."],
+  traitor: [
+    "traitor",
+    "Click a node to make it Byzantine.",
+    "Click someone to make them tell lies.",
+  ],
+  latency: [
+    "slow",
+    "Click a link to change its latency.",
+    "Click a line to make it slower or faster.",
+  ],
+  clock: ["stall", "Click a node to set its clock.", "Click someone to change their clock."],
+  drift: [
+    "stall",
+    "Click a node to change its clock rate.",
+    "Click someone to make their clock run fast or slow.",
+  ],
+  slow: ["slow", "Click a node to slow it down.", "Click someone to slow them down."],
+};
+
+/** Returns an instruction for each tool that is used on the canvas. */
+export function instructionsOf({ exercise, manifest, isChild }: Playing): readonly Instruction[] {
+  const click = isChild ? "Click someone" : "Click a node";
+  return exercise.tools.flatMap((tool): Instruction | Instruction[] => {
+    if (tool === "fire" && exercise.timers.length > 0)
+      return exercise.timers.map(({ label }) => ({
+        type: "send",
+        text: `${click} to ${label.charAt(0).toLowerCase()}${label.slice(1)}.`,
+      }));
+    const trigger = manifest.chances.find(({ timer }) => tool === `fire ${timer}`);
+    if (trigger && !isChild)
+      return { type: "fire", text: `${click} to have it ${trigger.action}.` };
+    const known = TOOLS[tool] ?? TOOLS[tool.split(" ")[0]!];
+    const divides = tool === "partition" || tool === "stall |";
+    return known ? { type: known[0], text: known[isChild ? 2 : 1], divides } : [];
+  });
+}

@@ -1,0 +1,65 @@
+/** Lists the moves that an exercise allows on a node, link, or message. */
+import type { Playing } from "./exercise-player.ts";
+import { requestsOf } from "./exercise-requests.ts";
+import { actionsFor, type MenuAction } from "./menu-actions.ts";
+import type { Run } from "./run.ts";
+import type { Target } from "./target.ts";
+
+const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
+  crash: "Send to bed",
+  restart: "Wake up",
+  pause: "Freeze",
+  resume: "Unfreeze",
+  cut: "Snip this line",
+  heal: "Fix this line",
+  stall: "Make messages wait",
+  deliver: "Make it arrive now",
+  drop: "Make it disappear",
+  duplicate: "Copy it",
+};
+
+/** Returns the moves on a target. A click makes the only one, or opens a menu of them. */
+export function movesFor(target: Target, run: Run, playing: Playing): readonly MenuAction[] {
+  const { exercise, manifest, isChild } = playing;
+  const actions = actionsFor(target, run, manifest).flatMap((action) => {
+    if (!isAllowed(action, target, exercise)) return [];
+    const timer = exercise.timers.find((named) => fires(action, named.timer));
+    const label = timer?.label ?? (isChild && CHILD_LABELS[action.type]);
+    return label ? { type: action.type, line: action.line, label } : action;
+  });
+  // A link's first action applies to both of its directions.
+  if (target.type === "link") return actions.slice(0, 1);
+  const isUp = target.type === "node" && run.nodes.get(target.id)?.status === "up";
+  const requests = (isUp ? (requestsOf(playing) ?? []) : [])
+    .filter(({ client }) => client === target.id)
+    .map(({ label, line }): MenuAction => ({ type: "send", label, line }));
+  return [...requests, ...actions];
+}
+
+/** Says what a click does, in words that follow “Click to.” Returns null if there are no moves. */
+export function describeMoves([first, ...more]: readonly MenuAction[]): string | null {
+  if (!first) return null;
+  if (more.length > 0) return "choose a move";
+  return first.label.charAt(0).toLowerCase() + first.label.slice(1);
+}
+
+function isAllowed(
+  action: MenuAction,
+  target: Target,
+  { tools, timers }: Playing["exercise"],
+): boolean {
+  const { type, line } = action;
+  // A reset would undo a setting that the learner made beside the canvas, and a restart should keep the node's disk.
+  if (type === "reset" || type === "wipe") return false;
+  if (type === "stall" && target.type !== "link") return false;
+  if (type === "send") return tools.includes("fire to");
+  if (type !== "fire") return tools.some((tool) => line.startsWith(tool.split(" ")[0]!));
+  if (timers.length > 0) return timers.some(({ timer }) => fires(action, timer));
+  return tools.some(
+    (tool) => tool === "fire" || tool === "fire to" || fires(action, tool.replace(/^fire /, "")),
+  );
+}
+
+function fires({ type, line }: MenuAction, timer: string): boolean {
+  return type === "fire" && line.split(" ")[2] === timer;
+}
