@@ -50,6 +50,32 @@ test("a first visit stays within its budget, and the next lesson needs no downlo
   await expect(page.locator("[data-node]").first()).toBeAttached();
 });
 
+test("the next lesson's text is painted first, and its picture lacks nothing", async ({
+  page,
+  site,
+}) => {
+  await page.goto(`${site}cap/#/cap?scene=end`);
+  await page.waitForFunction(() => performance.getEntriesByName("netsplit:prefetched").length > 0);
+  await expect(page.locator("main [role=status][aria-busy=false]")).toBeVisible();
+  await expect(page.locator("[data-loading-figure]")).toHaveCount(0);
+  const steps = await page.evaluateHandle(() => {
+    const seen = new Set<string>();
+    const title = document.querySelector("h1")!.textContent;
+    window.netsplit.on("open", () => seen.add("run"));
+    new MutationObserver(() => {
+      if (document.querySelector("[data-loading-figure]")) seen.add("missing part");
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
+    requestAnimationFrame(function look() {
+      if (document.querySelector("h1")!.textContent === title) requestAnimationFrame(look);
+      else seen.add("text");
+    });
+    return seen;
+  });
+  await page.getByRole("link", { name: /^Next lesson/ }).click();
+  await expect(page.locator("[data-board] figure")).toBeVisible();
+  expect(await steps.evaluate((seen) => [...seen])).toEqual(["text", "run"]);
+});
+
 for (const lesson of [
   "raft-election",
   "load-balancing",

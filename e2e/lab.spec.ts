@@ -289,9 +289,7 @@ test("during an outage, checks say that they aren’t running and metrics are ma
     "Not checked, because A is down",
   );
   await lab.openPanel("Checks");
-  await expect(page.getByRole("region", { name: "All metrics" })).toContainText(
-    "Stale: no recent data.",
-  );
+  await expect(page.getByRole("region", { name: "All metrics" })).toContainText("No recent data.");
 });
 
 test("the browser’s Back button returns from the lesson to the run that was left", async ({

@@ -54,6 +54,32 @@ function statusAfter(hints: string, actions: string) {
 }
 
 describe("parsing", () => {
+  test("an exercise can start with a Watch line of up to 30 words", () => {
+    expect(exerciseWith(SOLVED).watch).toBeNull();
+    expect(
+      exerciseWith(`**Watch:** c1 writes first.\n\n1. \`else\` No.\n\n${SOLVED}`),
+    ).toMatchObject({
+      watch: "c1 writes first.",
+      hints: [{ type: "else" }],
+    });
+    expect(() => exerciseWith(`**Watch:** ${"word ".repeat(31)}\n\n${SOLVED}`)).toThrow(
+      "1 to 30 words",
+    );
+  });
+
+  test("an exercise can name its timers and replace the board", () => {
+    expect(
+      exerciseWith(`\`timers a = Go on | b = Stop\` \`board none\`\n\n${SOLVED}`),
+    ).toMatchObject({
+      timers: [
+        { timer: "a", label: "Go on" },
+        { timer: "b", label: "Stop" },
+      ],
+      board: null,
+    });
+    expect(() => exerciseWith(`\`timers a\`\n\n${SOLVED}`)).toThrow("name each timer’s action");
+  });
+
   test("the heading is the task, and the Solved paragraph is the explanation", () => {
     const hint = "1. `reject after 1s before 2s A then B` `try at 1s heal; at 2s heal` Not _that_.";
     expect(exerciseWith(`${hint}\n\n${SOLVED}`)).toMatchObject({

@@ -242,6 +242,22 @@ export function testScenes(scenario: LessonScenario): void {
         });
       expect(steps.filter(({ what }) => !isOffered(what))).toEqual([]);
     });
+    test("the exercise says what is about to happen, and shows only what its run has", async () => {
+      const told = [turn, lesson.child!.scenes[lesson.scenes.indexOf(scene)]!.turn];
+      for (const one of told)
+        expect(one?.watch, `add a **Watch:** line to “${one?.title}”`).not.toBeNull();
+      const { metrics, monitors } = (await play(turn.script)).scenario;
+      const drawn = metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
+      if (turn.board) expect([...FIGURES, ...drawn]).toContain(turn.board.figure);
+      expect(monitors.map(({ id }) => id)).toEqual(expect.arrayContaining([...(turn.flags ?? [])]));
+      // Only the named timers are offered, so the solution's must be among them.
+      const fired = turn.solution.flatMap(
+        (line) => /^at \S+ fire \S+ (\S+)$/.exec(line)?.[1] ?? [],
+      );
+      for (const one of turn.tools.includes("fire") ? told : [])
+        if (one)
+          expect(one.timers.map(({ timer }) => timer)).toEqual(expect.arrayContaining(fired));
+    });
     test("the solution solves the exercise, and doing nothing doesn't", async () => {
       expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
         unfit: null,

@@ -24,7 +24,7 @@ const TOPICS = [
     title: "An exercise",
     help: "It comes last in its scene, and it’s graded from the run.",
     example:
-      "### Your turn: Crash a replica.\n\n`tools crash` `goal n2 CRASHES` `solution at 1s crash n2`\n\n**Solved:** Say what this shows.",
+      "### Your turn: Crash a replica.\n\n`tools crash` `goal n2 CRASHES` `solution at 1s crash n2`\n\n**Watch:** Say what is about to happen.\n\n**Solved:** Say what this shows.",
   },
   {
     title: "A run is a script",

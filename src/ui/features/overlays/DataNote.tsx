@@ -7,6 +7,6 @@ interface DataNoteProps {
 
 /** Says that a measurement has no recent data behind it, or why a value is missing. Renders nothing otherwise. */
 export function DataNote({ of: { stale, note } }: DataNoteProps) {
-  const text = [stale && "Stale: no recent data.", note].filter(Boolean).join(" ");
+  const text = [stale && "No recent data.", note].filter(Boolean).join(" ");
   return text === "" ? null : <small className={styles.note}>{text}</small>;
 }
