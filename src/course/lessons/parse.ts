@@ -343,8 +343,10 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   const where: string[] = [];
   let figures: Pick<Exercise, "figures"> = {};
   let timers: Exercise["timers"] = [];
+  let stage: Pick<Exercise, "stage"> = {};
   const drawing = stageDirectives();
   applyDirectives(section, {
+    stage: (rest, at) => void (stage = { stage: parsePositions(rest, at) }),
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     ...drawing.handlers,
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
@@ -377,6 +379,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     never,
     until,
     ...figures,
+    ...stage,
     ...drawing.values,
     timers,
     ends: until ?? ends ?? defaultEnd(script),

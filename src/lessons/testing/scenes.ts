@@ -246,7 +246,10 @@ export function testScenes(scenario: LessonScenario): void {
       const told = [turn, lesson.child!.scenes[lesson.scenes.indexOf(scene)]!.turn];
       for (const one of told)
         expect(one?.watch, `add a **Watch:** line to “${one?.title}”`).not.toBeNull();
-      const { metrics, monitors } = (await play(turn.script)).scenario;
+      const { metrics, monitors, nodes } = (await play(turn.script)).scenario;
+      expect(nodes.map(({ id }) => id)).toEqual(
+        expect.arrayContaining((turn.stage ?? []).map(({ id }) => id)),
+      );
       const drawn = metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
       if (turn.board) expect([...FIGURES, ...drawn]).toContain(turn.board.figure);
       expect(monitors.map(({ id }) => id)).toEqual(expect.arrayContaining([...(turn.flags ?? [])]));

@@ -22,8 +22,8 @@ const WATCH_DURATION = 1_000_000;
 /** The exercise tools whose controls are next to the lesson's text. The other tools work by clicking the canvas. */
 const OFF_CANVAS_TOOLS: ReadonlySet<string> = new Set(["client", "lie", "rule", "set"]);
 
-/** The exercise tools that need the learner to find a working link. */
-const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "stall", "latency"]);
+/** The exercise tools that need the learner to find a link. */
+const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "heal", "stall", "latency"]);
 
 /** An exercise in progress. */
 export interface Playing {
@@ -108,6 +108,7 @@ export class ExercisePlayer {
     lab.page.setState({
       staged: {
         ...staged,
+        ...(task.stage && { places: task.stage, phonePlaces: undefined }),
         since: null,
         picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
         light: null,
