@@ -117,7 +117,7 @@ export const renderers = {
       if (typeof text !== "string") return {};
       // A cancellation is what the manager asked for, so it isn't drawn as a failure.
       const isCanceled = text === "canceled" || text === "withdrawn";
-      return { text, note: undefined, ...(isCanceled && { service: "degraded" }) };
+      return { text, note: undefined, ...(isCanceled && { service: "served" }) };
     },
     view: ({ job, open, contractor, taskId, reported, backlog }) => ({
       ...(open && {
