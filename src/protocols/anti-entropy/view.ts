@@ -25,6 +25,7 @@ import { isNumbered, LARGE } from "./table.ts";
 
 /** The customers whose addresses are in the rows that the lesson’s story follows. */
 const CUSTOMERS = new Map([
+  ["e", "Eve"],
   ["f", "Fay"],
   ["m", "Max"],
 ]);
@@ -146,10 +147,13 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
           { value: "new", text: `${updated} new`, title: `${updated} recently updated rows` },
         ],
       }
-    : { rows: featured.map((entry) => storedRowOf(entry, hasGrace)), ...statusOf(named) };
+    : {
+        rows: featured.map((entry) => storedRowOf(entry, hasGrace)),
+        photos: photosOf(rows["f"]),
+        ...statusOf(named),
+      };
   return {
     ...contents,
-    photos: photosOf(rows["f"]),
     cells: featured.map(cellOf),
     fields: onDisk({ rows: named.map(formatRow).join(", ") || "none", tombstones }),
   };
