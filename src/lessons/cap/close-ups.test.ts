@@ -25,6 +25,14 @@ test("only Bob's side has a majority", () => {
   });
 });
 
+test("a request that never reaches a replica doesn't inherit the last one's majority", () => {
+  const script =
+    "set workload off; at 100ms client c1 write x Zoo; at 1s cut c1-n1; at 1.1s client c1 write x Park";
+  expect(figureOf(play(scenario, script, 1.5), "majority")).toMatchObject({
+    rows: [{ cards: [{ value: "0 of 5" }, {}] }],
+  });
+});
+
 test("Park is erased after the partition heals", () => {
   expect(figureOf(play(scenario, "6-after-the-heal.txt", 3), "rivals")).toMatchObject({
     rows: [{ cards: [{ value: "Park", stamp: "erased" }, { value: "Lake" }] }],

@@ -96,7 +96,8 @@ export const meeting = defineMetric<Meeting>({
 
 /** The replicas that have answered the query for a client's latest request, starting with its coordinator. */
 interface Count {
-  readonly op: number;
+  /** The request's number, or null until its coordinator sends a query. */
+  readonly op: number | null;
   readonly heard: readonly NodeId[];
   readonly refused: boolean;
 }
@@ -106,6 +107,8 @@ export const headCount = defineMetric<Readonly<Record<NodeId, Count>>>({
   id: "majority",
   start: () => ({}),
   on: {
+    // A new request starts from zero, even if it never reaches a replica.
+    call: (counts, { node }) => ({ ...counts, [node]: { op: null, heard: [], refused: false } }),
     send: {
       Query: (counts, { client, op }, { node }) =>
         counts[client]?.op === op
