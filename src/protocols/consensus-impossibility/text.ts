@@ -185,7 +185,7 @@ export const parameters: readonly Parameter[] = [
     range: integerRange(1, 1_000, "ms"),
     label: "Wait for stragglers",
     help: "How long a node waits for more messages after it hears from n − f nodes.",
-    values: inMs(20, 100, 200, 400),
+    values: inMs(20, 100, 200, 400, 1_000),
   },
   {
     id: "limit",
