@@ -156,7 +156,7 @@ const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
   if (outcome !== "ok") return {};
   const value = formatValue(operation.value);
   const texts: Readonly<Record<string, string>> = {
-    read: `${key} = ${formatValue(result.value)}`,
+    read: `${key} = ${Array.isArray(result.value) ? result.value.map(formatValue).join(", ") || "empty" : formatValue(result.value)}`,
     increment: key === "stock" ? "Baked a cake" : "I like it! ♥",
     decrement: "Sold a $40 cake",
     assign: `Saved ${value}`,
