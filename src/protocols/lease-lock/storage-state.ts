@@ -46,8 +46,8 @@ export interface StorageContext {
   /** The latest writes, oldest first. */
   readonly writes: readonly AcceptedWrite[];
   readonly queue: readonly IncomingRequest[];
-  /** The token of the latest request, if the storage rejected it. Only the view uses it. */
-  readonly rejected: number | null;
+  /** The sender of the latest request, if the storage rejected it. Only the view uses it. */
+  readonly rejected: NodeId | null;
 }
 
 /** The number of writes that the storage keeps for display. */

@@ -33,7 +33,7 @@ const serveNext = action((node) => {
   const { client, request } = queue[0]!;
   const { op, token } = request;
   const { changes, answer, note } = serve(node.context, { client, request });
-  node.assign({ ...changes, queue: queue.slice(1), rejected: note === "refused" ? token : null });
+  node.assign({ ...changes, queue: queue.slice(1), rejected: note === "refused" ? client : null });
   if (answer) node.send(client, answer);
   const write = request.type === "Write" ? { value: request.value } : {};
   node.log(note, { client, op, token, newest, before, ...write });

@@ -169,7 +169,7 @@ function contents(value: number, writes: readonly AcceptedWrite[]) {
 }
 
 function storageStatus({ writes, rejected }: StorageContext): Partial<NodeView> {
-  if (rejected !== null) return { caption: `rejected #${rejected}`, severity: "good" };
+  if (rejected !== null) return { caption: `${rejected} was too late`, severity: "good" };
   const last = writes.at(-1);
   return last && isWrong(last) ? { caption: `seat ${last.value} sold twice`, severity: "bad" } : {};
 }
