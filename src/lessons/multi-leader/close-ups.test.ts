@@ -14,6 +14,12 @@ test("version vectors keep both concurrent writes", () => {
   });
 });
 
+test("the versions have a placeholder before the first write", () => {
+  expect(figureOf(play(scenario, "4-siblings.txt", 0.5), "versions")).toMatchObject({
+    rows: [{ cards: [{ state: "open" }] }],
+  });
+});
+
 test("the union brings back the nuts", () => {
   expect(figureOf(play(scenario, "6-removal.txt", 1.75), "union")).toMatchObject({
     rows: [{ cards: [{}, {}, { tokens: [{ text: "jam" }, { text: "nuts" }, { text: "tea" }] }] }],

@@ -99,7 +99,7 @@ export const versions = defineMetric<readonly Write[]>({
   read: () => [],
   figure(writes, world) {
     const names = leaders.names(world);
-    if (writes.length === 0 || names.length > MAX_SHOWN) return null;
+    if (names.length > MAX_SHOWN) return null;
     const { id, row, hasReceived } = lastLeader(world);
     const isDecided = writes.length > 1 && writes.every(hasReceived);
     const cards = writes.map((write, i): Card => {
@@ -125,6 +125,7 @@ export const versions = defineMetric<readonly Write[]>({
           (isKept ? { severity: "good", stamp: "kept" } : { state: "gone", stamp: "dropped" })),
       };
     });
+    if (cards.length === 0) cards.push({ value: "?", state: "open" });
     return { type: "cards", title: `What does ${id} keep?`, rows: [{ cards }] };
   },
 });
