@@ -45,5 +45,5 @@ export const childNames = {
   alerting: "Ring the alarm!",
   "Metrics for the last 10 s": "The boss’s scorecard",
   "Spans in the latest traces": "The boss’s notes, sorted by tag",
-  "The collector has no such trace.": "The boss has no notes like that.",
+  "No trace of one so far.": "The boss has no notes like that.",
 };

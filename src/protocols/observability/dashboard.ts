@@ -59,7 +59,7 @@ function waterfallOf(ops: Collector, kind: Kind): Waterfall {
     title: `A ${kind} order${trace ? `: trace ${formatId(trace[0]!.trace)}` : ""}`,
     length: Math.max(0.1 * SECOND, ...spans.map(({ start, duration }) => start + duration)),
     spans,
-    ...(!trace && { below: "The collector has no such trace." }),
+    ...(!trace && { below: "No trace of one so far." }),
   };
 }
 
