@@ -198,7 +198,7 @@ const finishWrite = action((node) => {
 
 const giveUp = action((node) => {
   node.log(`${node.context.current!.f}-failed`, describeOperation(node));
-  sendAll(node, [replies.rejection(node.context, "too few replicas answered in time")]);
+  sendAll(node, [replies.rejection(node.context, replies.TIMED_OUT)]);
   node.assign({ current: null });
 });
 

@@ -40,6 +40,9 @@ export function success(context: DynamoContext): Outgoing {
   return { to: client, message };
 }
 
+/** The reason that a coordinator gives when it stops waiting for a quorum. */
+export const TIMED_OUT = "too few replicas answered in time";
+
 /** Returns the reply for a missed quorum. A failed read has no effect, but a failed write might still spread. */
 export function rejection(context: DynamoContext, reason: string): Outgoing {
   const { client, op, f } = context.current!;

@@ -21,6 +21,7 @@ import {
   type StoredRow,
   type Tag,
 } from "#sdk";
+import { TIMED_OUT } from "./replies.ts";
 import type { DynamoMessage, Version } from "./messages.ts";
 import { REPLICA } from "./selectors.ts";
 import type { Copies, DynamoContext, DynamoDisk, Hint, Hints, Operation } from "./state.ts";
@@ -82,7 +83,13 @@ const messages: MessageStyles<DynamoMessage> = {
   },
 };
 
-const message = createMessageRenderer(messages);
+const viewMessage = createMessageRenderer(messages);
+
+/** Draws a message, and labels a coordinator’s timeout as one. */
+const message: NodeRenderer["message"] = (body, isBrief) => {
+  const view = viewMessage(body, isBrief);
+  return "reason" in body && body.reason === TIMED_OUT ? { ...view, label: "timed out" } : view;
+};
 
 export const dynamoLegend = createLegend([stateStyles], messages);
 
