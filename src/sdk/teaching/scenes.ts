@@ -209,7 +209,7 @@ export type Stop =
       readonly label: string | null;
     };
 
-/** The nodes and links to highlight during a step of a scene. Everything else is dimmed. */
+/** The nodes and links to highlight during a step of a scene. Other links and their messages are dimmed. */
 export interface Highlight {
   readonly nodes: readonly NodeId[];
   /**

@@ -14,6 +14,8 @@ export interface Palette {
   /** The background of the canvas. */
   readonly paper: string;
   readonly sunken: string;
+  /** The color behind a highlighted node. */
+  readonly spotlight: string;
   /** The outline color of bodies. */
   readonly edge: string;
   readonly link: string;
@@ -52,8 +54,6 @@ export interface Palette {
   readonly neutral: TermColor;
   readonly text: string;
   readonly mono: string;
-  /** The opacity of pictures that have their own colors. It's below 1 in a dimmed palette. */
-  readonly opacity: number;
 }
 
 export interface TermColor {
@@ -64,12 +64,13 @@ export interface TermColor {
    * A pale version of `fill`, for the background of an entry that isn't final yet, such as an uncommitted log entry.
    */
   readonly faint: string;
-  /** The outline color. */
+  /** The color of outlines and other thin shapes, which need more contrast with the background than a fill does. */
   readonly edge: string;
 }
 
 const TONES: Readonly<Record<Tone, string>> = {
-  leader: "--leader",
+  // The page's `--leader` is dark enough for text, which makes it brown as a fill or a line.
+  leader: "--term-2",
   follower: "--follower",
   candidate: "--candidate",
   crashed: "--crashed",
@@ -111,11 +112,12 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
   const palette: Palette = {
     paper,
     sunken: read("--sunken"),
+    spotlight: read("--spotlight"),
     edge: read("--edge"),
     link: mix(paper, ink3, 0.52),
     shadow: mix(paper, "#000", dark ? 0.45 : 0.09),
     good: read("--holds"),
-    warning: tone.leader,
+    warning: read("--leader"),
     skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644", "#a8704a", "#f6d3b6", "#f0cfae", "#cf9566"],
     hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d", "#26201f", "#d9a441", "#e3bb5e", "#4a3226"],
     face: "#222222",
@@ -145,13 +147,13 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     body,
     hairline: mix(line, ink3, dark ? 0.28 : 0.3),
     dot: mix(surface, ink3, dark ? 0.2 : 0.24),
-    terms: Array.from({ length: 8 }, (_, i) =>
-      color(dark ? read(`--term-${i + 1}`) : underWhite(read(`--term-${i + 1}`)), 0.18),
-    ),
+    terms: Array.from({ length: 8 }, (_, i) => {
+      const edge = read(`--term-${i + 1}`);
+      return { ...color(dark ? edge : fillFor(edge), 0.18), edge };
+    }),
     neutral: { ...color(mix(surface, ink3, dark ? 0.42 : 0.3), 0.35), edge: ink3 },
     text: family(element, "--font-text", "system-ui, sans-serif"),
     mono: family(element, "--font-mono", "ui-monospace, monospace"),
-    opacity: 1,
   };
   probe.remove();
   return palette;
@@ -197,15 +199,15 @@ export function bestContrast(background: string, inks: readonly string[]): strin
   return best;
 }
 
-/** Darkens a color just enough for white text on it to reach a contrast ratio of 4.7. */
-function underWhite(color: string): string {
-  let darker = channelsOf(color);
-  while (1.05 / (luminance(formatRgb(darker)) + 0.05) < 4.7)
-    darker = darker.map((value) => value * 0.7 ** 0.05);
-  return formatRgb(darker);
+/** Returns a color itself if white text is readable on it. Otherwise, it's brightened to go under dark text. */
+export function fillFor(color: string): string {
+  if (1.05 / (luminance(color) + 0.05) >= 4.5) return color;
+  const bright = formatRgb(channelsOf(color).map((value) => Math.min(255, value * 1.25)));
+  return mix(bright, "#fff", 0.24);
 }
 
-function luminance(color: string): number {
+/** Returns a color's WCAG relative luminance, from 0 to 1. */
+export function luminance(color: string): number {
   const [r = 0, g = 0, b = 0] = channelsOf(color);
   const part = (value: number): number => {
     const fraction = value / 255;

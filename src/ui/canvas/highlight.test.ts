@@ -1,11 +1,14 @@
-import { hcl } from "d3";
 import { expect, test } from "vitest";
-import type { Palette } from "./colors.ts";
-import { dimNodePalette } from "./highlight.ts";
+import { spotlitNodes } from "./highlight.ts";
+import { layOut } from "./layout.ts";
 
-test("a dimmed node keeps more than half of its color, so that it doesn't look crashed", () => {
-  const palette = { paper: "#f7f5f0", good: "#1a7a48" } as Palette;
-  const kept = hcl(dimNodePalette(palette).good).c / hcl(palette.good).c;
-  expect(kept).toBeGreaterThan(0.5);
-  expect(kept).toBeLessThan(0.8);
+const nodes = ["a", "b", "c"].map((id, i) => ({ id, kind: "server", place: { x: i / 2, y: 0.5 } }));
+const layout = layOut(nodes, 900, 400, false);
+const spotlit = (...ids: string[]) =>
+  spotlitNodes({ nodes: new Set(ids), ways: new Set(), only: false }, layout).map(({ id }) => id);
+
+test("highlighted nodes get a spotlight, unless every node is highlighted", () => {
+  expect(spotlit("a", "c")).toEqual(["a", "c"]);
+  expect(spotlit("a", "b", "c")).toEqual([]);
+  expect(spotlitNodes(null, layout)).toEqual([]);
 });

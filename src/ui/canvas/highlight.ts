@@ -1,6 +1,9 @@
-/** Tracks which nodes and link directions a lesson's scene highlights. Everything else is dimmed. */
+/** Tracks which nodes and link directions a lesson's scene highlights. Other links and messages are dimmed. */
 import { mix } from "./rgb.ts";
 import type { Palette } from "./colors.ts";
+import { boxAround, grow } from "./geometry.ts";
+import type { Pen } from "./kit/pen.ts";
+import type { Layout, NodePosition } from "./layout.ts";
 
 export interface Highlight {
   readonly nodes: ReadonlySet<string>;
@@ -15,11 +18,22 @@ export interface Highlight {
 
 /** How far the color of a dimmed link or message is blended into the background, from 0 to 1. */
 const DIM_AMOUNT = 0.68;
-/** The same for a node, which keeps most of its color, because gray means crashed. */
-const NODE_DIM_AMOUNT = 0.4;
 
-export function isNodeHighlighted(highlight: Highlight | null, node: string): boolean {
-  return highlight === null || highlight.nodes.has(node);
+/** Returns the nodes that get a spotlight. If all of them are highlighted, none stands out, so none gets one. */
+export function spotlitNodes(highlight: Highlight | null, { positions }: Layout): NodePosition[] {
+  const lit = [...positions.values()].filter(({ id }) => highlight?.nodes.has(id));
+  return lit.length < positions.size ? lit : [];
+}
+
+/** Draws a flat patch of light behind a node. It ends above the node's name or status line, which clears its background. */
+export function drawSpotlight(pen: Pen, { x, box, anatomy, scale }: NodePosition): void {
+  const margin = (anatomy?.detail === "full" ? 9 : 6) * scale;
+  const paint = { fill: pen.palette.spotlight };
+  if (anatomy && !anatomy.slots.name)
+    return pen.rect(grow(box, margin), (anatomy.kind === "database" ? 3 : 2) * margin, paint);
+  const size = box.height + 2 * margin;
+  const y = box.y + box.height / 2 - (anatomy ? margin / 2 : 0);
+  pen.rect(boxAround({ x, y }, Math.max(size, box.width + 2 * margin), size), size, paint);
 }
 
 /** Returns whether a link direction is highlighted, either explicitly or because both of its nodes are highlighted. */
@@ -39,29 +53,20 @@ export function isPairHighlighted(highlight: Highlight | null, a: string, b: str
   return isDirectionHighlighted(highlight, a, b) || isDirectionHighlighted(highlight, b, a);
 }
 
-/** Returns the palette for links and messages that aren't highlighted. */
-export const dimPalette = dimmer(DIM_AMOUNT);
-/** Returns the palette for nodes that aren't highlighted. */
-export const dimNodePalette = dimmer(NODE_DIM_AMOUNT);
+const dimmed = new WeakMap<Palette, Palette>();
 
-/** Creates a cached function that blends every color of a palette into the background. */
-function dimmer(amount: number): (palette: Palette) => Palette {
-  const cache = new WeakMap<Palette, Palette>();
-  return (palette) => {
-    const known = cache.get(palette);
-    if (known) return known;
-    const { paper } = palette;
-    const fade = <T>(value: T): T =>
-      typeof value === "string"
-        ? (mix(value, paper, amount) as T)
-        : Array.isArray(value)
-          ? (value.map(fade) as T)
-          : (Object.fromEntries(
-              Object.entries(value as object).map(([k, v]) => [k, fade(v)]),
-            ) as T);
-    const { text, mono, opacity, paper: _, ...colors } = palette;
-    const faded: Palette = { ...fade(colors), paper, text, mono, opacity: opacity - amount };
-    cache.set(palette, faded);
-    return faded;
-  };
+/** Returns the palette for links and messages that aren't highlighted, with every color blended into the background. */
+export function dimPalette(palette: Palette): Palette {
+  const known = dimmed.get(palette);
+  if (known) return known;
+  const { text, mono, paper, ...colors } = palette;
+  const fade = <T>(value: T): T =>
+    typeof value === "string"
+      ? (mix(value, paper, DIM_AMOUNT) as T)
+      : Array.isArray(value)
+        ? (value.map(fade) as T)
+        : (Object.fromEntries(Object.entries(value as object).map(([k, v]) => [k, fade(v)])) as T);
+  const faded: Palette = { ...fade(colors), paper, text, mono };
+  dimmed.set(palette, faded);
+  return faded;
 }

@@ -1,10 +1,8 @@
 /** Keeps track of how each node was last drawn, which nodes need repainting, and which are in a transition. */
 import type { NodeFrame } from "../../worker/messages/frame.ts";
-import type { Palette } from "./colors.ts";
 import { drawCompactNode } from "./compact-nodes.ts";
 import type { DrawContext } from "./draw-context.ts";
 import { placeBox, type Box } from "./geometry.ts";
-import { dimNodePalette, isNodeHighlighted } from "./highlight.ts";
 import { dialBox, drawDial, isTurning } from "./kit/dials.ts";
 import { drawNode, type DrawnNode } from "./kit/draw-node.ts";
 import { ringColor } from "./kit/ring-facts.ts";
@@ -116,11 +114,10 @@ export class NodeLayer {
     const frame = scene.nodes.get(id);
     if (!position || !frame) return;
     const inViolation = scene.highlighted.includes(id);
-    const colors = paletteOf(scene, palette, id);
     const draw = position.draw ?? (position.anatomy && drawNode);
-    if (!draw) return drawCompactNode(ctx, colors, position, frame, inViolation);
+    if (!draw) return drawCompactNode(ctx, palette, position, frame, inViolation);
     const transition = this.transitions.get(id);
-    const drawn = draw(ctx, colors, position, withFailedReaders(frame, scene.nodes), {
+    const drawn = draw(ctx, palette, position, withFailedReaders(frame, scene.nodes), {
       inViolation,
       ringed: scene.rings === "all" || scene.rings.includes(id),
       quiet: scene.quiet === true,
@@ -131,7 +128,7 @@ export class NodeLayer {
       slide: transition?.ends
         ? { ends: transition.ends, progress: progressOf(transition, time) }
         : undefined,
-      color: scene.hashRing && ringColor(colors, scene.hashRing, id),
+      color: scene.hashRing && ringColor(palette, scene.hashRing, id),
     });
     this.drawn.set(id, drawn);
   }
@@ -143,7 +140,7 @@ export class NodeLayer {
       const position = plan.layout.positions.get(id);
       const frame = scene.nodes.get(id);
       if (dials.length === 0 || !position || !frame) continue;
-      const pen = new Pen(ctx, paletteOf(scene, palette, id));
+      const pen = new Pen(ctx, palette);
       pen.at(position, position.scale, () => {
         for (const dial of dials)
           drawDial(pen, dial, frame, time, steps === null ? null : RING_STEPS);
@@ -177,10 +174,6 @@ export class NodeLayer {
   signs(): Sign[] {
     return [...this.drawn.values()].flatMap(({ signs }) => signs);
   }
-}
-
-function paletteOf({ highlight }: Scene, palette: Palette, id: string): Palette {
-  return isNodeHighlighted(highlight, id) ? palette : dimNodePalette(palette);
 }
 
 /** Returns how far a transition has come at a simulated time, from 0 to 1. It starts fast and ends slowly. */

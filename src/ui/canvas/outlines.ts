@@ -54,7 +54,7 @@ export function drawOutlines(
 }
 
 function colorOf(palette: Palette, { tone }: Outline): string {
-  return tone === "write" ? palette.tone.leader : palette.act;
+  return tone === "write" ? palette.warning : palette.act;
 }
 
 interface OutlineLabel extends Box {

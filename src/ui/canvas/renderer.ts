@@ -42,7 +42,13 @@ import { movingAreas } from "./moving-areas.ts";
 import { NodeLayer } from "./node-layer.ts";
 import { boundaryLabelBox, drawBoundary } from "./partition.ts";
 import type { CutTarget } from "./cut-target.ts";
-import { dimPalette, isPairHighlighted, isDirectionHighlighted } from "./highlight.ts";
+import {
+  dimPalette,
+  drawSpotlight,
+  isPairHighlighted,
+  isDirectionHighlighted,
+  spotlitNodes,
+} from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
 import { drawOutlines, placeOutlineLabels } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
@@ -296,6 +302,7 @@ export class Renderer {
     if (map) map.drawGround(pen);
     else drawDots(ctx, palette, this.width, this.height);
     plan.decor?.drawGround(pen);
+    for (const node of spotlitNodes(scene.highlight, plan.layout)) drawSpotlight(pen, node);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);

@@ -94,7 +94,7 @@ export interface Scene {
   readonly presenter: boolean;
   /** Whether the canvas is shown on a projector. If so, the minimum text size depends on the screen's size. */
   readonly projected?: boolean;
-  /** The nodes and links that the lesson highlights. Everything else is dimmed. If null, nothing is dimmed. */
+  /** The nodes and links that the lesson highlights. The nodes get a spotlight, and other links are dimmed. */
   readonly highlight: Highlight | null;
   /** The nodes whose timers are drawn as rings. */
   readonly rings: "all" | readonly string[];

@@ -54,23 +54,26 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   const trails = visibleTrails(frame);
   for (const { from, to, label, tone, value } of trails) {
     const path = pathBetween(frame.plan, from, to)!;
-    const color = value === undefined ? palette.tone[tone] : inkColor(palette, value).fill;
+    const color = value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
     const count = Math.ceil(path.length / STEP);
     const points = Array.from({ length: count + 1 }, (_, i) => {
-      const point = alongLink(path, from, i / count, 7 * scale);
+      const point = alongLink(path, from, i / count, 8 * scale);
       const around = boxAround(point.at, 18 * scale, 18 * scale);
       return occupied.some((box) => boxesOverlap(box, around)) ? null : point;
     });
     const free = points.filter((point) => point !== null);
     if (free.length < 5) continue;
-    ctx.beginPath();
-    points.forEach((point, i) => {
-      if (point) ctx[points[i - 1] ? "lineTo" : "moveTo"](point.at.x, point.at.y);
-    });
-    pen.paint({ stroke: color, width: 2.2 * scale });
     const { at, heading } = free.at(-1)!;
-    const tip = { x: at.x + heading.x * 3 * scale, y: at.y + heading.y * 3 * scale };
-    drawArrowhead(ctx, tip, heading, 10 * scale, color, true);
+    ctx.beginPath();
+    // The line stops one point early, inside the arrowhead, which keeps the tip sharp.
+    points.forEach((point, i) => {
+      if (point && point.at !== at)
+        ctx[points[i - 1] ? "lineTo" : "moveTo"](point.at.x, point.at.y);
+    });
+    pen.paint({ stroke: color, width: 3.2 * scale });
+    pen.disc(free[0]!.at.x, free[0]!.at.y, 3.6 * scale, { fill: color });
+    const tip = { x: at.x + heading.x * 5 * scale, y: at.y + heading.y * 5 * scale };
+    drawArrowhead(ctx, tip, heading, 14 * scale, color, true);
     const middle = free[free.length >> 1]!;
     // The longest arrow has the most room for a label that several of them share.
     if (free.length > (lengths.get(label) ?? 0)) {

@@ -91,7 +91,8 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
   // A peer is a person who runs the protocol. It has wide rows and status lines in place of a speech bubble.
   const peer = kind === "user" && !client && info.room?.status !== undefined;
   const peerWidth = full ? 140 : 104;
-  const emblem = detail === "small" || (figure && kind !== "user") ? undefined : info.emblem;
+  // A small user's latest outcome takes the place of its emblem.
+  const emblem = figure && (kind !== "user" || detail === "small") ? undefined : info.emblem;
   // At full detail, an emblem reaches into the header. A cylinder's name is centered, so it needs room on both sides.
   const indent = emblem && full ? (kind === "database" ? 2 * EMBLEM_INDENT : EMBLEM_INDENT) : 0;
   const body = figure
@@ -171,7 +172,7 @@ function emblemSlot(kind: Body, body: Box, full: boolean): Box {
   if (kind === "user")
     return full ? boxAround({ x: 29, y: 20 }, 34, 34) : boxAround({ x: 17, y: 11 }, 22, 22);
   return full
-    ? { x: body.x - 16, y: body.y - 17, width: 44, height: 44 }
+    ? { x: body.x - 16, y: body.y - 19, width: 40, height: 40 }
     : { x: body.x - 9, y: body.y - 15, width: 22, height: 22 };
 }
 

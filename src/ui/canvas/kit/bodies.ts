@@ -22,7 +22,7 @@ export function drawServer(pen: Pen, anatomy: Anatomy, finish: Finish): void {
   pen.rect(body, round, { fill: pen.palette.surface });
   pen.path(
     `M${x} ${low} L${x} ${y + round} Q${x} ${y} ${x + round} ${y} L${right - round} ${y} Q${right} ${y} ${right} ${y + round} L${right} ${low}`,
-    { fill: pen.tint(finish.color, 0.22) },
+    { fill: pen.tint(finish.color, 0.28) },
   );
   pen.path(`M${x} ${low} L${right} ${low}`, finish.outline);
   pen.rect(body, round, finish.outline);
@@ -66,7 +66,7 @@ export function drawDatabase(
     ...finish.outline,
     fill: pen.tint(finish.color, 0.12),
   });
-  pen.oval(0, top, rx, ry, { ...finish.outline, fill: pen.tint(finish.color, 0.3) });
+  pen.oval(0, top, rx, ry, { ...finish.outline, fill: pen.tint(finish.color, 0.34) });
   pen.text(name, 0, top, {
     size: nameSize(detail),
     weight: 700,

@@ -113,6 +113,9 @@ const OWN_COLORS: Partial<Record<Anatomy["kind"], number>> = {
   broker: 0,
 };
 
+/** The same for the roles whose own colors are dull as a tint. */
+const ROLE_COLORS: Partial<Record<Tone, number>> = { follower: 0, leader: 1 };
+
 function finishOf(
   palette: Palette,
   { kind }: Anatomy,
@@ -129,9 +132,11 @@ function finishOf(
   const usual =
     tone === "candidate" || tone === "traitor"
       ? undefined
-      : palette.terms[OWN_COLORS[kind] ?? -1]?.fill;
+      : palette.terms[OWN_COLORS[kind] ?? -1]?.edge;
+  const role =
+    tone === "plain" ? gray : (palette.terms[ROLE_COLORS[tone] ?? -1]?.fill ?? palette.tone[tone]);
   return {
-    color: own ?? usual ?? (tone === "plain" ? gray : palette.tone[tone]),
+    color: own ?? usual ?? role,
     outline: { stroke: edge, dash: frame.view.shape === "dashed" ? [7, 4] : undefined },
     nameColor: ink,
     light: palette[lightOf(frame)],

@@ -45,7 +45,7 @@ export function drawEmblem(pen: Pen, slot: Box, name: string, tint: string, down
     stroke: down ? palette.tone.crashed : palette.edge,
     width: r > 15 ? 2 : 1.5,
   });
-  ctx.globalAlpha = (down ? 0.35 : 1) * palette.opacity;
+  ctx.globalAlpha = down ? 0.35 : 1;
   ctx.imageSmoothingQuality = "high";
   ctx.drawImage(bitmap, slot.x + inset, slot.y + inset, size, size);
   ctx.globalAlpha = 1;

@@ -42,7 +42,7 @@ export function drawRows(
       if (row.conflict) drawConflict(pen, box);
       pen.sign(box, row.title ?? text);
       if (row.expires === undefined) continue;
-      const color = inkColor(pen.palette, row.value).fill;
+      const color = inkColor(pen.palette, row.value).edge;
       pen.dials.push({
         x: slot.x + slot.width - 10,
         y: y + height / 2,

@@ -50,26 +50,23 @@ export function drawMarks(
   const crowned = view.isLeader === true && status !== "crashed";
   if (crowned) {
     const paint = {
-      fill: pen.tint(palette.terms[1]!.fill, 0.65),
+      fill: palette.terms[1]!.fill,
       stroke: palette.warning,
       width: 1.6,
     };
     pen.at({ x: 0, y: body.y - 1 }, detail === "full" ? 0.95 : 0.7, () => pen.path(CROWN, paint));
   }
   drawBadge(pen, anatomy, frame, ringed && view.ring !== undefined ? color : null, crowned);
-  // A character's head takes the top left corner, so its sign goes in a free corner at the bottom.
+  // A character's head or an emblem takes the top left corner, so the sign goes in a free corner at the bottom.
   const corner =
-    face && !anatomy.slots.name
+    (face || anatomy.emblem) && !anatomy.slots.name
       ? {
           x: inViolation || anatomy.slots.queue ? body.x + body.width + 4 : body.x - 4,
           y: body.y + body.height - 3,
         }
       : anatomy.kind === "user"
         ? { x: body.x + 2, y: body.y + 6 }
-        : // The sign covers a small emblem, and sits on the edge of a large one.
-          anatomy.emblem && detail === "full"
-          ? { x: body.x - 8, y: body.y - 11 }
-          : { x: body.x + 2, y: body.y - 4 };
+        : { x: body.x + 2, y: body.y - 4 };
   if (status === "crashed") {
     pen.disc(corner.x, corner.y, 11, { fill: palette.broken, stroke: palette.paper, width: 2.5 });
     pen.cross(corner.x, corner.y, 4, palette.surface);

@@ -40,7 +40,7 @@ export function drawPhotos(
     pen.rect(frameAt(0, 1), 3, { stroke: palette.hairline, width: 1.5, dash: DASHED });
   shown.forEach(({ value, label, subject, childSubject = subject, pending }, i) => {
     const frame = frameAt(i, shown.length);
-    const color = inkColor(palette, down ? undefined : value).fill;
+    const color = inkColor(palette, down ? undefined : value).edge;
     const dash = pending ? DASHED : undefined;
     pen.rect(frame, 3, { fill: palette.surface, stroke: color, width: 1.6, dash });
     const height = frame.height - LABEL_HEIGHT - 3;

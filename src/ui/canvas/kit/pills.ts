@@ -19,7 +19,7 @@ const MAX_PILLS = 16;
 export const MIN_STREAM = 6;
 
 export function messageColor(palette: Palette, { value, tone }: Mark): string {
-  return value === undefined ? palette.tone[tone] : inkColor(palette, value).fill;
+  return value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
 }
 
 /**

@@ -181,12 +181,14 @@ function drawReaders(
     const tip = Math.max(line.x + 7, Math.min(right - 10, xOf(reader.offset)));
     const x = Math.max(free, Math.min(right - needed, tip - width / 2));
     free = x + width + 3;
-    const fill = reader.failed ? palette.broken : palette.terms[i % 2 === 0 ? 7 : 5]!.fill;
+    const { fill, ink } = reader.failed
+      ? { fill: palette.broken, ink: palette.surface }
+      : palette.terms[i % 2 === 0 ? 7 : 5]!;
     const base = Math.max(x + 10, Math.min(x + width - 10, tip));
     pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, { fill });
     pen.rect({ x, y: line.y + 7, width, height: 19 }, 6, { fill });
     pen.text(readerText(tape, reader, plain), x + width / 2, line.y + 16.5, {
-      color: palette.surface,
+      color: ink,
       max: width - 4,
     });
   });

@@ -426,10 +426,10 @@ const marks: Sample[] = [
     scene: { highlighted: ["A"] },
   },
   {
-    title: "Dimmed",
-    text: "not part of this step",
-    nodes: [database("A")],
-    scene: { highlight: { nodes: new Set(), ways: new Set(), only: true } },
+    title: "Highlighted",
+    text: "what this step is about",
+    nodes: [database("A"), database("B")],
+    scene: { highlight: { nodes: new Set(["A"]), ways: new Set(), only: true } },
   },
   { ...PAIR, title: "Cut link", text: "a gap you can see", network: { cut: CUT } },
 ];
