@@ -12,14 +12,20 @@ export interface Item {
 
 const ROUNDS = 80;
 const MAX_ROWS = 10;
+/** Limited stretching stops this far from the edge, which leaves room for an outline around the nodes. */
+const EDGE = 20;
 
-/** Scales the hints along each axis until every footprint is inside `area`. With `fill`, they also span the area. */
-export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[] {
+/**
+ * Scales the hints along each axis until every footprint is inside `area`. With a `stretch` above 1, they're also
+ * centered, and spread out by up to that factor.
+ */
+export function fitInto(items: readonly Item[], area: Box, stretch: number): Item[] {
+  const fills = stretch === Infinity;
   const [xs, ys] = (["x", "y"] as const).map((axis) => {
     const size = axis === "x" ? "width" : "height";
     const values = items.map(({ hint }) => hint[axis]);
     const [min, max] = [Math.min(...values), Math.max(...values)];
-    if (fill && items.length === 1)
+    if (stretch > 1 && items.length === 1)
       return items.map(({ extent }) => area[axis] + (area[size] - extent[size]) / 2 - extent[axis]);
     const outermost = (value: number) =>
       items.filter(({ hint }) => Math.abs(hint[axis] - value) < 1);
@@ -29,7 +35,10 @@ export function fitInto(items: readonly Item[], area: Box, fill: boolean): Item[
       area[size] -
       Math.max(...outermost(max).map(({ extent }) => extent[axis] + extent[size]));
     if (max - min < 1) return values.map((value) => Math.max(low, Math.min(high, value)));
-    const [from, to] = fill ? [low, high] : [Math.max(low, min), Math.min(high, max)];
+    const slack = (factor: number) => (high - low - (max - min) * factor) / 2;
+    const spare = fills ? 0 : Math.max(0, slack(stretch), Math.min(slack(1), EDGE));
+    const [from, to] =
+      stretch > 1 ? [low + spare, high - spare] : [Math.max(low, min), Math.min(high, max)];
     return values.map((value) => from + ((value - min) / (max - min)) * Math.max(0, to - from));
   });
   return items.map((item, i) => ({ ...item, hint: { x: xs![i]!, y: ys![i]! } }));

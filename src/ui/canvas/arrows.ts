@@ -5,9 +5,11 @@
 import type { Arrow } from "../../worker/messages/frame.ts";
 import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { exitPoint, grow, placeBox, type Box } from "./geometry.ts";
+import { distance, exitPoint, grow, placeBox, type Box } from "./geometry.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 import { dimPalette, isDirectionHighlighted } from "./highlight.ts";
+import { bend, controlOf } from "./link-paths.ts";
+import { drawArrowhead } from "./links.ts";
 import type { Scene } from "./scene.ts";
 
 export function drawArrows(
@@ -18,14 +20,14 @@ export function drawArrows(
 ): void {
   const isIn = ({ from, to }: Arrow): boolean => isDirectionHighlighted(highlight, from, to);
   const ways = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
-  // If two arrows join the same nodes in opposite directions, shift them apart so they don't look like one arrow.
+  // If two arrows join the same nodes in opposite directions, curve them apart so they don't look like one arrow.
   const draw = (arrow: Arrow, colors: Palette): void =>
     drawArrow(
       ctx,
       colors,
       layout,
       arrow,
-      ways.has(`${arrow.to}>${arrow.from}`) ? layout.r * 0.25 : 0,
+      ways.has(`${arrow.to}>${arrow.from}`) ? layout.r * 0.4 : 0,
     );
   for (const arrow of arrows) if (!isIn(arrow)) draw(arrow, dimPalette(palette));
   for (const arrow of arrows) if (isIn(arrow)) draw(arrow, palette);
@@ -38,7 +40,7 @@ export function arrowTarget(node: NodePosition): Box {
   return grow({ ...solid, height: Math.max(solid.height, last.y + last.height - solid.y) }, 3);
 }
 
-/** Draws an arrow from the edge of `from` to the edge of `to`, shifted `aside` pixels to its left. */
+/** Draws an arrow from the edge of `from` to the edge of `to`, around other nodes. It curves by at least `aside` pixels. */
 function drawArrow(
   ctx: DrawContext,
   palette: Palette,
@@ -48,21 +50,19 @@ function drawArrow(
 ): void {
   const [a, b] = [layout.positions.get(from), layout.positions.get(to)];
   if (!a || !b) return;
-  const angle = Math.atan2(b.y - a.y, b.x - a.x);
-  const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
-  const head = Math.max(7, layout.r * 0.42);
-  const [start, end] = [exitPoint(a.solid, a, b), exitPoint(arrowTarget(b), b, a)];
-  const [x, y] = [end.x + dy * aside, end.y - dx * aside];
-  ctx.strokeStyle = ctx.fillStyle = palette.tone[tone];
-  ctx.lineWidth = Math.max(1.5, layout.r * 0.09);
+  const control = controlOf(a, b, (layout.dots ? 0 : bend(a, b, layout)) || -aside);
+  const head = Math.max(7, layout.r * 0.4);
+  const [start, end] = [exitPoint(a.solid, a, control), exitPoint(arrowTarget(b), b, control)];
+  const length = Math.max(1, distance(control, b));
+  const heading = { x: (b.x - control.x) / length, y: (b.y - control.y) / length };
+  const neck = { x: end.x - heading.x * head * 0.7, y: end.y - heading.y * head * 0.7 };
+  ctx.strokeStyle = palette.tone[tone];
+  ctx.lineWidth = Math.max(1.5, layout.r * 0.08);
   ctx.beginPath();
-  ctx.moveTo(start.x + dy * aside, start.y - dx * aside);
-  ctx.lineTo(x - dx * head * 0.8, y - dy * head * 0.8);
+  ctx.moveTo(start.x, start.y);
+  // Between close neighbors, the control point can be inside a body, where it would make the line double back.
+  if (distance(start, end) < 4 * head) ctx.lineTo(neck.x, neck.y);
+  else ctx.quadraticCurveTo(control.x, control.y, neck.x, neck.y);
   ctx.stroke();
-  ctx.beginPath();
-  ctx.moveTo(x, y);
-  ctx.lineTo(x - head * (dx + dy * 0.42), y - head * (dy - dx * 0.42));
-  ctx.lineTo(x - head * (dx - dy * 0.42), y - head * (dy + dx * 0.42));
-  ctx.closePath();
-  ctx.fill();
+  drawArrowhead(ctx, end, heading, head, palette.tone[tone], true);
 }

@@ -137,3 +137,13 @@ export interface Circle extends Point {
 export function pointOnCircle({ x, y, r }: Circle, at: number): Point {
   return { x: x + r * Math.sin(at * 2 * Math.PI), y: y - r * Math.cos(at * 2 * Math.PI) };
 }
+
+/** Returns whether a point is inside a box, and not just on its edge. */
+export function isInside({ x, y }: Point, box: Box): boolean {
+  return (
+    x > box.x + 0.5 &&
+    x < box.x + box.width - 0.5 &&
+    y > box.y + 0.5 &&
+    y < box.y + box.height - 0.5
+  );
+}

@@ -84,7 +84,40 @@ describe("the layout", () => {
   });
 });
 
+describe("a lesson's scene", () => {
+  it("spreads out cramped hints and enlarges its nodes", () => {
+    const nodes = [0.1, 0.3, 0.5, 0.7, 0.9].map((x, i) => ({
+      id: `n${i}`,
+      kind: "server",
+      room: { status: 0 as const },
+      place: { x, y: i % 2 ? 0.2 : 0.5 },
+    }));
+    const { scale, positions } = layOut(nodes, 1040, 400, true, { exact: true });
+    expect(scale).toBeGreaterThan(1.3);
+    expect(positions.get("n0")!.y - positions.get("n1")!.y).toBeGreaterThan(160);
+  });
+});
+
 describe("links", () => {
+  it.each([620, 1040])("stay in the aisle beside a column of logs, %d px wide", (width) => {
+    const nodes = ids.map((id, i) => ({
+      id,
+      kind: i < 5 ? "server" : "client",
+      room: i < 5 ? { status: 0 as const, tapes: { count: 1, entries: 4 } } : {},
+      place: { x: 0.5, y: i / 7 },
+    }));
+    const links = ids.flatMap((from, i) =>
+      ids.slice(0, Math.min(i, 5)).map((to) => ({ from, to })),
+    );
+    const layout = layOut(nodes, width, 640, true, { exact: true });
+    for (const path of pathsOf(pairsOf({ nodes, links } as unknown as Manifest), layout).listed)
+      for (const { id, solid, footprint, client } of layout.positions.values()) {
+        if (id === path.pair.a || id === path.pair.b) continue;
+        for (let t = 0; t <= 1; t += 0.02)
+          expect(distanceToBox(pointOn(path, t), client ? footprint : solid)).toBeGreaterThan(0);
+      }
+  });
+
   it("curve around a node that is in the way", () => {
     const manifest = row();
     const layout = layOut(manifest.nodes, 1000, 400, false);

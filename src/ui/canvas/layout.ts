@@ -76,6 +76,8 @@ const MAX_WITHOUT_RING = 9;
 /** A canvas narrower than this gets the phone's arrangement. */
 const NARROW = 560;
 const MARGIN = 4;
+/** How far a lesson's scene may spread out its hints to use the canvas. Any more would distort its shape. */
+const SCENE_STRETCH = 1.4;
 export const RADII: Readonly<Record<Detail, number>> = {
   full: 36,
   tight: 27,
@@ -93,16 +95,19 @@ interface Attempt {
 }
 
 /** A lesson's scene with at most this many nodes is drawn larger, if they can stay far enough apart for labeled messages. */
-const FEW_NODES = 4;
+const FEW_NODES = 7;
 
 function attemptsFor(count: number, width: number, height: number, presenter: boolean): Attempt[] {
   const largest = presenter
     ? Math.min(width / 780, height / 400)
     : Math.min(width / 900, height / 520, 1.25);
   const enlarged: Attempt[] = [];
-  const largestForFew = presenter && count <= FEW_NODES ? Math.min(width / 620, height / 280) : 0;
-  for (let scale = largestForFew; scale > Math.max(1, largest) * 1.08; scale /= 1.12)
-    enlarged.push({ detail: "full", scale, gap: 80 * scale });
+  const largestForFew =
+    presenter && count <= FEW_NODES && width >= NARROW
+      ? Math.min(Math.max(width / 620, 1.35), height / 280)
+      : 0;
+  for (let scale = largestForFew; scale > Math.max(1, largest) * 1.05; scale /= 1.09)
+    enlarged.push({ detail: "full", scale, gap: 68 * scale });
   for (let scale = largest; scale > 1.04; scale /= 1.08)
     enlarged.push({ detail: "full", scale, gap: (presenter ? 26 : 44) * scale });
   return [
@@ -147,7 +152,7 @@ export function layOut(
       fitInto(
         places.map((place, i) => ({ hint: toCanvas(place), extent: extents[i]! })),
         area,
-        fill,
+        fill ? Infinity : exact && width >= NARROW ? SCENE_STRETCH : 1,
       );
     const choices = placesFor(nodes, narrow).map((places) =>
       stackTapes(itemsAt(places), anatomies, area, narrow && detail !== "small"),
@@ -265,11 +270,8 @@ function stackTapes(
     .toSorted(downward);
   if (taped.length < 2) return items;
   const right = Math.max(...taped.map(({ extent }) => extent.x + extent.width));
-  const x =
-    area.x +
-    area.width -
-    right -
-    (area.width < NARROW ? 0 : Math.max(0, (area.width - right) * 0.15));
+  // The column moves away from the right edge only if that leaves a wide aisle for the links on its left.
+  const x = area.x + area.width - right - Math.max(0, (area.width - right - 440) * 0.3);
   // On a phone, the other nodes get a row above the column.
   const others = items.filter((item) => !taped.includes(item)).toSorted(downward);
   const top = narrow ? Math.max(0, ...others.map(({ extent }) => extent.height + 2)) : 0;
@@ -353,7 +355,7 @@ function layOutDots(
   const points = fitInto(
     nodes.map(({ place }) => ({ hint: toCanvas(place), extent })),
     area,
-    fill,
+    fill ? Infinity : 1,
   ).map(({ hint }) => hint);
   const r = Math.max(DOT_RADIUS.min, Math.min(DOT_RADIUS.max, minDistance(points) / 2.6));
   const positions = nodes.map(({ id, kind }, i): NodePosition => {

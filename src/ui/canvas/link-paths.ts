@@ -7,6 +7,8 @@ import {
   distanceToSegment,
   exitPoint,
   grow,
+  isInside,
+  lengthOf,
   placeBox,
   type Box,
   type Point,
@@ -32,7 +34,7 @@ export interface LinkPath {
   readonly pair: Pair;
   readonly from: Point;
   readonly control: Point;
-  /** A second control point, which makes the curve cubic. A design's wires have one. */
+  /** A second control point, which makes the curve cubic. A design's wires and a column's links have one. */
   readonly control2?: Point;
   readonly to: Point;
   readonly bent: boolean;
@@ -157,8 +159,8 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
     if (!a || !b) continue;
     // A person's links into a field of dots fan out straight, because a way around the dots would leave the canvas.
     const fans = layout.dots && [a, b].some(({ anatomy }) => anatomy?.kind === "user");
-    const bulge = () => (few && !fans ? bend(a, b, positions) : 0);
-    straight.push(inColumn(a, b) ? arcOf(pair, a, b) : pathOf(pair, a, b, bulge()));
+    const bulge = () => (few && !fans ? bend(a, b, layout) : 0);
+    straight.push(columnPathOf(pair, a, b, positions) ?? pathOf(pair, a, b, bulge()));
   }
   if (!few || straight.length > 120) return straight;
   const linked = new Set(
@@ -183,23 +185,51 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
     faint:
       one.pair.spare || (one.pair.client && one.pair.spare !== undefined)
         ? one.pair.spare
-        : layout.circle !== null || isShortcut(one),
+        : layout.circle !== null || one.faint === true || isShortcut(one),
   }));
 }
 
-/** Returns whether two nodes stand in the column of nodes that have tapes on their right. */
-function inColumn(a: NodePosition, b: NodePosition): boolean {
-  return (
-    a.x === b.x && [a, b].every(({ anatomy }) => anatomy?.slots.tapes && anatomy.kind !== "broker")
-  );
+function hasTapeBeside({ anatomy }: NodePosition): boolean {
+  return anatomy?.slots.tapes !== undefined && anatomy.kind !== "broker";
 }
 
-/** Returns a link between two nodes of a column. It curves to the left, away from their tapes. */
-function arcOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath {
-  const [from, to] = [a, b].map(({ box, y }) => ({ x: box.x, y })) as [Point, Point];
-  const reach = Math.min(from.x * 1.8, 50 + Math.abs(a.y - b.y) * 0.6);
-  const control = { x: from.x - reach, y: (a.y + b.y) / 2 };
-  return { pair, from, control, to, bent: true, length: Math.hypot(reach, a.y - b.y), anchor: 0.5 };
+/**
+ * Returns a link that ends in the column of nodes that have tapes on their right, or null for any other link. All of
+ * these links stay in the aisle on the column's left. Two nodes of the column are joined by a bracket, which is wider
+ * for each node that it skips, and a node across the aisle is joined by an S-curve.
+ */
+function columnPathOf(
+  pair: Pair,
+  a: NodePosition,
+  b: NodePosition,
+  positions: readonly NodePosition[],
+): LinkPath | null {
+  const [inner, outer] = hasTapeBeside(a) ? [a, b] : [b, a];
+  const column = positions.filter((node) => node.x === inner.x && hasTapeBeside(node));
+  if (column.length < 2 || !column.includes(inner)) return null;
+  const right = Math.min(...column.map(({ box }) => box.x));
+  const across = positions.filter(({ footprint }) => footprint.x + footprint.width < right);
+  const cubic = (from: Point, to: Point, x: number): LinkPath => {
+    const [control, control2] = [from, to].map(({ y }) => ({ x, y })) as [Point, Point];
+    const path = { pair, from, control, control2, to, bent: true, length: 0, anchor: 0.5 };
+    return { ...path, length: lengthOf(toPolyline(path)) };
+  };
+  const left = Math.max(0, ...across.map(({ footprint }) => footprint.x + footprint.width));
+  if (column.includes(outer)) {
+    const skipped = column.filter(({ y }) => (y - a.y) * (y - b.y) < 0).length;
+    const widest = 70 + 44 * (column.length - 2);
+    // The curve goes three-quarters of the way to its control points.
+    const reach = (70 + 44 * skipped) * Math.min(a.scale, (right - left) / 0.8 / widest);
+    const port = ({ box, y }: NodePosition): Point => ({ x: box.x, y });
+    return { ...cubic(port(a), port(b), right - reach), faint: skipped > 0 };
+  }
+  // With less detail, a user's speech bubble is on its right, where the curve would start.
+  if (!across.includes(outer) || outer.anatomy?.detail !== "full") return null;
+  const port = (node: NodePosition): Point => ({
+    x: node.box.x + (node === outer ? node.box.width : 0),
+    y: node.y,
+  });
+  return cubic(port(a), port(b), (left + right) / 2);
 }
 
 /** Returns where a link that heads toward `target` meets a node: through its queue, or else at its body's edge. */
@@ -241,10 +271,7 @@ function queuePathOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath | n
 function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
   const queued = bulge === 0 && queuePathOf(pair, a, b);
   if (queued) return queued;
-  const length = Math.max(1, distance(a, b));
-  const nx = -(b.y - a.y) / length;
-  const ny = (b.x - a.x) / length;
-  const control = { x: (a.x + b.x) / 2 + nx * bulge * 2, y: (a.y + b.y) / 2 + ny * bulge * 2 };
+  const control = controlOf(a, b, bulge);
   const straight = bulge === 0 && a.anatomy !== null;
   const from = portOf(a, straight ? portOf(b, a) : control);
   const to = portOf(b, straight ? a : control);
@@ -259,6 +286,12 @@ function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): Li
   };
 }
 
+/** Returns the control point of a quadratic curve whose middle is `bulge` pixels to the right of the line from `a` to `b`. */
+export function controlOf(a: Point, b: Point, bulge: number): Point {
+  const by = (2 * bulge) / Math.max(1, distance(a, b));
+  return { x: (a.x + b.x) / 2 - (b.y - a.y) * by, y: (a.y + b.y) / 2 + (b.x - a.x) * by };
+}
+
 function toward(from: Point, to: Point, by: number): Point {
   const length = Math.max(1, distance(from, to));
   return {
@@ -268,7 +301,7 @@ function toward(from: Point, to: Point, by: number): Point {
 }
 
 /** The curves to try, in order, as multiples of a node's size. */
-const BENDS = [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8];
+const BENDS = [0, 0.4, -0.4, 0.8, -0.8, 1.25, -1.35, 1.8, -2, 2.6, -2.8, 3.6, -3.8];
 /** How many of those a link tries in order to miss a bubble. A wider curve is worse than passing behind it. */
 const GENTLE_BENDS = 7;
 
@@ -276,10 +309,13 @@ const GENTLE_BENDS = 7;
  * Returns how far a link must curve, in pixels, to avoid passing through a third node. If a gentle curve is enough, it
  * also avoids every speech bubble and row of outcomes.
  */
-function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition[]): number {
-  const bodies = positions.flatMap((other) =>
-    other === a || other === b ? [] : [grow(other.solid, 5)],
-  );
+export function bend(a: NodePosition, b: NodePosition, layout: Layout): number {
+  const positions = [...layout.positions.values()];
+  const bodies = positions.flatMap((other) => {
+    if (other === a || other === b) return [];
+    const emblem = other.anatomy?.slots.emblem;
+    return [grow(other.solid, 5), ...(emblem ? [placeBox(emblem, other, other.scale)] : [])];
+  });
   const speech = positions.flatMap((node) =>
     [node.anatomy?.slots.bubble, node.anatomy?.slots.outcomes].flatMap((slot) =>
       slot?.height ? [placeBox(slot, node, node.scale)] : [],
@@ -287,15 +323,20 @@ function bend(a: NodePosition, b: NodePosition, positions: readonly NodePosition
   );
   // A link into a queue has its own curve.
   const gentle = entersQueue(a, b) || entersQueue(b, a) ? [] : BENDS.slice(0, GENTLE_BENDS);
-  return bendAround(a, b, [...bodies, ...speech], gentle) ?? bendAround(a, b, bodies, BENDS) ?? 0;
+  return (
+    bendAround(a, b, [...bodies, ...speech], gentle, layout) ??
+    bendAround(a, b, bodies, BENDS, layout) ??
+    0
+  );
 }
 
-/** Returns the first of the curves that misses all the boxes, in pixels, or null if none does. */
+/** Returns the first of the curves that stays on the canvas and misses all the boxes, in pixels, or null if none does. */
 function bendAround(
   a: NodePosition,
   b: NodePosition,
   boxes: readonly Box[],
   bends: readonly number[],
+  { width, height }: Layout,
 ): number | null {
   const size = Math.max(a.r, b.r) * 1.2;
   const length = Math.max(1, distance(a, b));
@@ -304,15 +345,13 @@ function bendAround(
   const up = b.x >= a.x ? -1 : 1;
   for (const by of bends) {
     const bulge = up * by * (size + length * 0.035);
-    const control = {
-      x: (a.x + b.x) / 2 - ((b.y - a.y) / length) * bulge * 2,
-      y: (a.y + b.y) / 2 + ((b.x - a.x) / length) * bulge * 2,
-    };
-    const free = boxes.every((box) => {
-      for (let i = 1; i < 24; i++)
-        if (distanceToBox(curve(a, control, b, i / 24), box) === 0) return false;
-      return true;
-    });
+    const control = controlOf(a, b, bulge);
+    const points = Array.from({ length: 23 }, (_, i) => curve(a, control, b, (i + 1) / 24));
+    const free = points.every(
+      (point) =>
+        isInside(point, { x: 0, y: 0, width, height }) &&
+        !boxes.some((box) => isInside(point, box)),
+    );
     if (free) return bulge;
   }
   return null;

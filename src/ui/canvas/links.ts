@@ -2,7 +2,7 @@
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
 import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { boxAround, boxesOverlap, union, type Box, type Point } from "./geometry.ts";
+import { boxAround, boxesOverlap, isInside, union, type Box, type Point } from "./geometry.ts";
 import { MIN_FONT_SIZE, Pen } from "./kit/pen.ts";
 import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./link-paths.ts";
 
@@ -121,15 +121,6 @@ export function traceAround(ctx: DrawContext, path: LinkPath, boxes: readonly Bo
     else if (free) ctx.moveTo(point.x, point.y);
     drawing = free;
   }
-}
-
-function isInside({ x, y }: Point, box: Box): boolean {
-  return (
-    x > box.x + 0.5 &&
-    x < box.x + box.width - 0.5 &&
-    y > box.y + 0.5 &&
-    y < box.y + box.height - 0.5
-  );
 }
 
 /** Draws an arrowhead at the receiving end of a one-way link. */
