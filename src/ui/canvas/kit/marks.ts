@@ -57,9 +57,10 @@ export function drawMarks(
     pen.at({ x: 0, y: body.y - 1 }, detail === "full" ? 0.95 : 0.7, () => pen.path(CROWN, paint));
   }
   drawBadge(pen, anatomy, frame, ringed && view.ring !== undefined ? color : null, crowned);
-  // A character's head or an emblem takes the top left corner, so the sign goes in a free corner at the bottom.
+  // A character's head or a large emblem takes the top left corner, so the sign goes in a free corner at the bottom.
+  // A small emblem is hidden under the sign instead, because a crowded canvas has no free corner.
   const corner =
-    (face || anatomy.emblem) && !anatomy.slots.name
+    (face || (anatomy.emblem && detail === "full")) && !anatomy.slots.name
       ? {
           x: inViolation || anatomy.slots.queue ? body.x + body.width + 4 : body.x - 4,
           y: body.y + body.height - 3,
