@@ -12,7 +12,7 @@ const MARKER_ROWS = [11, 25];
 /** The order in which each chart variant assigns the theme's numbered colors to its series. */
 const PALETTES: Record<Variant, readonly number[]> = {
   panel: [1, 2, 3, 4, 5, 6, 7, 8],
-  figure: [5, 1, 3, 2, 4, 6, 7, 8],
+  figure: [1, 4, 2, 3, 6, 8, 7, 5],
 };
 
 /** A labeled vertical line. */
@@ -103,14 +103,20 @@ export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: 
           </g>
         );
       })}
-      {chart.series.map(({ series, path, points, bars }, i) => (
+      {chart.series.map(({ series, path, fill, points, bars, end }, i) => (
         <g
           key={series.id}
           data-kind={series.kind}
           className={styles.series}
           style={seriesStyle(series, i, variant)}
         >
+          {isFigure && fill !== null && series.kind !== "published" && (
+            <path className={styles.fill} d={fill} />
+          )}
           {path !== null && <path d={path} />}
+          {isFigure && end && series.kind !== "published" && bars.length === 0 && (
+            <circle className={styles.latest} cx={end.x} cy={end.y} r={4} />
+          )}
           {points.map(({ x, y }) => (
             <circle key={x} cx={x} cy={y} r={isFigure ? 4 : 3} />
           ))}
@@ -119,7 +125,7 @@ export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: 
           ))}
         </g>
       ))}
-      {labels.map(({ series, index, x, y }) => (
+      {labels.map(({ series, index, value, showsValue, x, y }) => (
         <text
           key={series.id}
           className={styles.label}
@@ -128,6 +134,11 @@ export function Chart({ plot, variant, markers = [], pointed = null, onPoint }: 
           y={y}
         >
           {series.label}
+          {showsValue && (
+            <tspan x={x} dy="1.1em">
+              {plot.y.unit === "%" ? `${value}%` : value}
+            </tspan>
+          )}
         </text>
       ))}
       {pointed !== null && (

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Plot, Series } from "../../../worker/messages/plots.ts";
-import { layOutChart, formatNumber, FRAMES, valueAt } from "./chart.ts";
+import { endLabels, layOutChart, formatNumber, FRAMES, valueAt } from "./chart.ts";
 
 const AREA = FRAMES.panel.area;
 
@@ -88,4 +88,13 @@ test("numbers are rounded to a useful precision", () => {
     "12.3",
     "1235",
   ]);
+});
+
+test("a measured line's label has a second line for its latest value, which no other label covers", () => {
+  const measured = series("line", [0, 1], [1, 5]);
+  const published = { ...series("steps", [0, 1], [1, 4.9]), kind: "published" as const };
+  const { area } = FRAMES.figure;
+  const [upper, lower] = endLabels(layOutChart(plot(measured, published), area).series, area);
+  expect([upper!.showsValue, lower!.showsValue]).toEqual([true, false]);
+  expect(lower!.y - upper!.y).toBeGreaterThanOrEqual(28);
 });

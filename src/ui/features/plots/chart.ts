@@ -59,6 +59,8 @@ interface Drawn {
   readonly series: Series;
   /** The SVG path data of the line, or null for points and bars. */
   readonly path: string | null;
+  /** The SVG path data of the region below the line, or null if there is no line. */
+  readonly fill: string | null;
   readonly points: readonly Mark[];
   readonly bars: readonly Bar[];
   /** The last point, or null if the series is empty. */
@@ -102,6 +104,7 @@ export function layOutChart(plot: Plot, area: Area): ChartLayout {
     return {
       series: entry,
       path: lined && drawn.length > 1 ? path : null,
+      fill: lined && drawn.length > 1 ? `${path}V${area.bottom}H${drawn[0]!.x}Z` : null,
       end: drawn.at(-1) ?? null,
       // A line with only one point would be invisible, so draw that point as a dot.
       points: entry.shape === "points" || (lined && drawn.length === 1) ? drawn : [],
@@ -145,10 +148,14 @@ interface EndLabel extends Mark {
   readonly index: number;
   /** The last value of the series, formatted. */
   readonly value: string;
+  /** Whether the value is shown, on a second line. */
+  readonly showsValue: boolean;
 }
 
 /** The minimum vertical distance between two end labels. */
 const LINE_HEIGHT = 14;
+/** A chart with more series than this has no room for their values. */
+const MAX_VALUES = 3;
 
 /** Returns a label for the end of each series, from top to bottom. Labels that would overlap are moved up. */
 export function endLabels(drawn: readonly Drawn[], area: Area): readonly EndLabel[] {
@@ -156,12 +163,23 @@ export function endLabels(drawn: readonly Drawn[], area: Area): readonly EndLabe
     .flatMap(({ series, end, bars }, index): EndLabel[] => {
       if (end === null) return [];
       const value = formatNumber(series.points.at(-1)![1]);
-      return [{ series, index, value, x: end.x + (bars.at(-1)?.width ?? 0) / 2 + 7, y: end.y + 4 }];
+      const showsValue =
+        drawn.length <= MAX_VALUES && series.kind !== "published" && bars.length === 0;
+      return [
+        {
+          series,
+          index,
+          value,
+          showsValue,
+          x: end.x + (bars.at(-1)?.width ?? 0) / 2 + 9,
+          y: end.y + 4,
+        },
+      ];
     })
     .toSorted((a, b) => a.y - b.y);
   let lowest = area.bottom + 4;
   const bottomUp = labels.toReversed().map((label) => {
-    const y = Math.min(label.y, lowest);
+    const y = Math.min(label.y, lowest - (label.showsValue ? LINE_HEIGHT : 0));
     lowest = y - LINE_HEIGHT;
     return { ...label, y };
   });

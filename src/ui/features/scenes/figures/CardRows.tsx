@@ -4,7 +4,7 @@ import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/f
 import { siteUrl } from "../../../components/address.ts";
 import { useInPhase, usePage } from "../../../components/lab-context.ts";
 import styles from "./CardRows.module.css";
-import { colors } from "./colors.ts";
+import { colors, isPlain } from "./colors.ts";
 
 const SIGN_NAMES: Partial<Record<CardLink["sign"], string>> = {
   to: "leads to",
@@ -78,7 +78,7 @@ function OneCard({ card, area }: { readonly card: Card; readonly area: string })
   return (
     <div
       className={styles.card}
-      style={{ ...colors(card), gridArea: area }}
+      style={{ ...(!isPlain(card) && colors(card)), gridArea: area }}
       data-card
       data-look={card.state}
       data-severity={card.severity}
@@ -132,6 +132,7 @@ function Chip({ token }: { readonly token: Token }) {
     <span
       className={styles.chip}
       style={colors(token)}
+      data-plain={isPlain(token)}
       data-look={token.state}
       data-severity={token.severity}
       data-kind={text !== undefined ? "text" : emblem !== undefined ? "picture" : "dot"}

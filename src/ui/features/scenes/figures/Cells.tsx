@@ -1,6 +1,6 @@
-import type { Color, Table } from "../../../../worker/messages/frame.ts";
+import type { Table } from "../../../../worker/messages/frame.ts";
 import styles from "./Cells.module.css";
-import { colors } from "./colors.ts";
+import { colors, isPlain } from "./colors.ts";
 
 /** Draws a table figure, in which each row has a label (such as a node's name) followed by its cells. */
 export function Cells({ figure }: { readonly figure: Table }) {
@@ -44,8 +44,4 @@ export function Cells({ figure }: { readonly figure: Table }) {
       </tbody>
     </table>
   );
-}
-
-function isPlain({ tone = "plain", epoch }: Color): boolean {
-  return tone === "plain" && epoch === undefined;
 }

@@ -57,7 +57,7 @@ function useSmallFigures(): {
 export function ShownFigure({ run }: { readonly run: Run }) {
   const name = usePage((page) => page.staged?.shows ?? null);
   return name === null ? null : (
-    <FitBox className={styles.large}>
+    <FitBox key={name} className={styles.large}>
       <NamedFigures names={[name]} className={styles.shown} of={run} />
     </FitBox>
   );

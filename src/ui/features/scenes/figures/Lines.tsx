@@ -3,10 +3,11 @@ import type { Timelines } from "../../../../worker/messages/frame.ts";
 import { useRun } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import { seconds } from "../../times.ts";
-import { colors } from "./colors.ts";
+import { colors, isPlain } from "./colors.ts";
 import styles from "./Lines.module.css";
 import { fontSizeOf, useMeasurement } from "./use-measurement.ts";
 import { placeLabels } from "./span-labels.ts";
+import { timeTicks } from "./time-ticks.ts";
 
 /**
  * Draws labeled horizontal timelines, such as one per node. Bars on them show how long things such as roles or
@@ -38,9 +39,16 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: Timeli
   );
   const longest = Math.max(0, ...lines.map(({ label }) => nameOf(label).length));
   const names = `${Math.min(7, Math.max(2.93, 0.58 * longest + 0.5))}em`;
+  const at = (time: number) => ({ ["--at" as string]: toPercent(time) / 100 });
+  const hasNow = from <= now && now <= to;
+  const isNearNow = (time: number): boolean =>
+    hasNow && (letters * Math.abs(time - now)) / (to - from) < NOW_WIDTH;
   return (
     <div className={styles.chart}>
-      <div className={styles.lines} style={{ ["--names" as string]: names }}>
+      <div
+        className={styles.lines}
+        style={{ ["--names" as string]: names, ["--count" as string]: lines.length }}
+      >
         {lines.map(({ label, spans, marks = [] }, i) => (
           <div key={label} className={styles.line}>
             <span>{label}</span>
@@ -49,6 +57,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: Timeli
                 <li
                   key={`${span.from} ${span.text}`}
                   data-state={span.state}
+                  data-solid={!isPlain(span) && !span.state}
                   data-words={placed[i]![k]}
                   title={`${span.text ?? ""} ${seconds(span.from)} to ${span.to === null ? "now" : seconds(span.to)}`.trim()}
                   style={{
@@ -73,7 +82,18 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: Timeli
             </ol>
           </div>
         ))}
-        <div className={styles.now} style={{ ["--at" as string]: `${toPercent(now) / 100}` }} />
+        <div className={styles.axis} aria-hidden="true">
+          {timeTicks(from, to, letters / TICK_WIDTH).map((tick) => (
+            <div key={tick.at} style={at(tick.at)}>
+              {!isNearNow(tick.at) && <span>{tick.text}</span>}
+            </div>
+          ))}
+          {hasNow && (
+            <div className={styles.now} style={at(now)}>
+              <span>now</span>
+            </div>
+          )}
+        </div>
       </div>
       {omitted.size > 0 && (
         <ul className={styles.omitted} aria-hidden="true">
@@ -95,3 +115,6 @@ function characterCapacity(line: HTMLOListElement): number {
 
 /** The average width of a character, in ems. */
 const CHARACTER_WIDTH = 0.54;
+/** The least distance between two ticks, and between a tick's label and the “now” marker, in characters. */
+const TICK_WIDTH = 8;
+const NOW_WIDTH = 7;

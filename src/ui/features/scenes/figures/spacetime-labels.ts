@@ -13,12 +13,12 @@ interface Label {
   readonly text: string;
   readonly box: Box;
   /** The event or message that the label belongs to. */
-  readonly of: Pick<Spacetime["messages"][number], "lit" | "crosses">;
+  readonly of: Pick<Spacetime["messages"][number], "lit" | "crosses"> & { readonly node?: string };
   readonly type: "event" | "message";
 }
 
 /** The distance from an event's dot to the middle of its label, in ems. */
-const RISE = 1.05;
+const RISE = 1.1;
 /** The places along its arrow that a message's label tries, as fractions of the arrow's length. */
 const ALONG = [0.5, 0.35, 0.65];
 
@@ -89,7 +89,8 @@ export function placeLabels(
   return labels;
 }
 
-function overlap(a: Box, b: Box): boolean {
+/** Returns whether two boxes overlap. */
+export function overlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 

@@ -61,11 +61,19 @@ export function layOutSpacetime(
   const row = Math.max(ROW.least * em, Math.min(usualRow, maxHeight / processes.length));
   const twoSides = row >= ROW.twoSides * em;
   const hasLabels = row >= ROW.oneSide * em;
-  const left = Math.max(...processes.map(({ id }) => wide(nameOf(id)))) + em;
-  const right = width - 1.6 * em - Math.max(0, ...events.map(({ mark }) => wide(mark) / 2));
-  // An exercise can run past the end of the scene.
-  const end = Math.max(to, now);
+  const left = Math.max(...processes.map(({ id }) => wide(nameOf(id)))) + 1.4 * em;
+  // A wide figure keeps its events clear of the word “time” at the right end.
+  const margin = (width > 30 * em ? 2.6 : 1.6) * em;
+  const right = width - margin - Math.max(0, ...events.map(({ mark }) => wide(mark) / 2));
+  // An exercise can run past the end of the scene. The range follows it only for as long as something happens.
+  const latest = Math.max(
+    ...events.map(({ at }) => at),
+    ...messages.map(({ arrives }) => arrives),
+    ...processes.flatMap(({ down }) => down.map((downtime) => downtime.to ?? downtime.from)),
+  );
+  const end = Math.max(to, Math.min(now, latest));
   const x = (time: number): number => left + ((time - from) / (end - from)) * (right - left);
+  const present = Math.min(x(now), width - em);
   const level = (id: string): number => processes.findIndex((process) => process.id === id);
   const y = (id: string): number => (level(id) + (hasLabels && !twoSides ? 0.8 : 0.5)) * row;
 
@@ -124,11 +132,12 @@ export function layOutSpacetime(
       y: y(id),
       left,
       right: Math.max(
-        x(now),
+        present,
         ...placed.filter((_, i) => events[i]!.node === id).map((event) => event.x),
       ),
       downs: down.map(
-        (downtime) => [x(Math.max(from, downtime.from)), x(downtime.to ?? now)] as const,
+        (downtime) =>
+          [x(Math.max(from, downtime.from)), Math.min(present, x(downtime.to ?? now))] as const,
       ),
     })),
     events: placed,

@@ -47,6 +47,12 @@ test("simultaneous events are drawn side by side", () => {
   expect(events[2]!.x).toBeGreaterThan(events[1]!.x);
 });
 
+test("a run that idles after its last event doesn't squeeze the events together", () => {
+  const idle = layOutSpacetime(figure, 100_000, 800, 20);
+  expect(idle.events).toEqual(layOutSpacetime(figure, run.time, 800, 20).events);
+  expect(idle.lines[0]!.right).toBeLessThan(800);
+});
+
 test("the diagram fits the available height and leaves room for display names", () => {
   const options = { maxHeight: 150, nameOf: () => "Quinn" };
   const { height, lines } = layOutSpacetime(figure, run.time, 370, 14, options);
