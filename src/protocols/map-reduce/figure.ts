@@ -96,6 +96,7 @@ export const taskChart = defineChecks<typeof logEvents>().defineMetric<Chart>({
       title: `Tasks over ${seconds} seconds${some}`,
       from,
       to: from + seconds * SECOND,
+      stopwatch: true,
       lines,
       ...progressOf(world),
     };

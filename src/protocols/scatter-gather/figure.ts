@@ -130,6 +130,7 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
       title: waited === null ? subject : `${USER} waited ${secondsOf(waited)} seconds`,
       from,
       to: Math.max(from + MIN_LENGTH, ended ?? time),
+      stopwatch: true,
       lines: shownShards(search).map((shard) => ({
         label: `Shard ${shard}`,
         spans: spansOf(search, shard, time),

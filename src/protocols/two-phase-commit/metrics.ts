@@ -119,6 +119,7 @@ export const locks: VisualMetric<readonly Lock[]> = {
       title: "How long the day is locked",
       from,
       to: Math.max(world.time, from + SHORTEST),
+      stopwatch: true,
       lines: participantsOf(world).map((id): Timeline => ({
         label: id,
         spans: state

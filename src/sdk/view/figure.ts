@@ -97,6 +97,8 @@ export interface Timelines {
   readonly title: string;
   readonly from: Micros;
   readonly to: Micros;
+  /** Whether the axis counts from `from`, like a stopwatch. Otherwise, it shows the time since the run began. */
+  readonly stopwatch?: true;
   readonly lines: readonly Timeline[];
   readonly below?: string;
 }

@@ -13,7 +13,7 @@ import { timeTicks } from "./time-ticks.ts";
  * Draws labeled horizontal timelines, such as one per node. Bars on them show how long things such as roles or
  * operations lasted.
  */
-export function Lines({ figure: { from, to, lines } }: { readonly figure: Timelines }) {
+export function Lines({ figure: { from, to, lines, stopwatch } }: { readonly figure: Timelines }) {
   const now = useRun((run) => run.time);
   const nameOf = use(NamesContext);
   const [ref, letters] = useMeasurement(characterCapacity, 40);
@@ -83,7 +83,7 @@ export function Lines({ figure: { from, to, lines } }: { readonly figure: Timeli
           </div>
         ))}
         <div className={styles.axis} aria-hidden="true">
-          {timeTicks(from, to, letters / TICK_WIDTH).map((tick) => (
+          {timeTicks(from, to, letters / TICK_WIDTH, stopwatch ? from : 0).map((tick) => (
             <div key={tick.at} style={at(tick.at)}>
               {!isNearNow(tick.at) && <span>{tick.text}</span>}
             </div>

@@ -21,7 +21,11 @@ export interface NamedFigureProps {
 /** Draws a figure for the current state of a run. Use it through `LazyFigure`. */
 export function NamedFigure({ name, run, view, className, canPlot = true }: NamedFigureProps) {
   const manifest = usePage((page) => page.manifest);
+  const isLesson = usePage((page) => page.staged !== null);
   const figure = manifest && getFigure(name, run, manifest, view);
+  // A lesson's table is a record of what happened, so it doesn't go stale when the run idles.
+  if (isLesson && figure?.type === "table")
+    return <Captioned figure={{ ...figure, stale: false }} className={className} />;
   if (figure !== undefined) return <Captioned figure={figure} className={className} />;
   return canPlot && <Curve name={name} className={className} />;
 }

@@ -11,3 +11,10 @@ test("ticks are round times inside the range, and a narrow axis has fewer", () =
   expect(texts(0, 12_000_000, 3)).toBe("0 s, 5 s, 10 s");
   expect(texts(500, 500, 3)).toBe("");
 });
+
+test("a stopwatch counts from its own zero", () => {
+  expect(timeTicks(1_300_000, 2_400_000, 2, 1_300_000)).toEqual([
+    { at: 1_300_000, text: "0 s" },
+    { at: 2_300_000, text: "1 s" },
+  ]);
+});
