@@ -72,7 +72,7 @@ function describeAction(what: Intervention, { world, scenario }: Run<LessonScena
 async function listWinners({ stage }: LessonScene, task: Exercise): Promise<string> {
   const scenario = await scenarioNamedIn(task.script);
   const run = new Run(scenario, parseScript(task.script, scriptSchemaOf(scenario)));
-  const nodes = (stage ?? run.scenario.nodes).map(({ id }) => id);
+  const nodes = (task.stage ?? stage ?? run.scenario.nodes).map(({ id }) => id);
   const moments = momentsOf(run, task);
   const winningMoments = new Map<string, string[]>();
   let attempts = 0;
