@@ -43,8 +43,7 @@ export const bids = figureMetric("bids", (world) => {
       ...(agent === manager.contractor && { state: "current", severity: "good", stamp: "hired" }),
     };
   });
-  const title =
-    Object.keys(manager.bids).length > 0 ? "The bids that c1 has" : "The agent cards that c1 has";
+  const title = Object.keys(manager.bids).length > 0 ? "Bids received" : "Agent cards received";
   return { type: "cards", title, rows: [{ cards }] };
 });
 

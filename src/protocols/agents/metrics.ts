@@ -12,6 +12,7 @@ import {
   SECOND,
   type Annotation,
   type Micros,
+  type WrongAnswer,
 } from "#sdk";
 import { annotations, type logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
@@ -159,15 +160,26 @@ export const flaws = defineMetric<Delivery>({
 });
 
 /** Counts the different terminal states that the manager has received for its latest job. */
-export const finalStates = defineMetric<number>({
+export const finalStates = defineMetric<{
+  readonly count: number;
+  readonly wrongAnswers: readonly WrongAnswer[];
+}>({
   id: "final-states",
   current: true,
-  start: () => 0,
-  step: (_, __, world) => managers.getContext(managers.one(world))?.reported.length ?? 0,
-  read: (count) => [
+  start: () => ({ count: 0, wrongAnswers: [] }),
+  step(before, _, world) {
+    const node = managers.one(world);
+    const { reported = [], job = 0 } = managers.getContext(node) ?? {};
+    const count = reported.length;
+    if (count === before.count) return before;
+    const answer = { client: node.spec.id, op: job, note: "which one?" };
+    return { count, wrongAnswers: count > 1 ? [answer] : [] };
+  },
+  read: ({ count, wrongAnswers }) => [
     metricValue("final-states", "final states of the latest job", count, {
       kind: "current",
       tone: count > 1 ? "bad" : "plain",
+      wrongAnswers,
     }),
   ],
 });
