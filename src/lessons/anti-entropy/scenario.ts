@@ -28,7 +28,7 @@ import { ATTEMPT, clientTimeout, monitors } from "../../protocols/anti-entropy/i
 import { REPLICA, replicaNode } from "../../protocols/anti-entropy/machine.ts";
 import { keys } from "../../protocols/anti-entropy/rows.ts";
 import { missedRows, SMALL } from "../../protocols/anti-entropy/table.ts";
-import { legend, renderers } from "../../protocols/anti-entropy/view.ts";
+import { legend, renderersFor } from "../../protocols/anti-entropy/view.ts";
 
 const clientTimes: Omit<ClientConfig, "timeout"> = {
   servers: REPLICA,
@@ -80,7 +80,8 @@ function cluster({ replicas = "3", table = "small", missed }: Choices, seed: num
     c1: { x: 0, y: 1 },
     c2: { x: 1, y: 1 },
   };
-  return { nodes, layout, ...(count <= 3 && { portrait }) };
+  const renderers = renderersFor(table !== "small");
+  return { nodes, layout, renderers, ...(count <= 3 && { portrait }) };
 }
 
 /** Assigns a space-separated list of names to n1, n2, and so on. */
@@ -99,6 +100,8 @@ export const scenario = lesson({
     c2: "Ben",
     ...replicaNames("Owl Fox Bear Duck Frog Cat Dog Pig Hen"),
     Laptop: "Gift",
+    "Moved to": "Fay moved to",
+    "Address deleted": "Fay moved away",
     "Merkle trees": "Secret codes",
     hash: "code",
     "Repair interval": "Compare books",
@@ -131,7 +134,6 @@ export const scenario = lesson({
       operation.f === "delete" ? { ...operation, f: "write", value: null } : operation,
   },
   keys: [...keys, "e", "n"],
-  renderers,
   legend,
   presets: definePresets(presetTexts, {
     "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", afterMs(world, 600, "heal")],

@@ -167,19 +167,24 @@ const client: NodeRenderer = {
     return f === "read" ? "Which address?" : "Deleting…";
   }),
   answer({ operation, outcome, value }) {
-    if (outcome !== "ok" || operation.key !== "f") return {};
+    if (outcome !== "ok") return {};
+    if (operation.key !== "f") {
+      const name = operation.f === "write" && CUSTOMERS.get(operation.key ?? "");
+      return name ? { text: `${name} → ${formatValue(operation.value)}` } : {};
+    }
     if (operation.f === "delete") return { text: "Address deleted", note: undefined };
     if (operation.f === "write") return { text: `Moved to ${formatValue(operation.value)}` };
     return { text: value === null ? "No address" : `Laptop → ${formatValue(value)}` };
   },
 };
 
-export const renderers = {
+/** Returns the renderers. A replica of the large table has no room for a picture of Fay’s address. */
+export const renderersFor = (isLarge: boolean) => ({
   client,
   [REPLICA]: {
     ...createRenderer<Replica, Stored>({
       body: "database",
-      room: { rows: 2, photos: 1 },
+      room: isLarge ? { rows: 2 } : { rows: 2, photos: 1 },
       stateStyles,
       logEvents,
       help,
@@ -192,6 +197,6 @@ export const renderers = {
     }),
     randomTimers: { bitRot: "flip a bit on its disk" },
   },
-};
+});
 
 export const legend = createLegend([stateStyles, { client: clientStyle }], messages);
