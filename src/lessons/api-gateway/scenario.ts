@@ -104,6 +104,10 @@ const withGateways = (ids: readonly string[]) => ({
     "“/films”": "movies",
     "“/tickets”": "tickets",
     "rolled back": "closed",
+    "Got the films": "Movie list!",
+    "In 1 s": "All at once",
+    "2× the limit": "too many",
+    "emblem key": "identification-card",
     "Rate limit": "Question limit",
   },
 });
