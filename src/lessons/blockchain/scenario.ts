@@ -150,6 +150,8 @@ export const scenario = lesson({
     invalid: "caught",
     "is on each branch": "has each book",
     stale: "torn out",
+    "pays self": "keeps coin",
+    "coin 1": "coin",
     confirmation: "page",
     confirmations: "pages",
     "bike delivered": "cake handed over",

@@ -79,6 +79,7 @@ export const scenario = lesson({
     Generals: "Kids",
     "Relay rounds (m)": "Rounds of calls",
     "the order": "the plan",
+    "The order": "The plan",
     "emblem crossed-swords": "snowflake",
     "signed orders": "signed notes",
   },

@@ -100,6 +100,8 @@ function variantOf({ servers, policy }: Choices) {
       query: "question",
       queries: "questions",
       Formula: "Our guess",
+      "1010": "ticket",
+      refused: "too old",
       "Since the copy expired": "Since the chalk faded",
       "cache only": "board only",
       "web server": "hungry kid",

@@ -34,6 +34,14 @@ function groupOf(size: number) {
 
 const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
 
+const FEW = [0, 1, 2];
+/** A child sees how many cards are on a wall instead of a vector. The story needs at most two from each friend. */
+const CARD_COUNTS = Object.fromEntries(
+  FEW.flatMap((a) =>
+    FEW.flatMap((b) => FEW.map((c) => [`seen (${a},${b},${c})`, `${a + b + c} on the wall`])),
+  ),
+);
+
 export const scenario = lesson({
   id: "causal-broadcast",
   version: 2,
@@ -41,6 +49,7 @@ export const scenario = lesson({
   variant: ({ members }) => groupOf(numberOf(members)),
   names: Object.fromEntries(MEMBER_IDS.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
   childNames: {
+    ...CARD_COUNTS,
     held: "drawer",
     "held back": "in the drawer",
     Chats: "Walls",

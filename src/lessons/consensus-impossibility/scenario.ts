@@ -76,7 +76,7 @@ export const scenario = lesson({
     n8: "Hank",
     n9: "Iris",
   },
-  childFaces: { girl: ["Mia", "Zoe", "Ava", "Lily"], boy: ["Ben", "Leo", "Sam", "Max", "Omar"] },
+  childFaces: { girl: ["Mia", "Zoe", "Ava", "Lily"], boy: ["Ben", "Finn", "Sam", "Max", "Omar"] },
   childNames,
   dashboard: ["trick", "average"],
   renderers: { [PEER]: renderer },

@@ -20,7 +20,7 @@ export const presetTexts = {
 export const childNames = {
   n1: "Mia",
   n2: "Ben",
-  n3: "Leo",
+  n3: "Finn",
   n4: "Zoe",
   n5: "Sam",
   n6: "Ava",

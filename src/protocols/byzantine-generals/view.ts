@@ -152,7 +152,7 @@ const lieutenantRenderer = createRenderer<LieutenantContext>({
 function captionOf(lieutenant: LieutenantContext): string {
   const { round, depth, obeys } = lieutenant;
   if (obeys === null) return round === 0 ? "listening" : "comparing";
-  if (depth === 0) return "obeys the order";
+  if (depth === 0) return lieutenant.tree.heard === null ? "got no order" : "obeys the order";
   const { attacks, retreats } = countVotes(lieutenant);
   return attacks === retreats
     ? `tie, ${attacks} to ${retreats}`

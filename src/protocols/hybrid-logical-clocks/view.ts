@@ -87,6 +87,12 @@ const replicaStyles = {
   spreading: { role: "replica", tone: "leader", shape: "circle" },
 } as const;
 
+/** In the child's story, these prices are the zoo and the pool, and any other is the park. */
+const CHILD_SUBJECTS: Readonly<Record<string, "puppy" | "beach">> = {
+  $800: "puppy",
+  $700: "beach",
+};
+
 /** Shows a version as a priced TV and a row with its timestamp, in the same color. */
 function partsOf({ registers = {} }: Partial<ReplicaDisk>): Pick<NodeView, "rows" | "photos"> {
   const versions = Object.values(registers);
@@ -100,7 +106,7 @@ function partsOf({ registers = {} }: Partial<ReplicaDisk>): Pick<NodeView, "rows
       value,
       label: value,
       subject: "television",
-      childSubject: "landscape",
+      childSubject: CHILD_SUBJECTS[value] ?? "seesaw",
     })),
   };
 }
