@@ -105,6 +105,8 @@ export const scenario = lesson({
     "You might also like": "Something fun",
     "Just for you": "A balloon",
     Bestsellers: "A sticker",
+    Loading: "Waiting",
+    "The line at pay": "The lunch line",
     fallback: "plan B",
     "emblem sparkles": "balloon",
     "emblem shopping-cart": "sandwich",

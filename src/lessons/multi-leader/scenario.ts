@@ -167,7 +167,7 @@ function cluster({
 
 export const scenario = lesson({
   id: "multi-leader",
-  emblems: { leader: "world-map" },
+  emblems: { leader: "spiral-calendar" },
   version: 3,
   ...cluster({}),
   variant: (choices) => cluster(choices),

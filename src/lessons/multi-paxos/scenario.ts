@@ -171,6 +171,8 @@ export const scenario = lesson({
     "Each server’s log": "Each helper’s list",
     "no-op": "skip",
     gap: "blank",
+    read: "peek",
+    confirmed: "signed up",
     partition: "wall",
     "Phase 2 quorum": "Helpers needed for a line",
     Majority: "Most",

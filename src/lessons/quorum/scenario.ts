@@ -204,6 +204,7 @@ export const scenario = lesson({
     quorum: "group",
     "Read quorum (R)": "How many to ask",
     "Stored it": "Told",
+    "Too few have stored it": "Not enough have heard",
     Answered: "Asked",
     Replicas: "Animals",
     "W =": "tell",

@@ -219,6 +219,7 @@ const own = lesson({
     "no vote": "visitor",
     "empty log": "blank",
     members: "team",
+    "Swap servers": "Swap players",
     Voters: "The team",
     "Old voters": "Old team",
     "New voters": "New team",

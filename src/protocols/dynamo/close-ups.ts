@@ -57,7 +57,7 @@ export const overlap: typeof quorums = {
       },
     ];
     const rule = r + w > n ? "Someone has to be in both" : "They can miss each other";
-    const title = stored.length > 0 && stored.length < w ? "The write has empty seats" : rule;
+    const title = stored.length > 0 && stored.length < w ? "Too few have stored it" : rule;
     return { type: "cards", title, rows: [{ cards }] };
   },
 };
