@@ -20,6 +20,10 @@ test("a leader answers once a majority confirms it, and a deposed one keeps wait
   ]);
 });
 
+test("a leader that doesn’t check with its followers claims no confirmations", () => {
+  expect(stamps(closeUp("checklist", "2-a-leader-too-many", 7.9))[1]).toBe("skipped");
+});
+
 test("a new leader has no read index until its no-op is committed", () => {
   expect(stamps(closeUp("checklist", "5-a-new-leader", 7.9))[0]).toBe("not yet");
 });

@@ -151,6 +151,7 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    "emblem airplane-departure": "soccer-ball",
     "answers a read": "answers",
     "Read index": "Sure up to",
     entry: "line",

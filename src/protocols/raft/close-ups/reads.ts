@@ -10,6 +10,7 @@ import {
   type ClientContext,
   type World,
 } from "#sdk";
+import { skipsLeadershipCheck } from "../reads.ts";
 import { raftOf, serversOf } from "../selectors.ts";
 import type { RaftContext } from "../state.ts";
 
@@ -79,6 +80,16 @@ export const checklist = figureMetric("checklist", (world) => {
             state: "current",
             severity: "good",
           };
+  }
+  if (skipsLeadershipCheck(leader)) {
+    const { title } = cards[1];
+    cards[1] = {
+      title: title!,
+      link: { sign: "+" },
+      value: "?",
+      severity: "bad",
+      stamp: "skipped",
+    };
   }
   return { type: "cards", title: `Before ${id} answers a read`, rows: [{ cards }] };
 });
