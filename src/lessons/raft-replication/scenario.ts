@@ -180,6 +180,7 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    read: "ask",
     "log matching check": "check the line before",
     "Log matching check": "Check the line before",
   },
