@@ -123,7 +123,10 @@ const GOODS = [
   ["show", "drum"],
 ] as const;
 
-/** Shows what the service did for each orchestrator's latest trip. The picture is for the first trip, and the row for the last. */
+/**
+ * Shows what the service did for each orchestrator's latest trip. The picture is for the first trip, counting booked
+ * ones first, and the row is for the last.
+ */
 function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
   const latest = Object.entries(trips)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
@@ -132,7 +135,10 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
       name: nameOf({ letter, number: done.number }),
     }));
   const remembers = latest.map(({ name, answer }) => `${name} ${ANSWERS[answer]}`).join(", ");
-  const rows = latest.map(({ name, answer, held }) => ({
+  const bookedFirst = latest.toSorted(
+    (a, b) => Number(b.answer === "Booked") - Number(a.answer === "Booked"),
+  );
+  const rows = bookedFirst.map(({ name, answer, held }) => ({
     value: INKS[answer],
     text: held > 1 ? `${name} × ${held}` : `${name} ${ANSWERS[answer]}`,
     conflict: held > 1,
