@@ -148,9 +148,9 @@ const client: NodeRenderer = {
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return {};
     if (operation.f === "write") return { text: `Saved: ${formatValue(operation.value)}` };
-    return operation.f === "read" && value !== null
-      ? { text: `${operation.key} is in ${formatValue(value)}` }
-      : {};
+    if (operation.f !== "read") return {};
+    const place = value === null ? "isn’t listed" : `is in ${formatValue(value)}`;
+    return { text: `${operation.key} ${place}` };
   },
 };
 
