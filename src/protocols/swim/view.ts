@@ -38,7 +38,7 @@ const messages: MessageStyles<SwimMessage> = {
   PingReq: {
     glyph: "star",
     tone: "client",
-    label: ({ target }) => `PingReq ${target}`,
+    label: ({ target }) => `Ping ${target} for me`,
     legend: "PingReq: ping it for me",
   },
 };
@@ -58,11 +58,11 @@ function viewMessage(message: Message): MessageView {
   const news = sent.updates
     .filter((update, i) => (i === 0 ? update.incarnation > 0 : isNews(update)))
     .map(labelOf)
-    .join(" ");
+    .join(", ");
   return {
     glyph,
     tone: toneOf(sent.updates) ?? plain,
-    label: news === "" ? label : `${label} +${news}`,
+    label: news === "" ? label : `${label} + ${news}`,
     fields: [
       ...("target" in sent ? [{ name: "target", value: sent.target }] : []),
       ...("of" in sent ? [{ name: "of", value: sent.of }] : []),
@@ -84,8 +84,8 @@ function signOf({ member, status, incarnation }: Update): string {
 }
 
 /** Formats an update for the canvas, where an incarnation looks like a member's badge. */
-const labelOf = (update: Update): string =>
-  update.status === "alive" ? `${update.member} ✓ #${update.incarnation}` : signOf(update);
+const labelOf = ({ member, status, incarnation }: Update): string =>
+  `${member} ${{ alive: `alive #${incarnation}`, suspect: "suspected", confirm: "out" }[status]}`;
 
 // ── A member ──────────────────────────────────────────────────────────────────────────────────────────────────
 
