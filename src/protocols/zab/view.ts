@@ -10,6 +10,7 @@ import {
   createRenderer,
   stoppedStyle,
   type ClientContext,
+  type ClientReply,
   type MessageStyles,
   type NodeRenderer,
   type NodeView,
@@ -26,30 +27,33 @@ function upTo(history: History | null): string {
   return last.epoch === 0 ? "empty" : `up to ${formatZxid(last)}`;
 }
 
+function holding(history: History | null): string {
+  const last = history && lastZxid(history);
+  return last?.epoch ? `I have ${formatZxid(last)}` : "I have nothing";
+}
+
 const opening = { glyph: "triangle", tone: "candidate", legend: "new leader" } as const;
 const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;
 const commit = { glyph: "star", tone: "leader", legend: "commit" } as const;
 
+/** The labels are in plain words. The lesson’s reference gives the paper’s name for each message. */
 const messages: MessageStyles<ZabMessage> = {
   Nominate: { ...opening, label: "follow me?" },
-  CEpoch: { ...answer, label: ({ epoch }) => `CEPOCH ${epoch}` },
-  NewEpoch: { ...opening, label: ({ epoch }) => `NEWEPOCH ${epoch}` },
-  AckEpoch: { ...answer, label: ({ history }) => `ACK-E, ${upTo(history)}` },
-  NewLeader: {
-    ...opening,
-    // A label has room for the history only while the epoch has one digit.
-    label: ({ epoch, history }) => `NEWLEADER ${epoch}${epoch < 10 ? `, ${upTo(history)}` : ""}`,
-  },
-  AckLeader: { ...answer, label: "ACK-LD" },
-  CommitLeader: { ...commit, label: "COMMIT-LD" },
+  CEpoch: { ...answer, label: ({ epoch }) => `I’m in epoch ${epoch}` },
+  NewEpoch: { ...opening, label: ({ epoch }) => `join epoch ${epoch}?` },
+  AckEpoch: { ...answer, label: ({ history }) => `yes, ${holding(history)}` },
+  NewLeader: { ...opening, label: "copy my history" },
+  AckLeader: { ...answer, label: "copied" },
+  CommitLeader: { ...commit, label: "commit my history" },
   Propose: {
     glyph: "square",
     tone: "leader",
-    label: ({ transaction: { value } }) => `PROPOSE seat ${value}`,
+    label: ({ transaction: { value, request } }) =>
+      request ? `seat ${value} for ${request.client}` : `seat ${value}`,
     legend: "proposal",
   },
-  Ack: { ...answer, label: ({ zxid }) => `ACK ${formatZxid(zxid)}` },
-  Commit: { ...commit, label: ({ zxid }) => `COMMIT ${formatZxid(zxid)}` },
+  Ack: { ...answer, label: ({ zxid }) => `stored ${formatZxid(zxid)}` },
+  Commit: { ...commit, label: ({ zxid }) => `commit ${formatZxid(zxid)}` },
   Ping: { glyph: "ring", tone: "leader", label: "ping", legend: "ping" },
 };
 
@@ -141,10 +145,22 @@ function stored(server: Stored) {
 
 const plainMessage = createMessageRenderer(messages);
 
-/** Labels the messages of the three phases with their names in a space-time diagram. */
+/** What a space-time diagram calls the messages of a takeover. */
+const MARKS: Readonly<Record<string, string>> = {
+  CEpoch: "my epoch",
+  NewEpoch: "new epoch",
+  AckEpoch: "my history",
+  NewLeader: "copy this",
+  AckLeader: "copied",
+  CommitLeader: "commit",
+};
+
 const message: NodeRenderer["message"] = (sent) => {
   const view = plainMessage(sent);
-  const mark = /^[A-Z-]+/.exec(view.label)?.[0];
+  const reply = sent as ClientReply;
+  if (reply.type === "ClientReply" && reply.ok)
+    return { ...view, label: plural(Number(reply.value), "{n} seat sold", "{n} seats sold") };
+  const mark = MARKS[(sent as ZabMessage).type];
   return mark ? { ...view, mark } : view;
 };
 
