@@ -203,3 +203,15 @@ test("one click sends a request, from a button or from the client itself", async
     await expect.poll(async () => (await lab.state()).time).toBe(scenes[scene]!.turn!.opens);
   }
 });
+
+test("a link that the scene left out appears once an attempt uses it", async ({ page }) => {
+  const lab = new Lab(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/caching?scene=1.exercise");
+  await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
+  await expect(lab.link("w2", "db")).toHaveCount(0);
+  const { solution } = scenesOf("caching").scenes[0]!.turn!;
+  await page.evaluate((script) => window.netsplit.do(script), solution.join("; "));
+  await lab.button("Play").click();
+  await expect(lab.link("w2", "db")).toBeAttached({ timeout: 30_000 });
+});

@@ -40,3 +40,16 @@ test("a child sees the story's word for a key", () => {
 test("a student always sees the key", () => {
   expect(drawn([PARK], false)).toEqual(["x = Park"]);
 });
+
+test("only a child sees the story's emblem on a node", () => {
+  const names: Names = { byId: new Map(), nameOf: unchanged, rename: unchanged, reword: unchanged };
+  const scene = sceneOf({ title: "", text: "", nodes: [{ id: "n1", body: "database" }] }, false);
+  const manifest = {
+    ...scene.manifest,
+    nodes: scene.manifest.nodes.map((node) => ({ ...node, emblem: "hospital" })),
+    childNames: { "emblem hospital": "house" },
+  };
+  const emblemOf = (quiet: boolean) =>
+    nameScene({ ...scene, manifest, quiet }, names).manifest.nodes[0]!.emblem;
+  expect([emblemOf(true), emblemOf(false)]).toEqual(["house", "hospital"]);
+});

@@ -1,5 +1,6 @@
 /** Puts display names into the text that the canvas draws. */
 import type { Parts } from "../../worker/messages/frame.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Names } from "../../worker/messages/names.ts";
 import type { Scene } from "../canvas/scene.ts";
 
@@ -38,6 +39,21 @@ function withChildKeys(rows: Rows, { reword }: Names): Rows {
   return rows.map(({ key: _, ...row }) => row);
 }
 
+const childManifests = new WeakMap<Manifest, Manifest>();
+
+/** Gives the nodes the emblems of the child's story. The result is the same object on every call. */
+function withChildEmblems(manifest: Manifest): Manifest {
+  const known = childManifests.get(manifest) ?? {
+    ...manifest,
+    nodes: manifest.nodes.map((node) => {
+      const emblem = manifest.childNames?.[`emblem ${node.emblem}`];
+      return emblem === undefined ? node : { ...node, emblem };
+    }),
+  };
+  childManifests.set(manifest, known);
+  return known;
+}
+
 /**
  * Returns the scene with names in its status lines, message labels, and other text. In a `quiet` scene, which is the
  * child's, a node that shows only one key shows just the value.
@@ -65,6 +81,7 @@ export function nameScene(scene: Scene, names: Names): Scene {
   };
   return {
     ...scene,
+    ...(scene.quiet && scene.manifest.childNames && { manifest: withChildEmblems(scene.manifest) }),
     nodes: named(scene.nodes),
     packets: named(scene.packets),
     dropped: named(scene.dropped),

@@ -6,6 +6,7 @@ import type { LessonSession } from "./lesson-session.ts";
 import { repeatReporting } from "./lost-files.ts";
 import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
+import type { Run } from "./run.ts";
 import type { SceneRuns } from "./scene-runs.ts";
 import type { ToyPlayer } from "./toy-player.ts";
 
@@ -63,7 +64,10 @@ export class ExercisePlayer {
       if (id !== null && exercise?.status?.met && !exercise.isShown)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
     });
-    lab.live.subscribe(({ time }) => this.#setPace(time));
+    lab.live.subscribe(({ time, packets }) => {
+      this.#setPace(time);
+      this.#showLinks(packets);
+    });
   }
 
   /** The current exercise with its setting, or null outside an exercise. */
@@ -135,6 +139,23 @@ export class ExercisePlayer {
     const startsItself = !this.session.lab.page.getState().reducedMotion;
     if (task && startsItself) this.#starter.arm(task, this.session.lab.live.getState().time);
     this.session.state.setState({ startsItself });
+  }
+
+  /** A scene hides the links that its clients don't use, but an attempt can use others. This adds them to the canvas. */
+  #showLinks(packets: Run["packets"]): void {
+    const { playing } = this;
+    const { staged } = this.session.lab.page.getState();
+    if (!playing || !staged?.places) return;
+    const isShown = (id: string): boolean => playing.cast.includes(id);
+    const isClient = (id: string): boolean =>
+      playing.manifest.nodes.some((node) => node.id === id && node.kind === "client");
+    const added = [...packets.values()]
+      .filter(({ from, to }) => !staged.ways.has(`${from}>${to}`) && [from, to].every(isShown))
+      .filter(({ from, to }) => [from, to].some(isClient))
+      .flatMap(({ from, to }) => [`${from}>${to}`, `${to}>${from}`]);
+    if (added.length === 0) return;
+    const ways = new Set([...staged.ways, ...added]);
+    this.session.lab.page.setState({ staged: { ...staged, ways } });
   }
 
   /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
