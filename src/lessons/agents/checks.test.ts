@@ -63,3 +63,10 @@ test.each([
   const figure = figureOf(play(scenario, `${run}.txt`, time), id);
   expect(figure).toHaveProperty(path, expect.objectContaining(card));
 });
+
+test("a canceled job is a wrong answer only if it's also reported as completed", () => {
+  const wrongIn = (script: string) =>
+    metricValueOf(play(scenario, script, 3.55), "final-states").wrongAnswers;
+  expect(wrongIn("5-two-ends.txt")).toMatchObject([{ client: "c1", op: 1 }]);
+  expect(wrongIn("5-race.txt")).toEqual([]);
+});

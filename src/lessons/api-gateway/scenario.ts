@@ -105,7 +105,7 @@ const withGateways = (ids: readonly string[]) => ({
     "“/tickets”": "tickets",
     "rolled back": "closed",
     "Got the films": "Movie list!",
-    "In 1 s": "All at once",
+    "In 1 s": "In a row",
     "2× the limit": "too many",
     "emblem key": "identification-card",
     "Rate limit": "Question limit",

@@ -147,13 +147,10 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
           { value: "new", text: `${updated} new`, title: `${updated} recently updated rows` },
         ],
       }
-    : {
-        rows: featured.map((entry) => storedRowOf(entry, hasGrace)),
-        photos: photosOf(rows["f"]),
-        ...statusOf(named),
-      };
+    : { rows: featured.map((entry) => storedRowOf(entry, hasGrace)), ...statusOf(named) };
   return {
     ...contents,
+    photos: photosOf(rows["f"]),
     cells: featured.map(cellOf),
     fields: onDisk({ rows: named.map(formatRow).join(", ") || "none", tombstones }),
   };
