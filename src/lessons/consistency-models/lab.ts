@@ -80,7 +80,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a wall around Bear and Zoe. Does Zoe still get answers?",
+        five: "Draw a wall around Bear and Eva. Does Eva still get answers?",
         student: "Draw a line that separates n3 and c3 from the rest. Is c3 still served?",
       },
     },

@@ -235,7 +235,7 @@ export const scenario = lesson({
   childNames: {
     ...namesOf(
       "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",
-      "Mia Ben Zoe Leo Ava Sam Lily Max Ruby",
+      "Mia Ben Eva Leo Ava Sam Lily Max Ruby",
     ),
     x: "day",
     y: "food",
@@ -249,6 +249,9 @@ export const scenario = lesson({
     "An order that ignores real time": "The same story, a little late",
     "write x": "picks",
     "read x": "hears",
+    Saved: "Picked",
+    Saving: "Picking",
+    "moved up": "a page behind",
   },
   parameters: [
     storeParameter,

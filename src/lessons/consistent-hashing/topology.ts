@@ -75,6 +75,8 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       [MEMBERSHIP_ID]: "Teacher",
       c1: "Mia",
       c2: "Ben",
+      Read: "Book",
+      read: "book",
       key: "book",
       keys: "books",
       server: "friend",

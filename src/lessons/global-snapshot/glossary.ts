@@ -28,7 +28,7 @@ export const terms: readonly Term[] = [
     term: "marker",
     also: ["checkpoint barrier"],
     about: TOPIC,
-    eli5: "A purple ball in a pipe. It says, “I just counted. Now count yours!”",
+    eli5: "A purple note in a pipe. It says, “I just counted. Now count yours!”",
     expert:
       "A message that a process sends on each channel right after it records its state. In a FIFO channel, it separates the messages sent before the cut from those sent after it.",
     related: ["consistent-cut"],

@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Friends roll marbles to each other through pipes. They want to count all the marbles without stopping the game, so a purple ball says, “Count yours!”",
+    five: "Friends roll marbles to each other through pipes. They want to count all the marbles without stopping the game, so a purple note says, “Count yours!”",
     student:
       "Banks keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
   },
@@ -19,7 +19,7 @@ export const lab: LabGuide = {
     {
       fault: "crash",
       text: {
-        five: "The count isn’t done until a purple ball comes out of every pipe. A sleeping friend doesn’t roll any.",
+        five: "The count isn’t done until a purple note comes out of every pipe. A sleeping friend doesn’t roll any.",
         student:
           "A bank finishes its part only after a marker arrives on every incoming channel. A crashed bank sends no markers, so a new snapshot has to wait for it.",
         expert:
@@ -29,7 +29,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "The count isn’t done until a purple ball comes out of every pipe. A blocked pipe keeps the count waiting.",
+        five: "The count isn’t done until a purple note comes out of every pipe. A blocked pipe keeps the count waiting.",
         student:
           "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
         expert:
@@ -49,7 +49,7 @@ export const lab: LabGuide = {
     {
       settings: { "fifo-channels": "off" },
       text: {
-        five: "Marbles can pass the purple ball in these wide pipes, so some get counted twice and some get missed.",
+        five: "Marbles can pass the purple note in these wide pipes, so some get counted twice and some get missed.",
         student:
           "Without FIFO channels, a payment that overtakes a marker is counted twice, and a payment that a marker overtakes is missed.",
         expert:
@@ -58,7 +58,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "After counting your bag, you write down the marbles that come out of each pipe until its purple ball arrives.",
+        five: "After counting your bag, you write down the marbles that come out of each pipe until its purple note arrives.",
         student:
           "A bank records its balance, then records each incoming channel until that channel’s marker arrives. The result is a [consistent cut](term:consistent-cut), including the money in flight.",
         expert:
@@ -91,7 +91,7 @@ export const lab: LabGuide = {
     {
       done: "rule fifo-channels off",
       text: {
-        five: "Under “More tools,” turn off “no passing” so marbles can pass the ball. Are any counted twice?",
+        five: "Under “More tools,” turn off “no passing” so marbles can pass the note. Are any counted twice?",
         student:
           "Under “More tools,” turn off “FIFO channels” and raise the traffic. Can you catch an inconsistent cut?",
       },

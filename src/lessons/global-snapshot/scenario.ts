@@ -23,7 +23,7 @@ import { BANK } from "../../protocols/global-snapshot/state.ts";
 import { legend, renderer } from "../../protocols/global-snapshot/view.ts";
 
 const IDS = ["p", "q", "r", "s", "t", "u", "v", "w", "x"];
-const FRIENDS = ["Pete", "Quinn", "Rosa", "Sam", "Tess", "Uma", "Vic", "Wes", "Xena"];
+const FRIENDS = ["Pete", "Quinn", "Tess", "Sam", "Rosa", "Uma", "Vic", "Wes", "Xena"];
 
 /** A wide triangle leaves the most height for the diagram below it. */
 const TRIANGLE = { p: { x: 0.12, y: 0.15 }, q: { x: 0.5, y: 0.9 }, r: { x: 0.88, y: 0.15 } };
@@ -59,8 +59,7 @@ export const scenario = lesson({
     "Consistent cut": "The count",
     "Inconsistent cut": "Mixed-up count",
     snapshot: "count",
-    nextPayment: "roll marbles",
-    nextSnapshot: "start counting",
+    "Adding up snapshot 1": "Adding up the marbles",
     "record channels": "count the pipes",
     "Record channels": "Count the pipes",
     "FIFO channels": "no passing",

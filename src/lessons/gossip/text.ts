@@ -141,6 +141,7 @@ export const FANS =
 export const childWords = {
   "no news": "?",
   Oslo: "Snow day!",
+  "Oslo, done": "Playing",
   Rome: "School",
   "Wrong city": "Hasn’t heard",
   "Where is everyone going?": "Who knows what?",

@@ -92,6 +92,11 @@ export const scenario = lesson({
     message: "card",
     Message: "Card",
     larger: "bigger",
+    "×2": "double",
+    // The story's watches show a tenth of a second as a minute.
+    "0.6 s": "2:56",
+    "1.0 s": "3:00",
+    "1.2 s": "3:02",
     "Updates as they arrive": "Cards as they come",
     "Each node’s local clock": "The time on each friend’s watch",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",

@@ -94,6 +94,7 @@ export const scenario = lesson({
     "Failed checks in a row": "Who didn’t answer?",
     "The balancer": "The waiter",
     counts: "piles",
+    "emblem credit-card": "pizza",
     overcharged: "paid twice!",
     Algorithm: "How the waiter picks",
     "Round robin": "Take turns",

@@ -40,7 +40,7 @@ export const logEvents = {
     label: `records ${balance}`,
     mark: `records ${balance}`,
     cut: true,
-    eli5: `${node} counts ${marbles(balance)} in the bag and rolls a purple ball into each pipe.`,
+    eli5: `${node} counts ${marbles(balance)} in the bag and rolls a purple note into each pipe.`,
     expert: `${node} records a balance of ${balance} for snapshot ${snapshot} and sends a marker on each channel.`,
     source,
     weight: "turn",
@@ -53,13 +53,13 @@ export const logEvents = {
   }),
   closed: (node, { snapshot, from, coins }: SnapshotData & From & { readonly coins: number }) => ({
     label: `marker from ${from}`,
-    eli5: `${from}’s purple ball arrives, so ${node} stops watching that pipe.`,
+    eli5: `${from}’s purple note arrives, so ${node} stops watching that pipe.`,
     expert: `${node} receives ${from}’s marker for snapshot ${snapshot} and closes that channel with ${coins} recorded.`,
     source,
   }),
   finished: (node, part: Part) => ({
     label: `part of snapshot ${part.snapshot} done`,
-    eli5: `${node} has a purple ball from every pipe and is done counting.`,
+    eli5: `${node} has a purple note from every pipe and is done counting.`,
     expert: `${node} finishes snapshot ${part.snapshot} with a balance of ${part.balance} and ${inChannels(part)} in its channels.`,
     source,
   }),
@@ -106,7 +106,7 @@ export const rules: readonly Rule[] = [
   {
     id: FIFO_CHANNELS,
     label: "FIFO channels",
-    eli5: "Marbles and purple balls come out of a pipe in the order they went in.",
+    eli5: "Marbles and purple notes come out of a pipe in the order they went in.",
     expert:
       "Each channel delivers messages in the order they were sent. Without this rule, a payment that overtakes a marker is counted twice, and one that a marker overtakes is missed.",
     source,
