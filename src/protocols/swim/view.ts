@@ -59,10 +59,12 @@ function viewMessage(message: Message): MessageView {
     .filter((update, i) => (i === 0 ? update.incarnation > 0 : isNews(update)))
     .map(labelOf)
     .join(", ");
+  // A direct ack leaves out its sender's name to make room for the news.
+  const short = "of" in sent && sent.of === sent.updates[0]?.member ? "Ack" : label;
   return {
     glyph,
     tone: toneOf(sent.updates) ?? plain,
-    label: news === "" ? label : `${label} + ${news}`,
+    label: news === "" ? label : `${short} + ${news}`,
     fields: [
       ...("target" in sent ? [{ name: "target", value: sent.target }] : []),
       ...("of" in sent ? [{ name: "of", value: sent.of }] : []),
