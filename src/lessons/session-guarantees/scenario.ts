@@ -103,6 +103,7 @@ export const scenario = lesson({
     c2: "Ben",
     c3: "Zoe",
     Booked: "Picked",
+    "read day": "Which day?",
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",
     "Latest write from each server": "Newest note from each board",
