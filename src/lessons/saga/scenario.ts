@@ -139,6 +139,7 @@ export const scenario = lesson({
     c2: "Ben",
     o1: "Tess",
     o2: "Theo",
+    flight: "Airline",
     A1: "Mia",
     B1: "Ben",
     completed: "all set",

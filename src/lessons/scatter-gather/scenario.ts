@@ -76,6 +76,7 @@ function withServers(count: number) {
     childNames: {
       [ROOT]: "Librarian",
       ...Object.fromEntries(ids.map((id, i) => [id, HELPERS[i] ?? `Helper ${i + 1}`])),
+      "search cats": "Cat books",
       Shard: "Shelf",
       shard: "shelf",
       shards: "shelves",

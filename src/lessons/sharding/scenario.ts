@@ -106,6 +106,8 @@ export const scenario = lesson({
     shards: "clerks",
     machines: "clerks",
     fenced: "stopped",
+    "write 420": "420 is in",
+    "Each picture is 1% of the reads": "Who has the longest line?",
     reads: "questions",
     "Shard by": "Cards are",
     Range: "In order",

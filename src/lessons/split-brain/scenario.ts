@@ -178,6 +178,7 @@ export const scenario = lesson({
     Fencing: "Checking",
     primary: "keeper",
     standby: "helper",
+    down: "asleep",
     majority: "enough",
     rejected: "too late",
     overwrote: "glued on top",

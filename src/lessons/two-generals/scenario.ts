@@ -59,10 +59,12 @@ export const scenario = lesson({
   layout: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   portrait: { g1: { x: 0.2, y: 0.45 }, g2: { x: 0.8, y: 0.45 } },
   names: { g1: "Alice", g2: "Bob" },
+  // The generals become children, who carry no swords.
+  childFaces: { girl: ["Alice"], boy: ["Bob"] },
   childNames: {
     attack: "go",
     Attack: "Seesaw",
-    ack: "note",
+    ack: "reply",
     "in camp": "at home",
     charging: "at play",
     "Victory!": "Whee!",

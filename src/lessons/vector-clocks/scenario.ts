@@ -75,6 +75,8 @@ export const scenario = lesson({
   },
   childNames: {
     version: "numbers",
+    "The arriving list": "This card",
+    "it’s ignored": "it goes in the trash",
     message: "card",
     Message: "Card",
     "merge on receive": "copy bigger numbers",

@@ -48,6 +48,7 @@ export const childNames = {
   tm: "Penny",
   c1: "Mia",
   c2: "Ben",
+  "Counting the votes": "Did everyone promise?",
   started: "asking",
   prepared: "promised",
   commit: "it’s on",
