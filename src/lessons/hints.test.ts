@@ -35,8 +35,9 @@ A problem.
 `;
 const END = "\n\n> `skip`\n## Remember this\n> The end.\n## Exam questions";
 
-function exerciseWith(body: string): Exercise {
-  return readLessonFile(FILE, START + body + END).scenes[0]!.turn!;
+function exerciseWith(body: string, directives = ""): Exercise {
+  const start = START.replace("`tools", `${directives} \`tools`.trimStart());
+  return readLessonFile(FILE, start + body + END).scenes[0]!.turn!;
 }
 
 /** Plays the learner's `actions` until the exercise ends, and returns the attempt's status. */
@@ -68,16 +69,14 @@ describe("parsing", () => {
   });
 
   test("an exercise can name its timers and replace the board", () => {
-    expect(
-      exerciseWith(`\`timers a = Go on | b = Stop\` \`board none\`\n\n${SOLVED}`),
-    ).toMatchObject({
+    expect(exerciseWith(SOLVED, "`timers a = Go on | b = Stop` `board none`")).toMatchObject({
       timers: [
         { timer: "a", label: "Go on" },
         { timer: "b", label: "Stop" },
       ],
       board: null,
     });
-    expect(() => exerciseWith(`\`timers a\`\n\n${SOLVED}`)).toThrow("name each timer’s action");
+    expect(() => exerciseWith(SOLVED, "`timers a`")).toThrow("name each timer’s action");
   });
 
   test("the heading is the task, and the Solved paragraph is the explanation", () => {

@@ -113,6 +113,7 @@ export class ExercisePlayer {
       staged: {
         ...staged,
         ...(task.stage && { places: task.stage, phonePlaces: undefined }),
+        span: { ...staged.span, from: Math.min(staged.span.from, task.opens) },
         since: null,
         picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
         light: null,

@@ -43,3 +43,9 @@ test("the request timeline doesn't show a partial, useless, or wrong answer as a
   } as const;
   expect(spansOf([CALL, ANSWER], { metricValues: [lost] })).toEqual(["read Park (lost): traitor"]);
 });
+
+test("a timeline grows when the run goes past the end of its scene", () => {
+  const endAt = (time: number) =>
+    (getFigure("operations", { ...emptyRun(), time }, manifest, view) as Timelines).to;
+  expect([endAt(100), endAt(900)]).toEqual([400, 900]);
+});

@@ -73,10 +73,15 @@ function contents(run: Run, manifest: Manifest, staged: FigureView): Table {
   };
 }
 
+/** Returns the scene's span in simulated µs, extended to the playhead, because an exercise can run longer. */
+function spanOf({ time }: Run, { span }: FigureView): FigureView["span"] {
+  return { from: span.from, to: Math.max(span.to, time) };
+}
+
 /** Builds a timeline of each node's roles. */
 function roles(run: Run, manifest: Manifest, staged: FigureView): Timelines {
   const nodes = sceneNodes(manifest, staged).filter(({ kind }) => kind !== "client");
-  const { from, to } = staged.span;
+  const { from, to } = spanOf(run, staged);
   return {
     type: "times",
     title: "Roles over time",
@@ -104,7 +109,7 @@ function roles(run: Run, manifest: Manifest, staged: FigureView): Timelines {
 /** Builds a timeline of each client's operations, from request to response. */
 function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines {
   const clients = sceneNodes(manifest, staged).filter(({ kind }) => kind === "client");
-  const { from, to } = staged.span;
+  const { from, to } = spanOf(run, staged);
   const rows = rowsSoFar(run);
   const wrong = wrongAnswersIn(run, staged.flags ?? []);
   return {
