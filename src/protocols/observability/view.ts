@@ -73,7 +73,8 @@ function spanRows({ jobs, ended }: Service): NonNullable<NodeView["rows"]> {
   const id = formatId(span.trace);
   if (!span.sampled)
     return [{ value: id, text: "not kept", pending: true, title: `Span dropped from trace ${id}` }];
-  return [{ value: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
+  // Unlike a value, a row’s text gets the child’s names.
+  return [{ value: id, text: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
 }
 
 const serviceRenderer = (body: "server" | "database"): NodeRenderer => ({
