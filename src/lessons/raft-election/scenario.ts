@@ -193,7 +193,7 @@ const own = lesson({
   renderers: { client: travelerRenderer, server: voteRenderer },
   emblems: { c1: "guitar" },
   names: raftNames,
-  childNames: raftChildNames,
+  childNames: { ...raftChildNames, "emblem guitar": "soccer-ball" },
   layout,
   legend: raftLegend,
   presets,
