@@ -3,6 +3,7 @@ import {
   dataOperations,
   defineClient,
   nextDataOperation,
+  withPlace,
   type ClientConfig,
   type DataWorkload,
   type OperationSpec,
@@ -20,13 +21,9 @@ interface ClientState {
 /** A client. Its node's `config` is a {@link CallerConfig}. */
 export const caller = defineClient<CallerConfig, ClientState>({
   initialState: ({ members }) => ({ operator: members["operator"]?.[0] ?? "" }),
-  nextOperation({ config: { workload }, op, id }, random) {
-    const operation = nextDataOperation(workload, random, op + 1, id);
-    // Values are photo numbers. The request number and the client's number make each one unique.
-    return operation.f === "write"
-      ? { ...operation, value: `${op + 1}-${id.slice(1)}` }
-      : operation;
-  },
+  // Each write is a vacation photo from a different place.
+  nextOperation: ({ config: { workload }, op, id }, random) =>
+    withPlace(nextDataOperation(workload, random, op + 1, id), op + 1, id),
   // After a failover request, the client goes back to a server, which can redirect it to the primary.
   firstTarget: ({ operator, servers, target }, { f }) =>
     f === "failover" ? operator : target === operator ? (servers[0] ?? target) : target,
