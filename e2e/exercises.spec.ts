@@ -188,9 +188,9 @@ test("one click sends a request, from a button or from the client itself", async
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const { scenes } = scenesOf("saga");
+  const { scenes } = scenesOf("mutual-exclusion");
   const scene = scenes.findIndex(({ turn }) => turn?.tools.includes("client book"));
-  await page.goto(`./#/saga?scene=${scene + 1}.exercise`);
+  await page.goto(`./#/mutual-exclusion?scene=${scene + 1}.exercise`);
   const count = async () => (await page.evaluate(() => window.netsplit.history())).length;
   const button = page.getByRole("group", { name: "Requests from Bob" }).getByRole("button");
   for (const control of [button, lab.node("c2")]) {

@@ -273,8 +273,7 @@ export class Renderer {
       this.damage = null;
       this.paintBackdrop(renderFrame);
       this.ground.ctx.setTransform(1, 0, 0, 1, 0, 0);
-      const { width, height } = this.canvas;
-      copy(this.backdrop.canvas, this.ground.ctx, { x: 0, y: 0, width, height });
+      this.ground.ctx.drawImage(this.backdrop.canvas, 0, 0);
       this.toWorld(this.ground.ctx);
       for (const id of scene.nodes.keys()) this.nodes.paint(this.ground.ctx, id, renderFrame);
       this.labels = labelBoxes(this.backdrop.ctx, renderFrame);
