@@ -343,10 +343,17 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   const where: string[] = [];
   let figures: Pick<Exercise, "figures"> = {};
   let timers: Exercise["timers"] = [];
+  const choices: NonNullable<Exercise["choices"]>[number][] = [];
   let stage: Pick<Exercise, "stage"> = {};
   const drawing = stageDirectives();
   applyDirectives(section, {
     stage: (rest, at) => void (stage = { stage: parsePositions(rest, at) }),
+    choices(rest, at) {
+      const [parameter = "", ...values] = rest.split(" ");
+      if (values.length < 2)
+        throw new LessonError(at, "list at least two values, as in: choices r 1 2 3");
+      choices.push({ parameter, values });
+    },
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     ...drawing.handlers,
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
@@ -381,6 +388,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...figures,
     ...stage,
     ...drawing.values,
+    ...(choices.length > 0 && { choices }),
     timers,
     ends: until ?? ends ?? defaultEnd(script),
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),

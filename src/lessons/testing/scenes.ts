@@ -261,6 +261,24 @@ export function testScenes(scenario: LessonScenario): void {
         if (one)
           expect(one.timers.map(({ timer }) => timer)).toEqual(expect.arrayContaining(fired));
     });
+    test("the exercise offers no setting that its run would reject", async () => {
+      const run = await play(turn.script);
+      const { settings } = run.world;
+      const rejected = run.scenario.parameters
+        .filter(({ id }) => turn.tools.includes(`set ${id}`))
+        .flatMap(({ id, values }) => {
+          const only = turn.choices?.find(({ parameter }) => parameter === id)?.values;
+          return (only ?? values.map(({ value }) => value))
+            .filter((value) =>
+              run.scenario.validateSettings?.({
+                ...settings,
+                parameters: { ...settings.parameters, [id]: value },
+              }),
+            )
+            .map((value) => `${id} ${value}`);
+        });
+      expect(rejected, "list the valid values, as in `choices r 1 2 3`").toEqual([]);
+    });
     test("the solution solves the exercise, and doing nothing doesn't", async () => {
       expect(await attempt(turn, turn.solution), turn.title).toMatchObject({
         unfit: null,

@@ -304,6 +304,8 @@ export interface Exercise extends Task {
   readonly watch: string | null;
   /** What firing each timer means in the story. If any are listed, a click on a node offers only these. */
   readonly timers: readonly { readonly timer: string; readonly label: string }[];
+  /** Limits the values that the `set` tool offers for these parameters. */
+  readonly choices?: readonly { readonly parameter: string; readonly values: readonly string[] }[];
   /** Replaces the scene's nodes and their positions. */
   readonly stage?: readonly SceneNodePosition[];
   /** Replaces the scene's key figure. */

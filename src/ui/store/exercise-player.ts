@@ -28,7 +28,10 @@ const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "heal", "stall", "latenc
 
 /** An exercise in progress. */
 export interface Playing {
-  readonly exercise: Pick<Exercise, "tools" | "timers" | "solution" | "hints" | "title">;
+  readonly exercise: Pick<
+    Exercise,
+    "tools" | "choices" | "timers" | "solution" | "hints" | "title"
+  >;
   readonly manifest: Manifest;
   /** The IDs of the nodes on the canvas. */
   readonly cast: readonly string[];

@@ -24,6 +24,7 @@ export function requestsOf(playing: Playing): readonly OfferedRequest[] | null {
   const operations = manifest.operations.filter(
     ({ f }) => tools.includes("client") || tools.includes(`client ${f}`),
   );
+  const isNode = (value: string): boolean => manifest.nodes.some(({ id }) => id === value);
   const solving = clientRequests(solution, operations);
   const known = [
     ...solving,
@@ -32,9 +33,7 @@ export function requestsOf(playing: Playing): readonly OfferedRequest[] | null {
       operations,
     ),
   ];
-  if (
-    solving.some(({ value }) => /\d/.test(value) && !title.includes(value) && !cast.includes(value))
-  )
+  if (solving.some(({ value }) => /\d/.test(value) && !title.includes(value) && !isNode(value)))
     return null;
   const shown = manifest.nodes.filter(({ id }) => cast.includes(id));
   const allKeys = sorted([...manifest.keys, ...solving.map(({ key }) => key)]);
@@ -49,13 +48,10 @@ export function requestsOf(playing: Playing): readonly OfferedRequest[] | null {
     ? shown.filter(({ kind }) => kind !== "client").map(({ id }) => id)
     : [null];
   const choices = operations.flatMap((operation) => {
-    const { f, nodeKind } = operation;
     const keys = operation.arguments.includes("key") ? useful : [""];
-    const values = !operation.arguments.includes("value")
-      ? [""]
-      : nodeKind === undefined
-        ? sorted(known.filter((request) => request.f === f).map(({ value }) => value))
-        : manifest.nodes.filter(({ kind }) => kind === nodeKind).map(({ id }) => id);
+    const values = operation.arguments.includes("value")
+      ? sorted(known.filter(({ f }) => f === operation.f).map(({ value }) => value))
+      : [""];
     return keys.flatMap((key) =>
       values.flatMap((value) => servers.map((via) => ({ operation, key, value, via }))),
     );

@@ -108,6 +108,7 @@ export class LessonPlayer {
     const position = nearestPosition(lesson, { scene: state.scene, part: state.part });
     const moves = position.scene !== state.scene || position.part !== state.part;
     const endsExercise = state.exercise !== null && !lesson.scenes[state.scene]?.turn;
+    if (endsExercise) this.lab.notifications.toast("This level doesn’t have that exercise.");
     this.state.setState({ lesson, answer: null });
     if (state.exercise && !endsExercise) this.state.setState(position);
     else if (moves || endsExercise) void this.#moveTo(position, "end");

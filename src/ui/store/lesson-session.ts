@@ -12,7 +12,7 @@ import type { Run } from "./run.ts";
 import type { Position } from "./scene-positions.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { NavigationSlice } from "./slices/navigation.ts";
-import type { NotificationsSlice } from "./slices/notifications.ts";
+import type { NotificationActions, NotificationsSlice } from "./slices/notifications.ts";
 import type { Captions, PresenterSlice } from "./slices/presenter.ts";
 import type { SceneSlice } from "./slices/scene.ts";
 import type { SelectionSlice } from "./slices/selection.ts";
@@ -78,6 +78,7 @@ type State = AppearanceSlice &
 
 /** The parts of the lab that a lesson's scenes use. */
 export interface LessonPlayerDependencies {
+  readonly notifications: NotificationActions;
   readonly taps: Pick<Taps, "painted">;
   readonly page: StoreApi<State>;
   readonly live: StoreApi<Run>;

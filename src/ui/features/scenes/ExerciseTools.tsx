@@ -34,7 +34,17 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
   useEffect(() => {
     (usesCanvas ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });
   }, [usesCanvas]);
-  const parameters = manifest.parameters.filter(({ id }) => named(tools, "set").includes(id));
+  const parameters = manifest.parameters
+    .filter(({ id }) => named(tools, "set").includes(id))
+    .map((parameter) => {
+      const only = exercise.choices?.find((choice) => choice.parameter === parameter.id)?.values;
+      return {
+        ...parameter,
+        values: parameter.values.filter(({ value }) => only?.includes(value) ?? true),
+      };
+    });
+  // If the solution heals one link, healing them all is only a trap.
+  const healsAll = !exercise.solution.some((line) => / heal \S/.test(line));
   const switches = manifest.rules.filter(({ id }) => named(tools, "rule").includes(id));
   const act = (line: string): void => void lab.interventions.tryIntervene(line);
   return (
@@ -66,7 +76,7 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
           <div key={text} className={styles.instruction}>
             <Icon aria-hidden="true" />
             <p>{text.replace("Click", clickWord())}</p>
-            {type === "heal" && (
+            {type === "heal" && healsAll && (
               <Button onClick={() => act("heal")}>
                 {isChild ? "Fix every line" : "Heal all links"}
               </Button>
@@ -110,7 +120,7 @@ function Requests({ playing }: { readonly playing: Playing }) {
       <div className={styles.requests}>
         {clients.map((id) => (
           <div key={id} role="group" aria-label={`Requests from ${id}`}>
-            <b>{id}</b>
+            <b>{cast.includes(id) && id}</b>
             <div>
               {offered
                 .filter(({ client }) => client === id)

@@ -140,15 +140,17 @@ function ExerciseControls() {
       ? acted
         ? "That didn’t work. Try again."
         : "Make your move before time runs out. Try again."
-      : playing
-        ? child
-          ? "Here we go!"
-          : "Running. You can act at any time."
-        : !startsItself
-          ? `Make your move, then ${clickWord().toLowerCase()} Play.`
-          : child
-            ? "Go ahead and try!"
-            : "Make your move. The run starts by itself.";
+      : isShown
+        ? "Here’s one solution. Watch what it changes."
+        : playing
+          ? child
+            ? "Here we go!"
+            : "Running. You can act at any time."
+          : !startsItself
+            ? `Make your move, then ${clickWord().toLowerCase()} Play.`
+            : child
+              ? "Go ahead and try!"
+              : "Make your move. The run starts by itself.";
   return (
     <div className={styles.under}>
       <div className={styles.outcome} data-outcome={met ? "solved" : failed ? "failed" : undefined}>

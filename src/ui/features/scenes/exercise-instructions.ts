@@ -73,7 +73,7 @@ const TOOLS: Readonly<Record<string, readonly [MenuAction["type"], string, strin
 export function instructionsOf({ exercise, manifest, isChild }: Playing): readonly Instruction[] {
   const click = isChild ? "Click someone" : "Click a node";
   return exercise.tools.flatMap((tool): Instruction | Instruction[] => {
-    if (tool === "fire" && exercise.timers.length > 0)
+    if (tool.startsWith("fire") && tool !== "fire to" && exercise.timers.length > 0)
       return exercise.timers.map(({ label }) => ({
         type: "send",
         text: `${click} to ${label.charAt(0).toLowerCase()}${label.slice(1)}.`,
