@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { hit, MOUSE, nearestHitPoint, sameTarget } from "./hits.ts";
+import { hit, MOUSE, nearestHitPoint, nearestPath, sameTarget } from "./hits.ts";
 import { layOut } from "./layout.ts";
 import { pathsOf, pairsOf, pointOn } from "./link-paths.ts";
 
@@ -53,4 +53,22 @@ it("compares targets by type and ID", () => {
   expect(sameTarget({ type: "node", id: "n1" }, { type: "node", id: "n1" })).toBe(true);
   expect(sameTarget({ type: "message", id: 1 }, { type: "event", id: 1 })).toBe(false);
   expect(sameTarget({ type: "link", from: "a", to: "b" }, null)).toBe(false);
+});
+
+it("picks the shorter of two links that run along each other", () => {
+  const straight = (length: number) => ({
+    ...paths[0]!,
+    bent: false,
+    from: { x: 0, y: 0 },
+    to: { x: length, y: 0 },
+    length,
+  });
+  const [short, long] = [straight(100), straight(300)];
+  for (const both of [
+    [short, long],
+    [long, short],
+  ]) {
+    expect(nearestPath({ x: 50, y: 2 }, both, 8)).toBe(short);
+    expect(nearestPath({ x: 200, y: 2 }, both, 8)).toBe(long);
+  }
 });

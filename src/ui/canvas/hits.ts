@@ -47,6 +47,7 @@ export function nearestNode(p: Point, layout: Layout, reach: number): NodePositi
   return best;
 }
 
+/** Returns the link nearest to a point. Of two that run along each other, it's the shorter, which has no other spot to be clicked. */
 export function nearestPath(
   p: Point,
   paths: Iterable<LinkPath>,
@@ -56,7 +57,8 @@ export function nearestPath(
   let min = reach;
   for (const path of paths) {
     const away = distanceToPath(p, path);
-    if (away <= min) [best, min] = [path, away];
+    const isTie = best !== undefined && Math.abs(away - min) < 1;
+    if (isTie ? path.length < best!.length : away <= min) [best, min] = [path, away];
   }
   return best;
 }

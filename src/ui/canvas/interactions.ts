@@ -112,6 +112,12 @@ export class Interactions {
   clickTarget(at: Point, touch: boolean): Target | null {
     const { scene, plan } = this.host;
     const target = this.host.under(at, touch, scene?.tool === "cut");
+    // In an exercise about links, a passing message must not take the click.
+    const describe = (item: Target | null) => item && this.host.handlers.describeSelection?.(item);
+    if (target?.type === "message" && !describe(target)) {
+      const behind = this.host.under(at, touch, true);
+      if (describe(behind)) return behind;
+    }
     if (scene?.tool !== "direct" || target?.type !== "message" || !plan) return target;
     const packet = scene.packets.get(target.id);
     // A finger is too wide to miss the messages that stream along a link.
