@@ -250,7 +250,7 @@ export function testScenes(scenario: LessonScenario): void {
       expect(nodes.map(({ id }) => id)).toEqual(
         expect.arrayContaining((turn.stage ?? []).map(({ id }) => id)),
       );
-      const drawn = metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
+      const drawn = metrics.flatMap((metric) => (metric.figure ? [metric.id] : []));
       if (turn.board) expect([...FIGURES, ...drawn]).toContain(turn.board.figure);
       expect(monitors.map(({ id }) => id)).toEqual(expect.arrayContaining([...(turn.flags ?? [])]));
       // Only the named timers are offered, so the solution's must be among them.

@@ -25,7 +25,7 @@ import { watchTaps } from "./watch-taps.ts";
 import { keepTrying } from "../../loading/download.ts";
 import { watchFetchedFiles } from "../../loading/fetched-files.ts";
 import { followLesson } from "./scenes/follow-lesson.ts";
-import { preloadScenes } from "./scenes/SceneLayout.tsx";
+import { prepareCanvas, preloadScenes } from "./scenes/SceneLayout.tsx";
 
 const fetched = watchFetchedFiles();
 const lab = createLab({
@@ -88,7 +88,7 @@ if (import.meta.env.PROD && window.name !== LMS_FRAME && !isPreviewFrame()) {
   const beganAtLesson = route.type === "scenes" && findTitled(route.lesson) !== null;
   whenIdle(() => {
     void keepTrying(() => import("../features/offline/start-offline.ts")).then(
-      ({ startOffline }) => startOffline(lab, fetched, beganAtLesson),
+      ({ startOffline }) => startOffline(lab, fetched, beganAtLesson, prepareCanvas),
       () => undefined,
     );
   });

@@ -105,7 +105,7 @@ test("buttons don't give away a number, and don't list many keys", () => {
   const exercise = { tools: ["client write"], solution: ["at 1s client c1 write x 60"] };
   expect(requestsOf(playing(exercise))).toBeNull();
   expect(requestsOf(playing({ ...exercise, title: "Write 60." }))).toHaveLength(1);
-  const keys = [..."abcdefghi"];
+  const keys = "a b c d e f g h i".split(" ");
   expect(
     requestsOf(playing({ tools: ["client read"] }, { manifest: { ...manifest, keys } })),
   ).toBeNull();

@@ -17,6 +17,7 @@ import { LazyCanvasMenu } from "../LazyCanvasMenu.tsx";
 import { showCanvas } from "../show-canvas.ts";
 import { useStageGrowth } from "./use-stage-growth.ts";
 
+export { preloadParts } from "../../canvas/kit/lazy-parts.ts";
 export { CanvasNotes } from "./CanvasNotes.tsx";
 
 /** The code that lists an exercise's moves, once it has loaded. */

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
 import type { SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
+import { siteUrl } from "../../components/address.ts";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { Notice } from "../../features/overlays/Notice.tsx";
 import { Toaster } from "../../features/overlays/Toaster.tsx";
@@ -41,6 +42,11 @@ export async function preloadScenes(lab: Lab, lesson: string): Promise<void> {
   // The layout reports a failure when it loads them itself.
   void Promise.allSettled([SceneCanvas.fetch(), CanvasNotes.fetch()]);
   await preloadLesson(lab, lesson);
+}
+
+/** Loads the canvas's parts and these emblems ahead of time. Rejects if the canvas's code is lost. */
+export async function prepareCanvas(emblems: readonly string[]): Promise<void> {
+  await (await canvas()).preloadParts(emblems, siteUrl("emblems/"));
 }
 
 /** The media query for the layout that puts the text below the canvas. */

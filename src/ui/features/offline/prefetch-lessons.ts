@@ -2,8 +2,6 @@
 import { lessons } from "../../../lessons/catalog/lessons.ts";
 import { keepTrying } from "../../../loading/download.ts";
 import { withImports } from "../../../loading/site-files.ts";
-import { preloadParts } from "../../canvas/kit/lazy-parts.ts";
-import { siteUrl } from "../../components/address.ts";
 import type { Lab } from "../../store/lab.ts";
 import { preloadLesson } from "../../store/lesson-loader.ts";
 import type { Page } from "../../store/page.ts";
@@ -17,20 +15,23 @@ import { keep, siteFiles } from "./offline-copy.ts";
 /** How long a lesson gets to open before the prefetching for it starts, in wall ms. */
 const OPENING = 2_000;
 
+/** Gets the canvas ready to draw a scene with these emblems. */
+export type PrepareCanvas = (emblems: readonly string[]) => Promise<void>;
+
 /** Prefetches for the open lesson and for each one that is opened later. */
-export function prefetchLessons(lab: Lab): void {
+export function prefetchLessons(lab: Lab, prepareCanvas: PrepareCanvas): void {
   let last: string | null = null;
   const follow = ({ route, embed, staged }: Page, delay: number): void => {
     if (route.type !== "scenes" || embed !== null || !staged || route.lesson === last) return;
     // Prefetching is optional, so an error such as full storage only ends it.
-    setTimeout(() => void prefetch(lab, route.lesson).catch(() => undefined), delay);
+    setTimeout(() => void prefetch(lab, route.lesson, prepareCanvas).catch(() => undefined), delay);
     last = route.lesson;
   };
   follow(lab.page.getState(), 0);
   lab.page.subscribe((page) => follow(page, OPENING));
 }
 
-async function prefetch(lab: Lab, lesson: string): Promise<void> {
+async function prefetch(lab: Lab, lesson: string, prepareCanvas: PrepareCanvas): Promise<void> {
   const next = lessonToPrefetch(lesson) ?? "";
   await preloadLesson(lab, next);
   const site = await siteFiles();
@@ -40,7 +41,7 @@ async function prefetch(lab: Lab, lesson: string): Promise<void> {
   await keepTrying(() => keep([...new Set([...opening, ...rest])]));
   const emblems = opening.flatMap((path) => /^emblems\/(.+)\.svg$/.exec(path)?.[1] ?? []);
   await preloadFigures();
-  await preloadParts(emblems, siteUrl("emblems/"));
+  await prepareCanvas(emblems);
   performance.mark("netsplit:prefetched");
 }
 

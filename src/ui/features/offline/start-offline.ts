@@ -3,6 +3,7 @@ import type { FetchedFiles } from "../../../loading/fetched-files.ts";
 import type { Lab } from "../../store/lab.ts";
 import { firstMinuteEnds } from "./first-minute.ts";
 import { CAN_WORK_OFFLINE, keepFetchedFiles, keepImports, offlineCache } from "./offline-copy.ts";
+import type { PrepareCanvas } from "./prefetch-lessons.ts";
 import { registerServiceWorker } from "./service-worker.ts";
 
 /**
@@ -15,11 +16,12 @@ export async function startOffline(
   lab: Lab,
   fetched: FetchedFiles,
   beganAtLesson: boolean,
+  prepareCanvas: PrepareCanvas,
 ): Promise<void> {
   const minute = firstMinuteEnds(lab);
   void minute
     .then(() => keepTrying(() => import("./prefetch-lessons.ts")))
-    .then(({ prefetchLessons }) => prefetchLessons(lab));
+    .then(({ prefetchLessons }) => prefetchLessons(lab, prepareCanvas));
   if (!CAN_WORK_OFFLINE) return;
   try {
     await keepFetchedFiles(fetched);
