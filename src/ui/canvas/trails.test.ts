@@ -11,6 +11,7 @@ const parse = (texts: readonly string[]) =>
 test.each([
   ["a request and its reply", ["ask 0 10", "yes 10 20"], true],
   ["a reply before the slowest request has arrived", ["ask 0 10", "ask 0 50", "yes 10 20"], true],
+  ["one label for two steps", ["book 0 10", "done 10 20", "book 20 30"], false],
   ["messages that cross", ["Oslo 0 10", "Rome 1 11"], false],
   ["a message that overtakes another", ["question 0 30", "answer 10 20"], false],
 ])("numbers %s only if they happened in turn", (_, trails, expected) => {

@@ -102,6 +102,13 @@ export function isSequence(
   const labels = [...new Set(trails.map(({ label }) => label))];
   const first = (label: string, time: "sentAt" | "arrivedAt"): number =>
     Math.min(...trails.filter((trail) => trail.label === label).map((trail) => trail[time]));
+  // Arrows that share a label also share its number, so they must have been on their way together.
+  if (
+    trails.some(
+      ({ label, sentAt }) => sentAt >= first(label, "arrivedAt") && sentAt > first(label, "sentAt"),
+    )
+  )
+    return false;
   return labels
     .slice(1)
     .every((label, i) => first(label, "sentAt") >= first(labels[i]!, "arrivedAt"));

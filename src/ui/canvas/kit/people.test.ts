@@ -45,3 +45,11 @@ test("a server's light isn't green while it's stalled or its request hangs", () 
     "broken",
   ]);
 });
+
+test("a crowd cheers up once its latest requests succeed", () => {
+  const after = (successes: number) => {
+    const recent = Array.from({ length: 40 }, (_, i) => (i < 40 - successes ? "failed" : "served"));
+    return moodOf(servedNode(0, { outcomes: { recent } }), true);
+  };
+  expect([after(7), after(8)]).toEqual(["sad", "happy"]);
+});

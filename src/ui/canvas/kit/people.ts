@@ -21,6 +21,9 @@ const RAISED_BROWS = "M-12 -25 L-4 -28 M4 -28 L12 -25";
 const CLOSED_EYES = "M-11 -21 Q-7 -17 -3 -21 M3 -21 Q7 -17 11 -21";
 const SHIRT = "M-29 32 L-29 26 Q-29 7 -8 5 Q0 13 8 5 Q29 7 29 26 L29 32 Z";
 
+/** A crowd forgets its failures after this many successes in a row. */
+const RECOVERY = 8;
+
 /** Someone who has no outcomes takes their mood from their status line. */
 const MOODS = { plain: "neutral", good: "happy", warning: "worried", bad: "sad" } as const;
 
@@ -38,6 +41,7 @@ export function moodOf({ outcomes, status, view, overdue = 0 }: NodeFrame, crowd
 function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean): Mood {
   if (!crowd) return outcomes.latest.service === "served" ? "happy" : "sad";
   const { recent } = outcomes;
+  if (recent.slice(-RECOVERY).every((one) => one === "served")) return "happy";
   const share = (service: Service) =>
     recent.filter((one) => one === service).length / recent.length;
   if (share("failed") >= 0.3) return "sad";
