@@ -24,6 +24,14 @@ test("a leader that doesn’t check with its followers claims no confirmations",
   expect(stamps(closeUp("checklist", "2-a-leader-too-many", 7.9))[1]).toBe("skipped");
 });
 
+test("an answer that skipped the check is marked as unchecked", () => {
+  expect(closeUp("checklist", "2-a-leader-too-many", 7.9).rows[0]!.cards[2]).toMatchObject({
+    value: "Rome",
+    severity: "warning",
+    stamp: "unchecked",
+  });
+});
+
 test("a new leader has no read index until its no-op is committed", () => {
   expect(stamps(closeUp("checklist", "5-a-new-leader", 7.9))[0]).toBe("not yet");
 });

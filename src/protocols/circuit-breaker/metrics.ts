@@ -169,8 +169,8 @@ export const loadAndGoodput = defineChecks<LogEvents, Request | Response>().defi
         x: time,
         y: axis("per second", { from: 0 }),
         series: [
-          measuredSeries("attempts", "attempts", "steps", of("attempts")),
           measuredSeries("asked", "requests", "steps", of("asked")),
+          measuredSeries("attempts", "attempts", "steps", of("attempts")),
           measuredSeries("answered", "goodput", "steps", of("answered")),
           publishedSeries("capacity", "capacity", "steps", of("capacity")),
         ],

@@ -90,6 +90,7 @@ export const checklist = figureMetric("checklist", (world) => {
       severity: "bad",
       stamp: "skipped",
     };
+    if (answer !== null) cards[2] = { ...cards[2], severity: "warning", stamp: "unchecked" };
   }
   return { type: "cards", title: `Before ${id} answers a read`, rows: [{ cards }] };
 });
