@@ -7,6 +7,8 @@ test.each([
   ["2-wrong-key", 1.5, "checks", "rows.0.cards.0", { value: "1234", stamp: "401" }],
   ["4-boundary", 60.5, "counts", "rows.0.cards.2", { title: "In 1 s", stamp: "2× the limit" }],
   ["6-flood", 60.5, "counts", "rows.0.cards.2", { value: "101", severity: "good" }],
+  ["6-flood", 60.5, "counts", "rows.0.cards.1", { title: "Newly earned", value: "1" }],
+  ["5-bucket", 1.5, "bucket", "rows.0.cards.1", { tokens: [{ emblem: "coin", state: "open" }] }],
   ["7-two", 2.2, "counts", "rows.0.cards.2", { value: "200", severity: "bad" }],
   ["5-bucket", 41.4, "bucket", "rows.0.cards.2", { value: "2" }],
   ["8-canary", 30.45, "versions", "rows.0.cards.1", { stamp: "rolled back" }],

@@ -104,7 +104,10 @@ interface Count {
   readonly last: Micros;
 }
 
-/** Adds up the bot's admitted requests: across gateways if there are several, or else across the last two minutes. */
+/**
+ * Adds up the bot's admitted requests: across gateways if there are several, or else across the last two minutes. A token
+ * bucket has no windows, so its total is split into one full bucket and the tokens earned on top of that.
+ */
 export const counts = defineMetric<readonly Count[]>({
   id: "counts",
   current: true,
@@ -132,20 +135,27 @@ export const counts = defineMetric<readonly Count[]>({
         own: all.find((old) => old.gateway === node.spec.id && old.minute === minute),
       }));
     });
-    const cards = parts.map(({ title, own }, i): Card => ({
+    const shown = parts.flatMap(({ own }) => own ?? []);
+    const total = shown.reduce((sum, { count }) => sum + count, 0);
+    const isBucket = nodes.length === 1 && world.settings.parameters["limiter"] === "bucket";
+    const terms = isBucket
+      ? [
+          { title: "Saved", count: Math.min(total, limit) },
+          { title: "Newly earned", count: Math.max(0, total - limit) },
+        ]
+      : parts.map(({ title, own }) => ({ title, count: own?.count ?? 0 }));
+    const cards = terms.map(({ title, count }, i): Card => ({
       title,
       epoch: valueColor(String(i + 1)),
-      emblem: "robot",
-      value: String(own?.count ?? 0),
-      meter: { value: own?.count ?? 0, max: limit },
-      ...((own?.count ?? 0) >= limit && { stamp: "full" }),
+      emblem: isBucket ? "coin" : "robot",
+      value: String(count),
+      meter: { value: count, max: limit },
+      ...(count >= limit && { stamp: isBucket ? "spent" : "full" }),
       ...(i > 0 && { link: { sign: "+" } }),
     }));
-    const shown = parts.flatMap(({ own }) => own ?? []);
     if (cards.length > 1 && shown.length > 0) {
       const start = Math.min(...shown.map((c) => c.first));
       const span = Math.max(...shown.map((c) => c.last)) - start;
-      const total = shown.reduce((sum, { count }) => sum + count, 0);
       const ratio = Number((total / limit).toFixed(1));
       cards.push({
         title: `In ${Math.max(1, Math.round((world.time - start) / SECOND))} s`,
@@ -170,21 +180,22 @@ export const bucket = figureMetric("bucket", (world) => {
   const counter = gateway.counters[API_KEYS.alice] ?? [];
   const level = limiterOf(gateway).left(counter, clocksOf(gateways.one(world), world));
   const stored = counter[0] === undefined ? size : Math.floor(counter[0] / MINUTE);
-  const coins = (count: number): Card =>
-    size > MAX_COINS
+  // The two cards share the bucket's slots, so together they show its capacity.
+  const coins = (count: number, slots: number): Card =>
+    size > MAX_COINS || slots === 0
       ? { emblem: "coin", value: String(count) }
       : {
           tokens: [
             ...repeat(count, { emblem: "coin" }),
-            ...repeat(size - count, { emblem: "coin", state: "open" }),
+            ...repeat(slots - count, { emblem: "coin", state: "open" }),
           ],
         };
   const cards: Card[] = [
-    { title: "Saved", tone: "leader", ...coins(stored) },
+    { title: "Saved", tone: "leader", ...coins(stored, stored) },
     {
       title: "Newly earned",
       link: { sign: "+" },
-      ...coins(Math.floor(level) - stored),
+      ...coins(Math.floor(level) - stored, size - stored),
       meter: { value: level % 1, max: 1 },
     },
     {
