@@ -1,8 +1,10 @@
 /** Lists the moves that an exercise allows on a node, link, or message. */
 import type { Playing } from "./exercise-player.ts";
 import { requestsOf } from "./exercise-requests.ts";
+import type { Lab } from "./lab.ts";
 import { actionsFor, type MenuAction } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
+import type { Menu } from "./slices/selection.ts";
 import type { Target } from "./target.ts";
 
 const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
@@ -34,6 +36,25 @@ export function movesFor(target: Target, run: Run, playing: Playing): readonly M
     .filter(({ client }) => client === target.id)
     .map(({ label, line }): MenuAction => ({ type: "send", label, line }));
   return [...requests, ...actions];
+}
+
+/** Makes a target's only move after a click, and otherwise opens a menu of its moves. A target without any is selected. */
+export function makeOrOffer(
+  lab: Lab,
+  playing: Playing,
+  { target, at }: Menu,
+  how: "click" | "menu",
+): void {
+  const items = movesFor(target, lab.live.getState(), playing).map(({ line, ...move }) => ({
+    ...move,
+    run: () => void lab.interventions.tryIntervene(line),
+  }));
+  if (items.length === 0) lab.page.setState({ selected: target });
+  else if (items.length === 1 && how === "click") items[0]!.run();
+  else {
+    const title = target.type === "node" ? target.id : `This ${target.type}`;
+    lab.page.setState({ menu: { target, at, custom: { title, groups: [items] } } });
+  }
 }
 
 /** Says what a click does, in words that follow “Click to.” Returns null if there are no moves. */

@@ -132,19 +132,9 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   );
 }
 
-/** Handles a click or a request for a menu during an exercise. A click makes the only move, if there is just one. */
+/** Handles a click or a request for a menu during an exercise. */
 async function offerMoves(lab: Lab, target: Target, at: Menu["at"], how: "click" | "menu") {
-  const { movesFor } = await loadMoves();
+  const { makeOrOffer } = await loadMoves();
   const { playing } = getLessonPlayer(lab).exercise;
-  const offered = playing ? movesFor(target, lab.live.getState(), playing) : [];
-  const items = offered.map(({ line, ...move }) => ({
-    ...move,
-    run: () => void lab.interventions.tryIntervene(line),
-  }));
-  if (items.length === 0) lab.page.setState({ selected: target });
-  else if (items.length === 1 && how === "click") items[0]!.run();
-  else {
-    const title = target.type === "node" ? target.id : `This ${target.type}`;
-    lab.page.setState({ menu: { target, at, custom: { title, groups: [items] } } });
-  }
+  if (playing) makeOrOffer(lab, playing, { target, at }, how);
 }
