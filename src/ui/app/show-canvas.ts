@@ -103,7 +103,12 @@ export function showCanvas(
         }),
       );
   };
-  const draw = (): void => taps.after(update);
+  const draw = (): void => {
+    const { route, staged } = lab.page.getState();
+    // Freezing can't wait for a tap's response, or a resize in that frame would draw the old scene again.
+    if (route.type === "scenes" && staged === null) canvas.freeze();
+    taps.after(update);
+  };
   draw();
   const subscriptions = [
     shown.live.subscribe(draw),
