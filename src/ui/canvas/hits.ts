@@ -47,7 +47,7 @@ export function nearestNode(p: Point, layout: Layout, reach: number): NodePositi
   return best;
 }
 
-/** Returns the link nearest to a point. Of two that run along each other, it's the shorter, which has no other spot to be clicked. */
+/** Returns the link nearest to a point. If two links overlap there, it returns the shorter one. */
 export function nearestPath(
   p: Point,
   paths: Iterable<LinkPath>,

@@ -52,7 +52,7 @@ export class SceneRuns {
     this.#open = null;
     const before = this.#lesson;
     this.#lesson = this.session.state.getState().id;
-    // The next lesson's run is ready at once, so drawing it would otherwise hold up the lesson's text.
+    // The next lesson's run is already prepared, so drawing it would otherwise hold up the lesson's text.
     if (before !== null && before !== this.#lesson) {
       await lab.taps.painted();
       if (!isCurrent()) return null;
