@@ -1,10 +1,20 @@
 /** Downloads the site's files into the browser's cache, for the page and for the workers. */
 import { nextAttempt } from "./retry.ts";
 
-/** The downloads in progress, by URL. The page's startup script begins the first ones before this module arrives. */
-const pending = ((
-  globalThis as { netsplitDownloads?: Map<string, Promise<unknown>> }
-).netsplitDownloads ??= new Map<string, Promise<unknown>>());
+interface Downloads {
+  /** The downloads in progress, by URL. */
+  readonly pending: Map<string, Promise<unknown>>;
+  /** The URLs of the modules that the page has preloaded, which need no download. */
+  readonly preloaded: Set<string>;
+}
+
+// The page's startup script has its own copy of this module, and begins the first downloads before the app arrives.
+const { pending, preloaded } = ((
+  globalThis as { netsplitDownloads?: Downloads }
+).netsplitDownloads ??= {
+  pending: new Map(),
+  preloaded: new Set(),
+});
 
 /** The error for files that didn't arrive. Unlike other errors, it can go away by itself. */
 export class DownloadError extends Error {
@@ -47,6 +57,23 @@ export async function download(urls: readonly string[]): Promise<void> {
 }
 
 /**
+ * Downloads files, and then has the browser compile the modules among them, so that importing those takes no further
+ * trip to the cache. Only the page can do this, not a worker.
+ *
+ * @param urls Absolute URLs.
+ * @throws DownloadError if any of them doesn't arrive in full.
+ */
+export async function preloadModules(urls: readonly string[]): Promise<void> {
+  await download(urls);
+  for (const href of urls.filter((url) => url.endsWith(".js"))) {
+    document.head.append(
+      Object.assign(document.createElement("link"), { rel: "modulepreload", href }),
+    );
+    preloaded.add(href);
+  }
+}
+
+/**
  * Calls `load`, which imports or downloads something, until no file is lost. Other errors are passed on.
  *
  * @param onLost is called after each failure, so that the caller can tell the user.
@@ -69,8 +96,9 @@ export async function downloadsSettled(): Promise<void> {
 }
 
 async function findLost(urls: readonly string[]): Promise<string[]> {
-  const results = await Promise.allSettled(urls.map((url) => pending.get(url) ?? start(url)));
-  return urls.filter((_, i) => results[i]!.status === "rejected");
+  const needed = urls.filter((url) => !preloaded.has(url));
+  const results = await Promise.allSettled(needed.map((url) => pending.get(url) ?? start(url)));
+  return needed.filter((_, i) => results[i]!.status === "rejected");
 }
 
 function start(url: string): Promise<unknown> {

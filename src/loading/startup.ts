@@ -2,7 +2,7 @@
  * The script that the build puts inside every page, so that it runs before the app has arrived. It downloads what the
  * address will need instead of waiting for the app to ask, shows the progress, and retries if the app itself is lost.
  */
-import { download } from "./download.ts";
+import { download, preloadModules } from "./download.ts";
 import { nextAttempt } from "./retry.ts";
 
 /** Files by their path below the site's root, each with its size on the network in bytes. */
@@ -36,7 +36,7 @@ const urlsOf = (files: SizedFiles): string[] => Object.keys(files).map((path) =>
 const expected: Record<string, number> = { ...app };
 
 /** A lost file isn't a problem yet, because the app asks for it again. */
-const prefetch = (files: SizedFiles) => download(urlsOf(files)).catch(() => undefined);
+const prefetch = (files: SizedFiles, load = download) => load(urlsOf(files)).catch(() => undefined);
 
 async function prefetchLesson(): Promise<void> {
   const address = /^#\/./.test(location.hash)
@@ -57,8 +57,8 @@ async function prefetchLesson(): Promise<void> {
   const { text, scenario } = (await list.json()) as LessonStartup;
   Object.assign(expected, layout, isLab ? {} : text, worker, scenario);
   await workerArrived;
-  if (!isLab) await prefetch(text);
-  await prefetch({ ...scenario, ...layout });
+  if (!isLab) await prefetch(text, preloadModules);
+  await Promise.all([prefetch(scenario), prefetch(layout, preloadModules)]);
   // Switching to the web font after it has arrived lays out the page once instead of twice.
   const family = getComputedStyle(document.documentElement).getPropertyValue("--font-text");
   await document.fonts.load(`1em ${family}`);

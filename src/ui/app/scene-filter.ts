@@ -44,11 +44,18 @@ function placesOf({ places, phonePlaces }: Cast): SceneView["places"] {
   return phonePlaces && window.matchMedia(PHONE).matches ? phonePlaces : places;
 }
 
-/** Returns the manifest with only the scene's nodes and links, at the scene's positions for this screen. */
+const lastStaged = new WeakMap<Manifest, Pick<Cast, "ways" | "places"> & { staged: Manifest }>();
+
+/**
+ * Returns the manifest with only the scene's nodes and links, at the scene's positions for this screen. The result is
+ * the same object until the scene changes, so that its layouts can be reused.
+ */
 export function stagedManifest(manifest: Manifest, view: Cast): Manifest {
   const { ways, phonePlaces } = view;
   const places = placesOf(view);
   if (places === null) return manifest;
+  const last = lastStaged.get(manifest);
+  if (last?.ways === ways && last.places === places) return last.staged;
   const users = manifest.nodes.filter(({ kind, body }) =>
     body ? body === "user" : kind === "client",
   );
@@ -64,7 +71,7 @@ export function stagedManifest(manifest: Manifest, view: Cast): Manifest {
   const clients = new Set(nodes.flatMap(({ id, kind }) => (kind === "client" ? [id] : [])));
   const used = (from: string, to: string): boolean =>
     !(clients.has(from) || clients.has(to)) || ways.has(`${from}>${to}`);
-  return {
+  const staged = {
     ...manifest,
     nodes,
     links:
@@ -72,4 +79,6 @@ export function stagedManifest(manifest: Manifest, view: Cast): Manifest {
         ? links
         : links.filter(({ from, to }) => shown.has(from) && shown.has(to) && used(from, to)),
   };
+  lastStaged.set(manifest, { ways, places, staged });
+  return staged;
 }

@@ -13,8 +13,13 @@ export interface Box {
   readonly height: number;
 }
 
+/** Returns a vector's length. `Math.hypot` is several times slower, which shows when links are laid out. */
+function norm(x: number, y: number): number {
+  return Math.sqrt(x * x + y * y);
+}
+
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y);
+  return norm(a.x - b.x, a.y - b.y);
 }
 
 export function distanceToSegment(p: Point, a: Point, b: Point): number {
@@ -23,7 +28,7 @@ export function distanceToSegment(p: Point, a: Point, b: Point): number {
   const square = dx * dx + dy * dy;
   if (square === 0) return distance(p, a);
   const t = Math.max(0, Math.min(1, ((p.x - a.x) * dx + (p.y - a.y) * dy) / square));
-  return Math.hypot(p.x - a.x - t * dx, p.y - a.y - t * dy);
+  return norm(p.x - a.x - t * dx, p.y - a.y - t * dy);
 }
 
 /** Returns a positive number if the points `a`, `b`, and `c` make a clockwise turn on the screen. */
@@ -117,7 +122,7 @@ export function placeBox({ x, y, width, height }: Box, origin: Point, scale: num
 
 /** Returns the distance from a point to a box, which is 0 inside the box. */
 export function distanceToBox(p: Point, { x, y, width, height }: Box): number {
-  return Math.hypot(Math.max(x - p.x, 0, p.x - x - width), Math.max(y - p.y, 0, p.y - y - height));
+  return norm(Math.max(x - p.x, 0, p.x - x - width), Math.max(y - p.y, 0, p.y - y - height));
 }
 
 /** Returns where the ray from `inside` toward `target` leaves the box. */

@@ -124,6 +124,10 @@ function attemptsFor(count: number, width: number, height: number, presenter: bo
   ];
 }
 
+/** The latest layouts with their inputs. A phone tries several heights for a scene, and the canvas then needs one of them. */
+const recent: { readonly inputs: readonly unknown[]; readonly layout: Layout }[] = [];
+const MAX_RECENT = 10;
+
 /** Lays out the nodes on a canvas of the given size, in CSS pixels. */
 export function layOut(
   nodes: readonly NodeInfo[],
@@ -131,6 +135,22 @@ export function layOut(
   height: number,
   presenter: boolean,
   options: LayoutOptions = {},
+): Layout {
+  const { exact, nameOf, seats, insets } = options;
+  const inputs = [nodes, width, height, presenter, exact, nameOf, seats, insets];
+  const known = recent.find((one) => one.inputs.every((input, i) => input === inputs[i]));
+  if (known) return known.layout;
+  const layout = computeLayout(nodes, width, height, presenter, options);
+  if (recent.unshift({ inputs, layout }) > MAX_RECENT) recent.pop();
+  return layout;
+}
+
+function computeLayout(
+  nodes: readonly NodeInfo[],
+  width: number,
+  height: number,
+  presenter: boolean,
+  options: LayoutOptions,
 ): Layout {
   const { exact = false, nameOf = (id) => id, seats } = options;
   // On a phone, a lesson can't spare the margin that it keeps for the labels of outlines.
@@ -183,7 +203,7 @@ export function layOut(
   }
   // If the ring doesn't fit, a few nodes are still better as bodies at their hints than as dots.
   if (seats && nodes.length <= MAX_WITHOUT_RING)
-    return layOut(nodes, width, height, presenter, { ...options, seats: undefined });
+    return computeLayout(nodes, width, height, presenter, { ...options, seats: undefined });
   const { r, positions } = layOutDots(
     nodes,
     area,

@@ -380,6 +380,7 @@ function anchored(
     // Prefer the middle of the link, where users look first. Another position wins only if it has clearly more room.
     let room = 26 - Math.abs(t - 0.5) * 12;
     for (const other of all) {
+      if (room <= max + 1) break;
       if (other !== one) room = Math.min(room, distanceToPath(here, other));
     }
     for (const position of positions) {
