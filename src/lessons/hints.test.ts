@@ -79,6 +79,17 @@ describe("parsing", () => {
     expect(() => exerciseWith(SOLVED, "`timers a`")).toThrow("name each timer’s action");
   });
 
+  test("an exercise can list its requests", () => {
+    expect(exerciseWith(SOLVED, "`requests c1,c2 read x = Look`").requests).toEqual([
+      { client: "c1", label: "Look", line: "client c1 read x" },
+      { client: "c2", label: "Look", line: "client c2 read x" },
+    ]);
+    for (const bad of ["c1 read x", "c1 = Look", "c1 read x; crash n1 = Look"])
+      expect(() => exerciseWith(SOLVED, `\`requests ${bad}\``)).toThrow(
+        "give each request its clients",
+      );
+  });
+
   test("the heading is the task, and the Solved paragraph is the explanation", () => {
     const hint = "1. `reject after 1s before 2s A then B` `try at 1s heal; at 2s heal` Not _that_.";
     expect(exerciseWith(`${hint}\n\n${SOLVED}`)).toMatchObject({

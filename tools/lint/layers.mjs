@@ -257,6 +257,12 @@ export const LAYERS = [
     ],
     packages: ["node:", "commander"],
   },
+  // This test connects the store's code to the worker's, as the page does.
+  {
+    name: "exercise controls test",
+    files: /^ui\/store\/exercise-controls\.slow\.test\.ts$/,
+    imports: ["store", "worker", "messages"],
+  },
   {
     name: "store",
     files: /^ui\/store\//,

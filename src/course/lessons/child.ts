@@ -30,6 +30,7 @@ import {
   EXERCISE_PREFIX,
   parseBeatText,
   parseQuestion,
+  parseRequests,
   parseTimers,
   REMEMBER,
   SOLVED_LABEL,
@@ -224,8 +225,11 @@ function relabel(
 
 function childExercise(exercise: Exercise, quote: Section | null): Exercise | null {
   if (!quote) return null;
-  let { timers } = exercise;
-  applyDirectives(quote, { timers: (rest, at) => void (timers = parseTimers(rest, at)) });
+  let { timers, requests } = exercise;
+  applyDirectives(quote, {
+    timers: (rest, at) => void (timers = parseTimers(rest, at)),
+    requests: (rest, at) => void (requests = parseRequests(rest, at)),
+  });
   const line = lineOf(quote.heading);
   if (!quote.title.startsWith(EXERCISE_PREFIX))
     throw new LessonError(line, `start the heading with “${EXERCISE_PREFIX}”`);
@@ -245,6 +249,7 @@ function childExercise(exercise: Exercise, quote: Section | null): Exercise | nu
     task: renderParagraph(quote.heading.children!, EXERCISE_PREFIX.length),
     watch,
     timers,
+    ...(requests && { requests }),
     hints: exercise.hints.map((hint, i) => ({ ...hint, text: renderHtml(hints[i]!.children!) })),
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };

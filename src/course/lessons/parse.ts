@@ -57,6 +57,7 @@ import {
   EXERCISE_PREFIX,
   parseBeatText,
   parseQuestion,
+  parseRequests,
   parseTimers,
   REMEMBER,
   SOLVED_LABEL,
@@ -343,6 +344,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   const where: string[] = [];
   let figures: Pick<Exercise, "figures"> = {};
   let timers: Exercise["timers"] = [];
+  let requests: Exercise["requests"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
   let stage: Pick<Exercise, "stage"> = {};
   const drawing = stageDirectives();
@@ -355,6 +357,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
       choices.push({ parameter, values });
     },
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
+    requests: (rest, at) => void (requests = parseRequests(rest, at)),
     ...drawing.handlers,
     figure: (rest) => void (figures = { figures: rest.split(" ") }),
     run: (name, at) => void (script = runNamed(name, at, runs)),
@@ -389,6 +392,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...stage,
     ...drawing.values,
     ...(choices.length > 0 && { choices }),
+    ...(requests && { requests }),
     timers,
     ends: until ?? ends ?? defaultEnd(script),
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),

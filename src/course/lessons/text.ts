@@ -61,11 +61,27 @@ function parseWatch(paragraph: Node, limit: number): string {
 
 /** Parses a `timers` directive, such as `gossip = Tell a friend | retry = Try again`. @throws LessonError */
 export function parseTimers(text: string, line: number): Exercise["timers"] {
+  const usage = "name each timer’s action, as in: timers gossip = Tell a friend";
+  return parseLabels(text, line, usage).map(([timer, label]) => ({ timer, label }));
+}
+
+/** Parses a `requests` directive, such as `c1,c2 read x = Look | c1 write x Oslo = Book Oslo`. @throws LessonError */
+export function parseRequests(text: string, line: number): NonNullable<Exercise["requests"]> {
+  const usage = "give each request its clients and a label, as in: requests c1,c2 read x = Look";
+  return parseLabels(text, line, usage).flatMap(([request, label]) => {
+    const [, clients, operation] = /^([\w,-]+) (\w[^;\n]*)$/.exec(request) ?? [];
+    if (!clients) throw new LessonError(line, usage);
+    return clients
+      .split(",")
+      .map((client) => ({ client, label, line: `client ${client} ${operation}` }));
+  });
+}
+
+function parseLabels(text: string, line: number, usage: string): [string, string][] {
   return text.split("|").map((entry) => {
-    const [timer, label, ...more] = entry.split("=").map((part) => part.trim());
-    if (!timer || !label || more.length > 0)
-      throw new LessonError(line, "name each timer’s action, as in: timers gossip = Tell a friend");
-    return { timer, label };
+    const [subject, label, ...more] = entry.split("=").map((part) => part.trim());
+    if (!subject || !label || more.length > 0) throw new LessonError(line, usage);
+    return [subject, label];
   });
 }
 

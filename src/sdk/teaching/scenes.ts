@@ -304,6 +304,12 @@ export interface Exercise extends Task {
   readonly watch: string | null;
   /** What firing each timer means in the story. If any are listed, a click on a node offers only these. */
   readonly timers: readonly { readonly timer: string; readonly label: string }[];
+  /** The requests that the `client` tool offers as buttons, each with its script line. Without them, it offers a form. */
+  readonly requests?: readonly {
+    readonly client: string;
+    readonly label: string;
+    readonly line: string;
+  }[];
   /** Limits the values that the `set` tool offers for these parameters. */
   readonly choices?: readonly { readonly parameter: string; readonly values: readonly string[] }[];
   /** Replaces the scene's nodes and their positions. */

@@ -1,6 +1,5 @@
 /** Lists the moves that an exercise allows on a node, link, or message. */
 import type { Playing } from "./exercise-player.ts";
-import { requestsOf } from "./exercise-requests.ts";
 import type { Lab } from "./lab.ts";
 import { actionsFor, type MenuAction } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
@@ -32,7 +31,7 @@ export function movesFor(target: Target, run: Run, playing: Playing): readonly M
   // A link's first action applies to both of its directions.
   if (target.type === "link") return actions.slice(0, 1);
   const isUp = target.type === "node" && run.nodes.get(target.id)?.status === "up";
-  const requests = (isUp ? (requestsOf(playing) ?? []) : [])
+  const requests = (isUp ? (exercise.requests ?? []) : [])
     .filter(({ client }) => client === target.id)
     .map(({ label, line }): MenuAction => ({ type: "send", label, line }));
   return [...requests, ...actions];

@@ -30,7 +30,7 @@ const LINK_TOOLS: ReadonlySet<string> = new Set(["cut", "heal", "stall", "latenc
 export interface Playing {
   readonly exercise: Pick<
     Exercise,
-    "tools" | "choices" | "timers" | "solution" | "hints" | "title"
+    "tools" | "choices" | "timers" | "requests" | "solution" | "title"
   >;
   readonly manifest: Manifest;
   /** The IDs of the nodes on the canvas. */

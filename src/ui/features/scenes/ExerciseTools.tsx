@@ -8,7 +8,6 @@ import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { Switch } from "../../components/Switch.tsx";
 import type { Playing } from "../../store/exercise-player.ts";
-import { clientsOf, requestsOf } from "../../store/exercise-requests.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { Parameters } from "../controls/Parameters.tsx";
 import { ClientForm } from "../inspect/ClientForm.tsx";
@@ -108,17 +107,16 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
   );
 }
 
-/** Shows a button for each request that a client can send, or a form if there are too many. */
+/** Shows a button for each request that the exercise lists, or a form if it lists none. */
 function Requests({ playing }: { readonly playing: Playing }) {
   const lab = useLab();
   const { exercise, manifest, cast } = playing;
   const nodes = manifest.nodes.filter(({ id }) => cast.includes(id));
-  const clients = clientsOf(playing);
-  const offered = requestsOf(playing);
+  const offered = exercise.requests;
   if (offered)
     return (
       <div className={styles.requests}>
-        {clients.map((id) => (
+        {[...new Set(offered.map(({ client }) => client))].map((id) => (
           <div key={id} role="group" aria-label={`Requests from ${id}`}>
             <b>{cast.includes(id) && id}</b>
             <div>
@@ -141,6 +139,10 @@ function Requests({ playing }: { readonly playing: Playing }) {
     );
   const operations = named(exercise.tools, "client");
   const requests = clientRequests(exercise.solution, manifest.operations);
+  const needed = requests.map(({ client }) => client);
+  const clients = manifest.nodes
+    .filter(({ id, kind }) => kind === "client" && (cast.includes(id) || needed.includes(id)))
+    .map(({ id }) => id);
   const servers = nodes.filter(({ kind }) => kind !== "client").map(({ id }) => id);
   return (
     <div className={styles.controls}>
