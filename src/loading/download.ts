@@ -56,21 +56,9 @@ export async function download(urls: readonly string[]): Promise<void> {
   if (lost.length > 0) throw new DownloadError(lost);
 }
 
-/**
- * Downloads files, and then has the browser compile the modules among them, so that importing those takes no further
- * trip to the cache. Only the page can do this, not a worker.
- *
- * @param urls Absolute URLs.
- * @throws DownloadError if any of them doesn't arrive in full.
- */
-export async function preloadModules(urls: readonly string[]): Promise<void> {
-  await download(urls);
-  for (const href of urls.filter((url) => url.endsWith(".js"))) {
-    document.head.append(
-      Object.assign(document.createElement("link"), { rel: "modulepreload", href }),
-    );
-    preloaded.add(href);
-  }
+/** Records that the browser is preloading a module that has arrived, so that importing it skips the download. */
+export function markPreloaded(url: string): void {
+  preloaded.add(url);
 }
 
 /**

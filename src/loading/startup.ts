@@ -2,7 +2,7 @@
  * The script that the build puts inside every page, so that it runs before the app has arrived. It downloads what the
  * address will need instead of waiting for the app to ask, shows the progress, and retries if the app itself is lost.
  */
-import { download, preloadModules } from "./download.ts";
+import { download, markPreloaded } from "./download.ts";
 import { nextAttempt } from "./retry.ts";
 
 /** Files by their path below the site's root, each with its size on the network in bytes. */
@@ -37,6 +37,16 @@ const expected: Record<string, number> = { ...app };
 
 /** A lost file isn't a problem yet, because the app asks for it again. */
 const prefetch = (files: SizedFiles, load = download) => load(urlsOf(files)).catch(() => undefined);
+
+/** Downloads the page's files, and has the browser compile the modules among them before the app imports them. */
+async function preloadModules(urls: readonly string[]): Promise<void> {
+  await download(urls);
+  for (const href of urls.filter((url) => url.endsWith(".js"))) {
+    const link = Object.assign(document.createElement("link"), { rel: "modulepreload", href });
+    document.head.append(link);
+    markPreloaded(href);
+  }
+}
 
 async function prefetchLesson(): Promise<void> {
   const address = /^#\/./.test(location.hash)
