@@ -215,3 +215,19 @@ test("a link that the scene left out appears once an attempt uses it", async ({ 
   await lab.button("Play").click();
   await expect(lab.link("w2", "db")).toBeAttached({ timeout: 30_000 });
 });
+
+test("an exercise offers only its listed choices, and says when a level lacks it", async ({
+  page,
+}) => {
+  const { scenes, child } = scenesOf("quorum");
+  const open = (scene: number) => page.goto(`./#/quorum?scene=${scene + 1}.exercise`);
+  const tools = page.getByRole("group", { name: "Tools" });
+  await open(scenes.findIndex(({ turn }) => turn?.choices));
+  await expect(tools.getByRole("radio")).toHaveCount(6);
+
+  await open(scenes.findIndex(({ turn }, i) => turn?.requests && !child!.scenes[i]!.turn));
+  await expect(tools.getByRole("button", { name: /^Read/ })).toBeVisible();
+  await page.getByRole("radio", { name: "Like I’m five" }).check();
+  await expect(page.getByText("This level doesn’t have that exercise.")).toBeVisible();
+  await expect(tools).toBeHidden();
+});

@@ -151,6 +151,8 @@ test("a lesson's files are requested before the app has arrived, and a slow star
     .poll(() => bar.evaluate((element: HTMLProgressElement) => element.position))
     .toBeGreaterThan(0.5);
   await expect(page.getByText(/couldn’t/i)).toBeHidden();
+  for (const file of ["canvas", "lesson-cap"])
+    await expect(page.locator(`link[rel=modulepreload][href*="/${file}-"]`)).toBeAttached();
   release();
   await expect(page.locator("[data-node]").first()).toBeAttached();
 });
