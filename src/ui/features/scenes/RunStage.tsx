@@ -29,7 +29,9 @@ export function RunStage({ store, paired, children }: RunStageProps) {
   return (
     <div className={styles.split} data-side={board?.side} data-paired={paired || undefined}>
       {children}
-      {staged && board && <Board key={board.figure} name={board.figure} run={run} view={staged} />}
+      {staged && board && (
+        <Board key={board.figure + board.side} name={board.figure} run={run} view={staged} />
+      )}
       <ShownFigure run={run} />
       <Flags run={run} ids={staged?.flags} />
     </div>

@@ -81,7 +81,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
   const styleOf = ({ id, state }: TreeBlock) => state ?? (best.has(id) ? "longest" : undefined);
 
   return (
-    <div ref={container} className={styles.tree}>
+    <div ref={container} className={styles.tree} data-tree>
       <svg
         width={columns * pitch}
         height={tops[rows]! - GAP * em + 2}

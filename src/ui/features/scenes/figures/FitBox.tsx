@@ -5,8 +5,8 @@ import { growthOf } from "./fit.ts";
 interface FitBoxProps {
   /** The outer box's class. It must set a `height` or a `max-height`. */
   readonly className: string | undefined;
-  /** Called with the close-up, if there is one, whenever the content changes. It may resize the box. */
-  readonly onChange?: (box: HTMLElement, closeUp: HTMLElement | null) => void;
+  /** Called whenever the content changes. It may resize the box. */
+  readonly onChange?: (box: HTMLElement) => void;
   readonly children: ReactNode;
 }
 
@@ -42,7 +42,7 @@ export function FitBox({ className, onChange, children }: FitBoxProps) {
     };
     const findCloseUp = (): void => {
       closeUp = content.querySelector("#stage figure:has([data-close-up])");
-      onChange?.(box, closeUp);
+      onChange?.(box);
     };
     findCloseUp();
     const size = new ResizeObserver(fit);

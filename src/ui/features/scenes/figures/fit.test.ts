@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { boardSize, growthOf } from "./fit.ts";
+import { boardShare, growthOf } from "./fit.ts";
 
 const box = { clientWidth: 900, clientHeight: 280 };
 
@@ -14,8 +14,7 @@ test("a close-up doesn't grow past its earlier size", () => {
   expect(growthOf({ offsetWidth: 50, offsetHeight: 50 }, box, 1.1)).toBe(1.1);
 });
 
-test("a board keeps its first size unless its close-up gets much taller", () => {
-  expect([0.3, 0.38].map((share) => boardSize(share, undefined))).toEqual(["short", "tall"]);
-  expect([0.38, 0.5].map((share) => boardSize(share, "short"))).toEqual(["short", "tall"]);
-  expect(boardSize(0.2, "tall")).toBe("tall");
+test("a board takes what its figure needs, and keeps that unless the figure gets much larger", () => {
+  expect([24.5, 50].map((needed) => boardShare(needed))).toEqual([28, 42]);
+  expect([10, 30, 32].map((needed) => boardShare(needed, 28))).toEqual([28, 28, 42]);
 });

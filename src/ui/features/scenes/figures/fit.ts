@@ -15,13 +15,15 @@ export function growthOf(
   return fits > 1 ? Math.min(most, Math.floor(10 * fits) / 10) : 1;
 }
 
-/** A short board gets 34% of the stage's height, and a tall one gets 42% (`Board.module.css`). */
-export type BoardSize = "short" | "tall";
+/** The most that a board gets of the stage, in percent. `Board.module.css` sets the least. */
+const MAX_SHARE = 42;
 
 /**
- * Returns the size of a board whose close-up needs the fraction `share` of the stage's height. A board keeps its
- * `current` size, so that the nodes hold still, unless the close-up has outgrown it by so much that it's hard to read.
+ * Returns the percentage of the stage for a board whose figure needs `needed` percent. A board keeps its `current`
+ * share, so that the nodes hold still, unless the figure has outgrown it by so much that it's hard to read.
  */
-export function boardSize(share: number, current: string | undefined): BoardSize {
-  return current !== "tall" && share < (current ? 0.42 : 0.33) ? "short" : "tall";
+export function boardShare(needed: number, current = 0): number {
+  if (needed < 1.1 * current) return current;
+  // A figure that has grown once is likely to grow again.
+  return current > 0 ? MAX_SHARE : Math.min(MAX_SHARE, Math.ceil(needed) + 3);
 }
