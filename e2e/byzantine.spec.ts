@@ -15,7 +15,7 @@ test("the learner forges two traitors' messages in an exercise, and the lab show
   const send = page.getByRole("button", { name: "Apply" });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/byzantine-generals?scene=3.5");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await choice("Commander tells Beth").press("ArrowDown");
   await choice("Commander tells Beth").press("ArrowDown");
   await expect(choice("Commander tells Beth")).toHaveValue("retreat");

@@ -13,7 +13,7 @@ test("a learner who acts too late can rewind and try again earlier @fast", async
   await page.goto("./#/quorum?scene=1.3");
   await reader.waitForBeat("Alice’s write succeeds, although C doesn’t have Oslo yet.");
   await page.keyboard.press("Space");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
 
   await lab.goTo(1.25);
@@ -38,7 +38,7 @@ test("a wrong solution is rejected with a hint, and the right one is then solved
   await page.emulateMedia({ reducedMotion: "reduce" });
   const part = lesson.scenes[0]!.parts.length - 1;
   await page.goto(`./#/cap?scene=${formatPosition(lesson, { scene: 0, part })}`);
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
   await lab.goTo(60);
   await expect(reader.caption).toContainText("Make your move before time runs out.");
@@ -81,7 +81,7 @@ test("Rewind takes back a wrong move, even if the exercise's script acted after 
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/cap?scene=1.3");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
   // The first move comes before Alice's write, which is in the script. The second comes after it.
   for (const time of [null, 3]) {
@@ -104,7 +104,7 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/lock-lease?scene=3.2");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
   await page.evaluate(() => window.netsplit.do("drift bob 2"));
   await lab.goTo(60);
@@ -119,7 +119,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/lock-lease?scene=3.2");
   await reader.waitForBeat("Alice checks her clock, sees time left, and keeps going.");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await lab.node("alice").click();
   const speed = page.getByRole("slider", { name: "Clock rate for Alice" });
   await expect(speed).toHaveValue("0.5");
@@ -128,7 +128,7 @@ test("for a tool that takes an amount, a click selects the target and the amount
   await expect(reader.caption).toHaveText("Solved!");
 
   await visit(page, "#/lock-lease?scene=5.3");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   await lab.link("alice", "storage").click();
   await expect(page.getByRole("slider", { name: "Latency Alice → Storage" })).toBeVisible();
   expect(lab.consoleErrors).toEqual([]);
@@ -143,7 +143,7 @@ test("in a partition exercise, drawing a line on the canvas creates a partition"
   await page.goto(
     `./#/cap?scene=${formatPosition(lesson, { scene, part: lesson.scenes[scene]!.parts.length - 1 })}`,
   );
-  await lab.button("Try it").click();
+  await lab.button("Your turn").click();
   await expect(lab.button("Pick nodes…")).toBeVisible();
   const { x, y, width, height } = (await lab.canvas.boundingBox())!;
   await page.mouse.move(x + width * 0.55, y + 8);

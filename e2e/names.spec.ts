@@ -44,7 +44,7 @@ test("a child gets no student's figure, and controls use the story's words", asy
   await expect.poll(async () => (await measureDrawing(page)).texts).toContain("Meet at Park!");
 
   await visit(page, "#/circuit-breaker?scene=3.3");
-  await reader.button("Try it").click();
+  await reader.button("Your turn").click();
   const tools = page.getByRole("group", { name: "Tools" });
   await expect(tools).toContainText("Extra airplanes");
   await expect(tools).not.toContainText(/retr(y|ies)|load/i);

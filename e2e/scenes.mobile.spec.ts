@@ -36,7 +36,7 @@ for (const size of [
     expect(await axeViolations(page)).toEqual([]);
     await reader.button("Next").tap();
     await reader.button("Show answer").tap();
-    await reader.button("Try it").tap();
+    await reader.button("Your turn").tap();
     await expect(reader.text).toContainText("Cut one link so that Alice’s write succeeds");
     await lab.link("n1", "n2").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
@@ -97,7 +97,9 @@ test("the violation, the caption, and the exercise's offer cover nothing", async
   );
   expect(await gapBetween(page.locator("#stage"), reader.caption)).toBeGreaterThanOrEqual(8);
   const narration = reader.text.locator("[aria-busy]");
-  expect(await gapBetween(narration, reader.button("Try it"))).toBeGreaterThan(0);
+  expect(
+    await gapBetween(narration, page.getByRole("region", { name: "Your turn" })),
+  ).toBeGreaterThan(0);
   for (const name of ["Back", "Your turn", "Next"])
     await expect(reader.button(name)).toBeInViewport({ ratio: 1 });
   await reader.button("Your turn").tap();

@@ -106,7 +106,7 @@ describe.each(installedOtherBrowsers())("$name", ({ name, path }) => {
       await expect.poll(() => tab.text(EXPLANATION)).toContain("Right.");
       await tab.capture("question");
       await tab.click("main button", "Next");
-      await tab.click("button", "Try it");
+      await tab.click("button", "Your turn");
       await tab.box("main button", "Back to lesson");
       // Playing cancels the exercise's countdown, so the test doesn't depend on the machine's speed.
       await tab.run(() => window.netsplit.play());

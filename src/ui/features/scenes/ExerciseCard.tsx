@@ -2,7 +2,7 @@ import { Check, Eye, Link } from "lucide-react";
 import { useStore } from "zustand";
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import { copyLinkText } from "../files/copy.ts";
-import { useLab, usePage } from "../../components/lab-context.ts";
+import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import own from "./Exercise.module.css";
 import { ExerciseTools } from "./ExerciseTools.tsx";
@@ -14,24 +14,12 @@ import { useLessonPlayer } from "./use-lesson-player.ts";
 export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
   const player = useLessonPlayer();
   const state = useStore(player.state, (all) => all.exercise);
-  const loading = usePage((page) => page.staged === null);
   const { playing } = player.exercise;
   const met = state?.status?.met ?? null;
   if (state === null)
     return (
       <section className={styles.offer} aria-label="Your turn">
-        <div>
-          <h3>Your turn</h3>
-          <button
-            type="button"
-            className={styles.try}
-            disabled={loading}
-            aria-keyshortcuts="T"
-            onClick={() => void player.exercise.start()}
-          >
-            Try it <kbd aria-hidden="true">T</kbd>
-          </button>
-        </div>
+        <h3 className={styles.where}>Your turn</h3>
         <Text html={exercise.task} />
       </section>
     );

@@ -29,8 +29,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
   const awaitsAnswer = here?.type === "question" && answer === null;
   const finished = scene >= lesson.scenes.length;
   const watch = !settled && here?.type === "beat" ? here.watch : undefined;
-  const offersExercise =
-    lecture === null && !awaitsAnswer && player.atEndOfScene && lesson.scenes[scene]?.turn;
+  const offersExercise = player.atEndOfScene && lesson.scenes[scene]?.turn;
   const next = tap(() => player.next());
   return (
     <div className={styles.under}>
@@ -77,9 +76,10 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
             type="button"
             className={styles.turn}
             disabled={loading}
+            aria-keyshortcuts="T"
             onClick={tap(() => player.exercise.start())}
           >
-            Your turn
+            Your turn <kbd aria-hidden="true">T</kbd>
           </button>
         )}
         {finished ? (

@@ -133,10 +133,6 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
               <Eye aria-hidden="true" />
               {here.watch}
             </p>
-            {/* Screen readers have already heard the caption from below the canvas. */}
-            <p className={styles.result} aria-hidden="true">
-              {here.caption}
-            </p>
             <BeatText texts={here.texts} level={level} />
           </div>
         </>
