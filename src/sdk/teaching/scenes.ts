@@ -222,6 +222,8 @@ export interface Highlight {
    * nodes are highlighted too.
    */
   readonly only: boolean;
+  /** Set while the opening card introduces the nodes. */
+  readonly introduces?: boolean;
 }
 
 /** Pauses playback and asks the learner to predict what happens next from what is on the screen. */

@@ -249,11 +249,7 @@ function toHighlight(light: SceneView["light"]): Highlight | null {
   if (light === null) return null;
   const known = highlightCache.get(light);
   if (known) return known;
-  const made: Highlight = {
-    nodes: new Set(light.nodes),
-    ways: new Set(light.ways),
-    only: light.only,
-  };
+  const made: Highlight = { ...light, nodes: new Set(light.nodes), ways: new Set(light.ways) };
   highlightCache.set(light, made);
   return made;
 }

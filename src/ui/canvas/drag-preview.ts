@@ -47,6 +47,7 @@ export function drawDragPreview(
     progress: 0,
     duration: 0,
     traveled: 0,
+    remaining: 0,
     waits: null,
   });
   const apart = does === "duplicate" ? size * 0.9 : 0;

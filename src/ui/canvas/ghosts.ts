@@ -81,6 +81,7 @@ function toGhost(
       dx: point.heading.x,
       dy: point.heading.y,
       traveled: at * path.length,
+      remaining: 0,
       waits: null,
     },
   };

@@ -14,15 +14,25 @@ export interface Highlight {
    * highlighted too.
    */
   readonly only: boolean;
+  /** Set while the opening card introduces the nodes. */
+  readonly introduces?: boolean;
 }
 
 /** How far the color of a dimmed link or message is blended into the background, from 0 to 1. */
-const DIM_AMOUNT = 0.68;
+const DIM_AMOUNT = 0.5;
 
-/** Returns the nodes that get a spotlight. If all of them are highlighted, none stands out, so none gets one. */
+/**
+ * Returns the nodes that get a spotlight. If all of them are highlighted, none stands out, so none gets one. The same
+ * goes for a whole group of servers, unless the opening card is introducing them.
+ */
 export function spotlitNodes(highlight: Highlight | null, { positions }: Layout): NodePosition[] {
-  const lit = [...positions.values()].filter(({ id }) => highlight?.nodes.has(id));
-  return lit.length < positions.size ? lit : [];
+  if (!highlight) return [];
+  const all = [...positions.values()];
+  const isLit = ({ id }: NodePosition): boolean => highlight.nodes.has(id);
+  const servers = all.filter(({ client }) => !client);
+  return (servers.length > 2 && !highlight.introduces ? servers : all).every(isLit)
+    ? []
+    : all.filter(isLit);
 }
 
 /** Draws a flat patch of light behind a node. It ends above the node's name or status line, which clears its background. */
@@ -46,6 +56,16 @@ export function isDirectionHighlighted(
     highlight === null ||
     highlight.ways.has(`${from}>${to}`) ||
     (!highlight.only && highlight.nodes.has(from) && highlight.nodes.has(to))
+  );
+}
+
+/** Returns whether a message is highlighted. Unless the highlight lists its links, all that its nodes send is. */
+export function isMessageHighlighted(
+  highlight: Highlight | null,
+  { from, to }: { readonly from: string; readonly to: string },
+): boolean {
+  return (
+    isDirectionHighlighted(highlight, from, to) || (!highlight!.only && highlight!.nodes.has(from))
   );
 }
 

@@ -232,7 +232,7 @@ describe("footprints", () => {
     expect(layOut(grid, 1280, 720, false).dots).toBe(true);
   });
 
-  it("keep the body of the only database among dots, if it has space", () => {
+  it("keep the body of the only database or person among dots, if it has space", () => {
     const grid = Array.from({ length: 100 }, (_, i) => ({
       id: `n${i}`,
       kind: "server",
@@ -246,6 +246,13 @@ describe("footprints", () => {
     };
     expect(bodiesWith(0.9)).toEqual(["db"]);
     expect(bodiesWith(0.2)).toEqual([]);
+    const withAlice = (x: number) => {
+      const db = { id: "db", kind: "database", place: { x: 0.9, y: 0.1 } };
+      const alice = { id: "alice", kind: "client", place: { x, y: 0.8 } };
+      const { positions } = layOut([...grid, db, alice], 1280, 720, false);
+      return [...positions.values()].filter(({ anatomy }) => anatomy).map(({ id }) => id);
+    };
+    expect([0.9, 0.2].map(withAlice)).toEqual([["db", "alice"], ["db"]]);
   });
 });
 

@@ -403,7 +403,7 @@ const LANDMARK_GAP = 8;
 
 /**
  * Gives a body back to each dot that is the only node of its kind, such as the one database behind a hundred
- * web servers. They all stay dots if their bodies would touch another node.
+ * web servers. If the bodies would touch another node, a person stays a dot first, and then they all do.
  */
 function withLandmarks(
   nodes: readonly NodeInfo[],
@@ -413,12 +413,15 @@ function withLandmarks(
 ): Layout["positions"] {
   const unique = nodes.filter(
     (node) =>
-      // A client stays a dot unless it has a photo to show.
-      (node.kind !== "client" || node.room?.photos !== undefined) &&
+      // A client stays a dot unless it's a person.
+      (node.kind !== "client" || (node.body ?? "user") === "user") &&
       !nodes.some((other) => other !== node && other.kind === node.kind),
   );
-  for (const detail of ["full", "tight", "brief", "small"] as const) {
-    const bodies = unique.map((node): NodePosition => {
+  const attempts = [unique, unique.filter(({ kind }) => kind !== "client")].flatMap((some) =>
+    (["full", "tight", "brief", "small"] as const).map((detail) => ({ some, detail })),
+  );
+  for (const { some, detail } of attempts) {
+    const bodies = some.map((node): NodePosition => {
       const dot = dots.get(node.id)!;
       const anatomy = anatomyOf(node, nameOf(node.id), detail);
       const { x, y, width, height } = anatomy.footprint;

@@ -157,8 +157,8 @@ function spread(pairs: readonly Pair[], layout: Layout): readonly LinkPath[] {
     const a = layout.positions.get(pair.a);
     const b = layout.positions.get(pair.b);
     if (!a || !b) continue;
-    // A person's links into a field of dots fan out straight, because a way around the dots would leave the canvas.
-    const fans = layout.dots && [a, b].some(({ anatomy }) => anatomy?.kind === "user");
+    // A body's links into a field of dots fan out straight, because a way around the dots would be a wide detour.
+    const fans = layout.dots && [a, b].some(({ anatomy }) => anatomy !== null);
     const bulge = () => (few && !fans ? bend(a, b, layout) : 0);
     straight.push(columnPathOf(pair, a, b, positions) ?? pathOf(pair, a, b, bulge()));
   }

@@ -32,7 +32,7 @@ export function drawLinks(
   }
   const thin = Math.max(1, Math.min(2.4, r * 0.048));
   ctx.lineCap = "butt";
-  stroke(ctx, faint, palette.lineSoft, thin * 0.8, []);
+  stroke(ctx, faint, palette.line, thin * 0.8, []);
   stroke(
     ctx,
     plain,
@@ -45,7 +45,7 @@ export function drawLinks(
   stroke(
     ctx,
     partitioned.filter((path) => path.faint),
-    palette.lineSoft,
+    palette.line,
     thin,
     [1, 7],
   );

@@ -31,6 +31,8 @@ export interface Mark extends Point {
   readonly dy: number;
   /** The distance traveled so far, in pixels. The trail drawn behind the message can't be longer than this. */
   readonly traveled: number;
+  /** The distance that is left to the receiver, in pixels. */
+  readonly remaining: number;
   readonly waits: PacketFrame["waits"];
   /**
    * Set if the message is one of many traveling the same way on its link. Such messages are small and have no label.
@@ -193,6 +195,7 @@ export function positionMessages(
       dx: heading.x,
       dy: heading.y,
       traveled: progress * path.length,
+      remaining: (1 - progress) * path.length,
       waits: packet.waits,
     });
   }

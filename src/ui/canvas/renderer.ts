@@ -46,7 +46,7 @@ import {
   dimPalette,
   drawSpotlight,
   isPairHighlighted,
-  isDirectionHighlighted,
+  isMessageHighlighted,
   spotlitNodes,
 } from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
@@ -215,12 +215,12 @@ export class Renderer {
       !carriers.has(mark.id) &&
       !mark.inFlood &&
       !isStalled(mark) &&
-      isDirectionHighlighted(scene.highlight, mark.from, mark.to) &&
+      isMessageHighlighted(scene.highlight, mark) &&
       (!scene.playing || mark.waits !== null || mark.duration / scene.speed >= READING_TIME);
     return placePills(
       new Pen(this.screen, palette),
       marks,
-      { text: this.occupied(context), lost },
+      { text: this.occupied(context), lost, isPaused: !scene.playing },
       layout,
       wants,
     );
@@ -460,10 +460,11 @@ function drawDynamicLayer(
   const envelopes = usesEnvelopes(marks, layout);
   const carriers = carriersOf(layout.circle ? scene.hashRing : undefined);
   const plain = carriers.size === 0 ? marks : marks.filter(({ id }) => !carriers.has(id));
+  // Whatever a highlighted node sends keeps its color, even if it gets no label.
+  const isVivid = (mark: Mark): boolean =>
+    isMessageHighlighted(scene.highlight, mark) || scene.highlight!.nodes.has(mark.from);
   for (const lit of scene.highlight === null ? [true] : [false, true]) {
-    const own = plain.filter(
-      ({ from, to }) => isDirectionHighlighted(scene.highlight, from, to) === lit,
-    );
+    const own = plain.filter((mark) => isVivid(mark) === lit);
     const colors = lit ? palette : dimPalette(palette);
     if (envelopes) drawFewMessages(new Pen(ctx, colors), own, occupied, size, layout.scale);
     else drawMessages(ctx, colors, own, size);
@@ -589,7 +590,7 @@ function drawWokenLinks(
           ({ pair }) => !pair.spare && (showsAll || pair.a === id || pair.b === id),
         );
   const used = (hidden || scene.lagging || marks.length > MAX_WAKING ? [] : marks)
-    .filter(({ from, to }) => isDirectionHighlighted(scene.highlight, from, to))
+    .filter((mark) => isMessageHighlighted(scene.highlight, mark))
     .flatMap(({ from, to }) => pathBetween(plan, from, to) ?? []);
   const woken = [...new Set([...hovered, ...used])].filter(
     ({ faint, pair }) => hidden || (faint === true && !plan.states.has(pair.key)),
@@ -645,29 +646,22 @@ function collectTags({
   const chosen = new Set<number>();
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
-  const isOnHighlightedLink = ({ from, to }: Mark) =>
-    isDirectionHighlighted(scene.highlight, from, to);
+  const lit = marks.filter((mark) => isMessageHighlighted(scene.highlight, mark));
   const tags = plan.layout.dots
     ? []
-    : queueTags(
-        marks.filter(isOnHighlightedLink),
-        scene.packets.values(),
-        scene.network,
-        time,
-        scene.nameOf,
-      );
+    : queueTags(lit, scene.packets.values(), scene.network, time, scene.nameOf);
   if (!scene.playing && !scene.quiet && !plan.layout.dots && !plan.decor)
-    tags.push(...streamTags(marks.filter(isOnHighlightedLink)));
+    tags.push(...streamTags(lit));
   for (const mark of marks) {
     // A paused message that has no room for a pill gets a tag wherever one fits.
     const readable =
       !scene.playing &&
       !scene.quiet &&
       !plan.layout.dots &&
-      marks.length <= 12 &&
+      lit.length <= 12 &&
       !mark.inFlood &&
       !isStalled(mark) &&
-      isOnHighlightedLink(mark);
+      lit.includes(mark);
     const required = chosen.has(mark.id);
     if (!mark.pill && (required || readable))
       tags.push({ x: mark.x, y: mark.y, text: mark.label, required });
@@ -676,7 +670,13 @@ function collectTags({
   for (const { mark, reason } of ghosts) {
     if ((reason !== null || scene.quiet) && !chosen.has(mark.id)) continue;
     const text = reason === null ? mark.label : `${mark.label}: ${DROP_REASONS[reason] ?? reason}`;
-    tags.push({ ...crossOf(mark, size), text, lost: true, required: chosen.has(mark.id) });
+    tags.push({
+      ...crossOf(mark, size),
+      text,
+      shorter: "Lost",
+      lost: true,
+      required: chosen.has(mark.id),
+    });
   }
   for (const target of [scene.pointed, scene.selected]) {
     const compactNode =

@@ -310,7 +310,7 @@ export class LessonPlayer {
   introduce(nodes: readonly string[]): void {
     const { staged } = this.lab.page.getState();
     if (!staged || this.state.getState().scene >= 0) return;
-    const light = nodes.length > 0 ? { nodes, ways: [], only: true } : null;
+    const light = nodes.length > 0 ? { nodes, ways: [], only: true, introduces: true } : null;
     if (light !== staged.light) this.lab.page.setState({ staged: { ...staged, light } });
   }
 

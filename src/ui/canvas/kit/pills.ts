@@ -12,6 +12,8 @@ const HEIGHT = 24;
 const MAX_TEXT_WIDTH = 168;
 /** The sideways shifts that a pill tries, in px, when its place on the link is taken. */
 const SHIFTS = [0, 7, 14, 21, 28, -10, -20];
+/** The distances along its link, in px, that a paused message tries when it has no room where it is. */
+const SLIDES = [0, 16, -16, 32, -32, 48, -48, 72, 96];
 /** With more messages than this, they're drawn as dots. */
 export const MAX_ENVELOPES = 40;
 const MAX_PILLS = 16;
@@ -22,20 +24,42 @@ export function messageColor(palette: Palette, { value, tone }: Mark): string {
   return value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
 }
 
+interface Surroundings {
+  readonly text: readonly Box[];
+  readonly lost: readonly Box[];
+  readonly isPaused: boolean;
+}
+
+/** Returns how far a message may slide along its link. It stays on the link, and it never passes another message. */
+function slidesOf(mark: Mark, marks: readonly Mark[]): number[] {
+  const { from, to, traveled, remaining } = mark;
+  const limits = marks
+    .filter((other) => other.from === from && other.to === to)
+    .map((other) => (other.traveled - traveled) / 2);
+  const ahead = Math.min(remaining, ...limits.filter((limit) => limit > 0));
+  const behind = Math.max(-traveled, ...limits.filter((limit) => limit < 0));
+  return SLIDES.filter((slide) => slide >= behind && slide <= ahead);
+}
+
 /**
  * Gives a pill to each message that `wants` one and has room for it. A pill covers no `text`, no `lost` message, no
- * other pill, and no other message.
+ * other pill, and no other message. While the run is paused, a message slides along its link to find room.
  */
 export function placePills(
   pen: Pen,
   marks: readonly Mark[],
-  { text: occupied, lost }: { text: readonly Box[]; lost: readonly Box[] },
+  { text: occupied, lost, isPaused }: Surroundings,
   layout: Layout,
   wants: (mark: Mark) => boolean,
 ): Mark[] {
   const { scale } = layout;
-  const envelopes = marks.map((mark) => boxAround(mark, 18 * scale, 14 * scale));
-  const pills: Box[] = [];
+  // Each message's envelope, with the ring around it if it's waiting, until it gets a pill.
+  const taken = marks.map((mark) =>
+    mark.waits === null
+      ? boxAround(mark, 18 * scale, 14 * scale)
+      : boxAround(mark, 26 * scale, 26 * scale),
+  );
+  let pills = 0;
   const fits = (box: Box, own: number): boolean =>
     box.x >= 0 &&
     box.y >= 0 &&
@@ -43,29 +67,39 @@ export function placePills(
     box.y + box.height <= layout.height &&
     !occupied.some((other) => boxesOverlap(box, other)) &&
     !lost.some((other) => boxesOverlap(box, other)) &&
-    !pills.some((other) => boxesOverlap(box, other)) &&
-    !envelopes.some((other, i) => i !== own && boxesOverlap(box, other));
+    !taken.some((other, i) => i !== own && boxesOverlap(box, other));
   return marks.map((mark, i) => {
-    if (pills.length < MAX_PILLS && wants(mark)) {
+    const { dx, dy } = mark;
+    const isWanted = wants(mark);
+    const slides = isPaused && isWanted && mark.waits === null ? slidesOf(mark, marks) : [0];
+    const moved = (ahead: number, aside = 0) => ({
+      x: mark.x + dx * ahead - dy * aside,
+      y: mark.y + dy * ahead + dx * aside,
+    });
+    if (pills < MAX_PILLS && isWanted) {
       const width = (Math.min(MAX_TEXT_WIDTH, pen.measure(mark.label)) + 39) * scale;
       const height = HEIGHT * scale;
-      const { dx, dy } = mark;
       // The pill starts just ahead of the message's position and ends just behind it, so it clears both bodies.
       const lead = (0.5 - mark.progress) * Math.min(width / Math.abs(dx), height / Math.abs(dy));
-      for (const shift of SHIFTS) {
-        const x = mark.x + dx * lead - dy * shift * scale;
-        const y = mark.y + dy * lead + dx * shift * scale;
-        const pill = boxAround({ x, y }, width, height);
-        if (!fits(pill, i)) continue;
-        pills.push(grow(pill, 2));
-        return { ...mark, pill };
-      }
+      for (const slide of slides)
+        for (const shift of SHIFTS) {
+          const pill = boxAround(moved(lead + slide, shift * scale), width, height);
+          if (!fits(pill, i)) continue;
+          taken[i] = grow(pill, 2);
+          pills++;
+          return { ...mark, pill };
+        }
     }
-    const body = grow(envelopes[i]!, -3);
+    if (mark.waits !== null || !occupied.some((other) => boxesOverlap(grow(taken[i]!, -3), other)))
+      return mark;
+    for (const slide of slides) {
+      const envelope = boxAround(moved(slide), 18 * scale, 14 * scale);
+      if (!fits(envelope, i)) continue;
+      taken[i] = envelope;
+      return { ...mark, ...moved(slide) };
+    }
     // Like its link, a moving message passes behind text.
-    return mark.waits === null && occupied.some((other) => boxesOverlap(body, other))
-      ? { ...mark, covered: true }
-      : mark;
+    return { ...mark, covered: true };
   });
 }
 
@@ -111,8 +145,14 @@ export function drawStreaks(
     const edge = pill ? Math.min(pill.width / Math.abs(dx), pill.height / Math.abs(dy)) / 2 : 0;
     const length = edge + Math.min(20 * scale, mark.traveled);
     const tail = { x: head.x - dx * length, y: head.y - dy * length };
-    const end = boxAround(tail, 10 * scale, 10 * scale);
-    if (occupied.some((other) => boxesOverlap(end, other))) continue;
+    // This box contains the part of the streak that sticks out from under the message.
+    const middle = (edge + length) / 2;
+    const visible = boxAround(
+      { x: head.x - dx * middle, y: head.y - dy * middle },
+      Math.abs(dx) * (length - edge) + 8 * scale,
+      Math.abs(dy) * (length - edge) + 8 * scale,
+    );
+    if (occupied.some((other) => boxesOverlap(visible, other))) continue;
     ctx.beginPath();
     ctx.moveTo(head.x, head.y);
     ctx.lineTo(tail.x, tail.y);
