@@ -102,6 +102,7 @@ test("the violation, the caption, and the exercise's offer cover nothing", async
   ).toBeGreaterThan(0);
   for (const name of ["Back", "Your turn", "Next"])
     await expect(reader.button(name)).toBeInViewport({ ratio: 1 });
+  await expect(reader.button("Your turn")).toHaveCount(1);
   await reader.button("Your turn").tap();
   await expect(page.getByRole("timer")).toBeInViewport();
 });

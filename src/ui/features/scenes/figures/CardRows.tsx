@@ -1,11 +1,11 @@
-import { Fragment, useLayoutEffect, useRef, type SyntheticEvent } from "react";
+import { Fragment, useLayoutEffect, type SyntheticEvent } from "react";
 import { readSvg } from "../../../../loading/download.ts";
 import type { Card, CardLink, Cards, Token } from "../../../../worker/messages/frame.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useInPhase, usePage } from "../../../components/lab-context.ts";
 import styles from "./CardRows.module.css";
 import { colors, isPlain } from "./colors.ts";
-import { growthOf } from "./fit.ts";
+import { usePaneGrowth } from "./use-pane-growth.ts";
 
 const SIGN_NAMES: Partial<Record<CardLink["sign"], string>> = {
   to: "leads to",
@@ -42,35 +42,12 @@ export function CardRows({ figure }: { readonly figure: Cards }) {
   );
 }
 
-/** How much a close-up in the pane may grow, and the fraction of the pane's height that it may then take. */
-const IN_PANE = { growth: 1.6, height: 0.3 };
-
-/**
- * Lets the grid's cards grow but not shrink while the run plays, so that changing contents don't shake them. In the
- * pane, the grid also gets the largest font that fits. Like a board, it never takes back room that it had to give up.
- */
+/** Lets the grid's cards grow but not shrink while the run plays, so that changing contents don't shake them. */
 function useSteadyCards() {
-  const grid = useRef<HTMLDivElement>(null);
+  const grid = usePaneGrowth<HTMLDivElement>(1.6);
   const isPlaying = useInPhase("playing");
-  const growth = useRef<number>(undefined);
   useLayoutEffect(() => {
-    const element = grid.current!;
-    const cards = [...element.querySelectorAll<HTMLElement>("[data-card]")];
-    const pane = element.closest("aside");
-    const figure = element.parentElement!;
-    if (
-      pane &&
-      (!growth.current || (growth.current > 1 && element.offsetWidth > figure.clientWidth))
-    ) {
-      for (const { style } of cards) Object.assign(style, UNSIZED);
-      element.style.fontSize = "";
-      const room = {
-        clientWidth: figure.clientWidth,
-        clientHeight: IN_PANE.height * pane.clientHeight,
-      };
-      growth.current = growthOf(element, room, growth.current ?? IN_PANE.growth);
-      element.style.fontSize = `${growth.current}em`;
-    }
+    const cards = [...grid.current!.querySelectorAll<HTMLElement>("[data-card]")];
     const sizes = cards.map((card) =>
       isPlaying
         ? { minWidth: `${card.offsetWidth}px`, minHeight: `${card.offsetHeight}px` }

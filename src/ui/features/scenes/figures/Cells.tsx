@@ -1,13 +1,15 @@
 import type { Table } from "../../../../worker/messages/frame.ts";
 import styles from "./Cells.module.css";
 import { colors, isPlain } from "./colors.ts";
+import { usePaneGrowth } from "./use-pane-growth.ts";
 
 /** Draws a table figure, in which each row has a label (such as a node's name) followed by its cells. */
 export function Cells({ figure }: { readonly figure: Table }) {
   const { columns, rows } = figure;
   const width = Math.max(...rows.map(({ cells }) => cells.length));
+  const table = usePaneGrowth<HTMLTableElement>(1.3);
   return (
-    <table className={styles.table}>
+    <table ref={table} className={styles.table}>
       {columns && (
         <thead>
           <tr>
