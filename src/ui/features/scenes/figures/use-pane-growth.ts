@@ -5,7 +5,7 @@ import { growthOf } from "./fit.ts";
 const MAX_HEIGHT = 0.3;
 
 /**
- * Enlarges a figure's font by up to the factor `most` if it's in the pane and has room there. The returned ref goes on
+ * Enlarges a figure's font by up to the factor `most` if it's in a lesson's pane and has room there. The returned ref goes on
  * an element that is as wide as its content. A figure that had to shrink again stays smaller, so that it doesn't pulse.
  */
 export function usePaneGrowth<E extends HTMLElement>(most: number): RefObject<E | null> {
@@ -13,7 +13,7 @@ export function usePaneGrowth<E extends HTMLElement>(most: number): RefObject<E 
   const growth = useRef<number>(undefined);
   useLayoutEffect(() => {
     const element = ref.current!;
-    const pane = element.closest("aside");
+    const pane = element.closest("aside[data-brief]");
     if (!pane || growth.current === 1) return;
     const { clientWidth } = element.parentElement!;
     const clientHeight = MAX_HEIGHT * pane.clientHeight;
