@@ -50,7 +50,7 @@ export function drawLock(
   if (token !== undefined) pen.text(String(token), at.x, at.y, { weight: 700, max: 26 });
   if (lease !== undefined)
     pen.dials.push({ ...at, r: 16.5, color: warning, shows: { countdown: lease } });
-  pen.text(holder === null ? "free" : (label ?? nameOf(holder)), at.x, at.y + 33, {
+  pen.text(holder === null ? "unlocked" : (label ?? nameOf(holder)), at.x, at.y + 33, {
     color: ink2,
     max: slot.width + 10,
     plate: true,
