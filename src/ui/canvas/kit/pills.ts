@@ -24,7 +24,7 @@ export function messageColor(palette: Palette, { value, tone }: Mark): string {
   return value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
 }
 
-interface Surroundings {
+interface PillOptions {
   readonly text: readonly Box[];
   readonly lost: readonly Box[];
   readonly isPaused: boolean;
@@ -48,7 +48,7 @@ function slidesOf(mark: Mark, marks: readonly Mark[]): number[] {
 export function placePills(
   pen: Pen,
   marks: readonly Mark[],
-  { text: occupied, lost, isPaused }: Surroundings,
+  { text: occupied, lost, isPaused }: PillOptions,
   layout: Layout,
   wants: (mark: Mark) => boolean,
 ): Mark[] {
