@@ -37,7 +37,7 @@ export function isStalled({ waits }: Pick<PacketFrame, "waits">): boolean {
   return waits === "retransmission";
 }
 
-/** Returns a label for the middle of each queue, such as `n1: 3 waiting, retry in 0.8 s`. `time` is in simulated µs. */
+/** Returns a label for the middle of each queue, such as `n1: 3 waiting, TCP resends in 0.8 s`. `time` is in simulated µs. */
 export function queueTags(
   marks: readonly Mark[],
   packets: Iterable<PacketFrame>,
@@ -59,7 +59,7 @@ export function queueTags(
     const next = stalls?.stuck.find(here);
     const left = (Math.max(0, (next?.due ?? 0) - time) / 1_000_000).toFixed(1);
     const text = next
-      ? `${nameOf(front.from)}: ${countText}, ${next.givesUp ? "timeout" : "retry"} in ${left} s`
+      ? `${nameOf(front.from)}: ${countText}, ${next.givesUp ? "timeout" : "TCP resends"} in ${left} s`
       : countText;
     return [{ x, y, text, shorter: countText, centered: true, required: false }];
   });
