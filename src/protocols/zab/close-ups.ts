@@ -1,6 +1,5 @@
 /** Close-ups of the concert's front row, of a new leader's three phases, and of a lock made from numbered tickets. */
 import { defineChecks, figureMetric, ruleOn, type Card, type NodeId, type World } from "#sdk";
-import { formatZxid, lastZxid } from "./history.ts";
 import { LATEST, servers, SYNC } from "./state.ts";
 
 const SEATS = [1, 2, 3];
@@ -96,8 +95,5 @@ export const takeover = figureMetric("takeover", (world) => {
           : { state: "open" }),
   }));
   if (!leader) return { type: "cards", title: "There is no leader", rows: [{ cards }] };
-  const last = lastZxid(leader.history);
-  const below =
-    last.epoch === 0 ? "Its history is empty." : `Its history ends at ${formatZxid(last)}.`;
-  return { type: "cards", title: `${leader.id}’s turn as leader`, rows: [{ cards }], below };
+  return { type: "cards", title: `${leader.id}’s turn as leader`, rows: [{ cards }] };
 });

@@ -74,9 +74,10 @@ export function rejectGap(node: ZabNode, proposal: ReceivedMessage<"Propose">): 
 }
 
 /** Asks to be synchronized again, as a real follower does after its connection breaks. */
-export function rejoin(node: ZabNode, { from }: ReceivedMessage<"Propose" | "Ping">): void {
+export function rejoin(node: ZabNode, { from, type }: ReceivedMessage<"Propose" | "Ping">): void {
   node.assign({ ...UNATTACHED, leader: from });
-  node.reply({ type: "CEpoch", epoch: node.context.acceptedEpoch });
+  const epoch = node.context.acceptedEpoch;
+  node.reply({ type: "CEpoch", epoch, ...(type === "Propose" && { gap: true }) });
 }
 
 /** Delivers the history up to a committed transaction. A leader also responds to the clients. */

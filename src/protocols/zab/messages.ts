@@ -1,4 +1,4 @@
-/** Zab's messages. The canvas labels them with their names in Junqueira et al. 2011. */
+/** Zab's messages, which have their names from Junqueira et al. 2011. */
 import type { ClientReply, ClientRequest, Received } from "#sdk";
 import type { History, Transaction, Zxid } from "./history.ts";
 
@@ -13,8 +13,8 @@ export type ZabMessage =
   | (ClientReply & { readonly zxid?: Zxid })
   /** Replaces the paper's leader oracle: the sender offers to lead. */
   | { readonly type: "Nominate"; readonly stalled?: true }
-  /** Asks to join a leader. `epoch` is the last one that the sender promised. */
-  | OfEpoch<"CEpoch">
+  /** Asks to join a leader. `epoch` is the last one that the sender promised, and `gap` says that it refused a proposal. */
+  | OfEpoch<"CEpoch", { gap?: true }>
   | OfEpoch<"NewEpoch">
   | OfEpoch<"AckEpoch", { currentEpoch: number; history: History }>
   /** `history` is null only if the synchronization rule is off. */

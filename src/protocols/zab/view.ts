@@ -39,12 +39,15 @@ const commit = { glyph: "star", tone: "leader", legend: "commit" } as const;
 /** The labels are in plain words. The lesson’s reference gives the paper’s name for each message. */
 const messages: MessageStyles<ZabMessage> = {
   Nominate: { ...opening, label: "follow me?" },
-  CEpoch: { ...answer, label: ({ epoch }) => `I’m in epoch ${epoch}` },
+  CEpoch: {
+    ...answer,
+    label: ({ epoch, gap }) => (gap ? "I missed a sale!" : `I’m in epoch ${epoch}`),
+  },
   NewEpoch: { ...opening, label: ({ epoch }) => `join epoch ${epoch}?` },
   AckEpoch: { ...answer, label: ({ history }) => `yes, ${holding(history)}` },
   NewLeader: { ...opening, label: "copy my history" },
   AckLeader: { ...answer, label: "copied" },
-  CommitLeader: { ...commit, label: "commit my history" },
+  CommitLeader: { ...commit, label: "sales are open" },
   Propose: {
     glyph: "square",
     tone: "leader",
@@ -76,7 +79,13 @@ type Tape = NonNullable<NodeView["tapes"]>[number];
 /** How many of a history’s last entries a view includes. */
 const SHOWN = 9;
 
-const GAP = { text: "gap", ink: 0, state: "conflict", title: "A change is missing here" } as const;
+const GAP = {
+  text: "gap",
+  id: "?",
+  ink: 0,
+  state: "conflict",
+  title: "A change is missing here",
+} as const;
 
 /** Returns a history as a tape, colored by epoch. Each increment adds 1, so a skipped value of x is drawn as a gap. */
 function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
@@ -160,16 +169,18 @@ const message: NodeRenderer["message"] = (sent) => {
   const reply = sent as ClientReply;
   if (reply.type === "ClientReply" && reply.ok)
     return { ...view, label: plural(Number(reply.value), "{n} seat sold", "{n} seats sold") };
-  const mark = MARKS[(sent as ZabMessage).type];
+  const request = sent as ZabMessage;
+  if (request.type === "ClientRequest")
+    return { ...view, label: request.operation.f === "read" ? "how many sold?" : "one seat" };
+  const mark = MARKS[request.type];
   return mark ? { ...view, mark } : view;
 };
 
 const plainClient = clientRenderer(message);
 
-/** A customer, who holds a ticket if their latest request bought a seat. */
+/** A customer, who says which seat their latest request bought. */
 const client: NodeRenderer = {
   ...plainClient,
-  room: { tickets: true },
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return { note: undefined };
     return operation.f === "increment"
@@ -186,7 +197,6 @@ const client: NodeRenderer = {
     return {
       ...plainClient.view(state, node),
       ...(caption !== null && { caption }),
-      tickets: seat === null ? [] : [{ text: seat }],
     };
   },
 };
