@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Cards } from "#sdk";
+import type { Cards, Outlines } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -26,7 +26,20 @@ test("the sales pile up behind slot 200 until it’s resent", () => {
   expect(stamps(closeUp("jam", "6-both-lost", 1.7))[1]).toBe("next");
 });
 
+test("a slot that a quorum has accepted is chosen, even if no server knows that", () => {
+  expect(stamps(closeUp("logs", "4-no-op", 1.5))[2]).toBe("chosen");
+});
+
+test("the second booking skips phase 1", () => {
+  const { rows } = closeUp("trips", "2-one-phase-1", 2.3);
+  expect(rows.map(({ cards }) => cards.at(-1)?.value)).toEqual(["4", "3"]);
+});
+
 test("four promises overlap the booking’s quorum, and three don’t", () => {
-  expect(closeUp("overlap", "7-two-of-five", 2.35).severity).toBe("good");
-  expect(closeUp("overlap", "7-too-few", 2.21).severity).toBe("bad");
+  const groups = (script: string, seconds: number) =>
+    (figureOf(play(scenario, `${script}.txt`, seconds), "overlap") as Outlines).outlines.map(
+      ({ nodes }) => nodes.join(" "),
+    );
+  expect(groups("7-two-of-five", 2.35)).toEqual(["n1 n2", "n2 n3 n4 n5"]);
+  expect(groups("7-too-few", 2.21)).toEqual(["n1 n2", "n3 n4 n5"]);
 });

@@ -1,5 +1,13 @@
-/** Close-ups of the log's slots, of the sales that a gap blocks, and of two quorums. */
-import { figureMetric, plural, ruleOn, valueColor, type Card, type Token, type World } from "#sdk";
+/** Close-ups of the log's slots, their cost in round trips, the sales that a gap blocks, and two quorums. */
+import {
+  figureMetric,
+  ruleOn,
+  valueColor,
+  type Card,
+  type Outline,
+  type Token,
+  type World,
+} from "#sdk";
 import { entryAt, lastSlot, waiting, type Entry } from "./log.ts";
 import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
 import { shortName } from "./view.ts";
@@ -58,7 +66,7 @@ function entryToken(entry: Entry | null): Token {
   return { text, epoch: valueColor(text), ...(!entry.chosen && { state: "open" }) };
 }
 
-function slotCard(slot: number, disks: Disks): Card {
+function slotCard(slot: number, disks: Disks, quorum: number): Card {
   const entries = disks.map(({ log }) => entryAt(log, slot));
   const card = {
     title: `Slot ${slot}`,
@@ -67,9 +75,12 @@ function slotCard(slot: number, disks: Disks): Card {
   } as const;
   const chosen = new Set(entries.flatMap((entry) => (entry?.chosen ? entry.command.id : [])));
   if (chosen.size > 1) return { ...card, severity: "bad", stamp: "two values" };
-  if (disks.some(({ log }) => log.machine.applied >= slot))
+  // A quorum's acceptance chooses a value, even if no server knows that.
+  const hasQuorum = entries.some(
+    (entry) => entry && entries.filter((other) => other?.ballot === entry.ballot).length >= quorum,
+  );
+  if (hasQuorum || chosen.size === 1 || disks.some(({ log }) => log.machine.applied >= slot))
     return { ...card, severity: "good", stamp: "chosen" };
-  if (chosen.size === 1) return { ...card, severity: "warning", stamp: "chosen" };
   if (disks.some(({ log }, i) => !entries[i] && lastSlot(log) > slot))
     return { ...card, severity: "warning", stamp: "gap" };
   return entries.some(Boolean) ? { ...card, stamp: "accepted" } : { ...card, state: "open" };
@@ -80,7 +91,7 @@ export const logs = figureMetric("logs", (world) => {
   const disks = disksIn(world);
   const last = Math.max(SLOTS_SHOWN, ...disks.map(({ log }) => lastSlot(log)));
   const slots = Array.from({ length: SLOTS_SHOWN }, (_, i) =>
-    slotCard(last - SLOTS_SHOWN + 1 + i, disks),
+    slotCard(last - SLOTS_SHOWN + 1 + i, disks, phase2Quorum(world.settings)),
   );
   return {
     type: "cards",
@@ -120,45 +131,65 @@ export const jam = figureMetric("jam", (world) => {
   ];
   return {
     type: "cards",
-    title: `The leader’s sales, ${PER_PICTURE} per picture`,
+    title: `Each picture is ${PER_PICTURE} tickets`,
     rows: [{ cards }],
   };
 });
 
-/** Lines up the servers that accepted slot 1 in the first ballot with those that have promised a later one. */
+/** Outlines the servers that accepted slot 1 in the first ballot, and those that have promised a later one. */
 export const overlap = figureMetric("overlap", (world) => {
   const disks = disksIn(world);
-  const entries = disks.map(({ log }) => entryAt(log, 1));
-  const first = Math.min(...entries.map((entry) => entry?.ballot ?? Infinity));
-  const stored = entries.map((entry) => (entry?.ballot === first ? entry : null));
-  const promised = disks.map((disk) => disk.promised > first);
-  const both = disks.filter((_, i) => stored[i] && promised[i]);
-  // A new leader copies the entry from a promise, so it counts only if no other server is in both groups.
-  const shared = both.length > 1 ? both.filter(({ leads }) => !leads) : both;
-  const cards = disks.map((disk, i): Card => ({
-    title: disk.id,
-    tokens: [
-      entries[i]
-        ? { text: entryToken(entries[i]).text!, epoch: entryToken(entries[i]).epoch! }
-        : entryToken(null),
-      promised[i] ? { text: "promise", epoch: disk.promised } : entryToken(null),
-    ],
-    tokensPerLine: 1,
-    ...(shared.includes(disk) && { state: "current", severity: "good", stamp: "both" }),
-  }));
-  const base = {
+  // A new leader copies the entry from a promise, so it wasn't in the quorum that chose it.
+  const stored = disks.flatMap(({ id, log, leads, promised }) => {
+    const entry = entryAt(log, 1);
+    return entry && !(leads && promised > entry.ballot) ? [{ id, ...entry }] : [];
+  });
+  const first = stored.toSorted((a, b) => a.ballot - b.ballot)[0];
+  if (!first) return null;
+  const accepted = stored.filter(({ ballot }) => ballot === first.ballot);
+  const promised = disks.filter((disk) => disk.promised > first.ballot);
+  const outlines: Outline[] = [
+    {
+      nodes: accepted.map(({ id }) => id),
+      label: `${accepted.length} accepted ${shortName(first.command)}`,
+      tone: "write",
+      incomplete: accepted.length < phase2Quorum(world.settings),
+    },
+    {
+      nodes: promised.map(({ id }) => id),
+      label: `${promised.length} promised`,
+      tone: "read",
+      incomplete: promised.length < phase1Quorum(world.settings),
+    },
+  ];
+  return { type: "outlines", outlines: outlines.filter(({ nodes }) => nodes.length > 0) };
+});
+
+/** Compares the phases that the leader's first slots took with the two that plain Paxos takes for each. */
+export const trips = figureMetric("trips", (world) => {
+  const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
+  const entries = [1, 2].flatMap((slot) => entryAt(log, slot) ?? []);
+  const row = (label: string, prepares: (i: number) => boolean) => {
+    const cards = entries.map(({ command }, i): Card => ({
+      title: shortName(command),
+      epoch: valueColor(shortName(command)),
+      tokens: [
+        { text: "phase 1", tone: "candidate", ...(!prepares(i) && { state: "gone" }) },
+        { text: "phase 2", tone: "leader" },
+      ],
+      tokensPerLine: 1,
+      ...(i > 0 && { link: { sign: "+" } }),
+    }));
+    const total = entries.length + entries.filter((_, i) => prepares(i)).length;
+    const sum: Card = { title: "Trips", value: String(total), link: { sign: "=" } };
+    return { label, cards: [...cards, sum] };
+  };
+  return {
     type: "cards",
-    title: "What’s in slot 1, and who promised?",
-    rows: [{ cards }],
-  } as const;
-  const count = promised.filter(Boolean).length;
-  if (count === 0)
-    return {
-      ...base,
-      below: `A booking needs ${plural(phase2Quorum(world.settings), "{n} server", "{n} servers")}.`,
-    };
-  if (shared.length > 0) return { ...base, below: "The quorums overlap.", severity: "good" };
-  return count >= phase1Quorum(world.settings)
-    ? { ...base, below: "No overlap, so a booking is lost.", severity: "bad" }
-    : { ...base, below: "No overlap yet, and no new leader.", severity: "warning" };
+    title: "Round trips between servers",
+    rows: [
+      row("Paxos", () => true),
+      row("Multi-Paxos", (i) => entries[i]!.ballot !== entries[i - 1]?.ballot),
+    ],
+  };
 });

@@ -13,6 +13,7 @@ import {
   type MessageStyles,
   type NodeRenderer,
   type NodeView,
+  type Operation,
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
@@ -33,7 +34,7 @@ export function shortName({ request, label }: Command): string {
 }
 
 const inSlot = ({ slot, command }: Pick<Entry, "slot" | "command">) =>
-  `slot ${slot} = ${shortName(command)}`;
+  `${shortName(command)} in slot ${slot}`;
 
 function contents({ entries, snapshot }: Excerpt): string {
   if (snapshot) return "snapshot";
@@ -46,17 +47,20 @@ const messages: MessageStyles<MultiPaxosMessage> = {
   Prepare: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ ballot }) => `prepare ${ballot}`,
+    label: ({ ballot }) => `prepare (ballot ${ballot})`,
     legend: "prepare",
   },
   Promise: {
     ...answer,
-    label: (promise) => [`promise ${promise.ballot}`, contents(promise)].filter(Boolean).join(": "),
+    label: (promise) =>
+      contents(promise)
+        ? `promise: I have ${contents(promise)}`
+        : `promise (ballot ${promise.ballot})`,
   },
   Accept: {
     glyph: "square",
     tone: "leader",
-    label: (accept) => `accept ${accept.ballot}: ${inSlot(accept)}`,
+    label: (accept) => `accept ${inSlot(accept)}`,
     varies: ({ command }) => ({ value: shortName(command) }),
     legend: "accept",
   },
@@ -64,7 +68,7 @@ const messages: MessageStyles<MultiPaxosMessage> = {
   Refused: {
     ...answer,
     glyph: "cross",
-    label: ({ ballot }) => `rejected: promised ${ballot}`,
+    label: ({ ballot }) => `rejected: I promised ballot ${ballot}`,
     legend: "rejection",
   },
   Chosen: {
@@ -126,13 +130,23 @@ function statusOf(server: Server, stateName: string): Pick<NodeView, "caption" |
   return {};
 }
 
-const message = createMessageRenderer(messages);
+/** Returns what a passenger asks for, or undefined if the request isn’t about a seat. */
+function ask({ f, key = "", value }: Operation): string | undefined {
+  if (!SEATS.includes(key)) return undefined;
+  return f === "write" ? `${key} for ${formatValue(value)}?` : `Who has ${key}?`;
+}
+
+const plainMessage = createMessageRenderer(messages);
+
+const message: NodeRenderer["message"] = (sent, isBrief) => {
+  const [view, request] = [plainMessage(sent, isBrief), sent as MultiPaxosMessage];
+  return request.type === "ClientRequest"
+    ? { ...view, label: ask(request.operation) ?? view.label }
+    : view;
+};
 
 const client: NodeRenderer = {
-  ...clientRenderer(message, ({ f, key = "", value }) => {
-    if (!SEATS.includes(key)) return undefined;
-    return f === "write" ? `${key} for ${formatValue(value)}?` : `Who has ${key}?`;
-  }),
+  ...clientRenderer(message, ask),
   answer({ operation: { f, key = "", value: written }, outcome, value }) {
     if (outcome !== "ok" || !SEATS.includes(key)) return {};
     if (f === "write") return { text: describeEntry(key, formatValue(written)), note: "confirmed" };
