@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Cards } from "#sdk";
+import type { Cards, Outlines } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -21,4 +21,9 @@ test("a proposer adopts the highest report, unless that rule is off", () => {
     "adopted",
   ]);
   expect(stamps(closeUp("reports", "5-no-adoption", 2))[3]).toBe("ignored it");
+});
+
+test("the majority that chose fig shares an acceptor with the one that answered Bob", () => {
+  const { outlines } = figureOf(play(scenario, "5-nobody-knows.txt", 2.2), "overlap") as Outlines;
+  expect(outlines.map(({ nodes }) => nodes.toSorted().join(" "))).toEqual(["a1 a2", "a2 a3"]);
 });

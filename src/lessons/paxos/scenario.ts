@@ -4,10 +4,10 @@
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { jars, reports } from "../../protocols/paxos/close-ups.ts";
-import { ballots } from "../../protocols/paxos/figure.ts";
+import { ballots, overlap } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost, decided } from "../../protocols/paxos/metrics.ts";
-import { paxosLegend, paxosRenderers } from "../../protocols/paxos/view.ts";
+import { paxosLegend, paxosRenderers, valueRenderers } from "../../protocols/paxos/view.ts";
 import { ACCEPTOR } from "../../protocols/paxos/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presets } from "./presets.ts";
@@ -22,7 +22,10 @@ export const scenario = lesson({
   id: "paxos",
   emblems: { acceptor: "ballot-box-with-ballot", l1: "cooking", l2: "convenience-store" },
   ...topology({ start: "self", proposers: "2", acceptors: "5", disks: "slow" }),
-  variant: topology,
+  variant: (choices) => ({
+    ...topology(choices),
+    renderers: choices["ballots"] === "hidden" ? valueRenderers : paxosRenderers,
+  }),
   names: {
     ...named("p", ["Alice", "Bob", "Carol", "Dave", "Erin"]),
     ...named("a", "ABCDEFGHI".split("")),
@@ -59,7 +62,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...consensus, p2c],
-  metrics: [acceptances, cost, decided, ballots, jars, reports],
+  metrics: [acceptances, cost, decided, ballots, jars, reports, overlap],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

@@ -97,6 +97,17 @@ export const parameters: readonly Parameter[] = [
       { value: "fast", label: "Fast (40 ms)" },
     ],
   },
+  {
+    id: "ballots",
+    label: "Ballot numbers",
+    help: "Whether the canvas shows ballot numbers. Hiding them doesn’t change what the nodes do.",
+    atStart: true,
+    excludeFromSearch: true,
+    values: [
+      { value: "shown", label: "Shown" },
+      { value: "hidden", label: "Hidden" },
+    ],
+  },
 ];
 
 /** The text of each preset, by its ID. */

@@ -65,6 +65,7 @@ export const reports = figureMetric("reports", (world) => {
   if (!proposer) return null;
   const { id, acceptors, proposal, config } = proposer;
   const [promises, highest] = [promisesTo(proposer, world), proposal && binding(proposer)];
+  const hasChoice = promises.filter(({ accepted }) => accepted).length > 1;
   const heard = acceptors.map((title): Card => {
     const report = promises.find(({ from }) => from === title)?.accepted;
     if (report === undefined) return { title, value: "?", state: "open" };
@@ -74,7 +75,10 @@ export const reports = figureMetric("reports", (world) => {
       epoch: valueColor(report.value),
       tokens: [chip(report.value), { text: `ballot ${report.number}` }],
       tokensPerLine: 1,
-      ...(report.number === highest?.number && { state: "current", stamp: "highest" }),
+      ...(report.number === highest?.number && {
+        state: "current",
+        ...(hasChoice && { stamp: "highest" }),
+      }),
     };
   });
   const verdict: Card = !highest

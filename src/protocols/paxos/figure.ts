@@ -67,7 +67,7 @@ export const ballots = defineMetric<Ballots>({
             [...row.values()].filter((cell) => cell === value).length >= majority(columns.length),
         );
         return {
-          label: String(number),
+          label: `ballot ${number}`,
           cells: columns.map((id) => cellOf(number, row.get(id), promised.get(id) ?? 0)),
           ...(chosen ? { note: "chosen" } : {}),
         };
@@ -76,13 +76,42 @@ export const ballots = defineMetric<Ballots>({
   },
 });
 
-/** Returns one cell. A ballot is closed at an acceptor that has promised a higher one. */
+/** Outlines the acceptors that accepted a value in the lowest ballot, and those that promised the highest one. */
+export const overlap: typeof ballots = {
+  ...ballots,
+  id: "overlap",
+  figure({ rows }, world) {
+    if (rows.size < 2) return null;
+    const [first, last] = [Math.min(...rows.keys()), Math.max(...rows.keys())];
+    const accepted = [...rows.get(first)!].filter(([, value]) => value !== null);
+    if (accepted.length === 0) return null;
+    const outline = (nodes: NodeId[], label: string, tone: "write" | "read") => ({
+      nodes,
+      label,
+      tone,
+      incomplete: nodes.length < majority(acceptors.names(world).length),
+    });
+    return {
+      type: "outlines",
+      outlines: [
+        outline(
+          accepted.map(([id]) => id),
+          `accepted ${accepted[0]![1]} first`,
+          "write",
+        ),
+        outline([...rows.get(last)!.keys()], `promised ballot ${last}`, "read"),
+      ],
+    };
+  },
+};
+
+/** Returns one cell. A ballot is too late for an acceptor that has promised a higher one. */
 function cellOf(
   number: Ballot,
   done: string | null | undefined,
   promised: Ballot,
 ): TableCell | null {
   if (typeof done === "string") return { text: done, epoch: valueColor(done) };
-  if (promised > number) return { text: "closed", tone: "plain", state: "open" };
+  if (promised > number) return { text: "too late", tone: "plain", state: "open" };
   return done === null ? { text: "promised", epoch: number, state: "open" } : null;
 }

@@ -112,11 +112,12 @@ const numberField = (number: Ballot) => onDisk({ number: number || "none" });
 
 function proposerCaption(stateName: string, proposer: ProposerContext): string {
   const { promises, acceptedBy, acceptors, proposal, config } = proposer;
+  const needed = majority(acceptors.length);
   switch (stateName) {
     case "preparing":
-      return `${promises.length} of ${acceptors.length} promised`;
+      return `${promises.length} of ${needed} promises`;
     case "accepting":
-      return `${acceptedBy.length} of ${acceptors.length} accepted`;
+      return `${acceptedBy.length} of ${needed} yeses`;
     case "done":
       return `${proposal!.value} is chosen`;
     case "backingOff":
@@ -159,6 +160,8 @@ const proposerRenderer = createRenderer<ProposerContext, Pick<ProposerContext, "
     );
     return {
       ...badgeOf(number, `its current ballot is ${number}`),
+      // A person keeps the same shirt in every phase.
+      tone: "plain",
       caption: proposerCaption(stateName, proposer),
       ...(stateName === "done" && { severity: "good" }),
       ...(isStuck(stateName, proposer) && {
@@ -304,5 +307,29 @@ export const paxosRenderers: Readonly<Record<string, NodeRenderer>> = {
   [ACCEPTOR]: acceptorRenderer,
   [LEARNER]: learnerRenderer,
 };
+
+/** Returns a node's view without its badge, and with only the value on its picture. */
+function withoutBallot<V extends Partial<NodeView>>({ badge: _, ...view }: V): V {
+  const photos = view.photos?.map(({ value }) => fruitOf(value));
+  return { ...view, ...(photos && { photos }) } as V;
+}
+
+/** The same renderers without ballots, for showing what goes wrong before ballots are introduced. */
+export const valueRenderers: typeof paxosRenderers = Object.fromEntries(
+  Object.entries(paxosRenderers).map(([kind, renderer]): [string, NodeRenderer] => [
+    kind,
+    {
+      ...renderer,
+      view: (state, node) => withoutBallot(renderer.view(state, node)),
+      down: (disk) => withoutBallot(renderer.down(disk)),
+      message(sent, isBrief) {
+        const view = message(sent, isBrief);
+        return view.value === undefined
+          ? view
+          : { ...view, label: sent.type === "Accept" ? `${view.value}?` : `yes, ${view.value}` };
+      },
+    },
+  ]),
+);
 
 export const paxosLegend = createLegend([proposerStyles, acceptorStyles, learnerStyles], messages);
