@@ -73,7 +73,7 @@ test("a state machine can be tested in isolation by firing timers and delivering
   const bench = page.getByRole("dialog", { name: /in isolation$/ });
   const press = (name: RegExp) => bench.getByRole("button", { name }).first().click();
   await press(/^election timeout fires/);
-  await expect(bench.getByText(/^sends “PreVote 1” to/)).toBeVisible();
+  await expect(bench.getByText(/^sends “would you vote\?” to/)).toBeVisible();
   for (const answer of [/^would vote/, /^would vote/, /^vote for term 1/, /^vote for term 1/])
     await press(answer);
   await expect(bench.getByRole("status")).toContainText("is in leader");

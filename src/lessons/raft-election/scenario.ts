@@ -28,7 +28,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { tally, timers } from "../../protocols/raft/close-ups/elections.ts";
+import { bookings, rivals, tally, timers } from "../../protocols/raft/close-ups/elections.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -185,7 +185,7 @@ const own = lesson({
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  metrics: [figure16, leaders, tally, timers],
+  metrics: [figure16, leaders, tally, timers, rivals, bookings],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
@@ -193,7 +193,13 @@ const own = lesson({
   renderers: { client: travelerRenderer, server: voteRenderer },
   emblems: { c1: "guitar" },
   names: raftNames,
-  childNames: { ...raftChildNames, "emblem guitar": "soccer-ball" },
+  childNames: {
+    ...raftChildNames,
+    "Bookings in two logs": "Two notebooks",
+    term: "election",
+    majority: "votes",
+    "emblem guitar": "soccer-ball",
+  },
   layout,
   legend: raftLegend,
   presets,

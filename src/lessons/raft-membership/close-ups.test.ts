@@ -13,11 +13,11 @@ test("majorities can be disjoint after adding two servers, but not after adding 
 });
 
 test("a joint configuration is counted against both lists", () => {
-  expect(stamps(closeUp("roll-call", "5-both-majorities", 4.15))).toEqual(["1 of 3", "3 of 3"]);
+  expect(stamps(closeUp("roll-call", "5-both-majorities", 4.15))).toEqual(["needs 2", "enough"]);
 });
 
 test("a dead voter still counts toward the total", () => {
   expect(closeUp("roll-call", "4-a-dead-server", 5.1).rows[0]!.cards).toMatchObject([
-    { stamp: "2 of 4", emblem: "locked" },
+    { value: "2", stamp: "needs 3" },
   ]);
 });

@@ -45,7 +45,8 @@ import { majorities, members } from "../../protocols/raft/members-figure.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { membersRenderer, raftLegend } from "../../protocols/raft/view.ts";
+import { membersRenderer } from "../../protocols/raft/postcard-view.ts";
+import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, raftOf, serversOf, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { partlyReplicatedDisks, VOTERS_BEFORE } from "./initial-disks.ts";
@@ -189,9 +190,15 @@ function teamSizes(): Record<string, string> {
   );
 }
 
+/** Linearizability, under a title that the story's reader can follow. */
+const freshReads = {
+  ...assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
+  title: "Reads see the latest booking: linearizability",
+};
+
 const own = lesson({
   id: "raft-membership",
-  emblems: { server: "guitar" },
+  emblems: { c1: "guitar" },
   version: 3,
   nodes: nodesOf(5, 3),
   validateSettings,
@@ -201,9 +208,12 @@ const own = lesson({
   rules,
   monitors: [
     electionSafety,
-    logSafety.leaderCompleteness,
+    {
+      ...logSafety.leaderCompleteness,
+      title: "Leaders keep what’s committed: Leader Completeness",
+    },
     logSafety.stateMachineSafety,
-    assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
+    freshReads,
   ],
   metrics: [members, majorities, staleReads, rollCall, overlap],
   faults: raftFaults,
@@ -216,6 +226,7 @@ const own = lesson({
     ...raftChildNames,
     ...teamSizes(),
     a1: "Ben",
+    "emblem guitar": "soccer-ball",
     "no vote": "visitor",
     "empty log": "blank",
     members: "team",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Cards } from "#sdk";
+import type { Cards, Timelines } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -34,4 +34,17 @@ test("an answer that skipped the check is marked as unchecked", () => {
 
 test("a new leader has no read index until its no-op is committed", () => {
   expect(stamps(closeUp("checklist", "5-a-new-leader", 7.9))[0]).toBe("not yet");
+});
+
+test("the chart keeps expired promises, and marks the gap or overlap between two leaders", () => {
+  const texts = (script: string, seconds: number) =>
+    (figureOf(play(scenario, `${script}.txt`, seconds), "lease") as Timelines).lines.map(
+      ({ spans }) => spans.map(({ text }) => text),
+    );
+  expect(texts("6-a-promise", 8.14)).toEqual([
+    ["lease: 1.6 s", "safe gap: 2.1 s"],
+    ["won’t vote: 3 s"],
+    ["won’t vote: 3 s", "no lease"],
+  ]);
+  expect(texts("7-a-slow-clock", 7.8)[0]).toContain("overlap!");
 });

@@ -44,7 +44,8 @@ import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
 import { leases } from "../../protocols/raft/lease-figure.ts";
-import { raftLegend, storeRenderer } from "../../protocols/raft/view.ts";
+import { storeRenderer } from "../../protocols/raft/postcard-view.ts";
+import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
@@ -125,7 +126,7 @@ const presets = definePresets(presetTexts, {
 
 const own = lesson({
   id: "raft-reads",
-  emblems: { server: "guitar" },
+  emblems: { c1: "guitar", c2: "drum" },
   version: 2,
   ...cluster(3),
   variant: (choices: Choices) => cluster(numberOf(choices["servers"])),
@@ -154,7 +155,8 @@ const own = lesson({
     "emblem airplane-departure": "soccer-ball",
     "answers a read": "answers",
     "Read index": "Sure up to",
-    entry: "line",
+    "emblem guitar": "soccer-ball",
+    "emblem drum": "megaphone",
     "Lease and promises": "Egg timers",
     lease: "can answer alone",
     "no lease": "has to ask",

@@ -45,7 +45,8 @@ import {
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { logRenderer, raftLegend } from "../../protocols/raft/view.ts";
+import { logRenderer } from "../../protocols/raft/log-view.ts";
+import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import { parameters, presetTexts, rules } from "./text.ts";
 import { figure7, figure8 } from "./figures.ts";
@@ -153,6 +154,12 @@ const presets = definePresets(presetTexts, {
   ]),
 });
 
+/** Linearizability, under a title that the story's reader can follow. */
+const freshReads = {
+  ...assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
+  title: "Reads see the latest booking: linearizability",
+};
+
 const own = lesson({
   id: "raft-replication",
   version: 2,
@@ -168,7 +175,7 @@ const own = lesson({
     logSafety.leaderCompleteness,
     logSafety.stateMachineSafety,
     effectOnce,
-    assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
+    freshReads,
     storedIsCommitted,
   ],
   metrics: [latencies("latency", readWriteSeries), lostCommits, copies, endings, check],
@@ -181,6 +188,11 @@ const own = lesson({
   childNames: {
     ...raftChildNames,
     read: "ask",
+    index: "line",
+    term: "captain",
+    "New entries": "New lines",
+    accepts: "yes",
+    rejects: "no",
     "log matching check": "check the line before",
     "Log matching check": "Check the line before",
   },

@@ -1,40 +1,89 @@
 /** A figure that shows why a leader can answer a read alone: it holds a lease. */
 import {
-  figureMetric,
   readMonotonic,
   SECOND,
   TRUE_RATE,
   type Clock,
   type Micros,
+  type NodeId,
   type NodeState,
   type Timeline,
+  type VisualMetric,
 } from "#sdk";
 import { leaseEnd } from "./reads.ts";
 import { raftOf, serversOf } from "./selectors.ts";
 
+type Span = NonNullable<ReturnType<typeof spanOf>>;
+
+/** A server's latest lease or promise, the last one that ran out before it, and when it became the leader. */
+interface Past {
+  readonly latest?: Span;
+  readonly earlier?: Span;
+  readonly elected?: Micros;
+}
+
+/** How long the chart keeps a lease or promise after it has run out. */
+const KEPT = 7 * SECOND;
+
+/** Returns a server's past, brought up to the present. */
+function updated({ latest, earlier, elected }: Past, node: NodeState, now: Micros): Past {
+  const span = spanOf(node, now);
+  const before = span && latest && latest.to <= span.from ? latest : earlier;
+  const last = span ?? (latest && { ...latest, to: Math.min(latest.to, now) });
+  return {
+    ...(last && { latest: last }),
+    ...(before && { earlier: before }),
+    ...(raftOf(node) && node.stateName === "leader" && { elected: elected ?? now }),
+  };
+}
+
+/** Returns the time from the end of a lease to another server's election, or the time for which the two overlap. */
+function handoverAfter(lease: Span, elected: Micros): Timeline["spans"][number] {
+  return elected >= lease.to
+    ? {
+        from: lease.to,
+        to: elected,
+        tone: "client",
+        text: `safe gap: ${lengthOf(elected - lease.to)}`,
+      }
+    : { from: elected, to: lease.to, tone: "traitor", text: "overlap!" };
+}
+
 /** Draws each leader's lease and each follower's promise not to vote, in true time. */
-export const leases = figureMetric("lease", (world) => {
-  const servers = serversOf(world);
-  const timeout = Math.max(0, ...servers.map((node) => raftOf(node)?.config.electionLow ?? 0));
-  if (timeout === 0) return null;
-  const spans = servers.map((node) => spanOf(node, world.time));
-  const earliest = Math.min(world.time, ...spans.map((span) => span?.from ?? Infinity));
-  // The axis moves on once the present nears its end, so that an isolated server can't hold it in the past.
-  const from = Math.max(earliest, world.time - 1.4 * timeout);
-  const to = from + 1.5 * timeout;
-  const lines = servers.map((node, i): Timeline => {
-    const span = spans[i];
-    const label = node.spec.id;
-    if (span)
-      return { label, spans: span.to > from ? [{ ...span, from: Math.max(from, span.from) }] : [] };
-    if (!raftOf(node) || node.stateName !== "leader") return { label, spans: [] };
-    return {
-      label,
-      spans: [{ from: world.time, to, tone: "plain", text: "no lease", state: "open" }],
-    };
-  });
-  return { type: "times", title: "Lease and promises", from, to, lines };
-});
+export const leases: VisualMetric<Readonly<Record<NodeId, Past>>> = {
+  id: "lease",
+  current: true,
+  start: () => ({}),
+  observe: (pasts, { node }, world) =>
+    node?.spec.kind === "server"
+      ? { ...pasts, [node.spec.id]: updated(pasts[node.spec.id] ?? {}, node, world.time) }
+      : pasts,
+  read: () => [],
+  figure(known, world) {
+    const [servers, now] = [serversOf(world), world.time];
+    const timeout = Math.max(0, ...servers.map((node) => raftOf(node)?.config.electionLow ?? 0));
+    if (timeout === 0) return null;
+    const pasts = servers.map((node) => updated(known[node.spec.id] ?? {}, node, now));
+    const kept = pasts.map(({ earlier, latest }) =>
+      [earlier, latest].flatMap((span) => (span && span.to > now - KEPT ? [span] : [])),
+    );
+    const from = Math.max(now - KEPT, Math.min(now, ...kept.flat().map((span) => span.from)));
+    const to = Math.max(from + 1.5 * timeout, now + 0.3 * timeout);
+    const elected = Math.max(...pasts.map((past) => past.elected ?? -Infinity));
+    const lines = servers.map((node, i): Timeline => {
+      const spans: Timeline["spans"][number][] = [...kept[i]!];
+      const lease = kept[i]!.find((span) => span.tone === "leader" && span.from < elected);
+      if (lease && pasts[i]!.elected !== elected) spans.push(handoverAfter(lease, elected));
+      if (pasts[i]!.elected !== undefined && !spanOf(node, now))
+        spans.push({ from: now, to, tone: "plain", text: "no lease", state: "open" });
+      return {
+        label: node.spec.id,
+        spans: spans.map((span) => ({ ...span, from: Math.max(from, span.from) })),
+      };
+    });
+    return { type: "times", title: "Lease and promises", from, to, lines };
+  },
+};
 
 /** Returns a leader's latest lease or a follower's latest promise, or null if there is none. */
 function spanOf(node: NodeState, now: Micros) {

@@ -16,7 +16,7 @@ import {
   type Position,
 } from "#sdk";
 import { raftClientStrategy } from "./client.ts";
-import { serverRenderer, viewMessage } from "./view.ts";
+import { serverRenderer, storyMessage, viewMessage } from "./view.ts";
 
 /** A Raft client whose automatic writes have places as their values, such as `Bern`. */
 export const placeClient = defineClient({
@@ -114,7 +114,7 @@ const client: NodeRenderer = {
 
 /** A client who writes where the next show is, and travels to whatever place a read returns. */
 export const travelerRenderer: NodeRenderer = {
-  ...clientRenderer(viewMessage, ({ f, value }) => {
+  ...clientRenderer(storyMessage, ({ f, value }) => {
     if (f === "read") return "Where to?";
     if (f === "members") return "Swap servers …";
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;

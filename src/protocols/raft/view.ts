@@ -22,12 +22,11 @@ import {
   type LegendEntry,
   type Log,
   type MessageStyles,
+  type MessageView,
   type NodeStyle,
-  type NodeView,
   type Rows,
   type StateStyle,
   type StoredRow,
-  type Tape,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import type { Command, RaftMessage } from "./messages.ts";
@@ -99,6 +98,40 @@ const messages: MessageStyles<RaftMessage> = {
 
 export const viewMessage = createMessageRenderer(messages);
 
+/** Returns what a lesson changes about a message's technical view. */
+function retell(message: RaftMessage): Partial<MessageView> {
+  switch (message.type) {
+    case "RequestVote":
+      return { label: "vote for me?" };
+    case "PreVote":
+      return { label: "would you vote?" };
+    case "RequestVoteReply":
+      return message.voteGranted ? {} : { label: "no", tone: "traitor" };
+    case "PreVoteReply":
+      return message.voteGranted ? {} : { tone: "traitor" };
+    case "AppendEntriesReply":
+      return message.success ? {} : { label: `no, from term ${message.term}` };
+    case "AppendEntries": {
+      const { entries } = message;
+      if (entries.length > 1) return { label: `copy ${entries.length} entries` };
+      return entries[0] ? { label: `copy ${nameOf(entries[0].command)}` } : {};
+    }
+    case "ClientRequest": {
+      const { f, value } = message.operation;
+      if (f === "write") return { label: `book ${formatValue(value)}` };
+      return f === "read" ? { label: "where to?" } : {};
+    }
+    default:
+      return {};
+  }
+}
+
+/** Labels a message with what it says in the story of the tour, such as `copy Oslo`. */
+export const storyMessage: typeof viewMessage = (message, isBrief) => ({
+  ...viewMessage(message, isBrief),
+  ...retell(message as RaftMessage),
+});
+
 export const raftLegend: readonly LegendEntry[] = [
   ...createLegend([stateStyles], messages),
   { label: "client", tone: "client", glyph: "diamond" },
@@ -133,9 +166,17 @@ const style: NodeStyle<RaftContext, RaftDisk> = {
 
 export const serverRenderer = createRenderer(style);
 
+/** The style that the lessons' servers share, whose messages are in the story's words. */
+export const storyStyle: NodeStyle<RaftContext, RaftDisk> = { ...style, message: storyMessage };
+
 /** Draws a server with its vote in the current term and the last write in its log. */
 export const voteRenderer = createRenderer<RaftContext, RaftDisk>({
   ...style,
+  message(message) {
+    const view = storyMessage(message);
+    // A no-op matters here only because it announces a new leader.
+    return view.label === "copy no-op" ? { ...view, label: "I’m the leader" } : view;
+  },
   room: { role: true, rows: 2 },
   view(server, stateName) {
     const { caption, ...view } = style.view(server, stateName);
@@ -148,64 +189,9 @@ export const voteRenderer = createRenderer<RaftContext, RaftDisk>({
   },
   down: (disk) => ({
     ...style.down!(disk),
-    rows: rowsOf(
-      disk.votedFor ?? null,
-      disk.log ?? EMPTY_LOG,
-      disk.snapshot?.lastIncludedIndex ?? 0,
-    ),
+    // A crashed server has no commit index, so its write is drawn without one.
+    rows: rowsOf(disk.votedFor ?? null, disk.log ?? EMPTY_LOG, Infinity),
   }),
-});
-
-/** Draws a server with its log beside it, so that all the logs line up. */
-export const logRenderer = createRenderer<RaftContext, RaftDisk>({
-  ...style,
-  room: { tapes: { count: 1, entries: 7 }, status: 0 },
-  view(server, stateName) {
-    const tape = tapeOf(server.log, server.commitIndex);
-    return {
-      ...style.view(server, stateName),
-      tapes: [stateName === "leader" ? { ...tape, authority: server.currentTerm } : tape],
-    };
-  },
-  down: (disk) => ({
-    ...style.down!(disk),
-    tapes: [tapeOf(disk.log ?? EMPTY_LOG, disk.snapshot?.lastIncludedIndex ?? 0)],
-  }),
-});
-
-/** Labels a reply to a client with its place, so that a stale answer is visible on its way. */
-const viewWithPlace: typeof viewMessage = (message, isBrief) => {
-  const withKey = { ...message, reads: "x" };
-  return viewMessage(message.type === "ClientReply" ? withKey : message, isBrief);
-};
-
-/** Draws a server with a postcard of what a local read would return, below the entries that it hasn't applied yet. */
-export const storeRenderer = createRenderer<RaftContext, RaftDisk>({
-  ...style,
-  room: { rows: 1, photos: 1 },
-  message: viewWithPlace,
-  view: (server, stateName) => ({
-    ...style.view(server, stateName),
-    rows: unappliedRows(server),
-    photos: Object.values(server.machine.store).map((value) =>
-      postcardOf({ value: formatValue(value) }),
-    ),
-  }),
-  down: (disk) => ({ ...style.down!(disk), photos: storedRows(disk).map(postcardOf) }),
-});
-
-/** Draws a server with the voters in its latest configuration and a postcard of the last write in its log. */
-export const membersRenderer = createRenderer<RaftContext, RaftDisk>({
-  ...style,
-  // A joint configuration needs both rows.
-  room: { rows: 2, photos: 1 },
-  view: (server, stateName) => ({
-    ...(!isVoter(server.members.configuration, server.id) && { caption: "not a voter" }),
-    ...style.view(server, stateName),
-    rows: voterRows(server),
-    photos: lastWriteRows(server.log, server.commitIndex).map(postcardOf),
-  }),
-  down: (disk) => ({ ...style.down!(disk), photos: storedRows(disk).map(postcardOf) }),
 });
 
 /** Returns a server's status line, or null if there's nothing to report. */
@@ -296,13 +282,13 @@ function termBadge(term: number): Badge {
 }
 
 /** The maximum number of entries in a view. */
-const SHOWN = 24;
+export const SHOWN = 24;
 
 /** Caches each log's cells, because most steps change neither the log nor its commit index. */
 const shownOf = new WeakMap<Log<Command>, { commitIndex: number; cells: readonly Cell[] }>();
 
 /** Returns a cell for each of the log's last entries, preceded by one for the snapshot. */
-function cellsOf(log: Log<Command>, commitIndex: number): readonly Cell[] {
+export function cellsOf(log: Log<Command>, commitIndex: number): readonly Cell[] {
   const known = shownOf.get(log);
   if (known?.commitIndex === commitIndex) return known.cells;
   const cells = makeCells(log, commitIndex);
@@ -340,7 +326,7 @@ function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
 function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number): StoredRow[] {
   const vote: StoredRow =
     votedFor === null
-      ? { value: "none", text: "no vote", pending: true, title: "It hasn’t voted in this term." }
+      ? { value: "none", text: "not voted", pending: true, title: "It hasn’t voted in this term." }
       : {
           value: votedFor.slice(1),
           text: `vote: ${votedFor}`,
@@ -350,7 +336,7 @@ function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number)
 }
 
 /** Returns a row for the last write in a log, or no rows if it has none. */
-function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow[] {
+export function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow[] {
   const position = log.entries.findLastIndex(({ command }) => valueIn(command) !== null);
   const command = log.entries[position]?.command;
   if (command?.is !== "operation") return [];
@@ -362,75 +348,10 @@ function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow[] {
   return [{ value, text: key === "x" ? `show: ${value}` : `${key} = ${value}`, pending, title }];
 }
 
-/** Returns a row for the last write on a crashed server's disk. */
-function storedRows({ log = EMPTY_LOG, snapshot }: Partial<RaftDisk>): StoredRow[] {
-  return lastWriteRows(log, snapshot?.lastIncludedIndex ?? 0);
-}
-
-/** Returns a row for each set of voters in a server's configuration. The set determines the row's color. */
-function voterRows({ id, log, members, commitIndex }: RaftContext): StoredRow[] {
-  const { voters, outgoing } = members.configuration;
-  if (lastIndex(log) === 0 && !voters.includes(id))
-    return [{ value: "none", text: "empty log", pending: true }];
-  const pending = members.index > commitIndex;
-  const title = `The voters in its latest configuration${pending ? ", not known to be committed" : ""}`;
-  const row = (servers: readonly string[], prefix: string): StoredRow => ({
-    value: servers.toSorted().join("+"),
-    text: prefix + servers.toSorted().join(" "),
-    pending,
-    title,
-  });
-  return outgoing.length === 0 ? [row(voters, "")] : [row(outgoing, "old "), row(voters, "new ")];
-}
-
-/** Returns a picture of a place. Rome has its own, except in the child's story, where it's the zoo. */
-function postcardOf({
-  value,
-  pending = false,
-}: StoredRow): NonNullable<NodeView["photos"]>[number] {
-  const card = { value, label: value, pending };
-  return value === "Rome"
-    ? { ...card, subject: "colosseum", childSubject: "puppy" }
-    : { ...card, subject: value === "Lima" ? "beach" : "landscape" };
-}
-
-/** Returns one row for the last write and a final no-op, if the server doesn't know that they're committed. */
-function unappliedRows({ log, commitIndex }: RaftContext): StoredRow[] {
-  const writes = lastWriteRows(log, commitIndex).filter(({ pending }) => pending);
-  const values = writes.map(({ value }) => value);
-  if (lastIndex(log) > commitIndex && log.entries.at(-1)?.command.is === "noop")
-    values.push("no-op");
-  if (values.length === 0) return [];
-  const title = "In its log, but not known to be committed";
-  return [{ value: values[0]!, text: values.join(", "), pending: true, title }];
-}
-
-/** Caches tapes by the cells that they're made from. */
-const tapes = new WeakMap<readonly Cell[], Tape>();
-
-/** Returns the end of a log as a tape. Each index that a snapshot has replaced gets a pale entry. */
-function tapeOf(log: Log<Command>, commitIndex: number): Tape {
-  const cells = cellsOf(log, commitIndex);
-  const known = tapes.get(cells);
-  if (known) return known;
-  const end = lastIndex(log);
-  const first = Math.max(1, end - SHOWN + 1);
-  const entries = Array.from({ length: end - first + 1 }, (_, i): Tape["entries"][number] => {
-    const index = first + i;
-    if (index <= log.baseIndex)
-      return { text: "snap", ink: log.baseTerm, state: "consumed", title: cells[0]!.title };
-    const { term, command } = log.entries[index - log.baseIndex - 1]!;
-    return {
-      text: valueIn(command) ?? (command.is === "operation" ? command.operation.f : "no-op"),
-      ink: term,
-      tag: `t${term}`,
-      title: cells.at(index - end - 1)!.title,
-      ...(index > commitIndex && { state: "pending" }),
-    };
-  });
-  const tape = { first, entries };
-  tapes.set(cells, tape);
-  return tape;
+/** Returns a word or two for an entry, such as `Oslo` or `no-op`. */
+export function nameOf(command: Command): string {
+  if (command.is === "operation") return valueIn(command) ?? command.operation.f;
+  return command.is === "configuration" ? "new list" : "no-op";
 }
 
 /** Returns the value that an entry writes, or null if it isn't a write. */

@@ -1,4 +1,4 @@
-/** Close-ups of the race between the election timers, and of the vote count. */
+/** Close-ups of the election timers, the vote count, two majorities, and two logs. */
 import {
   figureMetric,
   majority,
@@ -11,7 +11,8 @@ import {
   type World,
 } from "#sdk";
 import type { RaftMessage } from "../messages.ts";
-import { raftOf, serversOf } from "../selectors.ts";
+import { logIn, raftOf, serversOf } from "../selectors.ts";
+import { nameOf } from "../view.ts";
 
 /** Shows how long each server will wait before it starts an election. */
 export const timers = figureMetric("timers", (world) => {
@@ -104,4 +105,42 @@ export const tally = figureMetric("tally", (world) => {
     ...(isSplit && { below: "It’s a split vote.", severity: "warning" }),
     ...(twice !== undefined && { below: `${twice} voted twice!`, severity: "bad" }),
   };
+});
+
+/** Outlines a majority for each of two candidates. One that is short of votes borrows them from its rival. */
+export const rivals = figureMetric("rivals", (world) => {
+  const servers = serversOf(world);
+  const pair = servers
+    .flatMap((node) => raftOf(node) ?? [])
+    .filter(({ id, votedFor }) => votedFor === id);
+  if (pair.length !== 2) return null;
+  return {
+    type: "outlines",
+    outlines: pair.map(({ id, granted }, i) => {
+      const missing = Math.max(0, majority(servers.length) - granted.length);
+      const borrowed = pair[1 - i]!.granted.toReversed().slice(0, missing);
+      return {
+        nodes: [...granted, ...borrowed],
+        label: missing > 0 ? `${id} would need ${borrowed.join(" ")} too` : `${id}’s majority`,
+        tone: i === 0 ? "write" : "read",
+        incomplete: missing > 0,
+      };
+    }),
+  };
+});
+
+/** Compares the last bookings in the first server's log with those in a log that differs from it. */
+export const bookings = figureMetric("bookings", (world) => {
+  const logs = serversOf(world).map((node) => ({
+    label: node.spec.id,
+    cards: logIn(node)
+      .entries.filter(({ command }) => command.is === "operation")
+      .slice(-2)
+      .map(({ term, command }) => {
+        const value = nameOf(command);
+        return { title: `term ${term}`, value, epoch: valueColor(value) };
+      }),
+  }));
+  const other = logs.find(({ cards }) => cards.at(-1)?.value !== logs[0]!.cards.at(-1)?.value);
+  return { type: "cards", title: "Bookings in two logs", rows: [logs[0]!, other ?? logs[1]!] };
 });

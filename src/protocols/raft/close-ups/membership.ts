@@ -37,7 +37,8 @@ export const rollCall = figureMetric("roll-call", (world) => {
     return {
       title,
       epoch: colorOf(voters),
-      emblem: hasMajority ? "unlocked" : "locked",
+      value: String(count),
+      emblem: hasMajority ? "check-mark-button" : "hourglass-not-done",
       tokens: voters.toSorted().map((text) => ({
         text,
         ...(holders.includes(text)
@@ -45,7 +46,7 @@ export const rollCall = figureMetric("roll-call", (world) => {
           : { state: world.node(text).status === "crashed" ? "gone" : "open" }),
       })),
       severity: hasMajority ? "good" : "warning",
-      stamp: `${count} of ${voters.length}`,
+      stamp: hasMajority ? "enough" : `needs ${majority(voters.length)}`,
     };
   };
   const { voters, outgoing } = members.configuration;

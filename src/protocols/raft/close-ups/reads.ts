@@ -4,6 +4,7 @@ import {
   figureMetric,
   majority,
   nodeSelectors,
+  replicatedLog,
   termAt,
   valueColor,
   type Card,
@@ -13,6 +14,7 @@ import {
 import { skipsLeadershipCheck } from "../reads.ts";
 import { raftOf, serversOf } from "../selectors.ts";
 import type { RaftContext } from "../state.ts";
+import { nameOf } from "../view.ts";
 
 const clients = nodeSelectors<ClientContext>("client");
 
@@ -38,11 +40,17 @@ export const checklist = figureMetric("checklist", (world) => {
   ];
   if (!leader) return { type: "cards", title: "There is no leader to ask", rows: [{ cards }] };
   const { id, log, commitIndex, currentTerm, reads, answeredRound, members } = leader;
+  const committed = replicatedLog.entryAt(log, commitIndex);
   cards[0] =
     termAt(log, commitIndex) === currentTerm
       ? {
           title: cards[0].title!,
-          tokens: [{ text: `entry ${commitIndex}`, epoch: currentTerm }],
+          tokens: [
+            {
+              text: `#${commitIndex}${committed ? ` ${nameOf(committed.command)}` : ""}`,
+              epoch: currentTerm,
+            },
+          ],
           severity: "good",
           stamp: "known",
         }

@@ -1,6 +1,5 @@
 /** Close-ups of the three rules that keep the logs safe: committing, voting, and the consistency check. */
 import {
-  formatValue,
   lastIndex,
   lastTerm,
   figureMetric,
@@ -10,17 +9,11 @@ import {
   type Cards,
   type World,
 } from "#sdk";
-import type { Entry, RaftMessage } from "../messages.ts";
+import type { RaftMessage } from "../messages.ts";
 import { logMatches, messageFor } from "../replication.ts";
 import { leaderOf, logIn, raftOf, serversOf } from "../selectors.ts";
 import type { RaftContext } from "../state.ts";
-
-const nameOf = ({ command }: Entry): string => {
-  if (command.is !== "operation") return "no-op";
-  return command.operation.f === "write"
-    ? formatValue(command.operation.value)
-    : command.operation.f;
-};
+import { nameOf } from "../view.ts";
 
 function leaderIn(world: World): RaftContext | null {
   const id = leaderOf(world);
@@ -43,7 +36,7 @@ function copiesCard(leader: RaftContext, index: number, world: World): Card {
   return {
     title: `term ${entry.term}`,
     epoch: entry.term,
-    value: nameOf(entry),
+    value: nameOf(entry.command),
     tokens: ids.map((text) => ({
       text,
       ...(holders.includes(text) ? { severity: "good" } : { state: "open" }),
@@ -123,7 +116,7 @@ export const check = figureMetric("check", (world) => {
     if (!entry) return { title, value: "nothing", state: "open" };
     return {
       title,
-      value: nameOf(entry),
+      value: nameOf(entry.command),
       epoch: entry.term,
       tokens: [{ text: `term ${entry.term}`, epoch: entry.term }],
     };
@@ -144,6 +137,8 @@ export const check = figureMetric("check", (world) => {
     type: "cards",
     title: `Does index ${prevLogIndex} match?`,
     rows: [{ cards: [cardOf(leader), { ...cardOf(follower), ...verdict }] }],
-    ...(entries.length > 0 && { below: `New entries: ${entries.map(nameOf).join(", ")}` }),
+    ...(entries.length > 0 && {
+      below: `New entries: ${entries.map(({ command }) => nameOf(command)).join(", ")}`,
+    }),
   };
 });
