@@ -34,3 +34,9 @@ test("Alice believes the two matching replies, not the lone one", () => {
     stamps(closeUp("replies", "2-a-lying-reply", 3)).filter((stamp) => stamp !== "believed"),
   ).toContain("alone");
 });
+
+test("two quorums share an honest replica among four, but only the liar among three", () => {
+  const shared = (id: string) => stamps(closeUp(id, "3-two-orders", 1.41)).filter(Boolean);
+  expect(shared("overlap")).toEqual(["liar", "honest", "liar", "honest"]);
+  expect(shared("too-few")).toEqual(["liar", "liar"]);
+});

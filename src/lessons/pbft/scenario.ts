@@ -22,6 +22,7 @@ import {
   oneCertificate,
   validity,
 } from "../../protocols/pbft/invariants.ts";
+import { handover, overlap, tooFew } from "../../protocols/pbft/overlap.ts";
 import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
@@ -74,7 +75,6 @@ function variant(choices: Choices) {
 export const scenario = lesson({
   id: "pbft",
   version: 3,
-  emblems: { replica: "bank" },
   ...variant({ replicas: "4", clients: "2" }),
   variant,
   links: (from, to) =>
@@ -83,7 +83,19 @@ export const scenario = lesson({
       : null,
   parameters,
   rules,
-  metrics: [phases, throughput, conflicts, ladder, replies, forgery, checkpoint, speed],
+  metrics: [
+    phases,
+    throughput,
+    conflicts,
+    ladder,
+    replies,
+    forgery,
+    checkpoint,
+    speed,
+    overlap,
+    tooFew,
+    handover,
+  ],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,
   topics,
@@ -99,7 +111,6 @@ export const scenario = lesson({
     ...Object.fromEntries(ANIMALS.map((name, i) => [`r${i}`, name])),
     c1: "Mia",
     c2: "Ben",
-    cert: "OK",
     "Ship to": "I pick",
     "Sequence number": "Line",
     "pre-prepare": "the wish",

@@ -101,7 +101,7 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
         epoch: valueColor(claim.place),
         ...(received &&
           (isChecked
-            ? { state: "gone", severity: "good", stamp: "rejected" }
+            ? { state: "gone", severity: "bad", stamp: "rejected" }
             : { severity: "bad", stamp: "believed" })),
       },
       {

@@ -1,7 +1,6 @@
 /** Draws each replica with its latest writes and a certificate, and each client with its request or result. */
 import {
   clientStyle,
-  describeOperation,
   formatValue,
   inMemory,
   createMessageRenderer,
@@ -68,7 +67,8 @@ const messages: MessageStyles<PbftMessage> = {
   Request: {
     glyph: "diamond",
     tone: "client",
-    label: ({ operation }) => describeOperation(operation),
+    label: ({ operation }) =>
+      operation.f === "read" ? "Where to?" : `Ship to ${placeOf(operation.value)}`,
   },
   PrePrepare: {
     glyph: "triangle",
@@ -163,13 +163,13 @@ function durableView(
   const { view, prepared } = disk;
   const shown = shownCells(disk);
   // There is room for only one certificate.
-  const certified = shown.find(({ text }) => text in prepared);
+  const certified = shown.map(({ text }) => prepared[Number(text)]).find(Boolean);
   return {
     badge: { text: `v${view}`, epoch: view, title: `view ${view}` },
     cells: cellsOf(disk),
     rows: shown.map((cell) => rowOf(cell, disk)),
     photos: goldOf(disk),
-    tickets: certified ? [{ text: `cert #${certified.text}` }] : [],
+    tickets: certified ? [{ text: `✓ ${numbered(certified)}` }] : [],
   };
 }
 
