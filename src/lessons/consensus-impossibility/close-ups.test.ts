@@ -36,3 +36,13 @@ test("the coins match in the round that decides", () => {
   expect(closeUp("coins", "6-coins", 1.26).below).toBe("No match this time.");
   expect(closeUp("coins", "6-coins", 2.3).below).toBe("They all match!");
 });
+
+test("the inputs on either side of the flip look the same once Bob has crashed", () => {
+  const decisions = closeUp("flip", "4-mirrored", 2).rows[1]!.cards.map((card) => card!.title);
+  expect(decisions).toEqual(["Bridge", "Bridge", "Cabin", "Cabin"]);
+  expect(closeUp("masked", "4-mirrored", 2).rows[0]!.cards[0]!.tokens).toMatchObject([
+    { text: "n1", emblem: "house" },
+    { text: "n2", state: "gone" },
+    { text: "n3", emblem: "bridge-at-night" },
+  ]);
+});

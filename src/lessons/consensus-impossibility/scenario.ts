@@ -16,10 +16,11 @@ import { childNames, presetTexts } from "./text.ts";
 import {
   coins,
   phone,
+  rulebook,
   standoff,
   trick,
 } from "../../protocols/consensus-impossibility/close-ups.ts";
-import { starts, tightrope } from "../../protocols/consensus-impossibility/valence.ts";
+import { flip, fork, masked, starts } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -53,7 +54,7 @@ function variant(choices: Choices) {
 
 export const scenario = lesson({
   id: "consensus-impossibility",
-  emblems: { peer: "backpack" },
+  emblems: { peer: "mobile-phone" },
   ...variant({ nodes: "3-1" }),
   variant,
   // Every link has the same latency, so only the scheduler makes delays differ.
@@ -63,7 +64,20 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [agreement, validity],
-  metrics: [roundCounter, lengths, odds, trick, standoff, coins, phone, starts, tightrope],
+  metrics: [
+    roundCounter,
+    lengths,
+    odds,
+    trick,
+    standoff,
+    coins,
+    phone,
+    starts,
+    fork,
+    flip,
+    masked,
+    rulebook,
+  ],
   board: { figure: "trick", side: "right" },
   names: {
     n1: "Alice",

@@ -36,4 +36,8 @@ export const childNames = {
   delayed: "late",
   Decision: "Pick",
   decided: "picked",
+  "How many proposals name a place?": "How many friends saw a winner?",
+  "decide it": "go there",
+  "emblem helicopter": "party-popper",
+  "emblem mobile-phone": "open-mailbox-with-lowered-flag",
 };

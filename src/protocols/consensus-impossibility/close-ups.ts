@@ -52,13 +52,17 @@ export const trick = roundsFigure("trick", (rounds, world) => {
       ? [previous, last]
       : [last, { round: last.round + 1, ...EMPTY_ROUND }];
   const delayed = delayedIn(before, world);
+  const links = delayed.map(({ from, to }) => `${from}→${to}`);
   const scheduler: Card = {
     ...SCHEDULER,
     ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
     link: { sign: "to" },
     stamp: `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
-      tokens: delayed.map(({ from, to }) => ({ text: `${from}→${to}`, tone: "candidate" })),
+      tokens: [...new Set(links)].map((link) => {
+        const { length } = links.filter((other) => other === link);
+        return { text: length > 1 ? `${link} ×${length}` : link, tone: "candidate" };
+      }),
       tokensPerLine: 1,
     }),
   };
@@ -71,11 +75,25 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   ];
   return {
     type: "cards",
-    title: "Votes",
+    title: "The votes, before and after",
     rows: [{ cards }],
     ...(repeats &&
       after.decided === null && { below: "Right back where they started.", severity: "bad" }),
   };
+});
+
+/** Shows what a node does at the end of a round, for each number of proposals that it can have. */
+export const rulebook = figureMetric("rulebook", ({ settings }) => {
+  const { fallback } = settings.parameters;
+  const bit = fallback === "1" ? 1 : 0;
+  const cards: Card[] = [
+    { title: "Two or more", emblem: "helicopter", severity: "good", stamp: "decide it" },
+    { title: "One", emblem: "ballot-box-with-ballot", stamp: "vote for it" },
+    fallback === "coin"
+      ? { title: "None", emblem: "coin", stamp: "flip a coin" }
+      : { title: "None", ...lookOf(bit), stamp: `vote ${formatValue(bit)}` },
+  ];
+  return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
 });
 
 /** Compares how long the nodes wait for a straggler with how long the hostile scheduler holds it. */
@@ -113,10 +131,10 @@ export const coins = roundsFigure("coins", (rounds, world) => {
   const match = landed && new Set(sides).size === 1;
   const cards = sides.map((side, i): Card => ({
     title: ids[i]!,
-    emblem: "coin",
+    emblem: side === undefined ? "coin" : lookOf(side).emblem,
     ...(side === undefined
       ? { state: "open", tokens: [{ text: "?", state: "open" }] }
-      : { epoch: lookOf(side).epoch, tokens: [{ ...lookOf(side), text: formatValue(side) }] }),
+      : { epoch: lookOf(side).epoch, tokens: [{ emblem: "coin", text: formatValue(side) }] }),
     ...(i > 0 && { link: { sign: !landed ? "vs." : side === sides[i - 1] ? "=" : "≠" } }),
     ...(match && { severity: "good" }),
   }));
@@ -155,12 +173,14 @@ export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric
     const owner = peers.getContext(world.node(OWNER));
     if (!owner) return null;
     const cards = owner.peers.map((id): Card => {
-      const tokens = texts.filter(({ from }) => from === id).map(({ value }) => lookOf(value));
+      const tokens = texts
+        .filter(({ from }) => from === id)
+        .map(({ value }) => ({ epoch: lookOf(value).epoch, text: formatValue(value) }));
       return tokens.length > 0
-        ? { title: `From ${id}`, tokens, tokensPerLine: 2 }
+        ? { title: `From ${id}`, tokens, tokensPerLine: 1 }
         : {
             title: `From ${id}`,
-            emblem: "open-mailbox-with-lowered-flag",
+            emblem: "mobile-phone",
             state: "open",
             stamp: "nothing",
           };

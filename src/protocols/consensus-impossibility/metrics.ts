@@ -171,7 +171,7 @@ export const lengths = defineMetric<Lengths>({
         title: "Rounds needed to decide",
         ...noteOf(state, world),
         x: axis("round"),
-        y: axis("of all decisions", { unit: "%", from: 0 }),
+        y: axis("share of rescues", { unit: "%", from: 0 }),
         series: [
           measuredSeries("run", "measured", "bars", counted),
           ...(probability === null

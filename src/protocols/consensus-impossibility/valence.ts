@@ -1,7 +1,5 @@
 /** Close-ups for the FLP proof: which decisions are still reachable from a set of votes. */
-import { figureMetric, type Card, type World } from "#sdk";
-import { roundCard } from "./close-ups.ts";
-import { roundsFigure } from "./recent-rounds.ts";
+import { figureMetric, type Card, type NodeId, type World } from "#sdk";
 import type { Bit, Group } from "./round.ts";
 import { peers } from "./scheduler.ts";
 import { formatValue } from "./text.ts";
@@ -20,9 +18,8 @@ function canDecide(value: Bit, votes: readonly Bit[], { nodes, settings }: World
   return 2 * (votes.length - against) > n || (isFallback && 2 * (against - f) <= n);
 }
 
-/** Shows the inputs from all Bridge to all Cabin, one change at a time, with the decisions that each can lead to. */
-export const starts = figureMetric("starts", (world) => {
-  const ids = peers.names(world);
+/** Returns the inputs from all Bridge to all Cabin, one change at a time, and a card for each. */
+function inputsOf(ids: readonly NodeId[]) {
   const inputs = Array.from({ length: ids.length + 1 }, (_, ones) =>
     ids.map((_id, i): Bit => (i < ones ? 1 : 0)),
   );
@@ -35,6 +32,56 @@ export const starts = figureMetric("starts", (world) => {
     tokensPerLine: 1,
     ...(ones > 0 && { link: { sign: "to" } }),
   }));
+  return { inputs, top };
+}
+
+const decisionCard = (value: Bit): Card => ({ title: formatValue(value), ...lookOf(value) });
+
+/** Shows the claim that the proof refutes, which is that the inputs fix the decision. The majority is the example. */
+export const flip = figureMetric("flip", (world) => {
+  const ids = peers.names(world);
+  const { top } = inputsOf(ids);
+  const middle = ids.length >> 1;
+  const bottom = top.map((_, ones): Card => ({
+    ...decisionCard(ones > middle ? 1 : 0),
+    ...((ones === middle || ones === middle + 1) && { state: "current" }),
+    ...(ones === middle + 1 && { link: { sign: "≠" } }),
+  }));
+  return {
+    type: "cards",
+    title: "Suppose the inputs fix the decision",
+    rows: [{ cards: top }, { cards: bottom }],
+    below: `Only ${ids[middle]}’s input changed at the flip.`,
+  };
+});
+
+/** Shows the two inputs on either side of the flip, after the one node in which they differ has crashed. */
+export const masked = figureMetric("masked", (world) => {
+  const ids = peers.names(world);
+  const middle = ids.length >> 1;
+  const seen: Card = {
+    tokens: inputsOf(ids).top[middle + 1]!.tokens!.with(middle, {
+      text: ids[middle]!,
+      emblem: "skull",
+      state: "gone",
+    }),
+    tokensPerLine: 1,
+  };
+  return {
+    type: "cards",
+    title: `Now ${ids[middle]}’s phone dies`,
+    rows: [
+      { cards: [seen, { ...seen, link: { sign: "=" } }] },
+      { cards: [decisionCard(0), { ...decisionCard(1), link: { sign: "≠" } }] },
+    ],
+    below: "Same texts, different decisions? Impossible.",
+    severity: "bad",
+  };
+});
+
+/** Shows the inputs from all Bridge to all Cabin, with the decisions that each can lead to. */
+export const starts = figureMetric("starts", (world) => {
+  const { inputs, top } = inputsOf(peers.names(world));
   const bottom = inputs.map((votes): Card => {
     const values = BITS.filter((value) => canDecide(value, votes, world));
     const tokens = values.map(lookOf);
@@ -44,31 +91,38 @@ export const starts = figureMetric("starts", (world) => {
   });
   return {
     type: "cards",
-    title: "Change one input at a time. How can it end?",
+    title: "How each set of inputs can really end",
     rows: [{ cards: top }, { cards: bottom }],
   };
 });
 
-/** Shows the latest rounds as a path between the two decisions that each of them could have led to. */
-export const tightrope = roundsFigure("tightrope", (rounds, world) => {
-  const exits = (value: Bit) =>
-    rounds.map(({ votes }): Card | null =>
-      canDecide(value, Object.values(votes), world)
-        ? { emblem: lookOf(value).emblem, state: "open", stamp: formatValue(value) }
-        : null,
-    );
-  const path = rounds.map((round, i): Card => ({
-    ...roundCard(round, world),
-    ...(i > 0 && { link: { sign: "to", text: "delay" } }),
-    ...(i === rounds.length - 1 && { state: "current" }),
-  }));
+/** Shows why the order of two messages at one node can't settle the decision: the others might never learn that order. */
+export const fork = figureMetric("fork", (world) => {
+  const [first, receiver, last] = peers.names(world);
+  const rows = BITS.map((value) => {
+    const cards: Card[] = [
+      {
+        title: `${receiver} hears`,
+        value: `${value === 1 ? first : last} first`,
+        epoch: lookOf(value).epoch,
+        stamp: `so ${formatValue(value)}?`,
+      },
+      { title: receiver!, emblem: "skull", state: "idle", stamp: "silent", link: { sign: "to" } },
+      {
+        title: "The others",
+        emblem: "person-shrugging",
+        severity: "warning",
+        stamp: "can’t tell",
+        link: { sign: "to" },
+      },
+    ];
+    return { cards };
+  });
   return {
     type: "cards",
-    title: "The scheduler steers between both decisions",
-    rows: [
-      { label: "could\nend at", cards: exits(1) },
-      { cards: path },
-      { label: "could\nend at", cards: exits(0) },
-    ],
+    title: "Could one text settle it?",
+    rows,
+    below: "Both rows must end the same way.",
+    severity: "bad",
   };
 });

@@ -51,7 +51,7 @@ const messages: MessageStyles<BenOrMessage> = {
   Proposal: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ value }) => `proposal ${formatValue(value)}`,
+    label: ({ value }) => (value === null ? formatValue(value) : `proposal ${formatValue(value)}`),
     varies: colored,
     legend: "proposal",
   },
@@ -105,12 +105,13 @@ function rescueAt(value: Proposed): Picture {
   return { ...place, subject: "helicopter", childSubject: place.subject };
 }
 
-/** Returns a picture of each value received in the current step, with its count. */
+/** Returns a picture of each value received in the current step. */
 function tallyOf(peer: Peer): Picture[] {
   const values = Object.values(heard(peer));
   return ([1, 0, null] as const).flatMap((value) => {
     const { length } = values.filter((other) => other === value);
-    const label = `${length} ${formatValue(value)}`;
+    // “Unsure” has no count, because it never adds up to a decision.
+    const label = value === null ? formatValue(value) : `${length} ${formatValue(value)}`;
     return length === 0 ? [] : [{ ...pictureOf(value), label, pending: true }];
   });
 }
@@ -119,7 +120,8 @@ function statusOf(peer: Peer, stateName: string): Pick<NodeView, "caption" | "se
   const { step, round, value, proposal, parameters, peers } = peer;
   if (round >= STUCK_ROUND && parameters["fallback"] !== "coin")
     return { caption: "still undecided", severity: "bad" };
-  if (step === "proposing") return { caption: `proposes ${formatValue(proposal)}` };
+  if (step === "proposing")
+    return { caption: proposal === null ? "saw no majority" : `proposes ${formatValue(proposal)}` };
   const votes = heard(peer);
   const missing = peers.filter((id) => !(id in votes));
   return stateName === "voting.waiting" && missing.length > 0
