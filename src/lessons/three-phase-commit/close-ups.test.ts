@@ -7,7 +7,7 @@ const figureAt = (run: string, seconds: number, id: string) =>
   figureOf(play(scenario, `${run}.txt`, seconds), id);
 
 test("a partition sends the hall to “commit” and its peers to “abort”", () => {
-  const [hall, cake, band] = ["classical-building", "birthday-cake", "guitar"].map((emblem) => ({
+  const [hall, cake, band] = ["classical-building", "birthday-cake", "drum"].map((emblem) => ({
     emblem,
   }));
   expect(figureAt("6-split", 3.1, "states")).toMatchObject({

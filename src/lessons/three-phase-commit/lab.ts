@@ -42,7 +42,7 @@ export const lab: LabGuide = {
       text: {
         five: "The shops can finish without Penny, but only if more than half of them can talk. A new party still needs everyone.",
         student:
-          "In E3PC, only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote within 0.4 s.",
+          "With this rule (E3PC), only a [majority](term:majority) of the participants can finish a transaction without the coordinator, and a minority waits. New bookings still need the coordinator and every vote within 0.4 s.",
         expert:
           "E3PC numbers its attempts and adopts the latest state in a majority, as Paxos does. It’s safe under any timing, and a connected majority always decides.",
       },

@@ -15,6 +15,7 @@ import {
   bookingClient,
   type BookingClientConfig,
 } from "../../protocols/two-phase-commit/client.ts";
+import { party } from "../../protocols/two-phase-commit/close-ups.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import {
@@ -160,7 +161,7 @@ export const scenario = lesson({
     Protocol: "Plan",
     "2PC": "2 calls",
     "3PC": "3 calls",
-    E3PC: "Most shops",
+    "3PC + majority": "Most shops",
   },
   links: serviceLinks([80 * MILLISECOND, SLOWEST], [80 * MILLISECOND, SLOWEST]),
   parameters,
@@ -175,6 +176,7 @@ export const scenario = lesson({
     stateDiagram,
     terminationRule,
     majorityCount,
+    party,
   ],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },

@@ -20,3 +20,13 @@ test.each([
     rows: [{ cards: [{ stamp: "booked" }, { stamp }, { stamp }, { emblem }] }],
   });
 });
+
+test.each([
+  ["4-blocked", "started"],
+  ["4-logged-commit", "commit"],
+])("in %s, only the crashed coordinator’s log says “%s”", (run, text) => {
+  const voter = { tokens: [{ text: "voted yes" }] };
+  expect(figureAt(run, 2.3, "logs")).toMatchObject({
+    rows: [{ cards: [{ tokens: [{ text }], stamp: "down" }, voter, voter, voter] }],
+  });
+});

@@ -23,7 +23,7 @@ import {
   bookingClient,
   type BookingClientConfig,
 } from "../../protocols/two-phase-commit/client.ts";
-import { ballot, party } from "../../protocols/two-phase-commit/close-ups.ts";
+import { ballot, logs, party } from "../../protocols/two-phase-commit/close-ups.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
@@ -124,6 +124,7 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
       mixedOutcomes,
       ballot,
       party,
+      logs,
     ],
   } satisfies LessonVariant;
 }

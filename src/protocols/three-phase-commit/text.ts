@@ -164,7 +164,7 @@ export const parameters: readonly Parameter[] = [
       },
       {
         value: PROTOCOLS.quorums,
-        label: "E3PC",
+        label: "3PC + majority",
         help: "Three-phase commit with quorums. Only a majority of the participants can finish on their own.",
       },
     ],

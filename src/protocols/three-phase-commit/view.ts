@@ -16,17 +16,17 @@ import { logEvents } from "./text.ts";
 import type { Message } from "./messages.ts";
 import type { Participant, Progress } from "./participant.ts";
 
-const { INKS, style, coordinatorStyle, participantStyle } = twoPhase;
+const { INKS, numbered, style, coordinatorStyle, participantStyle } = twoPhase;
 
 const messages: MessageStyles<Message> = {
   ...twoPhase.messages,
   PreCommit: style("triangle", "leader", "pre-commit", INKS.preCommit),
   PreAbort: style("triangle", "candidate", "pre-abort", INKS.preAbort),
-  PreAck: style("triangle", "follower", "pre-ack"),
-  StateReq: style("square", "candidate", "state?"),
+  PreAck: style("triangle", "follower", "got it"),
+  StateReq: style("square", "candidate", "your state?"),
   State: {
     ...style("circle", "candidate", "state"),
-    label: ({ tx, stance }) => `T${tx}: ${stance}`,
+    label: ({ tx, stance }) => numbered(tx, stance),
   },
 };
 const MARKS: Partial<Record<string, string>> = {
@@ -121,9 +121,14 @@ const coordinator = createRenderer<Coordinator, Pick<Coordinator, "preCommitted"
       cells: marked(view.cells, { tx, stance: "committable" }),
       fields: [...onDisk({ "last pre-commit": tx === 0 ? null : `T${tx}` }), ...view.fields!],
       ...(stateName === "busy.preCommitting" && {
-        caption: `T${tx}: ${acks.length} of ${participants.length} acks`,
+        caption: numbered(
+          tx,
+          acks.length === 0
+            ? "waiting for replies"
+            : `${acks.length} of ${participants.length} got it`,
+        ),
       }),
-      ...(stateName === "busy.asking" && { caption: `T${tx}: waiting` }),
+      ...(stateName === "busy.asking" && { caption: numbered(tx, "waiting") }),
     };
   },
   down({ preCommitted: tx = 0, ...disk }) {
@@ -178,6 +183,7 @@ const participant = createRenderer<Participant, Pick<Participant, "progress">>({
     return {
       ...view,
       ...(stateName.startsWith("prepared.backup") && { caption: "backup" }),
+      ...(stateName === "prepared.blocked" && { caption: "blocked" }),
       rows: participantRows(view, context.progress),
       cells: marked(view.cells, context.progress),
       fields: [...own, ...view.fields!],

@@ -1,4 +1,4 @@
-/** Close-ups of the coordinator's ballot, and of the party that the client ends up with. */
+/** Close-ups of the coordinator's ballot, of the logs on disk, and of the party that the client ends up with. */
 import {
   defineChecks,
   figureMetric,
@@ -6,7 +6,9 @@ import {
   valueColor,
   type Card,
   type NodeId,
+  type Token,
 } from "#sdk";
+import type { CoordinatorRecord } from "./coordinator-state.ts";
 import type { Tx } from "./messages.ts";
 import type { ParticipantRecord } from "./participant-state.ts";
 import { COORDINATOR, coordinatorIn, PARTICIPANT } from "./selectors.ts";
@@ -58,6 +60,30 @@ export const ballot = defineChecks().defineMetric<Votes>({
       rows: [{ cards: [...cards, { ...decision, link: { sign: "=" } }] }],
     };
   },
+});
+
+const entry = (text: string, ink: string): Token => ({ text, epoch: valueColor(ink) });
+
+/** Shows what each node has on disk about its latest transaction. A crash doesn't change it. */
+export const logs = figureMetric("logs", (world) => {
+  const shops = participants.all(world).filter(({ spec }) => spec.id in EMBLEMS);
+  const cards = [coordinators.one(world), ...shops].map(({ spec: { id }, disk, status }): Card => {
+    const log = disk["log"] as readonly (CoordinatorRecord | ParticipantRecord)[] | undefined;
+    const record = log?.at(-1);
+    const last = record && ("decision" in record ? (record.decision ?? "began") : record.status);
+    const token: Token = !last
+      ? { text: "empty", state: "open" }
+      : last === "commit" || last === "abort"
+        ? entry(last, INKS[last])
+        : entry(last === "yes" ? "voted yes" : "started", INKS.undecided);
+    return {
+      title: id,
+      emblem: "floppy-disk",
+      tokens: [token],
+      ...(status === "crashed" && { severity: "bad", stamp: "down" }),
+    };
+  });
+  return { type: "cards", title: "The log on each disk", rows: [{ cards }] };
 });
 
 /** Shows which parts of the latest booking are committed, and how the client feels about that. */

@@ -7,7 +7,7 @@ type Renderers = Readonly<Record<string, NodeRenderer>>;
 
 const SUBJECTS: Readonly<Record<NodeId, Photo["subject"]>> = { p1: "hall", p2: "cake", p3: "drum" };
 
-/** Replacements for the states that don't fit under a picture. The status line then has the state's real name. */
+/** Replacements for the states that don't fit under a picture. The status line then has an undecided state's real name. */
 const SHORT_LABELS: Readonly<Record<string, string>> = {
   committed: "booked",
   committable: "ready",
@@ -25,7 +25,12 @@ function withPicture<V extends Pick<NodeView, "rows">>(view: V, id = ""): V {
     pending: value !== INKS.commit && value !== INKS.abort,
     subject: value === INKS.abort || isCanceled ? "cross" : (SUBJECTS[id] ?? "balloons"),
   };
-  return { ...(text in SHORT_LABELS && { caption: text }), ...view, rows: [], photos: [photo] };
+  return {
+    ...(photo.pending && text in SHORT_LABELS && { caption: text }),
+    ...view,
+    rows: [],
+    photos: [photo],
+  };
 }
 
 /** Returns the renderers of a commit protocol, with pictures in place of the participants' rows. */

@@ -229,7 +229,7 @@ export const invariantInfo = {
   },
   commitNeedsAll: {
     id: "ac3",
-    title: "A commit needs every vote",
+    title: "No one left out: a commit needs every vote",
     eli5: "The party is on only if every shop said yes.",
     source: "BHG 1987 §7.3, AC3",
   },

@@ -41,7 +41,7 @@ export const names: Readonly<Record<NodeId, string>> = {
 export const EMBLEMS: Readonly<Record<NodeId, string>> = {
   p1: "classical-building",
   p2: "birthday-cake",
-  p3: "guitar",
+  p3: "drum",
 };
 
 export const childNames = {
@@ -49,6 +49,8 @@ export const childNames = {
   c1: "Mia",
   c2: "Ben",
   "Counting the votes": "Did everyone promise?",
+  "The log on each disk": "Everyone’s notebook",
+  "voted yes": "promised",
   started: "asking",
   prepared: "promised",
   commit: "it’s on",

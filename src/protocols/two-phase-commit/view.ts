@@ -33,15 +33,18 @@ export const INKS = { abort: "0", preCommit: "1", undecided: "2", preAbort: "4",
 
 export const messages: MessageStyles<CommitMessage> = {
   VoteReq: style("square", "leader", "prepare"),
-  Yes: style("circle", "follower", "yes"),
-  No: style("cross", "follower", "no"),
+  Yes: style("circle", "follower", "yes", INKS.commit),
+  No: style("cross", "follower", "no", INKS.abort),
   Commit: style("star", "leader", "commit", INKS.commit),
   Abort: style("cross", "leader", "abort", INKS.abort),
   DecisionReq: style("ring", "candidate", "decision?"),
   Ack: style("bar", "follower", "ack"),
 };
 
-/** Returns the style of a message about a transaction, with a label such as `T3: commit`. */
+/** Adds the transaction's number to a label, such as `T3: commit`. The first transaction needs none. */
+export const numbered = (tx: Tx, text: string): string => (tx === 1 ? text : `T${tx}: ${text}`);
+
+/** Returns the style of a message about a transaction. */
 export function style(
   glyph: Glyph,
   tone: Tone,
@@ -51,7 +54,7 @@ export function style(
   return {
     glyph,
     tone,
-    label: ({ tx }) => `T${tx}: ${legend}`,
+    label: ({ tx }) => numbered(tx, legend),
     legend,
     ...(value !== undefined && { varies: () => ({ value }) }),
   };
@@ -142,9 +145,11 @@ function coordinatorRows(
   return [start, { value: INKS[decision], text: decision, pending: !logged, title }];
 }
 
-function captionOf({ tx, decision, yes, notified }: Transaction, participants: number): string {
-  if (decision === null) return `T${tx}: ${yes.length} of ${participants} yes`;
-  return `T${tx}: ${notified.length} of ${participants} acks`;
+function captionOf({ tx, yes }: Transaction, participants: number): string {
+  return numbered(
+    tx,
+    yes.length === 0 ? "waiting for votes" : `${yes.length} of ${participants} said yes`,
+  );
 }
 
 function formatRecords(records: readonly Pick<CoordinatorRecord, "tx" | "decision">[]): string {
@@ -170,7 +175,7 @@ export const coordinatorStyle: NodeStyle<
     const oldest = open[0];
     return {
       tone: "leader",
-      ...(oldest && { caption: captionOf(oldest, participants.length) }),
+      ...(oldest?.decision === null && { caption: captionOf(oldest, participants.length) }),
       rows: coordinatorRows(transactions),
       cells: lastOf(transactions).map(coordinatorCell),
       fields: [
@@ -284,7 +289,7 @@ function participantStatus(
   { entries, free, config }: ParticipantContext,
   stateName: string,
 ): Pick<NodeView, "caption" | "severity"> {
-  if (stateName === "prepared.blocked") return { caption: "blocked", severity: "warning" };
+  if (stateName === "prepared.blocked") return { caption: "in doubt", severity: "warning" };
   if (entries.at(-1)?.damaged) return { caption: "mixed outcome", severity: "bad" };
   const day = entries.findLast((entry) => entry.day !== "")?.day ?? Object.keys(free)[0]!;
   return free[day]! > 0
