@@ -11,10 +11,10 @@ test("each ack adds one level of knowledge", () => {
 });
 
 test("the chain of nights forces Bob to attack without a plan", () => {
-  expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "proof")).toMatchObject({
+  expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "proof-4")).toMatchObject({
     rows: [
       { cards: [{}, { link: { sign: "=" } }, {}, { link: { sign: "=" } }] },
-      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "absurd" }] },
+      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "no plan!" }] },
     ],
   });
 });
@@ -22,5 +22,19 @@ test("the chain of nights forces Bob to attack without a plan", () => {
 test("a longer chain shows its last three messages", () => {
   expect(figureOf(play(scenario, "set confirmations 3", 2), "ladder")).toMatchObject({
     rows: [{ cards: [{ title: "ack 1" }, { title: "ack 2" }, { title: "ack 3" }, {}] }],
+  });
+});
+
+test("an army that attacks alone is wiped out, and the city holds", () => {
+  expect(figureOf(play(scenario, "2-the-confirmation-is-lost.txt", 2.6), "battle")).toMatchObject({
+    rows: [{ cards: [{ stamp: "in camp" }, { stamp: "holds" }, { stamp: "wiped out" }] }],
+  });
+});
+
+test("each copy of a message has a runner, unless it was captured", () => {
+  expect(
+    figureOf(play(scenario, "2-the-confirmation-is-lost.txt", 1.3), "messengers"),
+  ).toMatchObject({
+    rows: [{ cards: [{ stamp: "1 sent" }, { stamp: "1 captured" }] }],
   });
 });

@@ -2,7 +2,7 @@
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
-import { ladder, proof, views } from "../../protocols/two-generals/close-ups.ts";
+import { ladder, messengers, proofSteps, views } from "../../protocols/two-generals/close-ups.ts";
 import { battle, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
@@ -18,7 +18,6 @@ const SLOWEST = 120 * MILLISECOND;
 
 export const scenario = lesson({
   id: "two-generals",
-  emblems: { general: "crossed-swords" },
   version: 2,
   nodes: ["g1", "g2"].map((id) => ({ id, kind: GENERAL, behavior: general })),
   links: () => ({
@@ -37,7 +36,7 @@ export const scenario = lesson({
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
-  metrics: [tally, lastNights("recent", 3), battle, ladder, views, proof],
+  metrics: [tally, lastNights("recent", 3), battle, ladder, views, ...proofSteps, messengers],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {
@@ -68,7 +67,18 @@ export const scenario = lesson({
     "in camp": "at home",
     charging: "at play",
     "Victory!": "Whee!",
-    "1,000 soldiers lost": "All alone. Thump!",
+    "wiped out": "Thump!",
+    army: "morning",
+    "The city": "The park",
+    "It takes both armies": "It takes two",
+    falls: "fun",
+    holds: "no fun",
+    captured: "stuck",
+    "emblem castle": "playground-slide",
+    "emblem tent": "house",
+    "emblem trophy": "partying-face",
+    "emblem skull": "crying-face",
+    "emblem person-running": "envelope",
     "Acknowledgments (k)": "Answer planes",
   },
   board: { figure: "recent", side: "below" },

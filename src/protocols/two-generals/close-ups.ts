@@ -1,5 +1,13 @@
 /** Close-ups of what each message lets its receiver know, and of the chain of nights in the impossibility proof. */
-import { figureMetric, nodeSelectors, type Card, type Cards, type Token, type World } from "#sdk";
+import {
+  defineChecks,
+  figureMetric,
+  nodeSelectors,
+  type Card,
+  type Cards,
+  type Token,
+  type World,
+} from "#sdk";
 import { GENERAL, type General, type Letter } from "./machine.ts";
 import { lastNights, type Night } from "./metrics.ts";
 
@@ -35,7 +43,7 @@ export const ladder = figureMetric("ladder", (world) => {
       if (depth === MAX_RUNGS - 1 && number > depth) return { text: `${number + 1 - depth} more` };
       const knower = receiverOf(number - depth);
       return {
-        text: `${ids[knower]} knows`,
+        text: `${ids[knower]} knows${depth < number ? "…" : ""}`,
         epoch: knower + 1,
         ...(!isKnown && { state: "open" }),
       };
@@ -49,7 +57,7 @@ export const ladder = figureMetric("ladder", (world) => {
   return {
     type: "cards",
     title: "Who knows the plan? Who knows that?",
-    rows: [{ cards: [...cards.slice(-MAX_RUNGS), BEYOND] }],
+    rows: [{ cards: [...cards.slice(-MAX_RUNGS), ...(isComing ? [] : [BEYOND])] }],
   };
 });
 
@@ -58,10 +66,10 @@ const lastHeard = ({ received }: Night, general: number): number =>
   receiverOf(Math.abs(received)) === general ? received : received - 1;
 
 /**
- * Draws what each general received on each night. With `isProof`, it also marks the nights that look the same to a
- * general, and the attacks that this forces on a protocol that never leaves one of them alone.
+ * Draws what each general received on each night. For the first `proven` nights, it also marks those that look the same
+ * to a general, and the attacks that this forces on a protocol that never leaves one of them alone.
  */
-function drawNights(nights: readonly Night[], world: World, isProof: boolean): Cards {
+function drawNights(nights: readonly Night[], world: World, proven: number): Cards {
   const isSame = (i: number, general: number): boolean =>
     i > 0 &&
     Math.max(-1, lastHeard(nights[i]!, general)) ===
@@ -73,6 +81,8 @@ function drawNights(nights: readonly Night[], world: World, isProof: boolean): C
     cards: nights.map((night, i): Card => {
       const heard = lastHeard(night, general);
       const isAbsurd = night.received < 0 && general === 1;
+      const isProof = i < proven;
+      const reason = i === 0 ? "attacks" : isSame(i, general) ? "can’t tell" : "must join";
       return {
         title: `Night ${night.night}`,
         tokens: [heard < 0 ? { text: "none" } : { text: nameOf(heard), epoch: heard + 1 }],
@@ -82,17 +92,74 @@ function drawNights(nights: readonly Night[], world: World, isProof: boolean): C
           isForced(i) && {
             emblem: "crossed-swords",
             severity: isAbsurd ? "bad" : "good",
-            stamp: isAbsurd ? "absurd" : "attack",
+            stamp: isAbsurd ? "no plan!" : reason,
+            ...(i === proven - 1 && { state: "current" }),
           }),
       };
     }),
   }));
-  const title = isProof ? "What a perfect protocol must do" : "The last message that each received";
+  const title =
+    proven > 0 ? "What a perfect protocol must do" : "The last message that each received";
   return { type: "cards", title, rows };
 }
 
 /** The number of nights that the proof takes with two acknowledgments. */
 const NIGHTS = 4;
 
-export const views = lastNights("nights", NIGHTS, (all, world) => drawNights(all, world, false));
-export const proof = lastNights("proof", NIGHTS, (all, world) => drawNights(all, world, true));
+export const views = lastNights("nights", NIGHTS, (all, world) => drawNights(all, world, 0));
+
+/** The proof, one night further each time: `proof-2`, `proof-3`, and `proof-4`. */
+export const proofSteps = [2, 3, NIGHTS].map((proven) =>
+  lastNights(`proof-${proven}`, NIGHTS, (all, world) => drawNights(all, world, proven)),
+);
+
+/** The copies of one message that were sent, and how many of them have arrived. */
+interface Crowd extends Pick<Letter, "night" | "number"> {
+  readonly sent: number;
+  readonly arrived: number;
+}
+
+const isCopyOf = (crowd: Crowd, { night, number }: Letter): boolean =>
+  crowd.night === night && crowd.number === number;
+
+/** Draws a runner for each copy of the last two messages, and a skull for each copy that was lost. */
+export const messengers = defineChecks().defineMetric<readonly Crowd[]>({
+  id: "messengers",
+  current: true,
+  start: () => [],
+  on: {
+    send(crowds, { data }) {
+      const letter = data.message as Letter;
+      const last = crowds.at(-1);
+      return last && isCopyOf(last, letter)
+        ? crowds.with(-1, { ...last, sent: last.sent + 1 })
+        : [
+            ...crowds.slice(-1),
+            { night: letter.night, number: letter.number, sent: 1, arrived: 0 },
+          ];
+    },
+    deliver: (crowds, { data }) =>
+      crowds.map((crowd) =>
+        isCopyOf(crowd, data.message as Letter) ? { ...crowd, arrived: crowd.arrived + 1 } : crowd,
+      ),
+  },
+  read: () => [],
+  figure(crowds, { packets }) {
+    const letters = [...packets.values()].map(({ message }) => message as Letter);
+    const cards = [0, 1].map((i): Card => {
+      const crowd = crowds[i];
+      if (!crowd) return { title: nameOf(i), value: "?", state: "open" };
+      const safe = crowd.arrived + letters.filter((letter) => isCopyOf(crowd, letter)).length;
+      return {
+        title: nameOf(crowd.number),
+        tokens: Array.from({ length: crowd.sent }, (_, copy): Token =>
+          copy < safe ? { emblem: "person-running" } : { emblem: "skull", severity: "bad" },
+        ),
+        tokensPerLine: 5,
+        stamp: safe < crowd.sent ? `${crowd.sent - safe} captured` : `${crowd.sent} sent`,
+        ...(crowd.arrived > 0 && { severity: "good" }),
+      };
+    });
+    return { type: "cards", title: "Only one has to get through", rows: [{ cards }] };
+  },
+});

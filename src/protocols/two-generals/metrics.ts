@@ -124,7 +124,7 @@ interface Battle extends Dawn {
   readonly attackers: readonly NodeId[];
 }
 
-/** Outlines the generals who attacked, with the result of the battle. */
+/** Draws the city between the two armies, with the result of the battle. */
 export const battle = defineMetric<Battle>({
   id: "battle",
   start: () => ({ ...BEFORE_DAWN, attackers: [] }),
@@ -135,13 +135,27 @@ export const battle = defineMetric<Battle>({
     },
   },
   read: () => [],
-  figure({ attackers: nodes }) {
-    const isAlone = nodes.length === 1;
-    const label = isAlone ? "1,000 soldiers lost" : "Victory!";
-    const tone = isAlone ? "write" : "read";
+  figure({ attackers }, { nodes }) {
+    const isWon = attackers.length === nodes.length;
+    const [left, right] = nodes.map(({ spec: { id } }): Card => {
+      const title = `${id}’s army`;
+      if (!attackers.includes(id)) return { title, emblem: "tent", stamp: "in camp" };
+      return isWon
+        ? { title, emblem: "trophy", severity: "good", stamp: "Victory!" }
+        : { title, emblem: "skull", severity: "bad", stamp: "wiped out" };
+    }) as [Card, Card];
+    const [fromLeft, fromRight] = nodes.map(({ spec }) => attackers.includes(spec.id));
+    const city: Card = {
+      title: "The city",
+      emblem: "castle",
+      tone: "candidate",
+      link: { sign: fromLeft ? "to" : "vs." },
+      ...(attackers.length > 0 && { stamp: isWon ? "falls" : "holds" }),
+    };
     return {
-      type: "outlines",
-      outlines: nodes.map((id) => ({ nodes: [id], label, tone, incomplete: isAlone })),
+      type: "cards",
+      title: "It takes both armies",
+      rows: [{ cards: [left, city, { ...right, link: { sign: fromRight ? "from" : "vs." } }] }],
     };
   },
 });
@@ -196,11 +210,6 @@ const isSame = (a: Setting, b: Setting): boolean =>
 const nightsOf = ({ both, alone, nobody }: Probabilities): number => both + alone + nobody;
 /** Converts a fraction to a percentage with one decimal place. */
 const percent = (fraction: number): number => Math.round(1_000 * fraction) / 10;
-/** Rounding must not turn “unlikely” into “impossible”. */
-function formatProbability(fraction: number): string {
-  if (fraction > 0 && percent(fraction) === 0) return "< 0.1%";
-  return fraction < 1 && percent(fraction) === 100 ? "> 99.9%" : `${percent(fraction)}%`;
-}
 const percentOf = (tried: Tried, end: keyof Probabilities): number =>
   percent(tried[end] / nightsOf(tried));
 const expected = ({ loss, confirmations, copies }: Setting): Probabilities =>
@@ -274,14 +283,10 @@ export const tally = defineMetric<Tally>({
     const now = tried.at(-1);
     if (!now) return null;
     const ends = ["both", "alone", "nobody"] as const;
-    const probabilities = expected(now);
     const cards = ends.map((end): Card => ({
       ...ENDS[end],
       value: `${percentOf(now, end)}%`,
       meter: { value: percentOf(now, end), max: 100 },
-      ...(now.fault === null && {
-        fields: [{ label: "expected", text: formatProbability(probabilities[end]) }],
-      }),
     }));
     return {
       type: "cards",

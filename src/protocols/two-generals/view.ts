@@ -68,6 +68,8 @@ export const renderer = createRenderer<General, Pick<General, "saved">>({
     const row = known && rowOf(known, general.plans);
     const attacks = stateName === "attacking";
     return {
+      // This tone lets each general keep the same shirt.
+      tone: camp.tone,
       ringSpan: nightLength(general),
       caption: speechOf(general, stateName),
       // Only the general who received the last message is sure that the other one attacks too.
