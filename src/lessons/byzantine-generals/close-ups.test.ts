@@ -21,3 +21,13 @@ test("two signed orders expose the commander", () => {
   expect(closeUp("signed", "6-signed-orders", 3.5).below).toBeUndefined();
   expect(closeUp("signed", "6-signed-orders", 7.5).below).toBe("Caught! She signed both.");
 });
+
+test("the healthy flight computers both climb", () => {
+  expect(stamps(closeUp("cockpit", "7-a-flipped-bit", 3)).filter(Boolean)).toEqual([
+    "sends",
+    "climb",
+    "climb",
+    "faulty",
+    "safe",
+  ]);
+});

@@ -1,10 +1,12 @@
 /** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import {
+  cockpit,
   cost,
   notes,
   relayedReports,
   signedOrders,
+  threeWorlds,
 } from "../../protocols/byzantine-generals/close-ups.ts";
 import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
@@ -56,7 +58,17 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: interactiveConsistency,
-  metrics: [loyalty, messagesPerOrder, reportedOrders, relayedReports, signedOrders, notes, cost],
+  metrics: [
+    loyalty,
+    messagesPerOrder,
+    reportedOrders,
+    relayedReports,
+    signedOrders,
+    notes,
+    cost,
+    threeWorlds,
+    cockpit,
+  ],
   byzantineBehaviors,
   topics,
   names: {

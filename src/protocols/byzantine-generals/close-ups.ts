@@ -5,7 +5,7 @@ import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
-import { colorOf } from "./view.ts";
+import { colorOf, plans } from "./view.ts";
 
 const lookOf = (plan: Plan) => ({
   emblem: plan === "attack" ? "crossed-swords" : "house",
@@ -36,6 +36,60 @@ export const notes = figureMetric("notes", (world) => {
     title: `Everything ${first.id} knows`,
     rows: [{ cards }],
     ...(first.obeys && { below: `${first.id} ${first.obeys}s.` }),
+  };
+});
+
+/**
+ * Shows the proof that three generals can't tolerate a traitor. Each column is a world with a different traitor, and
+ * each loyal lieutenant can't tell the middle one from a world in which it must obey the order.
+ */
+export const threeWorlds = figureMetric("worlds", ({ nodes }) => {
+  const [commander, first, second] = nodes.map(({ spec }) => spec.id);
+  const must = (plan: Plan): Card => ({ ...lookOf(plan), stamp: plan });
+  const traitor: Card = { emblem: "smiling-face-with-horns", state: "open" };
+  const [split, same] = [{ severity: "bad", state: "current" }, { link: { sign: "=" } }] as const;
+  const titled = (cards: readonly Card[]) =>
+    cards.map((card, i) => ({ ...card, title: `${[second, commander, first][i]} lies` }));
+  return {
+    type: "cards",
+    title: "What each lieutenant must do",
+    rows: [
+      {
+        label: first!,
+        cards: titled([must("attack"), { ...must("attack"), ...split, ...same }, traitor]),
+      },
+      {
+        label: second!,
+        cards: [traitor, { ...must("retreat"), ...split }, { ...must("retreat"), ...same }],
+      },
+    ],
+    below: "In the middle, the army is split.",
+    severity: "bad",
+  };
+});
+
+/** Presents the generals as flight computers, for which “attack” is “climb.” */
+export const cockpit = figureMetric("cockpit", (world) => {
+  const loyal = loyalIn(world);
+  const cards = world.nodes.slice(1).map(({ spec: { id } }): Card => {
+    const plan = loyal.find((lieutenant) => lieutenant.id === id)?.obeys;
+    if (plan === undefined)
+      return { title: id, emblem: "high-voltage", severity: "bad", stamp: "faulty" };
+    const stamp = plan === null ? "?" : plan === "attack" ? "climb" : "descend";
+    return { title: id, emblem: "laptop", severity: "good", stamp };
+  });
+  const [plan, ...others] = new Set(loyal.map(({ obeys }) => obeys));
+  const isAgreed = Boolean(plan) && others.length === 0;
+  const source: Card = { title: world.nodes[0]!.spec.id, emblem: "laptop", stamp: "sends" };
+  const plane: Card = {
+    title: "Your plane",
+    emblem: "airplane-departure",
+    ...(isAgreed ? { severity: "good", stamp: "safe" } : { state: "open" }),
+  };
+  return {
+    type: "cards",
+    title: "The generals as flight computers",
+    rows: [{ cards: [null, source, null] }, { cards }, { cards: [null, plane, null] }],
   };
 });
 
@@ -74,7 +128,9 @@ export const relayedReports = figureMetric("retold", (world) => {
       const branch = tree.reports[reporter];
       const tokens = witnesses.map((name): Token => {
         const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
-        return plan ? { epoch: colorOf(plan) } : { state: "open" };
+        return plan
+          ? { text: plans[plan].letter, epoch: colorOf(plan) }
+          : { text: "?", state: "open" };
       });
       if (obeys === null) {
         const heard = branch?.heard;

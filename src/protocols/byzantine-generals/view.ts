@@ -234,8 +234,15 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
   [LIEUTENANT]: lieutenantRenderer,
 };
 
-/** Draws each plan as a picture, which takes more space than a large army has. */
+/** Draws a general's plan as a picture. The shirt then doesn't have to show the plan, so it keeps its color. */
+const withPicture = (renderer: NodeRenderer): NodeRenderer => ({
+  ...renderer,
+  room: { photos: 1, status: 1 },
+  view: (state, node) => ({ ...renderer.view(state, node), tone: "plain" }),
+});
+
+/** Pictures take more space than a large army has. */
 export const pictureRenderers: typeof generalsRenderers = {
-  [COMMANDER]: { ...commanderRenderer, room: { photos: 1, status: 1 } },
-  [LIEUTENANT]: { ...lieutenantRenderer, room: { photos: 1, status: 1 } },
+  [COMMANDER]: withPicture(commanderRenderer),
+  [LIEUTENANT]: withPicture(lieutenantRenderer),
 };
