@@ -19,6 +19,7 @@ import {
   editedBlock,
   ledger,
   lottery,
+  power,
   takings,
   winnings,
 } from "../../protocols/nakamoto/close-ups.ts";
@@ -126,7 +127,7 @@ const presets = definePresets(presetTexts, {
 });
 export const scenario = lesson({
   id: "blockchain",
-  emblems: { miner: "pick", shop: "convenience-store", attacker: "coin" },
+  emblems: { miner: "pick", shop: "convenience-store", attacker: "pick" },
   ...networkOf({ miners: "5", delay: "50ms" }),
   variant: networkOf,
   names: {
@@ -144,7 +145,9 @@ export const scenario = lesson({
     "Only a hash below 0100 wins.": "It takes two zeros in front to win.",
     "Hash power (top) and blocks won (bottom)": "More dice, more pages",
     previous: "last page",
-    reward: "prize",
+    "Who has the hash power?": "Who has the most dice?",
+    "Honest miners": "The friends",
+    "emblem pick": "game-die",
     nonce: "try",
     hash: "number",
     invalid: "caught",
@@ -176,6 +179,7 @@ export const scenario = lesson({
     editedBlock,
     winnings,
     takings,
+    power,
   ],
   // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.
   faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },

@@ -16,6 +16,7 @@ import type { Block } from "./messages.ts";
 import { honestShare, type PeerContext } from "./peer.ts";
 import { hashOf, isWinner, losingTicket, winningTicket } from "./puzzle.ts";
 import { honestChains, MINER, shops } from "./selectors.ts";
+import { shareIn } from "./settings.ts";
 import type { logEvents } from "./text.ts";
 import { inkOf, takesBack } from "./view.ts";
 
@@ -75,7 +76,7 @@ function blockCard(block: Block, { blocks }: Chain, editor?: NodeId): Card {
     ...look,
     fields: [
       { label: "previous", ...previous },
-      { label: "reward", text: editor ?? block.miner, emblem: "coin", ...(edited && look) },
+      { label: "pays", text: editor ?? block.miner, emblem: "coin", ...(edited && look) },
       { label: "nonce", text: `#${nonce}` },
       { label: "hash", text: edited ?? hash, state: "current", ...look },
     ],
@@ -129,6 +130,27 @@ export const winnings = figureMetric("winnings", (world) => {
   return { type: "cards", title: "Hash power (top) and blocks won (bottom)", rows };
 });
 
+/** Compares the honest miners' combined hash power with the attacker's. */
+export const power = figureMetric("power", ({ settings }) => {
+  const share = shareIn(settings);
+  const side = (title: string, fraction: number): Card => ({
+    title,
+    value: `${Math.round(100 * fraction)}%`,
+    emblem: "pick",
+    meter: { value: fraction, max: 1, threshold: 0.5 },
+  });
+  const cards: Card[] = [
+    { ...side("Honest miners", 1 - share), tone: "follower" },
+    {
+      ...side("mallory", share),
+      tone: "traitor",
+      link: { sign: share === 0.5 ? "=" : share > 0.5 ? "<" : ">" },
+      ...(share > 0.5 && { severity: "bad", stamp: "faster" }),
+    },
+  ];
+  return { type: "cards", title: "Who has the hash power?", rows: [{ cards }] };
+});
+
 /** Shows the last three blocks of the shop's chain, and who gets the coin in each. */
 export const ledger = figureMetric("ledger", (world) => {
   const blocks = newest(shops.getContext(shops.one(world))?.chain ?? EMPTY, 3);
@@ -171,7 +193,9 @@ export const takings = defineMetric<{ readonly sold: number; readonly lost: numb
         title: "mallory steals",
         ...coins(lost),
         tone: "traitor",
-        ...(lost > 0 ? { severity: "bad" } : { state: "idle" }),
+        ...(lost > 0
+          ? { severity: "bad", stamp: `${Math.round((100 * lost) / sold)}% of sales` }
+          : { state: "idle" }),
       },
     ];
     return { type: "cards", title: "One coin for each bike", rows: [{ cards }] };

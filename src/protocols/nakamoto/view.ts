@@ -99,6 +99,8 @@ const FRESH = 3;
 const ATTACKER_INK = 6;
 /** The `valueColor` input for the shop's coins, which is green. */
 const COIN_INK = "5";
+/** The `valueColor` input for a lost coin, which is orange. */
+const LOST_INK = "2";
 
 /** Returns the value whose color marks a miner's blocks. The attacker is the only miner without a number in its ID. */
 export function inkOf(miner: NodeId): string {
@@ -187,7 +189,10 @@ const minerRenderer = createRenderer<PeerContext, PeerDisk>({
     const share = percent(honestShare(miner));
     return {
       ...chain,
-      caption: stateName === "joining" ? "catching up" : `${share} hash power`,
+      caption:
+        stateName === "joining"
+          ? "catching up"
+          : `${Math.round(100 * honestShare(miner))}% hash power`,
       fields: [...fields, ...inMemory(["hash power", share, rowHelp.hashPower], poolRow(miner))],
     };
   },
@@ -242,7 +247,7 @@ function statusOf({ state, confirmations }: Sale): string {
 function saleRows({ sales }: ShopContext): StoredRow[] {
   const settled = sales.findLast(({ state }) => state !== "unpaid");
   if (settled?.state === "reversed")
-    return [{ value: String(ATTACKER_INK), text: `coin ${settled.coin} lost`, conflict: true }];
+    return [{ value: LOST_INK, text: `coin ${settled.coin} lost`, pending: true, conflict: true }];
   const sale = sales.at(-1);
   return sale
     ? [{ value: COIN_INK, text: `coin ${sale.coin}`, pending: sale.state === "unpaid" }]
