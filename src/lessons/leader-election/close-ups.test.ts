@@ -25,3 +25,16 @@ test("two leaders pay twice", () => {
     rows: [{ cards: [{}, { value: "$1,800" }] }],
   });
 });
+
+test("neither half of the network has a majority", () => {
+  expect(figureOf(play(scenario, "8-two-groups.txt", 2.6), "support")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { title: "n3", stamp: "no crown" },
+          { title: "n6", stamp: "no crown" },
+        ],
+      },
+    ],
+  });
+});

@@ -15,7 +15,13 @@ import {
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
-import { comparison, rent, sent, takeovers } from "../../protocols/leader-election/close-ups.ts";
+import {
+  comparison,
+  rent,
+  sent,
+  support,
+  takeovers,
+} from "../../protocols/leader-election/close-ups.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
@@ -62,9 +68,12 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       $900: "Ball",
       "$1,800": "2 balls",
       "$5,400": "6 balls",
-      $50: "No ball",
-      "Maya pays": "The team has",
-      "fee, if late": "no game yet",
+      unpaid: "No ball",
+      "Maya’s rent": "The team has",
+      "$50 fee if late": "no game yet",
+      "paid once": "just right",
+      "paid twice": "too many",
+      "paid 6 times": "too many",
       "Whose ID is higher?": "Who is taller?",
       Message: "Card",
       Receiver: "Goes to",
@@ -90,7 +99,7 @@ const START = { algorithm: "bully", nodes: "6", seats: "mixed" };
 
 export const scenario = lesson({
   id: "leader-election",
-  emblems: { elector: "bank" },
+  emblems: Object.fromEntries(Object.keys(ANIMALS).map((id, i) => [id, `keycap-${i + 1}`])),
   ...variantOf(START, 1),
   variant: variantOf,
   variantUsesSeed: true,
@@ -101,7 +110,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, sent, takeovers, leaders, rent, comparison],
+  metrics: [cost, sent, takeovers, leaders, rent, comparison, support],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

@@ -2,16 +2,18 @@
 import {
   defineChecks,
   figureMetric,
+  nodeSelectors,
   numeral,
   plural,
   valueColor,
   type Card,
   type NodeId,
+  type Token,
 } from "#sdk";
 import { isRing } from "./invariants.ts";
 import type { ElectionMessage } from "./messages.ts";
 import { counting, leadersIn } from "./metrics.ts";
-import { rankOf } from "./state.ts";
+import { ELECTOR, rankOf, type Elector } from "./state.ts";
 import { RENT, type logEvents } from "./text.ts";
 
 const colorOf = (id: NodeId) => ({ epoch: valueColor(String(rankOf(id))) });
@@ -31,14 +33,47 @@ export const rent = figureMetric("rent", (world) => {
     tokensPerLine: ids.length > 3 ? 3 : 1,
   };
   const bill: Card = {
-    title: "Maya pays",
+    title: "Maya’s rent",
     emblem: ids.length === 1 ? "grinning-face" : "loudly-crying-face",
-    value: ids.length === 0 ? "$50" : `$${numeral(RENT * ids.length)}`,
-    ...(ids.length === 0 && { stamp: "fee, if late" }),
+    value: ids.length === 0 ? "unpaid" : `$${numeral(RENT * ids.length)}`,
+    stamp: ["$50 fee if late", "paid once", "paid twice"][ids.length] ?? `paid ${ids.length} times`,
     severity,
     link: { sign: "to" },
   };
   return { type: "cards", title: "Who pays the rent?", rows: [{ cards: [leaders, bill] }] };
+});
+
+const electors = nodeSelectors<Elector>(ELECTOR);
+
+/** Counts each acting leader's followers, including itself, against a majority of all nodes. */
+export const support = figureMetric("support", (world) => {
+  const all = electors.all(world);
+  const needed = (all.length >> 1) + 1;
+  const cards = leadersIn(world).map((title): Card => {
+    const tokens = all
+      .filter((node) => electors.getContext(node)?.leader === title)
+      .map(({ spec }): Token => ({ text: spec.id, ...colorOf(title) }));
+    const missing = Array.from({ length: needed - tokens.length }, (): Token => ({
+      text: "?",
+      state: "open",
+    }));
+    return {
+      title,
+      emblem: "ballot-box-with-ballot",
+      tokens: [...tokens, ...missing],
+      tokensPerLine: 2,
+      ...colorOf(title),
+      ...(missing.length > 0
+        ? { severity: "warning", stamp: "no crown" }
+        : { severity: "good", stamp: "leads" }),
+    };
+  });
+  if (cards.length === 0) return null;
+  return {
+    type: "cards",
+    title: `What if a leader needed ${needed} of ${all.length} votes?`,
+    rows: [{ cards }],
+  };
 });
 
 /** The most candidates that have a bar. */
