@@ -32,3 +32,9 @@ test("Bob is refused between Alice's booking and her cancellation", () => {
   ];
   expect(figureAt("3-last-seat", 2.2, "seat")).toMatchObject({ rows: [{ cards }] });
 });
+
+test("the saga log survives the crash, with the hotel’s step unfinished", () => {
+  expect(figureAt("6-crash", 1.55, "log")).toMatchObject({
+    rows: [{ cards: [{ stamp: "done" }, { stamp: "no reply" }, { state: "open" }] }],
+  });
+});

@@ -1,6 +1,7 @@
 /** Close-ups of Alice's trip and bill, of the fight for the last seat, and of how a hundred trips end. */
 import {
   defineChecks,
+  figureMetric,
   metricValue,
   plural,
   valueColor,
@@ -11,6 +12,7 @@ import {
   type Token,
 } from "#sdk";
 import { tally, type Tally } from "./metrics.ts";
+import type { Saga } from "./orchestrator.ts";
 import type { logEvents } from "./text.ts";
 import { INKS } from "./view.ts";
 
@@ -85,7 +87,7 @@ function stepCards(
             stamp: count("repeated") > 0 ? `still $${price}` : `$${price}`,
           }
         : count("refused") > 0
-          ? { state: "idle", severity: "warning", stamp: "refused" }
+          ? { state: "idle", severity: "bad", stamp: "refused" }
           : count("too-late") > 0
             ? { state: "idle", stamp: "ignored" }
             : { state: "open" };
@@ -146,6 +148,69 @@ export const bill = defineMetric<Entries>({
       ],
     };
   },
+});
+
+/** Shows how far the first orchestrator's log says that its saga has gotten on the way forward. */
+export const sagaLog = figureMetric("log", (world) => {
+  const saga = world.node("o1").disk["log"] as Saga | null | undefined;
+  if (saga && saga.phase !== "booking" && saga.phase !== "completed") return null;
+  const current = saga?.phase === "completed" ? STEPS.length : (saga?.step ?? -1);
+  const cards = STEPS.map(({ emblem }, i): Card => ({
+    title: `T${i + 1}`,
+    emblem,
+    ...(i > 0 && { link: { sign: "to" } }),
+    ...(i < current
+      ? { ...BOOKED, severity: "good", stamp: "done" }
+      : i === current
+        ? { state: "current", severity: "warning", stamp: "no reply" }
+        : { state: "open" }),
+  }));
+  return { type: "cards", title: "o1’s saga log, on disk", rows: [{ cards }] };
+});
+
+/** Shows which way a saga recovers on each side of a step that can't be compensated. */
+export const pivot = figureMetric("pivot", () => {
+  const link = { sign: "to" } as const;
+  const cards: Card[] = [
+    {
+      title: "Before",
+      tokens: STEPS.map(({ emblem }) => ({ emblem })),
+      tokensPerLine: 2,
+      ...UNDONE,
+      stamp: "← undo",
+    },
+    {
+      title: "show",
+      emblem: "performing-arts",
+      link,
+      state: "current",
+      severity: "bad",
+      stamp: "no refunds",
+    },
+    { title: "Mail tickets", emblem: "incoming-envelope", link, ...BOOKED, stamp: "retry →" },
+  ];
+  return { type: "cards", title: "If a step fails, which way do you go?", rows: [{ cards }] };
+});
+
+/** Contrasts an orchestrator that calls every service with services that call each other. */
+export const twoStyles = figureMetric("styles", () => {
+  const link = { sign: "to" } as const;
+  const orchestrated: Card[] = [
+    { title: "o1", emblem: "luggage", tone: "leader" },
+    { title: "Calls each", tokens: STEPS.map(({ emblem }) => ({ emblem })), link },
+    { title: "Saga log", emblem: "ledger", link: { sign: "+" } },
+  ];
+  const chained = STEPS.map(({ id, emblem }, i): Card => ({
+    title: id,
+    emblem,
+    ...BOOKED,
+    ...(i > 0 && { link }),
+  }));
+  return {
+    type: "cards",
+    title: "With an orchestrator, and without",
+    rows: [{ cards: orchestrated }, { cards: chained }],
+  };
 });
 
 const atFlight = (deed: Deed) => record(deed, ({ node }) => node === "flight", 3);

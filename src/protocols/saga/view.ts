@@ -72,8 +72,8 @@ function sagaRow({ phase, step }: Saga): StoredRow {
   if (phase === "completed") return { value: INKS.Booked, text: phase };
   if (phase === "failed") return { value: INKS.Refused, text: phase };
   return phase === "booking"
-    ? { value: INKS.pending, text: `step ${step + 1}` }
-    : { value: INKS.Cancelled, text: `undo ${step + 1}` };
+    ? { value: INKS.pending, text: `book ${SERVICES[step]}` }
+    : { value: INKS.Cancelled, text: `undo ${SERVICES[step]}` };
 }
 
 const orchestrator = createRenderer<Orchestrator, Pick<Orchestrator, "log">>({
@@ -145,11 +145,12 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
   }));
   const [good, subject] = GOODS[step - 1] ?? (["ticket", "beach"] as const);
   return {
-    photos: rows.slice(0, 1).map(({ value, text }) => ({
-      value,
-      label: rows.length > 1 ? text : value === INKS.Booked ? `a ${good}` : `no ${good}`,
-      subject: value === INKS.Booked ? subject : ("cross" as const),
-    })),
+    photos: rows.slice(0, 1).map(({ value, text }) => {
+      if (value === INKS.Cancelled) return { value, label: "available", subject, pending: true };
+      const isBooked = value === INKS.Booked;
+      const label = rows.length > 1 ? text : `${isBooked ? "a" : "no"} ${good}`;
+      return { value, label, subject: isBooked ? subject : ("cross" as const) };
+    }),
     rows: rows.slice(-1),
     cells: latest.flatMap(({ name, held }) =>
       Array.from({ length: held }, (): Cell => ({
