@@ -5,7 +5,7 @@ import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
-import { colorOf, plans } from "./view.ts";
+import { colorOf } from "./view.ts";
 
 const lookOf = (plan: Plan) => ({
   emblem: plan === "attack" ? "crossed-swords" : "house",
@@ -128,9 +128,7 @@ export const relayedReports = figureMetric("retold", (world) => {
       const branch = tree.reports[reporter];
       const tokens = witnesses.map((name): Token => {
         const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
-        return plan
-          ? { text: plans[plan].letter, epoch: colorOf(plan) }
-          : { text: "?", state: "open" };
+        return plan ? { epoch: colorOf(plan) } : { state: "open" };
       });
       if (obeys === null) {
         const heard = branch?.heard;

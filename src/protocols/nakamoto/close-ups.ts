@@ -185,7 +185,8 @@ export const takings = defineMetric<{ readonly sold: number; readonly lost: numb
   figure({ sold, lost }) {
     const coins = (count: number) => ({
       value: String(count),
-      tokens: pile(count, { emblem: "coin" }),
+      emblem: "coin",
+      meter: { value: count, max: Math.max(1, sold) },
     });
     const cards: Card[] = [
       { title: "shop keeps", ...coins(sold - lost), severity: "good", tone: "client" },

@@ -169,7 +169,7 @@ function durableView(
     cells: cellsOf(disk),
     rows: shown.map((cell) => rowOf(cell, disk)),
     photos: goldOf(disk),
-    tickets: certified ? [{ text: `✓ ${numbered(certified)}` }] : [],
+    tickets: certified ? [{ text: numbered(certified) }] : [],
   };
 }
 

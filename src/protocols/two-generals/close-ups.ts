@@ -43,7 +43,7 @@ export const ladder = figureMetric("ladder", (world) => {
       if (depth === MAX_RUNGS - 1 && number > depth) return { text: `${number + 1 - depth} more` };
       const knower = receiverOf(number - depth);
       return {
-        text: `${ids[knower]} knows${depth < number ? "…" : ""}`,
+        text: `${ids[knower]} knows`,
         epoch: knower + 1,
         ...(!isKnown && { state: "open" }),
       };
