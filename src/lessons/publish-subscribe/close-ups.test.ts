@@ -7,12 +7,21 @@ const figureAt = (run: string, seconds: number, id: string) =>
   figureOf(play(scenario, `${run}.txt`, seconds), id);
 
 test.each([
-  ["4-commit-first", "Commit", "skipped"],
-  ["4-crash", "Send coupon", "1 coupon"],
-])("in %s, the first step is “%s,” and Ann's card says “%s”", (run, title, stamp) => {
+  ["4-commit-first", { text: "Commit", severity: "good" }, "no coupon"],
+  ["4-crash", { text: "Send", state: "open" }, "1 coupon"],
+])("in %s, the crashed mailer's first step is %o, and Ann has %s", (run, first, stamp) => {
   expect(figureAt(run, 6.2, "steps")).toMatchObject({
-    rows: [{ cards: [{ title, stamp: "done" }, {}, { stamp }] }],
+    rows: [{ cards: [{ tokens: [first, { state: "open" }], stamp: "crashed" }, {}, { stamp }] }],
   });
+});
+
+test("after the pause, only Ann has two coupons", () => {
+  const cards = [
+    { title: "Ann", stamp: "2 coupons" },
+    { stamp: "1 coupon" },
+    { stamp: "1 coupon" },
+  ];
+  expect(figureAt("5-pause", 8, "inboxes")).toMatchObject({ rows: [{ cards }] });
 });
 
 test("the mailer that was paused has an old generation", () => {

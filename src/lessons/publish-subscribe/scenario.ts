@@ -14,7 +14,10 @@ import {
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
 import {
+  backlog,
   generations,
+  inboxes,
+  nextBatch,
   partitionOwners,
   twoSteps,
 } from "../../protocols/publish-subscribe/close-ups.ts";
@@ -97,7 +100,17 @@ export const scenario = lesson({
       blockedBy: (world, client) => groupFault(world, [BROKER, client], { maxDelay: SECOND }),
     }),
   ],
-  metrics: [log, processed, rebalanceDowntime, twoSteps, generations, partitionOwners],
+  metrics: [
+    log,
+    processed,
+    rebalanceDowntime,
+    twoSteps,
+    generations,
+    partitionOwners,
+    inboxes,
+    backlog,
+    nextBatch,
+  ],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,
   timers: [...clientTimers, ...atBroker, ...atConsumer, "subscribeRetry", "renewal"],

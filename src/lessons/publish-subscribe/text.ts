@@ -34,6 +34,7 @@ export const childNames = {
   coupon: "card",
   coupons: "cards",
   Commit: "Bookmark",
+  crashed: "asleep",
   stalled: "stopped",
   confirmed: "got it!",
   partition: "wall",

@@ -1,17 +1,19 @@
-/** Close-ups of a consumer's two steps, of the generation check, and of each partition's owner. */
+/** Close-ups of a consumer's two steps, of the coupons, of the backlog, of the generation check, and of each partition's owner. */
 import {
   defineChecks,
   figureMetric,
   nodeSelectors,
+  numberOf,
   plural,
   ruleOn,
   valueColor,
   type Card,
   type NodeId,
+  type Token,
 } from "#sdk";
 import { COMMIT_AFTER, type Consumer } from "./consumer.ts";
 import type { Entry } from "./messages.ts";
-import { MAIL, topicIn } from "./metrics.ts";
+import { lagIn, MAIL, topicIn } from "./metrics.ts";
 import { stalledPartitions } from "./rebalance-downtime.ts";
 import type { logEvents } from "./text.ts";
 
@@ -21,57 +23,142 @@ const consumers = nodeSelectors<Consumer>("consumer");
 /** The most partitions that a close-up has room for. */
 const MAX_PARTITIONS = 4;
 
-/** Shows the latest event's coupon and commit, in the order that the consumers do them, and what its customer gets. */
-export const twoSteps = defineMetric<{ readonly entry: Entry; readonly sent: number } | null>({
+/** The most customers, and the most waiting orders, that a close-up has room for. */
+const [MAX_CUSTOMERS, MAX_PILE] = [3, 24];
+
+/** Draws how a customer feels about the number of coupons that one order got them. */
+const couponsCard = (count: number): Card => ({
+  emblem: count > 1 ? "flushed-face" : "partying-face",
+  severity: count > 1 ? "bad" : "good",
+  stamp: plural(count, "{n} coupon", "{n} coupons"),
+});
+
+interface Steps {
+  readonly entry: Entry;
+  /** The consumers that sent the event's coupon. */
+  readonly senders: readonly NodeId[];
+  readonly committer: NodeId | null;
+}
+
+/** Shows which of the latest event's two steps each of two consumers did, and what its customer gets. */
+export const twoSteps = defineMetric<Steps | null>({
   id: "steps",
   start: () => null,
   on: {
     log: {
-      appended: (_, entry) => ({ entry, sent: 0 }),
-      processed: (state, { group, op }) =>
-        group === MAIL && op === state?.entry.op ? { ...state, sent: state.sent + 1 } : state,
+      appended: (_, entry) => ({ entry, senders: [], committer: null }),
+      processed: (state, { group, op }, { node }) =>
+        group === MAIL && op === state?.entry.op
+          ? { ...state, senders: [...state.senders, node] }
+          : state,
+      committed: (state, { member, partition, offset }) =>
+        state?.entry.partition === partition && offset > state.entry.offset
+          ? { ...state, committer: state.committer ?? member }
+          : state,
     },
   },
   read: () => [],
   figure(state, world) {
-    const { entry, sent = 0 } = state ?? {};
-    const isCommitted =
-      !!entry && topicIn(world).groups[MAIL]!.committed[entry.partition]! > entry.offset;
+    const { entry, senders = [], committer } = state ?? {};
     const isHeld = consumers
       .all(world)
       .some((node) => consumers.getContext(node)?.batch.some(({ op }) => op === entry?.op));
-    const step = (title: string, emblem: string, isDone: boolean): Card => ({
-      title,
+    const step = (text: string, emblem: string, isDone: boolean): Token => ({
+      text,
       emblem,
-      ...(isDone
-        ? { tone: "client", severity: "good", stamp: "done" }
-        : { state: "idle", stamp: "not done" }),
+      ...(isDone ? { severity: "good" } : { state: "open" }),
     });
-    const steps = [
-      step("Send coupon", "ticket", sent > 0),
-      step("Commit", "bookmark", isCommitted),
-    ];
-    const [first, second] = ruleOn(world.settings, COMMIT_AFTER) ? steps : steps.toReversed();
+    const mailers = consumers
+      .all(world)
+      .slice(0, 2)
+      .map(({ spec: { id }, status }, i): Card => {
+        const steps = [
+          step("Send", "ticket", senders.includes(id)),
+          step("Commit", "bookmark", committer === id),
+        ];
+        return {
+          title: id,
+          tone: "follower",
+          tokens: ruleOn(world.settings, COMMIT_AFTER) ? steps : steps.toReversed(),
+          tokensPerLine: 1,
+          ...(status === "crashed" && { severity: "bad", stamp: "crashed" }),
+          ...(i > 0 && { link: { sign: "+" } }),
+        };
+      });
     const result: Card =
-      sent > 0
-        ? {
-            emblem: sent > 1 ? "flushed-face" : "partying-face",
-            severity: sent > 1 ? "bad" : "good",
-            stamp: plural(sent, "{n} coupon", "{n} coupons"),
-          }
-        : isCommitted && !isHeld
-          ? { emblem: "crying-face", severity: "bad", stamp: "skipped" }
+      senders.length > 0
+        ? couponsCard(senders.length)
+        : committer && !isHeld
+          ? { emblem: "crying-face", severity: "bad", stamp: "no coupon" }
           : { emblem: "hourglass-not-done", stamp: "waiting" };
     const customer: Card = entry
       ? { title: entry.key, epoch: valueColor(entry.key), ...result }
       : { value: "?", state: "open" };
-    const cards: Card[] = [
-      first!,
-      { ...second!, link: { sign: "to" } },
-      { ...customer, link: { sign: "=" } },
-    ];
-    return { type: "cards", title: "Two steps for each order", rows: [{ cards }] };
+    const cards: Card[] = [...mailers, { ...customer, link: { sign: "=" } }];
+    return { type: "cards", title: "Who did which step?", rows: [{ cards }] };
   },
+});
+
+/** Shows the coupons that the latest orders' customers have received. */
+export const inboxes = defineMetric<readonly (Entry & { readonly coupons: number })[]>({
+  id: "inboxes",
+  current: true,
+  start: () => [],
+  on: {
+    log: {
+      appended: (orders, entry) => [...orders.slice(1 - MAX_CUSTOMERS), { ...entry, coupons: 0 }],
+      processed: (orders, { group, op }) =>
+        orders.map((it) =>
+          group === MAIL && it.op === op ? { ...it, coupons: it.coupons + 1 } : it,
+        ),
+    },
+  },
+  read: () => [],
+  figure(orders) {
+    const coupon: Token = { text: "$20" };
+    const cards = orders.map(({ key, coupons }): Card => ({
+      title: key,
+      epoch: valueColor(key),
+      ...(coupons > 0
+        ? { ...couponsCard(coupons), tokens: Array.from({ length: coupons }, () => coupon) }
+        : { emblem: "neutral-face", tokens: [{ ...coupon, state: "open" }], stamp: "waiting" }),
+    }));
+    return { type: "cards", title: "Who got a coupon?", rows: [{ cards }] };
+  },
+});
+
+/** Draws the lag as a pile of orders. */
+export const backlog = figureMetric("backlog", (world) => {
+  const lag = lagIn(world);
+  const isBehind = lag > Math.max(5, 2 * numberOf(world.settings.parameters["batch"]));
+  const tokens = Array.from({ length: MAX_PILE }, (_, i): Token =>
+    i < lag ? { emblem: "package" } : { emblem: "package", state: "open" },
+  );
+  const cards: Card[] = [
+    { title: `Lag: ${lag}`, tone: "leader", tokens, tokensPerLine: 8 },
+    {
+      title: "c1",
+      tone: "follower",
+      link: { sign: "to" },
+      ...(isBehind
+        ? { emblem: "loudly-crying-face", severity: "bad", stamp: "swamped" }
+        : { emblem: "slightly-smiling-face" }),
+    },
+  ];
+  return { type: "cards", title: "Orders that are waiting", rows: [{ cards }] };
+});
+
+/** Draws a place for each event of a batch, and fills them with the first partition's uncommitted events. */
+export const nextBatch = figureMetric("batch", (world) => {
+  const { logs, groups } = topicIn(world);
+  const length = numberOf(world.settings.parameters["batch"]);
+  const cards = Array.from({ length }, (_, i): Card => {
+    const entry = logs[0]![groups[MAIL]!.committed[0]! + i];
+    return entry
+      ? { title: entry.key, epoch: valueColor(entry.key), emblem: "package" }
+      : { title: "empty", emblem: "zzz", state: "open" };
+  });
+  return { type: "cards", title: `Collecting a batch of ${length}`, rows: [{ cards }] };
 });
 
 /** Compares the generation in which two consumers got the first partition with the broker's. Its state is the last consumer that was fenced. */
@@ -82,7 +169,11 @@ export const generations = defineMetric<NodeId | null>({
   read: () => [],
   figure(fenced, world) {
     const owner = topicIn(world).groups[MAIL]!.owners[0];
-    const numbered = (since: number) => ({ emblem: "key", value: String(since), epoch: since });
+    const numbered = (since: number) => ({
+      emblem: "identification-card",
+      value: String(since),
+      epoch: since,
+    });
     const [left, right] = consumers
       .all(world)
       .slice(0, 2)

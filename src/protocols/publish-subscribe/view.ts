@@ -100,7 +100,10 @@ function tapesOf({ logs = [], groups = {} }: Partial<Stored>): NonNullable<NodeV
       return { name: node ?? "no owner", offset: committed[p]!, ...(node && { node }) };
     });
     const entries = log.slice(-ENTRIES).map(({ offset, key }) => ({
-      text: logs.length > MAX_DETAILED || offset > 99 ? `${offset}` : `${offset} ${key}`,
+      text:
+        logs.length > MAX_DETAILED || offset > 99
+          ? `${offset}`
+          : `${offset < 10 ? "#" : ""}${offset} ${key}`,
       ink: key,
       title: `${key}’s event, at offset ${offset} of P${p}`,
       ...(readers.every((reader) => offset < reader.offset) && { state: "consumed" as const }),
