@@ -34,3 +34,13 @@ test("a flood's three hops reach 97 peers", () => {
     "+38",
   ]);
 });
+
+test("when Carol pays Alice back, only Alice has sent her anything", () => {
+  const givers = cardsAt("2-swarm", 4.3, "partners").filter((card) => card!.value !== "0");
+  expect(givers).toMatchObject([{ title: "p1" }]);
+});
+
+test("a search asks one index, 97 flooded peers, or 7 peers of a DHT", () => {
+  const counts = cardsAt("5-hundred", 0, "searches").map((card) => card!.tokens!.length);
+  expect(counts).toEqual([1, 97, 7]);
+});

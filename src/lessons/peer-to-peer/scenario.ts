@@ -4,8 +4,8 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { flood, titForTat, uplinks } from "../../protocols/peer-to-peer/close-ups.ts";
-import { chunkTable, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
+import { flood, searches, titForTat, uplinks } from "../../protocols/peer-to-peer/close-ups.ts";
+import { chunkTable, crowd, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
 import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
@@ -30,7 +30,9 @@ export const scenario = lesson({
     "leecher: still downloading": "still needs pages",
     "seed: has the whole file": "has the whole book",
     "free rider: never uploads": "never shares",
-    measured: "it took",
+    "this run": "it took",
+    "Each player’s download": "Each kid’s book",
+    Sharers: "Kids who share",
     "lower bound": "best possible",
     "the server": "the teacher",
     uploading: "copying",
@@ -47,7 +49,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [chunkTable, progress, uploads, uplinks, titForTat, flood],
+  metrics: [chunkTable, progress, uploads, uplinks, titForTat, flood, crowd, searches],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

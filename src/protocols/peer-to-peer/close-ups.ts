@@ -1,4 +1,4 @@
-/** Close-ups of who uploads, of one peer's choice of partner, and of a flooded query. */
+/** Close-ups of who uploads, of one peer's choice of partner, and of the ways to search for a file. */
 import {
   contextOf,
   defineChecks,
@@ -59,19 +59,26 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
   },
 });
 
-/** Shows what each neighbor recently sent to one peer, and which neighbor that peer is uploading to. */
-export const titForTat = defineMetric<Choice | null>({
+/** Shows one peer's latest choice of neighbor, and what each neighbor had sent it by then. */
+export const titForTat = defineMetric<(Choice & Pick<SwarmNode, "givers">) | null>({
   id: "partners",
   current: true,
   start: () => null,
-  on: { log: { unchoked: (last, choice, { node }) => (node === CHOOSER ? choice : last) } },
+  on: {
+    log: {
+      unchoked: (last, choice, { node }, world) =>
+        node === CHOOSER
+          ? { ...choice, givers: contextOf<SwarmNode>(world.node(node))?.givers ?? [] }
+          : last,
+    },
+  },
   read: () => [],
   figure(choice, { nodes }) {
     const node = nodes.find(({ spec }) => spec.id === CHOOSER);
     const peer = node && contextOf<SwarmNode>(node);
     if (!peer || nodes.length > MAX_NODES) return null;
     const cards = peer.neighbors.map((title): Card => {
-      const gifts = peer.givers
+      const gifts = (choice?.givers ?? [])
         .filter((giver) => giver === title)
         .map((): Token => ({ emblem: "puzzle-piece" }));
       const card: Card = {
@@ -84,7 +91,7 @@ export const titForTat = defineMetric<Choice | null>({
       if (node.stateName === "idle" || choice?.to !== title) return { ...card, stamp: "choked" };
       return { ...card, ...REASONS[choice.why], state: "current", severity: "good" };
     });
-    return { type: "cards", title: `Who has shared with ${CHOOSER}?`, rows: [{ cards }] };
+    return { type: "cards", title: `Who had shared when ${CHOOSER} chose?`, rows: [{ cards }] };
   },
 });
 
@@ -117,4 +124,26 @@ export const flood = figureMetric("flood", (world) => {
     ...(hop > 0 && { link: { sign: "to" } }),
   }));
   return { type: "cards", title: "The peers that one flooded query reaches", rows: [{ cards }] };
+});
+
+/** Compares how many nodes a search asks. The flood's count is for this overlay, and the DHT's is log₂ N. */
+export const searches = figureMetric("searches", (world) => {
+  const way = (title: string, count: number, look: Card): Card => ({
+    title,
+    tone: "follower",
+    value: `Asks ${count}`,
+    tokens: Array.from({ length: count }, () => ({ tone: "follower" })),
+    tokensPerLine: count > 20 ? 9 : 4,
+    ...look,
+  });
+  const flooded = floodIn(world).reduce((a, b) => a + b);
+  const cards = [
+    way("Central index", 1, { severity: "warning", stamp: "can go down" }),
+    way("Flood", flooded, { severity: "warning", stamp: "can miss" }),
+    way("DHT", (world.nodes.length - 2).toString(2).length, {
+      severity: "warning",
+      stamp: "needs repairs",
+    }),
+  ];
+  return { type: "cards", title: "Three ways to find a file", rows: [{ cards }] };
 });

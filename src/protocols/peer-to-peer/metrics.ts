@@ -76,22 +76,28 @@ export const chunkTable = figureMetric("chunks", (world) => {
       !inFlight.includes(chunk) &&
       !running.some((node) => node.spec.id === SERVER || has(bitfieldOf(node), chunk)),
   );
+  const copiesOf = (chunk: number): TableCell => {
+    const { length } = running.filter((it) => it.spec.id !== SERVER && has(bitfieldOf(it), chunk));
+    if (missing.includes(chunk)) return { text: "0", tone: "traitor" };
+    return { text: String(length), ...(length === 1 && { tone: "leader" }) };
+  };
   return {
     type: "table",
     title: "Who has which chunk",
-    rows: peers.all(world).map((node) => {
-      const { have = "", fetching = [] } = peers.contextOrDisk(node);
-      const cellOf = (chunk: number): TableCell => {
-        const text = String(chunk);
-        if (has(have, chunk))
-          return { text, epoch: chunk, ...(node.status === "crashed" && { state: "gone" }) };
-        if (missing.includes(chunk)) return { text: "×", tone: "traitor" };
-        return fetching.some((download) => download.chunk === chunk)
-          ? { text, epoch: chunk, state: "open" }
-          : { text: "·", state: "open" };
-      };
-      return { label: node.spec.id, cells: chunks.map(cellOf) };
-    }),
+    rows: [
+      ...peers.all(world).map((node) => {
+        const { have = "", fetching = [] } = peers.contextOrDisk(node);
+        const cellOf = (chunk: number): TableCell => {
+          const text = String(chunk);
+          if (has(have, chunk))
+            return { text, tone: "follower", ...(node.status === "crashed" && { state: "gone" }) };
+          const isComing = fetching.some((download) => download.chunk === chunk);
+          return { text: isComing ? "↓" : " ", state: "open" };
+        };
+        return { label: node.spec.id, cells: chunks.map(cellOf) };
+      }),
+      { label: "Copies", cells: chunks.map(copiesOf) },
+    ],
     below: missing.length === 0 ? "" : `Missing from the swarm: ${missing.join(", ")}`,
   };
 });
@@ -210,12 +216,12 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     const { count, took, bound } = summarize(state, world);
     const bar = (label: string, value: number): Bar => ({ label, value, text: value.toFixed(1) });
     const measured: Bar = {
-      ...bar("measured", took ?? seconds(world.time)),
+      ...bar("this run", took ?? seconds(world.time)),
       tone: "leader",
       ...(took === null && { state: "open" }),
     };
     const alone = seconds(boundOf(world, count, 0));
-    const bounds: Bar[] = [{ ...bar("lower bound", bound), tone: "follower" }];
+    const bounds: Bar[] = [{ ...bar("best possible", bound), tone: "follower" }];
     if (bound < alone) bounds.push({ ...bar("no help", alone), state: "idle" });
     const fromServer = Math.round((100 * state.fromServer) / Math.max(1, state.received));
     return {
@@ -285,5 +291,45 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
         ],
       },
     ];
+  },
+});
+
+/** Draws one bar for each peer's progress, with the free riders last. Its state is when a chunk last arrived. */
+export const crowd = defineChecks<typeof logEvents>().defineMetric<Micros>({
+  id: "crowd",
+  current: true,
+  start: () => 0,
+  on: { log: { stored: (_, __, { time }) => time } },
+  read: () => [],
+  figure(last, world) {
+    const group = (role: NodeConfig["role"]) =>
+      peers
+        .all(world)
+        .filter((node) => configOf(node).role === role)
+        .map((node) => countOf(bitfieldOf(node)) / chunksOf(world));
+    const [sharers, riders] = [group("peer"), group("free rider")];
+    const time = [...sharers, ...riders].every((value) => value === 1) ? last : world.time;
+    const mean = (all: readonly number[]) =>
+      `${Math.round((100 * all.reduce((a, b) => a + b, 0)) / all.length)}%`;
+    const bars = [
+      ...sharers.map((value): Bar => ({
+        label: "",
+        value,
+        ...(value === 1 ? { severity: "good" } : { tone: "follower" }),
+      })),
+      ...riders.map((value): Bar => ({ label: "", value, tone: "candidate" })),
+    ];
+    return {
+      type: "bars",
+      title: `Each player’s download after ${Math.floor(time / SECOND)} ${unitOf(world)}`,
+      direction: "columns",
+      max: 1,
+      bars,
+      line: { at: 1, text: "whole file" },
+      below:
+        riders.length > 0
+          ? `Sharers: ${mean(sharers)}. Free riders (purple): ${mean(riders)}.`
+          : `${sharers.filter((value) => value === 1).length} of ${sharers.length} are done.`,
+    };
   },
 });

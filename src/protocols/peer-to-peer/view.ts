@@ -30,7 +30,7 @@ const messages: MessageStyles<SwarmMessage> = {
   Unchoke: {
     glyph: "triangle",
     tone: "candidate",
-    label: "unchoke",
+    label: "want one?",
     legend: "unchoke: an offer to upload",
   },
   Request: {
@@ -54,7 +54,7 @@ const messages: MessageStyles<SwarmMessage> = {
   Have: {
     glyph: "ring",
     tone: "plain",
-    label: ({ have }) => `have ${listOf(have)}`,
+    label: ({ have }) => `I have ${listOf(have, ", ")}`,
     legend: "what a peer has",
   },
 };
@@ -62,9 +62,9 @@ const messages: MessageStyles<SwarmMessage> = {
 /** The value whose color marks the file. */
 const FILE_INK = "0";
 
-function listOf(have: string): string {
+function listOf(have: string, separator = " "): string {
   if (have.length > FEW_CHUNKS) return `${countOf(have)} of ${have.length}`;
-  return isWhole(have) ? "all" : chunksIn(have).join(" ") || "none";
+  return isWhole(have) ? "all" : chunksIn(have).join(separator) || "none";
 }
 
 /** The most chunks that fit in a strip. */
