@@ -41,3 +41,22 @@ test("a projection that will never get v4 is stuck, not just behind", () => {
     "behind",
   ]);
 });
+
+test("with the version check, Bob's withdrawal is struck out", () => {
+  expect(figureAt("3-both-withdraw", 1.9, "spending")).toMatchObject({
+    rows: [
+      {
+        cards: [
+          { value: "80" },
+          { stamp: "paid" },
+          { title: "c2", state: "gone" },
+          { value: "20" },
+        ],
+      },
+    ],
+  });
+});
+
+test("a lost acknowledgment puts two copies in the queue", () => {
+  expect((figureAt("5-outbox", 2.15, "outbox") as Cards).rows[0]!.cards[2]!.tokens).toHaveLength(2);
+});

@@ -27,7 +27,13 @@ import { presetTexts } from "./text.ts";
 import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
-import { fold, twoSums, versionCheck } from "../../protocols/event-sourcing/close-ups.ts";
+import {
+  fold,
+  outboxPath,
+  spending,
+  twoSums,
+  versionCheck,
+} from "../../protocols/event-sourcing/close-ups.ts";
 import { balances, lag } from "../../protocols/event-sourcing/metrics.ts";
 import { projection } from "../../protocols/event-sourcing/projection.ts";
 import { invariants } from "../../protocols/event-sourcing/invariants.ts";
@@ -159,7 +165,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [...invariants, progress],
-  metrics: [lag, fold, twoSums, versionCheck, balances],
+  metrics: [lag, fold, twoSums, versionCheck, balances, spending, outboxPath],
   dashboard: ["sums", "lag"],
   operations: [
     { f: "deposit", label: "deposit", arguments: ["key"] },
@@ -191,6 +197,10 @@ export const scenario = lesson({
     [QUEUE]: "Mailbox",
     [VIEW]: "Chalkboard",
     outbox: "tray",
+    "One transaction": "All at once",
+    Relay: "Mail truck",
+    "no ack yet": "waiting",
+    "Events waiting": "Notes waiting",
     Outbox: "Tray",
     events: "lines",
     log: "book",

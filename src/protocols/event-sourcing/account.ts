@@ -43,3 +43,6 @@ export const formatAmount = (amount: number): string =>
 
 export const isSameCommand = (a: Omit<AccountEvent, "version" | "amount">, b: typeof a): boolean =>
   a.client === b.client && a.op === b.op;
+
+/** Returns the value whose color marks an event: one for deposits, and another for withdrawals. */
+export const inkOf = ({ amount }: Pick<AccountEvent, "amount">): string => (amount < 0 ? "1" : "2");

@@ -1,4 +1,4 @@
-/** Close-ups of the fold, of the version check, and of the projection's sum next to the log's. */
+/** Close-ups of the fold, of the version check, of the outbox, and of the projection's sum next to the log's. */
 import {
   defineChecks,
   figureMetric,
@@ -8,8 +8,8 @@ import {
   type Token,
   type World,
 } from "#sdk";
-import { balanceOf, formatAmount, formatMoney, type AccountEvent } from "./account.ts";
-import { STORE, VIEW, type Message } from "./messages.ts";
+import { balanceOf, formatAmount, formatMoney, inkOf, type AccountEvent } from "./account.ts";
+import { QUEUE, STORE, VIEW, type Message } from "./messages.ts";
 import type { Projected } from "./projection.ts";
 import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
 import type { Stored } from "./store.ts";
@@ -20,11 +20,14 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 /** The most cards in the fold, and the most events in a row of tokens. */
 const [MAX_CARDS, MAX_TOKENS] = [4, 6];
 
-const colorOf = (version: number) => ({ epoch: valueColor(String(version)) });
-const eventCard = ({ version, amount }: AccountEvent): Card => ({
-  title: `v${version}`,
-  value: formatAmount(amount),
-  ...colorOf(version),
+const colorOf = (event: Pick<AccountEvent, "amount">) => ({ epoch: valueColor(inkOf(event)) });
+
+const balanceCard = (balance: number): Card => ({
+  title: "Balance",
+  value: formatMoney(balance),
+  tokens: [{ emblem: "money-bag" }],
+  link: { sign: "=" },
+  severity: balance < 0 ? "bad" : "good",
 });
 
 /** Adds up the log. It starts from the snapshot if that is recent, and otherwise one card sums up the oldest events. */
@@ -35,16 +38,15 @@ export const fold = figureMetric("fold", (world) => {
   const skipped = isRecent ? saved : log.length > MAX_CARDS ? log.length - MAX_CARDS + 1 : 0;
   const value = formatMoney(balanceOf(log.slice(0, skipped)));
   const start: Card = isRecent
-    ? { title: `Snapshot at v${saved}`, emblem: "camera", value, ...colorOf(saved) }
+    ? { title: `Snapshot at v${saved}`, emblem: "camera", value }
     : { title: "Earlier", value };
-  const balance = balanceOf(log);
-  const sum: Card = {
-    title: "Balance",
-    value: formatMoney(balance),
-    tokens: [{ emblem: "money-bag" }],
-    link: { sign: "=" },
-    severity: balance < 0 ? "bad" : "good",
-  };
+  const eventCard = (event: AccountEvent): Card => ({
+    title: `v${event.version}`,
+    value: formatAmount(event.amount),
+    tokens: [{ text: `= ${formatMoney(balanceOf(log.slice(0, event.version)))}` }],
+    ...colorOf(event),
+  });
+  const sum = balanceCard(balanceOf(log));
   return {
     type: "cards",
     title: "Adding up the events",
@@ -83,7 +85,7 @@ export const twoSums = figureMetric("sums", (world) => {
       if (copies.length === 0) return [{ text: " ? ", state: "open" }];
       return copies.map(({ amount }, i) => ({
         text: formatAmount(amount),
-        ...colorOf(version),
+        ...colorOf({ amount }),
         ...(i > 0 && { state: "gone" }),
       }));
     });
@@ -146,7 +148,7 @@ export const versionCheck = defineMetric<readonly Check[]>({
           label,
           cards: [
             next
-              ? { title: `expects v${next.version - 1}`, ...colorOf(next.version - 1) }
+              ? { title: `expects v${next.version - 1}`, tone: "follower" }
               : { title: "expects ?", state: "open" },
             { title: "log is at ?", state: "open", link: { sign: "vs." } },
             { title: "?", state: "open", link: { sign: "to" } },
@@ -154,10 +156,10 @@ export const versionCheck = defineMetric<readonly Check[]>({
         };
       const { expected, found, isAppended } = check;
       const cards: Card[] = [
-        { title: `expects v${expected}`, ...colorOf(expected) },
+        { title: `expects v${expected}`, tone: "follower" },
         {
           title: `log is at v${found}`,
-          ...colorOf(found),
+          tone: "leader",
           link: { sign: expected === found ? "=" : "≠" },
         },
         {
@@ -171,4 +173,74 @@ export const versionCheck = defineMetric<readonly Check[]>({
     });
     return { type: "cards", title: "Has the log changed?", rows };
   },
+});
+
+/** Shows the latest two withdrawals that got an answer, with any that was refused struck out. */
+export const spending = defineMetric<
+  readonly { client: string; amount: number; isPaid: boolean }[]
+>({
+  id: "spending",
+  current: true,
+  start: () => [],
+  on: {
+    return: (all, { node, data: { operation, outcome } }) =>
+      operation.f === "withdraw" && ["ok", "fail"].includes(outcome)
+        ? [
+            ...all.slice(-1),
+            { client: node!, amount: -Number(operation.key), isPaid: outcome === "ok" },
+          ]
+        : all,
+  },
+  read: () => [],
+  figure(all, world) {
+    const log = logOf(world);
+    const cards = [0, 1].map((i): Card => {
+      const it = all[i];
+      if (!it) return { title: "?", value: "?", state: "open" };
+      return {
+        title: it.client,
+        value: formatAmount(it.amount),
+        ...colorOf(it),
+        ...(it.isPaid ? { stamp: "paid" } : { stamp: "refused", state: "gone" }),
+      };
+    });
+    const opening = log.filter(({ client }) => client === "bank");
+    const before: Card = { title: "Before", value: formatMoney(balanceOf(opening)) };
+    const row = { cards: [before, ...cards, balanceCard(balanceOf(log))] };
+    return { type: "cards", title: "Who got the money?", rows: [row] };
+  },
+});
+
+/** Follows the newest event from the transaction that saves it to the queue. */
+export const outboxPath = figureMetric("outbox", (world) => {
+  const event = logOf(world).at(-1)!;
+  const { outbox = [] } = world.node(STORE).disk as Partial<Stored>;
+  const isWaiting = outbox.some(({ version }) => version === event.version);
+  const token: Token = { text: `v${event.version}`, ...colorOf(event) };
+  const empty: Token = { text: "empty", state: "open" };
+  const copies = queuedIn(world).filter(({ version }) => version === event.version);
+  const cards: Card[] = [
+    {
+      title: "One transaction",
+      tone: "leader",
+      fields: [
+        { label: "log", ...token },
+        { label: "outbox", ...(isWaiting ? token : empty) },
+      ],
+    },
+    {
+      title: "Relay",
+      tone: "follower",
+      emblem: "delivery-truck",
+      link: { sign: "to" },
+      ...(isWaiting ? { stamp: "no ack yet" } : { state: "idle" }),
+    },
+    {
+      title: QUEUE,
+      tone: "candidate",
+      tokens: copies.length > 0 ? copies.map(() => token) : [{ ...token, state: "open" }],
+      link: { sign: "to" },
+    },
+  ];
+  return { type: "cards", title: "Saved together, sent later", rows: [{ cards }] };
 });

@@ -205,7 +205,7 @@ export const lag = defineMetric<Lag>({
     const { outage = 0, computed = null, fault = null } = outageOf(state) ?? {};
     const back = (state.restarted ?? 0) / SECOND;
     const formula = (took: number) =>
-      publishedSeries("formula", "computed", "line", [
+      publishedSeries("formula", "formula", "line", [
         [back - outage, 0],
         [back, outage],
         [back + took, 0],
@@ -213,11 +213,11 @@ export const lag = defineMetric<Lag>({
     return [
       {
         id: "behind",
-        title: "Projection lag",
+        title: "Events waiting",
         x: axis("seconds", { from: 0 }),
         y: axis("events", { from: 0 }),
         series: [
-          measuredSeries("run", "measured", "line", state.points),
+          measuredSeries("run", "backlog", "line", state.points),
           ...(computed === null ? [] : [formula(computed)]),
         ],
         ...(fault !== null && { note: formulaNote(fault) }),

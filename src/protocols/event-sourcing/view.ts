@@ -17,6 +17,7 @@ import {
   balanceOf,
   formatAmount,
   formatMoney,
+  inkOf,
   type Account,
   type AccountEvent,
 } from "./account.ts";
@@ -37,8 +38,8 @@ const formatEvent = ({ version, amount }: AccountEvent): string =>
 const carried = (all: Events): string =>
   all.events.length === 1 ? formatEvent(all.events[0]!) : count(all);
 
-/** An event has the same color everywhere, which depends on its version. */
-const inkOf = ({ version }: Pick<AccountEvent, "version">): string => String(version);
+/** The value whose color marks a balance or a count. */
+const TOTAL_INK = "0";
 const colored = ({ events }: Events) => (events.length === 1 ? { value: inkOf(events[0]!) } : {});
 
 const messages: MessageStyles<Message> = {
@@ -63,7 +64,7 @@ const messages: MessageStyles<Message> = {
   },
   Publish: { glyph: "triangle", tone: "candidate", label: carried, varies: colored },
   Published: { glyph: "bar", tone: "candidate", label: "ack" },
-  Fetch: { glyph: "ring", tone: "follower", label: "fetch" },
+  Fetch: { glyph: "ring", tone: "follower", label: "what’s new?" },
   Batch: { glyph: "triangle", tone: "candidate", label: carried, varies: colored },
 };
 const message = createMessageRenderer(messages);
@@ -89,7 +90,7 @@ const cellsOf = (events: readonly AccountEvent[], open: readonly AccountEvent[] 
   }));
 
 const seenRow = (account: Account, verb = "sees"): StoredRow => ({
-  value: inkOf(account),
+  value: TOTAL_INK,
   text: `${verb} ${formatMoney(account.balance)}`,
 });
 
@@ -106,7 +107,7 @@ const handler = createRenderer<Handler>({
   view: ({ account, command, refused }, stateName) => ({
     ...(stateName === "appending" && {
       rows: [seenRow(account)],
-      caption: `expects v${account.version}`,
+      caption: `read up to v${account.version}`,
     }),
     ...(stateName === "idle" &&
       command &&
@@ -121,7 +122,7 @@ const handler = createRenderer<Handler>({
 /** Shows what's waiting in the outbox or, if it's empty, the length of the log. */
 function storeRow(log: Stored["log"], outbox: Stored["outbox"]): StoredRow {
   const [oldest] = outbox;
-  if (!oldest) return { value: inkOf({ version: log.length }), text: count({ events: log }) };
+  if (!oldest) return { value: TOTAL_INK, text: count({ events: log }) };
   const waiting = outbox.length === 1 ? `v${oldest.version}` : `×${outbox.length}`;
   return { value: inkOf(oldest), text: `outbox ${waiting}`, pending: true };
 }
@@ -150,10 +151,9 @@ function stored({ log = [], outbox = [], snapshot }: Partial<Stored>) {
 
 type Status = Pick<NodeView, "caption" | "severity">;
 
-function storeStatus({ log, snapshot }: Stored): Status {
+function storeStatus({ log }: Stored): Status {
   const balance = balanceOf(log);
-  if (balance < 0) return { caption: `overdrawn: ${formatMoney(balance)}`, severity: "bad" };
-  return snapshot ? { caption: `snapshot at v${snapshot.version}` } : {};
+  return balance < 0 ? { caption: `overdrawn: ${formatMoney(balance)}`, severity: "bad" } : {};
 }
 
 const store = createRenderer<Store, Stored>({
@@ -203,7 +203,7 @@ const queue = createRenderer<Queue, Queue>({
 
 /** Draws the balance. It's in conflict if the projection has read fewer entries than its version requires. */
 const projected = ({ balance = 0, version = 0, offset = 0 }: Partial<Projected>) => ({
-  rows: [{ value: inkOf({ version }), text: formatMoney(balance), conflict: offset < version }],
+  rows: [{ value: TOTAL_INK, text: formatMoney(balance), conflict: offset < version }],
   fields: onDisk({ balance, version, offset }),
 });
 
