@@ -1,13 +1,6 @@
 /** Tests that the dashboard reveals every hidden fault, and that the drawing of the services doesn't. */
 import { describe, expect, test } from "vitest";
-import {
-  MILLISECOND,
-  SECOND,
-  type Bars,
-  type LessonScenario,
-  type Table,
-  type Waterfall,
-} from "#sdk";
+import { MILLISECOND, SECOND, type LessonScenario, type Table, type Waterfall } from "#sdk";
 import type { Log } from "../../sdk/view/figure.ts";
 import { formatEvent } from "../../sdk/view/run-text.ts";
 import type { Run } from "../../sim/run.ts";
@@ -88,8 +81,9 @@ describe("the exercises' solutions show what their tasks ask for", () => {
 
   test("a slow link to the database gives Cart the most self time", () => {
     const run = oneOrderWith("at 1.05s latency cart>db 1s");
-    const { bars } = figureOf(run, "self-time") as Bars;
-    expect(bars.toSorted((a, b) => b.value - a.value)[0]!.label).toBe("cart");
+    expect(figureOf(run, "self-time")).toMatchObject({
+      below: expect.stringMatching(/^cart worked the longest/),
+    });
   });
 
   test("a cut link to the database makes Cart and Web log errors", () => {

@@ -5,8 +5,12 @@ import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-slow", 15.1, "budget", "rows.0.cards.2", { value: "25×", severity: "bad" }],
-  ["2-slow", 15.1, "self-time", "bars.1", { label: "cart", text: "1007 − 852 = 155" }],
-  ["2-slow", 15.1, "self-time", "bars.2", { label: "db", value: 852, severity: "bad" }],
+  ["2-slow", 4.1, "sli", "rows.0.cards.0", { value: "100%" }],
+  ["2-slow", 15.1, "self-time", "lines.1.spans.0", { text: "waiting" }],
+  ["2-slow", 15.1, "self-time", "lines.2.spans.0", { tone: "traitor" }],
+  ["2-slow", 15.1, "both", "spans.5", { label: "Bad: web" }],
+  ["5-errors", 15.1, "errors", "bars.0", { value: 7 }],
+  ["8-case", 15.1, "calls", "bars.2", { label: "db", value: 43 }],
   ["6-no-context", 2.1, "traces", "rows.0.cards.4", { stamp: "1 of 5" }],
   ["1-one-order", 2.1, "traces", "rows.0.cards.0", { stamp: "5 of 5" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {

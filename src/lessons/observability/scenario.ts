@@ -12,9 +12,15 @@ import {
   type Settings,
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
-import { errorBudget, lastTraces, selfTimes } from "../../protocols/observability/close-ups.ts";
+import {
+  counterBars,
+  errorBudget,
+  indicator,
+  lastTraces,
+  selfTimes,
+} from "../../protocols/observability/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { currentTrace, panels } from "../../protocols/observability/dashboard.ts";
+import { bothTraces, currentTrace, panels } from "../../protocols/observability/dashboard.ts";
 import { parameters, rules } from "../../protocols/observability/text.ts";
 import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
@@ -60,7 +66,16 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  const metrics = [...dashboard, currentTrace, selfTimes, errorBudget];
+  const metrics = [
+    ...dashboard,
+    currentTrace,
+    selfTimes,
+    errorBudget,
+    indicator,
+    bothTraces,
+    counterBars("errors"),
+    counterBars("calls"),
+  ];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 

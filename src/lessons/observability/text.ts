@@ -34,6 +34,10 @@ export const childNames = {
   "Order failed": "No pizza!",
   trace: "tag",
   bad: "late",
+  Good: "Quick",
+  Bad: "Late",
+  "Good orders": "Pizzas on time",
+  "A good order and a bad one": "A quick pizza and a late one",
   // These are the trace IDs that the story's beats show.
   d4ac: "star",
   dd4e: "moon",

@@ -1,6 +1,6 @@
-/** Close-ups of the error budget, each service's self time, and the latest traces. They use only what the collector has. */
-import { MILLISECOND, valueColor, type Bar, type Card, type Token } from "#sdk";
-import { ALERT, burnRate, total } from "./collector.ts";
+/** Close-ups of the SLI, the error budget, each service's counts and self time, and the latest traces. They use only what the collector has. */
+import { MILLISECOND, valueColor, type Bar, type Card, type Timeline, type Token } from "#sdk";
+import { ALERT, burnRate, total, type Collector } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
 import { EMBLEMS, FRONT, SERVICES } from "./shop.ts";
 import { formatId, SLO } from "./telemetry.ts";
@@ -8,19 +8,51 @@ import { formatId, SLO } from "./telemetry.ts";
 /** The most orders that are drawn as dots. */
 const MAX_DOTS = 24;
 
-/** Compares the recent bad orders with the error budget. */
-export const errorBudget = panel("budget", (ops) => {
+/** Returns a dot for each recent order, and the percentage of them that were bad. */
+function recentOrders(ops: Collector) {
   const [orders, bad] = [total(ops, FRONT, "calls"), total(ops, FRONT, "bad")];
-  const rate = burnRate(ops) ?? 0;
   const dots = Math.min(orders, MAX_DOTS);
   const tokens = Array.from({ length: dots }, (_, i): Token => ({
     severity: i < Math.round((bad * dots) / orders) ? "bad" : "good",
   }));
+  return { tokens, percent: Math.round((100 * bad) / (orders || 1)) };
+}
+
+/** Shows the service level indicator. */
+export const indicator = panel("sli", (ops) => {
+  const { tokens, percent } = recentOrders(ops);
+  const value = tokens.length > 0 ? `${100 - percent}%` : "–";
+  const card: Card = { title: "Good orders", tone: "follower", value, tokens, tokensPerLine: 8 };
+  return { type: "cards", title: "The last 10 seconds", rows: [{ cards: [card] }] };
+});
+
+/** Compares one counter across the services, and marks the highest. */
+export const counterBars = (counter: "calls" | "errors") =>
+  panel(counter, (ops) => {
+    const most = Math.max(1, ...SERVICES.map((id) => total(ops, id, counter)));
+    const bars = SERVICES.map((label): Bar => {
+      const value = total(ops, label, counter);
+      const severity = counter === "errors" ? "bad" : "warning";
+      return {
+        label,
+        value,
+        text: `${value}`,
+        ...(value === most ? { severity } : { tone: "follower" }),
+      };
+    });
+    const title = `${counter === "errors" ? "Errors" : "Calls"} in the last 10 seconds`;
+    return { type: "bars", title, direction: "rows", max: 1.2 * most, bars };
+  });
+
+/** Compares the recent bad orders with the error budget. */
+export const errorBudget = panel("budget", (ops) => {
+  const { tokens, percent } = recentOrders(ops);
+  const rate = burnRate(ops) ?? 0;
   const cards: Card[] = [
     {
       title: "Bad orders",
       tone: "follower",
-      value: `${Math.round((100 * bad) / (orders || 1))}%`,
+      value: `${percent}%`,
       tokens,
       tokensPerLine: 8,
     },
@@ -39,32 +71,43 @@ export const errorBudget = panel("budget", (ops) => {
   return { type: "cards", title: "The last 10 seconds", rows: [{ cards }] };
 });
 
-/** Takes each span of the latest bad order and subtracts the time spent in its children. */
+/** Splits each span of the latest bad order into its own work and the time that it waited for its children. */
 export const selfTimes = panel("self-time", (ops) => {
   const trace = (latestTrace(ops, "bad") ?? []).toSorted((a, b) => a.start - b.start);
-  const bars = trace.map(({ span, service, duration }): Bar => {
-    const waited = trace.reduce((sum, it) => sum + (it.parent === span ? it.duration : 0), 0);
-    const all = Math.round(duration / MILLISECOND);
+  const origin = trace[0]?.start ?? 0;
+  const rows = trace.map(({ span, service, start, duration }) => {
+    const end = start - origin + duration;
     // A child can outlast a parent that timed out.
-    const waiting = Math.min(all, Math.round(waited / MILLISECOND));
-    const value = all - waiting;
-    return {
-      label: service,
-      value,
-      text: waiting > 0 ? `${all} − ${waiting} = ${value}` : `${all}`,
-    };
+    const within = (time: number) => Math.min(end, Math.max(start, time) - origin);
+    const waits = trace
+      .filter(({ parent }) => parent === span)
+      .map((child) => ({ from: within(child.start), to: within(child.start + child.duration) }));
+    const work = [...waits, { from: end }]
+      .map((wait, i) => ({ from: waits[i - 1]?.to ?? start - origin, to: wait.from }))
+      .filter(({ from, to }) => from < to);
+    return { service, end, waits, work, own: work.reduce((sum, it) => sum + it.to - it.from, 0) };
   });
-  const most = Math.max(1, ...bars.map(({ value }) => value));
+  const [culprit] = rows.toSorted((a, b) => b.own - a.own);
+  const lines = rows.map((row): Timeline => ({
+    label: row.service,
+    spans: [
+      ...row.waits.map((wait) => ({ ...wait, text: "waiting", state: "open" as const })),
+      ...row.work.map((it) => ({
+        ...it,
+        tone: row === culprit ? ("traitor" as const) : ("follower" as const),
+      })),
+    ],
+  }));
   return {
-    type: "bars",
-    title: "Self time, in ms",
-    direction: "rows",
-    max: 1.3 * most,
-    bars: bars.map((bar) =>
-      bar.value === most
-        ? { ...bar, severity: "bad", state: "current" }
-        : { ...bar, tone: "follower" },
-    ),
+    type: "times",
+    title: "Working or waiting?",
+    from: 0,
+    to: Math.max(MILLISECOND, ...rows.map(({ end }) => end)),
+    stopwatch: true,
+    lines,
+    below: culprit
+      ? `${culprit.service} worked the longest: ${Math.round(culprit.own / MILLISECOND)} ms`
+      : "No bad order so far.",
   };
 });
 

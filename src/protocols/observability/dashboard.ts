@@ -65,6 +65,19 @@ function waterfallOf(ops: Collector, kind: Kind): Waterfall {
 
 const waterfall = (kind: Kind) => panel(kind, (ops) => waterfallOf(ops, kind));
 
+/** Puts the latest good and bad orders on one time scale. */
+export const bothTraces = panel("both", (ops) => {
+  const [good, bad] = [waterfallOf(ops, "good"), waterfallOf(ops, "bad")];
+  const named = (name: string, { spans }: Waterfall) =>
+    spans.map((span) => (span.depth === 0 ? { ...span, label: `${name}: ${span.label}` } : span));
+  return {
+    type: "waterfall",
+    title: "A good order and a bad one",
+    length: Math.max(good.length, bad.length),
+    spans: [...named("Good", good), ...named("Bad", bad)],
+  };
+});
+
 /** The lab's key figure: the latest bad order while orders are going wrong, and otherwise the latest good one. */
 export const currentTrace = panel("trace", (ops) =>
   waterfallOf(ops, total(ops, FRONT, "bad") > 0 ? "bad" : "good"),

@@ -9,7 +9,6 @@ import {
   createLegend,
   createMessageRenderer,
   createRenderer,
-  plural,
   type MessageStyles,
   type NodeRenderer,
   type NodeView,
@@ -126,7 +125,6 @@ export const renderers = {
       const title = "Orders in the last 10 seconds";
       return {
         rows: short === null ? [] : [{ value: "order", text: orders, conflict: isAlerting, title }],
-        caption: plural(ops.traces.length, "{n} trace", "{n} traces"),
         ...(isAlerting && {
           caption: short === null ? "alert: no data" : `alert: burn rate ${short}`,
           severity: "bad",
