@@ -24,3 +24,15 @@ test("Oslo leads while Rome is new", () => {
     ],
   });
 });
+
+test("three of the fourth round's eight messages are wasted", () => {
+  const figure = figureOf(play(scenario, "1-one-tells-one.txt", 3.45), "round");
+  const tones = figure?.type === "arrows" ? figure.arrows.map(({ tone }) => tone) : [];
+  expect([tones.length, tones.filter((tone) => tone === "plain").length]).toEqual([8, 3]);
+});
+
+test("Cleo's lost message is a red arrow", () => {
+  expect(figureOf(play(scenario, "6-nobody-is-needed.txt", 2.3), "round")).toMatchObject({
+    arrows: [{ from: "n3", to: "n15", tone: "traitor" }],
+  });
+});

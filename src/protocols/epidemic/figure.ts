@@ -10,12 +10,14 @@ import {
   type Micros,
   type NodeId,
   type Series,
+  type Tone,
   type VisualMetric,
   type World,
 } from "#sdk";
 import { fitAfter, settingIn, startFit, type Fit } from "./assumptions.ts";
 import { startCensus, takeCensus, type Census } from "./census.ts";
-import type { News } from "./messages.ts";
+import { AVATARS } from "./close-ups.ts";
+import { RUMOR, type News } from "./messages.ts";
 import { modelCurve } from "./published.ts";
 import { limitIn, toneOf } from "./state.ts";
 import { configIn, newsOf } from "./selectors.ts";
@@ -50,6 +52,38 @@ export const infections: VisualMetric<Infection | null> = {
     }
     return { type: "arrows", arrows: [...arrows.values()] };
   },
+};
+
+interface Round {
+  readonly number: number;
+  readonly arrows: readonly { readonly from: NodeId; readonly to: NodeId; readonly tone: Tone }[];
+}
+
+/**
+ * Draws an arrow for each update that a small cluster sent in its latest round. The arrow turns gray if the receiver
+ * already had the update, and red if it was lost.
+ */
+export const latestRound: VisualMetric<Round> = {
+  id: "round",
+  start: () => ({ number: 0, arrows: [] }),
+  observe(before, { events }, world) {
+    if (world.nodes.length > AVATARS.length) return before;
+    const number = Math.floor(world.time / configIn(world).round);
+    let state = before;
+    const draw = (from: NodeId, to: NodeId, tone: Tone) => {
+      const others = state.arrows.filter((arrow) => arrow.from !== from || arrow.to !== to);
+      state = { number, arrows: [...(number === state.number ? others : []), { from, to, tone }] };
+    };
+    for (const { type, data, node, peer } of events)
+      if (type === "log" && (data.name === "heard" || data.name === "caught-up"))
+        draw((data.data as { readonly from: NodeId }).from, node!, "candidate");
+      else if (type === "send" && data.message.type === RUMOR) draw(node!, peer!, "candidate");
+      else if (type === "deliver" && data.message.type === RUMOR) draw(peer!, node!, "plain");
+      else if (type === "drop" && data.message.type === RUMOR) draw(node!, peer!, "traitor");
+    return state;
+  },
+  read: () => [],
+  figure: ({ arrows }) => ({ type: "arrows", arrows }),
 };
 
 /** The number of rounds in the expected curve. */
@@ -160,7 +194,7 @@ export const groups: VisualMetric<Groups> = {
     return [
       {
         id: "groups",
-        title: "Who has the update",
+        title: "The life of a rumor",
         x: axis("time", { unit: "s" }),
         y: axis("nodes", { from: 0, to: world.nodes.length }),
         ...(fault !== null && { note: formulaNote(fault) }),

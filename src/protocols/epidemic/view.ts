@@ -15,6 +15,9 @@ import { help, logEvents, valueOf } from "./text.ts";
 import { RUMOR, type EpidemicMessage, type News } from "./messages.ts";
 import { limitIn, stopRuleIn, toneOf, type EpidemicContext, type EpidemicDisk } from "./state.ts";
 
+/** The value whose color, blue, marks an update that a member has stopped spreading. */
+const STOPPED_INK = "0";
+
 function createLook(news: News) {
   const value = valueOf(news);
   const seconds = news.at / SECOND;
@@ -23,7 +26,7 @@ function createLook(news: News) {
     value,
     description,
     rows: [{ value, text: value }],
-    stoppedRows: [{ value, text: `${value}, done` }],
+    stoppedRows: [{ value: STOPPED_INK, text: `${value}, done` }],
   };
 }
 
