@@ -7,7 +7,14 @@ import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
-import { bids, bill, lifeCycle, steps } from "../../protocols/agents/close-ups.ts";
+import {
+  bids,
+  bill,
+  lengths,
+  lifeCycle,
+  reports,
+  steps,
+} from "../../protocols/agents/close-ups.ts";
 import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { jobsEnd } from "../../protocols/agents/progress.ts";
@@ -50,13 +57,13 @@ export const scenario = lesson({
     b2: { x: 1, y: 1 },
   },
   board: { figure: "steps", side: "right" },
-  names: { c1: "Alice", a1: "Acme 1", a2: "Acme 2", b1: "Bolt 1", b2: "Bolt 2" },
+  names: { c1: "Alice", a1: "Ace", a2: "Arlo", b1: "Bolt", b2: "Buzz" },
   childNames,
   parameters,
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates],
+  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates, reports, lengths],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

@@ -4,6 +4,7 @@ import {
   figureMetric,
   nodeSelectors,
   valueColor,
+  type Bar,
   type Card,
   type NodeId,
   type Token,
@@ -12,8 +13,8 @@ import {
 import { AGENT, type Agent, type Task } from "./agent.ts";
 import { MANAGER, SKILL, type Manager } from "./manager.ts";
 import { dishAt } from "./menu.ts";
-import { isTerminal, taskName, type AgentMessage, type TaskState } from "./messages.ts";
-import type { StepResult } from "./steps.ts";
+import { inkOf, isTerminal, taskName, type AgentMessage, type TaskState } from "./messages.ts";
+import { qualityProbabilities, workOf, type StepResult } from "./steps.ts";
 import type { logEvents } from "./text.ts";
 
 const agents = nodeSelectors<Agent>(AGENT);
@@ -56,27 +57,69 @@ const STATE_EMBLEMS: Record<TaskState, string> = {
   failed: "collision",
 };
 
+const tokenOf = (state: TaskState): Token => ({ text: state, epoch: valueColor(inkOf(state)) });
+
 /** Shows every state of a task, with the stored state of the latest one lit up. */
 export const lifeCycle = figureMetric("life-cycle", (world) => {
   const task = latestTask(world);
-  const card = (state: TaskState): Card => ({
-    title: state,
-    emblem: STATE_EMBLEMS[state],
-    epoch: valueColor(state),
-    state: state === task?.state ? "current" : "idle",
-    ...(state === task?.state && isTerminal(state) && { stamp: "final" }),
+  const card = (title: string, states: readonly TaskState[]): Card => ({
+    title,
+    tone: "follower",
+    tokens: states.map((state) =>
+      state === task?.state
+        ? { ...tokenOf(state), state: "current" }
+        : { text: state, state: "open" },
+    ),
+    tokensPerLine: 1,
+    ...(task && states.includes(task.state) && { state: "current" }),
   });
-  const value = task ? `${task.results.length}/${task.work.steps}` : "";
-  const open: Card[] = [
-    card("submitted"),
-    { ...card("working"), value, link: { sign: "to" } },
-    { ...card("input-required"), link: { sign: "to" } },
+  const cards: Card[] = [
+    card("Start", ["submitted"]),
+    { ...card("Back and forth", ["working", "input-required"]), link: { sign: "to" } },
+    {
+      ...card("One ending", ["completed", "canceled", "failed"]),
+      link: { sign: "to" },
+      ...(task && isTerminal(task.state) && { stamp: "final" }),
+    },
   ];
-  return {
-    type: "cards",
-    title: "A task’s life cycle",
-    rows: [{ cards: open }, { cards: [card("completed"), card("canceled"), card("failed")] }],
-  };
+  return { type: "cards", title: "A task’s life cycle", rows: [{ cards }] };
+});
+
+/** Compares the stored state of the latest task with the terminal states that the manager was told. */
+export const reports = figureMetric("reports", (world) => {
+  const task = latestTask(world);
+  const { reported = [], contractor } = managers.getContext(managers.one(world)) ?? {};
+  if (!task) return null;
+  const cards: Card[] = [
+    {
+      title: `${contractor ?? "The agent"}’s record`,
+      tone: "follower",
+      emblem: "ledger",
+      tokens: [tokenOf(task.state)],
+    },
+    {
+      title: "c1 was told",
+      tone: "follower",
+      tokens: reported.length > 0 ? reported.map(tokenOf) : [{ text: "…", state: "open" }],
+      link: { sign: "to" },
+      ...(reported.length > 1
+        ? { emblem: "flushed-face", severity: "bad", stamp: "which one?" }
+        : { emblem: "slightly-smiling-face" }),
+    },
+  ];
+  return { type: "cards", title: "How did the task end?", rows: [{ cards }] };
+});
+
+/** Draws the computed share of correct jobs for menus of several lengths. */
+export const lengths = figureMetric("lengths", ({ settings }) => {
+  const work = workOf(settings.parameters);
+  const bars = [1, 5, 10, 20, 50].map((length): Bar => {
+    const value = Math.round(100 * qualityProbabilities({ ...work, steps: length }).right);
+    const look = length === work.steps && ({ state: "current" } as const);
+    return { label: `${length}`, value, text: `${value}%`, severity: "good", ...look };
+  });
+  const title = "Chance of a correct menu, by number of dishes";
+  return { type: "bars", title, direction: "columns", max: 100, bars };
 });
 
 const SEVERITIES = { right: "good", corrected: "warning", wrong: "bad", failed: "bad" } as const;
@@ -147,10 +190,10 @@ export const bill = defineChecks<typeof logEvents, AgentMessage>().defineMetric<
     const done = tasks.filter(({ state }) => state === "completed");
     const cards = tasks.map(({ agent, taskId, state }, i): Card => ({
       title: `${agent}, ${taskName(taskId)}`,
-      epoch: valueColor(state),
+      epoch: valueColor(inkOf(state)),
       emblem: STATE_EMBLEMS[state],
       value: `$${state === "completed" ? (prices[agent] ?? 0) : 0}`,
-      tokens: [{ text: `message ${job}`, tone: "client" }],
+      tokens: [{ text: `message ID ${job}`, tone: "client" }],
       ...(state !== "completed" && { state: "open" }),
       ...(i > 0 && { link: { sign: "+" } }),
     }));

@@ -12,6 +12,7 @@ import {
   SECOND,
   type Annotation,
   type Micros,
+  type Token,
   type WrongAnswer,
 } from "#sdk";
 import { annotations, type logEvents } from "./text.ts";
@@ -114,20 +115,30 @@ export const tally = defineMetric<Tally | null>({
     if (!count) return null;
     const expected = percent(qualityProbabilities(count).right);
     const fault = faultOf(count);
+    const tokens = Array.from({ length: 100 }, (_, i): Token => {
+      const job = ((i + 0.5) * count.jobs) / 100;
+      const quality =
+        job < count.right ? "right" : job < count.right + count.wrong ? "wrong" : "failed";
+      return { severity: SEVERITIES[quality] };
+    });
+    const fields = QUALITIES.map((label) => ({
+      label,
+      text: String(count[label]),
+      severity: SEVERITIES[label],
+    }));
+    const emblem = count.wrong > 0 ? "nauseated-face" : "partying-face";
     return {
-      type: "bars",
-      title: plural(count.jobs, "{n} menu", "{n} menus"),
-      direction: "rows",
-      max: 100,
-      bars: QUALITIES.map((quality) => ({
-        label: quality,
-        value: percent(count[quality] / count.jobs),
-        text: String(count[quality]),
-        severity: SEVERITIES[quality],
-      })),
-      ...(fault === null
-        ? { line: { at: expected, text: `formula: ${Math.round(expected)}% right` } }
-        : { below: formulaNote(fault) }),
+      type: "cards",
+      title: `${plural(count.jobs, "{n} menu", "{n} menus")} (each dot is 1%)`,
+      rows: [
+        {
+          cards: [
+            { tokens, tokensPerLine: 10 },
+            { emblem, fields },
+          ],
+        },
+      ],
+      below: fault === null ? `Expected: ${Math.round(expected)}% right` : formulaNote(fault),
     };
   },
 });

@@ -13,7 +13,7 @@ import {
 import { AGENT, isOpen, type Agent, type Task } from "./agent.ts";
 import { logEvents } from "./text.ts";
 import { MANAGER, type Manager } from "./manager.ts";
-import { taskName, type AgentMessage } from "./messages.ts";
+import { inkOf, taskName, type AgentMessage } from "./messages.ts";
 
 const manager: StateStyle = {
   role: "manager",
@@ -32,6 +32,8 @@ const agentStyles = {
   busy: { role: "contractor", tone: "leader", shape: "hexagon", legend: "agent with an open task" },
 } satisfies Record<string, StateStyle>;
 
+const QUESTION = "Formal or casual?";
+
 const request = { glyph: "diamond", tone: "client", legend: "request" } as const;
 const response = { glyph: "circle", tone: "follower", legend: "card, bid, or status" } as const;
 const error = { glyph: "cross", tone: "candidate", legend: "error" } as const;
@@ -44,14 +46,14 @@ const messages: MessageStyles<AgentMessage> = {
   },
   TaskAnnouncement: { ...request, label: "your price?" },
   Bid: { ...response, label: ({ price }) => `bid $${price}` },
-  SendMessage: { ...request, label: ({ messageId }) => `do menu ${messageId}` },
-  FollowUp: { ...request, label: "answer" },
+  SendMessage: { ...request, label: ({ messageId }) => `translate, ID ${messageId}` },
+  FollowUp: { ...request, label: "Casual!" },
   GetTask: { ...request, label: ({ taskId }) => `get ${taskName(taskId)}` },
   CancelTask: { ...request, label: ({ taskId }) => `cancel ${taskName(taskId)}` },
   TaskStatus: {
     ...response,
-    label: ({ state }) => state,
-    varies: ({ state }) => ({ value: state }),
+    label: ({ state }) => (state === "input-required" ? QUESTION : state),
+    varies: ({ state }) => ({ value: inkOf(state) }),
   },
   TaskNotCancelable: { ...error, label: "not cancelable" },
   TaskNotFound: { ...error, label: "not found" },
@@ -77,12 +79,10 @@ function statusOf(task: Task, tasks: readonly Task[]): Pick<NodeView, "caption" 
   if (isDuplicate(task, tasks)) return { caption: `menu ${job} again`, severity: "bad" };
   if (mistake >= 0) return { caption: `step ${mistake + 1} is wrong`, severity: "bad" };
   if (state === "failed") return { caption: "lost in a crash", severity: "bad" };
+  if (state === "input-required") return { caption: QUESTION, severity: "warning" };
   if (state === "working" && results.length === work.steps) return { caption: "saving" };
   return { caption: `${results.length} of ${work.steps} steps` };
 }
-
-/** Returns a row that repeats its value as text, because only text gets a child's words. */
-const rowOf = (value: string, title: string) => ({ value, text: value, title });
 
 /** Returns the state of the latest task, and a ticket for each task that the agent remembers. */
 function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | "cells"> {
@@ -92,7 +92,9 @@ function taskParts(tasks: readonly Task[]): Pick<NodeView, "rows" | "tickets" | 
   const isShort = tasks.every(({ taskId }) => taskId.length <= 2);
   return {
     rows: tasks.slice(-1).map((task) => ({
-      ...rowOf(task.state, cellOf(task).title),
+      value: inkOf(task.state),
+      text: task.state,
+      title: cellOf(task).title,
       pending: isOpen(task),
       conflict: isBad(task),
     })),
@@ -137,7 +139,7 @@ export const renderers = {
       const task = tasks.at(-1);
       return {
         ...taskParts(tasks),
-        ...(task ? statusOf(task, tasks) : { rows: [rowOf(card.skill, "Its skill")] }),
+        ...(task && statusOf(task, tasks)),
         fields: onDisk({ ...card, "task state": task?.state ?? null }),
       };
     },
