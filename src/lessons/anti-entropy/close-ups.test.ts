@@ -28,3 +28,9 @@ test("a tombstone beats an old row", () => {
     rows: [{ cards: [{ value: "deleted", stamp: "wins" }, { state: "gone" }] }],
   });
 });
+
+test("with a long interval, every repair comes after the purge", () => {
+  const figure = figureOf(play(scenario, "6-toy.txt", 22), "race");
+  const repairs = figure?.type === "times" ? figure.lines[1]!.spans : [];
+  expect(new Set(repairs.map(({ tone }) => tone))).toEqual(new Set(["traitor"]));
+});

@@ -1,18 +1,20 @@
-/** Close-ups of a repair: how the search narrows, and which copy of Fay's row wins. */
+/** Close-ups of how a hash is made, how the search narrows, which copy of Fay's row wins, and when repairs run. */
 import {
   defineChecks,
-  formatSeconds,
+  figureMetric,
   plural,
   ruleOn,
+  SECOND,
   valueColor,
   type Card,
+  type Micros,
   type NodeId,
   type Settings,
   type World,
 } from "#sdk";
 import { rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
-import { hashAt } from "./merkle.ts";
+import { hashAt, shortHash } from "./merkle.ts";
 import { CHECKSUM, GRACE, isIntact, wins, type Row } from "./rows.ts";
 import { LETTERS, shapeOf } from "./table.ts";
 import type { logEvents } from "./text.ts";
@@ -80,11 +82,17 @@ function reasonFor(winner: Row, loser: Row | undefined, settings: Settings): str
     : "It’s a tie, so the alphabet decides.";
 }
 
-function cardOf(title: NodeId, row: Row | undefined, { settings, time }: World): Card {
+function cardOf(
+  title: NodeId,
+  row: Row | undefined,
+  other: Row | undefined,
+  { settings, time }: World,
+): Card {
   if (!row) return { title, value: "nothing", state: "open" };
   const { value, at } = row;
-  const written = { label: "written", text: formatSeconds(at) };
-  const card = { title, epoch: valueColor(value ?? "gone"), fields: [written] };
+  const text = at === other?.at ? "same time" : other && at > other.at ? "later" : "earlier";
+  const fields = other ? [{ label: "written", text }] : [];
+  const card = { title, epoch: valueColor(value ?? "gone"), fields };
   if (value === null) {
     const meter = { value: at + GRACE - time, max: GRACE };
     return { ...card, emblem: "headstone", value: "deleted", meter };
@@ -129,11 +137,91 @@ export const duel = defineMetric<Duel>({
       !decided ? {} : won ? { state: "current", stamp: "wins" } : { state: "gone" };
     const link = { sign: !decided ? "vs." : isFirst ? "to" : "from" } as const;
     const cards = [
-      { ...cardOf("n1", a, world), ...verdict(isFirst) },
-      { ...cardOf("n2", b, world), ...verdict(!isFirst), link },
+      { ...cardOf("n1", a, b, world), ...verdict(isFirst) },
+      { ...cardOf("n2", b, a, world), ...verdict(!isFirst), link },
     ];
     const title =
       decided && winner ? reasonFor(winner, loser, world.settings) : "Which copy will win?";
     return { type: "cards", title, rows: [{ cards }] };
+  },
+});
+
+/** Shows how n1 computes the hash of Fay's leaf, and then the hash of that leaf's parent. */
+export const hashing = figureMetric("hashing", (world) => {
+  const [rows, shape] = [rowsAt(world, "n1"), shapeOf(world.settings)];
+  if (shape.large) return null;
+  const rowCard = (title: string, key: string): Card => {
+    const value = rows[key]?.value ?? "deleted";
+    return { title, value, epoch: valueColor(value) };
+  };
+  const hashCard = (title: string, level: number, index: number): Card => ({
+    title,
+    value: shortHash(hashAt(rows, shape, level, index)),
+    tone: level === 3 ? "leader" : "candidate",
+  });
+  const sum = (left: Card, right: Card, result: Card) => ({
+    cards: [
+      left,
+      { ...right, link: { sign: "+" } },
+      { ...result, link: { sign: "to", text: "hash" } },
+    ] satisfies Card[],
+  });
+  const leaf = hashCard("Leaf", 3, 2);
+  return {
+    type: "cards",
+    title: "Making fingerprints",
+    rows: [
+      sum(rowCard("Eve", "e"), rowCard("Fay", "f"), leaf),
+      sum(leaf, hashCard("Next leaf", 3, 3), hashCard("Parent", 2, 1)),
+    ],
+  };
+});
+
+interface Race {
+  readonly deleted: Micros;
+  /** When repairs began after the delete. */
+  readonly repairs: readonly Micros[];
+}
+
+/** Draws the grace period of Fay's latest tombstone, and the repairs that followed her delete. */
+export const race = defineMetric<Race | null>({
+  id: "race",
+  current: true,
+  start: () => null,
+  on: {
+    log: {
+      written: (state, { key, value }, { time }) =>
+        key === "f" && value === null ? { deleted: time, repairs: [] } : state,
+    },
+    deliver: {
+      Hashes: (state, { level }, { time }) =>
+        state && level === 0 && time < state.deleted + 2 * GRACE
+          ? { ...state, repairs: [...state.repairs, time] }
+          : state,
+    },
+  },
+  read: () => [],
+  figure(state, { time }) {
+    const { deleted = time, repairs = [] } = state ?? {};
+    const purge = deleted + GRACE;
+    const spans = repairs.map((from) => ({
+      from,
+      to: from + SECOND / 2,
+      tone: from < purge ? ("client" as const) : ("traitor" as const),
+    }));
+    return {
+      type: "times",
+      title: "Does a repair come in time?",
+      from: deleted,
+      to: purge + GRACE,
+      stopwatch: true,
+      lines: [
+        {
+          label: "Tombstone",
+          spans: state ? [{ from: deleted, to: purge, text: "grace period", tone: "leader" }] : [],
+        },
+        { label: "Repairs", spans },
+      ],
+    };
   },
 });

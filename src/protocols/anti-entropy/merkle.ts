@@ -53,3 +53,6 @@ export function replicaHashAt(
   const lacksRows = shape.large && !hasTable && rowsUnder(shape, level, index) > 0;
   return lacksRows ? mix(hash + 1) >>> 0 : hash;
 }
+
+/** Returns the last three hexadecimal digits of a hash. */
+export const shortHash = (hash: number): string => hash.toString(16).padStart(3, "0").slice(-3);

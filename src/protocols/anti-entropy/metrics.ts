@@ -12,9 +12,9 @@ import {
   type World,
   type NodeId,
 } from "#sdk";
-import { duel, search } from "./close-ups.ts";
+import { duel, hashing, race, search } from "./close-ups.ts";
 import type { logEvents } from "./text.ts";
-import { hashAt } from "./merkle.ts";
+import { hashAt, shortHash } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
 import { wrongReads } from "./wrong-reads.ts";
@@ -105,7 +105,7 @@ export const traffic = defineMetric<Traffic>({
       stamp: most === 0 ? "?" : `${sample.length} sent`,
     };
     const total: Card = {
-      title: "Table sent",
+      title: "Rows sent",
       emblem: "package",
       value: most === 0 ? "?" : `${percent.toFixed(1)}%`,
       meter: { value: percent, max: 100 },
@@ -178,7 +178,7 @@ const tree = defineMetric<Walk>({
       Array.from({ length: 1 << level }, (_, index) => {
         const both = PAIR.map((id) => hashAt(rowsAt(world, id), shape, level, index));
         return {
-          hashes: both.map((hash) => hash.toString(16).padStart(3, "0").slice(-3)),
+          hashes: both.map(shortHash),
           differs: both[0] !== both[1],
           compared: compared.includes(`${level} ${index}`),
         };
@@ -195,4 +195,4 @@ const tree = defineMetric<Walk>({
   },
 });
 
-export const metrics = [traffic, tree, search, duel, wrongReads];
+export const metrics = [traffic, tree, search, duel, wrongReads, hashing, race];

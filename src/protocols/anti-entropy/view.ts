@@ -12,6 +12,7 @@ import {
   valueColor,
   createRenderer,
   type Cell,
+  type ClientRequest,
   type MessageStyles,
   type NodeRenderer,
   type NodeView,
@@ -20,7 +21,7 @@ import {
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
-import { GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
+import { CHECKSUM, GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered, LARGE } from "./table.ts";
 
 /** The customers whose addresses are in the rows that the lesson’s story follows. */
@@ -33,8 +34,7 @@ const CUSTOMERS = new Map([
 const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
 
 /** Describes a row for the canvas, such as `Fay: Oslo`. */
-const labelOf = ([key, { value }]: Entry) =>
-  value === null ? `no ${customerOf(key)}` : `${customerOf(key)}: ${value}`;
+const labelOf = ([key, { value }]: Entry) => `${customerOf(key)}: ${value ?? "deleted"}`;
 const formatRow = ([key, { value }]: readonly [string, Row]) => `${key} ${value ?? "†"}`;
 const rowCount = (n: number) => `${numeral(n)} ${n === 1 ? "row" : "rows"}`;
 
@@ -74,7 +74,19 @@ const messages: MessageStyles<ReplicaMessage> = {
     varies: ({ leaves }) => singleField("leaves", String(leaves.length)),
   },
 };
-const message = createMessageRenderer(messages);
+const styled = createMessageRenderer(messages);
+
+/** Styles a message, and words a client's request for a customer's row as the customer would. */
+const message: NodeRenderer["message"] = (sent, isBrief) => {
+  const view = styled(sent, isBrief);
+  if (sent.type !== "ClientRequest")
+    return { ...view, label: view.label.replace(/^f = /, "Fay: ") };
+  const { f, key = "", value } = (sent as ClientRequest).operation;
+  const name = CUSTOMERS.get(key);
+  if (!name) return view;
+  if (f === "write") return { ...view, label: `${name} moved to ${formatValue(value)}` };
+  return { ...view, label: f === "read" ? `Where’s ${name}?` : `delete ${name}` };
+};
 
 const stateStyles = {
   idle: { role: "replica", tone: "follower", shape: "circle", legend: "replica" },
@@ -97,10 +109,11 @@ function cellOf([key, row]: Entry): Cell {
   };
 }
 
-/** Returns a row for the canvas. If `hasGrace` is set, a tombstone counts down to its purge. */
-function storedRowOf([key, row]: Entry, hasGrace: boolean): StoredRow {
+/** Returns a row for the canvas. If `hasGrace` is set, a tombstone counts down to its purge. Only `hasChecksum` reveals damage. */
+function storedRowOf([key, row]: Entry, hasGrace: boolean, hasChecksum: boolean): StoredRow {
   const [title, text] = [titleOf(row), labelOf([key, row])];
-  if (row.value !== null) return { value: row.value, text, conflict: !isIntact(row), title };
+  if (row.value !== null)
+    return { value: row.value, text, conflict: hasChecksum && !isIntact(row), title };
   const expiry = hasGrace && { expires: { until: row.at + GRACE, span: GRACE } };
   return { value: "gone", text, pending: true, title, ...expiry };
 }
@@ -119,11 +132,15 @@ function photosOf(row: Row | undefined): NonNullable<NodeView["photos"]> {
         pending: true,
       },
     ];
-  return [{ value, label: value, subject: value === "Rome" ? "colosseum" : "landscape" }];
+  const subject = !isIntact(row) ? "fog" : value === "Rome" ? "colosseum" : "landscape";
+  return [{ value, label: value, subject }];
 }
 
-function statusOf(entries: readonly Entry[]): Pick<NodeView, "caption" | "severity"> {
-  const corrupt = entries.find(([, row]) => !isIntact(row));
+function statusOf(
+  entries: readonly Entry[],
+  hasChecksum: boolean,
+): Pick<NodeView, "caption" | "severity"> {
+  const corrupt = entries.find(([, row]) => hasChecksum && !isIntact(row));
   if (corrupt) return { caption: `corrupt row: ${customerOf(corrupt[0])}`, severity: "bad" };
   const deleted = entries.find(([, row]) => row.value === null);
   return {
@@ -131,7 +148,11 @@ function statusOf(entries: readonly Entry[]): Pick<NodeView, "caption" | "severi
   };
 }
 
-function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = false) {
+function viewTable(
+  { rows = {}, hasTable = false }: Partial<Stored>,
+  hasGrace = false,
+  hasChecksum = false,
+) {
   const all = Object.keys(rows);
   const named = all
     .filter((key) => !isNumbered(key))
@@ -144,10 +165,13 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasGrace = 
     ? {
         rows: [
           { value: "old", text: "9M rows", title: rowCount(LARGE) },
-          { value: "new", text: `${updated} new`, title: `${updated} recently updated rows` },
+          { value: "new", text: `${updated} moves`, title: `${updated} recently updated rows` },
         ],
       }
-    : { rows: featured.map((entry) => storedRowOf(entry, hasGrace)), ...statusOf(named) };
+    : {
+        rows: featured.map((entry) => storedRowOf(entry, hasGrace, hasChecksum)),
+        ...statusOf(named, hasChecksum),
+      };
   return {
     ...contents,
     photos: photosOf(rows["f"]),
@@ -186,7 +210,8 @@ export const renderersFor = (isLarge: boolean) => ({
       logEvents,
       help,
       message,
-      view: (replica) => viewTable(replica, ruleOn(replica, GRACE_PERIOD)),
+      view: (replica) =>
+        viewTable(replica, ruleOn(replica, GRACE_PERIOD), ruleOn(replica, CHECKSUM)),
       down(disk) {
         const { cells, fields, rows, photos } = viewTable(disk);
         return { cells, fields, rows, photos };
