@@ -32,3 +32,12 @@ test("a crash splits separate writes, but not a transaction", () => {
   });
   expect(figureAt("5-one-write", 1.3, "writes")).toMatchObject({ rows: [{ cards: [lost] }] });
 });
+
+test("sending once fails Alice, and retrying fails Bob", () => {
+  expect(figureAt("3-ask-again", 2.62, "dilemma")).toMatchObject({
+    rows: [
+      { cards: [{ value: "× 0" }, { value: "× 1" }] },
+      { cards: [{ value: "× 1" }, { value: "× 2" }] },
+    ],
+  });
+});

@@ -13,7 +13,12 @@ import {
 } from "#sdk";
 import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
-import { diskWrites, duplicateCheck } from "../../protocols/exactly-once/close-ups.ts";
+import {
+  dilemma,
+  diskWrites,
+  duplicateCheck,
+  shelves,
+} from "../../protocols/exactly-once/close-ups.ts";
 import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
@@ -95,6 +100,8 @@ export const scenario = lesson({
     latencies("latency", [
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
+    dilemma,
+    shelves,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],

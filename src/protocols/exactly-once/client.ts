@@ -2,7 +2,8 @@
  * A client pays from its own account, one transfer at a time. The mode that is set when a transfer starts decides how
  * the client sends it:
  *
- * - At most once: it sends the request once. After a timeout, it gives up without knowing the outcome.
+ * - At most once: it sends the request once. After a timeout, it gives up without knowing the outcome. It
+ *   includes an ID only if the bank filters duplicates.
  * - At least once: it retries without an ID until it gets a response. A refusal then applies to only one copy.
  * - Effectively once: it retries with the same ID until it gets a response.
  */
@@ -24,6 +25,7 @@ import {
   type ThinkTime,
 } from "#sdk";
 import type { Answer, Guarantee, BankMessage } from "./messages.ts";
+import { DEDUPE } from "./state.ts";
 import type { payerLogEvents } from "./text.ts";
 
 /** A client's configuration. Times are in µs on its clock. */
@@ -48,6 +50,7 @@ export interface PayerContext {
   readonly id: NodeId;
   readonly config: PayerConfig;
   readonly parameters: Readonly<Record<string, string>>;
+  readonly rules: Readonly<Record<string, boolean>>;
   /** The number of the latest transfer, or 0 before the first. It's durable so that no ID is reused. */
   readonly op: number;
   readonly payment: Payment | null;
@@ -74,6 +77,7 @@ const { machine, action } = protocol<BankMessage, typeof payerLogEvents, PayerCo
     id: boot.id,
     config: boot.config as PayerConfig,
     parameters: boot.settings.parameters,
+    rules: boot.settings.rules,
     op: lastOpNumber(boot),
     payment: null,
     guarantee: boot.settings.parameters["mode"] as Guarantee,
@@ -102,8 +106,10 @@ const { machine, action } = protocol<BankMessage, typeof payerLogEvents, PayerCo
 });
 
 function sendRequest(node: Payer): void {
-  const { op, payment, guarantee, config } = node.context;
-  const id = guarantee === "at-least-once" ? null : op;
+  const { op, payment, guarantee, config, rules } = node.context;
+  const hasId =
+    guarantee === "at-most-once" ? rules[DEDUPE] !== false : guarantee === "effectively-once";
+  const id = hasId ? op : null;
   node.send(config.bank, { type: "Transfer", op, id, ...payment! });
 }
 

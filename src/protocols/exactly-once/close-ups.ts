@@ -1,11 +1,21 @@
-/** Close-ups of what the clients can't see, of the bank's duplicate check, and of its writes to disk. */
-import { defineChecks, valueColor, type Card, type Cards, type Token, type World } from "#sdk";
+/** Close-ups of what the clients can't see, of their choice to retry, and of the bank's duplicate check, writes, and memory. */
+import {
+  defineChecks,
+  figureMetric,
+  valueColor,
+  type Card,
+  type Cards,
+  type NodeId,
+  type Token,
+  type World,
+} from "#sdk";
 import { isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
-import { bankOf } from "./selectors.ts";
+import type { BankMessage } from "./messages.ts";
+import { accountsOf, bankOf } from "./selectors.ts";
 import { ONE_TRANSACTION, type Job, type Request } from "./state.ts";
 import type { bankLogEvents } from "./text.ts";
 
-const { defineMetric } = defineChecks<typeof bankLogEvents>();
+const { defineMetric } = defineChecks<typeof bankLogEvents, BankMessage>();
 
 function truthCard(transfer: TransferEffects, world: World): Card {
   const times = timesDone(transfer);
@@ -159,4 +169,81 @@ export const diskWrites = defineMetric<Writing>({
     });
     return { type: "cards", title, rows: [{ cards }] };
   },
+});
+
+/** The copies of a client's latest request that it sent, that arrived before its first retry, and that arrived in all. */
+type Attempts = Readonly<
+  Record<NodeId, { op: number; sent: number; first: number; arrived: number }>
+>;
+
+/** Compares how often each client's request arrived before any retry, and with its retries. */
+export const dilemma = defineMetric<Attempts>({
+  id: "dilemma",
+  current: true,
+  start: () => ({}),
+  on: {
+    send: {
+      Transfer(all, { op }, { node }) {
+        const old = all[node]?.op === op ? all[node] : { op, sent: 0, first: 0, arrived: 0 };
+        return { ...all, [node]: { ...old, sent: old.sent + 1 } };
+      },
+    },
+    deliver: {
+      Transfer(all, { op }, { peer }) {
+        const old = all[peer];
+        if (old?.op !== op) return all;
+        const first = old.first + Number(old.sent === 1);
+        return { ...all, [peer]: { ...old, first, arrived: old.arrived + 1 } };
+      },
+    },
+  },
+  read: () => [],
+  figure(all) {
+    const row = (label: string, count: "first" | "arrived") => ({
+      label,
+      cards: Object.entries(all).map(([title, { [count]: times }]): Card => ({
+        title,
+        epoch: valueColor(title),
+        value: `× ${times}`,
+        ...(times === 1
+          ? { emblem: "slightly-smiling-face", severity: "good" }
+          : {
+              emblem: "crying-face",
+              severity: "bad",
+              stamp: times === 0 ? "never paid" : "overpaid",
+            }),
+      })),
+    });
+    const rows = [row("Send once", "first"), row("Retry", "arrived")];
+    return { type: "cards", title: "How many times does the request arrive?", rows };
+  },
+});
+
+/** Sorts what the bank knows into its memory, which a crash erases, and its disk. */
+export const shelves = figureMetric("shelves", (world) => {
+  const answered = Object.entries(bankOf(world)?.answered ?? {});
+  const ids = (isDurable: boolean) =>
+    answered
+      .filter(([, { durable }]) => durable === isDurable)
+      .map(([client, { id }]): Token => ({ text: `${client} #${id}`, epoch: valueColor("seen") }));
+  const balances = Object.entries(accountsOf(world)).map(([client, coins]): Token => ({
+    text: `${client} ${coins}`,
+    epoch: valueColor(client),
+  }));
+  const cards: Card[] = [
+    {
+      title: "Memory",
+      tone: "candidate",
+      emblem: "brain",
+      tokens: ids(false).length > 0 ? ids(false) : [{ text: "empty", state: "open" }],
+    },
+    {
+      title: "Disk",
+      tone: "follower",
+      emblem: "floppy-disk",
+      tokens: [...balances, ...ids(true)],
+      tokensPerLine: 2,
+    },
+  ];
+  return { type: "cards", title: "What survives a restart?", rows: [{ cards }] };
 });

@@ -8,7 +8,7 @@ export interface Transfer {
   readonly type: "Transfer";
   /** The client's operation number, which the response repeats. */
   readonly op: number;
-  /** The request ID, which lets the bank detect duplicates. It's null in `at-least-once` mode. */
+  /** The request ID, which lets the bank detect duplicates. It's null if the client's mode doesn't use one. */
   readonly id: number | null;
   readonly to: string;
   readonly amount: number;

@@ -87,13 +87,13 @@ export const invariantInfo = {
   },
   atMostOnce: {
     id: "at-most-once",
-    title: "At most once",
+    title: "No one pays twice",
     eli5: "No one pays twice for one note, and no one pays after Owl says no.",
     source: "Spector 1982; Birrell & Nelson 1984 §3",
   },
   atLeastOnce: {
     id: "at-least-once",
-    title: "At least once",
+    title: "No payment is lost",
     eli5: "If you ask to pay and you have the coins, they get paid.",
     source: "Spector 1982; Birrell & Nelson 1984 §3",
   },

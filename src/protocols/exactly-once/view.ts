@@ -99,7 +99,7 @@ function statusOf({ answered, receipts, queue, job }: BankContext): Partial<Node
   }
   if (job) return { caption: queue.length === 0 ? "writing" : `writing, ${queue.length} queued` };
   const isVolatile = Object.values(answered).some(({ durable }) => !durable);
-  return isVolatile ? { caption: "IDs not on disk", severity: "warning" } : {};
+  return isVolatile ? { caption: "IDs in memory", severity: "warning" } : {};
 }
 
 /** Draws a row for each balance and one for the deduplication table, which is dashed if a crash would erase it. */
@@ -150,7 +150,7 @@ function describeRequest({ client, id, to, amount }: Request): string {
 }
 
 const BADGES: Readonly<Record<Guarantee, Badge>> = {
-  "at-most-once": { text: "≤ 1", title: "at most once: sends each request once, with an ID" },
+  "at-most-once": { text: "≤ 1", title: "at most once: sends each request once" },
   "at-least-once": {
     text: "≥ 1",
     title: "at least once: retries without an ID",
