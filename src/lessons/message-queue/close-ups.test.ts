@@ -40,3 +40,12 @@ test("backpressure at least doubles the tickets that are sent", () => {
     Number.parseInt((figureAt(run, 12, "sale") as Cards).rows[0]!.cards[1]!.title!);
   expect(sent("7-rush")).toBeGreaterThan(2 * sent("7-no-bound"));
 });
+
+test.each([
+  ["4-ack-lost", "ticket sent"],
+  ["4-alike", "crashed"],
+])("in %s, the worker's card says “%s,” but the broker sees only 3 s of silence", (run, value) => {
+  expect(figureAt(run, 4.15, "blind-spot")).toMatchObject({
+    rows: [{ cards: [{ value }, { value: "no ack", fields: [{ text: "3.0 s" }] }] }],
+  });
+});

@@ -14,7 +14,13 @@ import {
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
-import { deliveries, fans, sale } from "../../protocols/message-queue/close-ups.ts";
+import {
+  blindSpot,
+  deliveries,
+  fans,
+  line,
+  sale,
+} from "../../protocols/message-queue/close-ups.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
   JOB,
@@ -108,6 +114,7 @@ function withWorkers(count: number) {
       tickets: "pizzas",
       job: "order",
       acked: "ding!",
+      "timeout in": "timer",
       "no ack": "no bell",
       fan: "kid",
       fans: "kids",
@@ -132,7 +139,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
-  metrics: [queueTally, jobs, fans, deliveries, sale],
+  metrics: [queueTally, jobs, fans, deliveries, sale, blindSpot, line],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],

@@ -1,10 +1,13 @@
-/** Close-ups of the waiting fans, of one job's deliveries, and of a whole sale. */
+/** Close-ups of the waiting fans, of one job's deliveries, of the line of jobs, and of a whole sale. */
 import {
   defineChecks,
+  figureMetric,
   numberOf,
   plural,
+  SECOND,
   valueColor,
   type Card,
+  type Cards,
   type Micros,
   type NodeId,
   type World,
@@ -34,7 +37,7 @@ function fanCard(job: string, outcome: Pick<JobOutcome, "done" | "dead">, world:
     : { ...fan, emblem: "crying-face", severity: "bad", stamp: "lost forever" };
 }
 
-const NO_ONE: Card = { title: "No orders", value: "?", state: "open" };
+const NO_ONE: Card = { title: "No jobs yet", value: "?", state: "open" };
 
 /** Shows the fans who ordered last. */
 export const fans = defineMetric<Outcomes>({
@@ -67,10 +70,13 @@ type Story =
   | (Pick<JobOutcome, "done" | "dead"> & {
       readonly job: string;
       readonly deliveries: readonly Delivery[];
+      /** When the job was first delivered, and when it was first done. */
+      readonly from: Micros;
+      readonly doneAt: Micros | null;
     })
   | null;
 
-const WORK = { busy: "gear", sent: "ticket", crashed: "collision", failed: "nauseated-face" };
+const WORK = { busy: "gear", sent: "ticket", crashed: "collision", failed: "skull" };
 
 const change = (story: Story, update: (delivery: Delivery) => Partial<Delivery> | false): Story =>
   story && { ...story, deliveries: story.deliveries.map((one) => ({ ...one, ...update(one) })) };
@@ -79,58 +85,125 @@ const stopWork = (story: Story, node: NodeId, work: Delivery["work"]): Story =>
 const stopWaiting = (story: Story, isAcked: boolean, at: Micros): Story =>
   change(story, ({ end }) => !end && { end: { isAcked, at } });
 
-/** Shows each delivery of one job, with a meter for its visibility timeout, and the result for the fan. */
-export const deliveries = defineMetric<Story>({
-  id: "deliveries",
-  current: true,
-  start: () => null,
-  on: {
-    crash: (story, { node }) => stopWork(story, node, "crashed"),
-    log: {
-      "handed-out"(old, { jobs, worker }, { time }, world) {
-        const ids = jobs.split(", ");
-        const isQueued = queueOf(world).some(({ body }) => body.id === old?.job);
-        const story =
-          old && isQueued ? old : { job: ids[0]!, done: 0, dead: false, deliveries: [] };
-        const next: Delivery = { worker, from: time, work: "busy", end: null };
-        return ids.includes(story.job)
-          ? { ...story, deliveries: [...story.deliveries, next].slice(-SHOWN) }
-          : story;
+const seconds = (span: Micros): string => `${(span / SECOND).toFixed(1)} s`;
+
+/** Creates a close-up that follows one job's story. */
+const storyMetric = (id: string, draw: (story: NonNullable<Story>, world: World) => Cards) =>
+  defineMetric<Story>({
+    id,
+    current: true,
+    start: () => null,
+    on: {
+      crash: (story, { node }) => stopWork(story, node, "crashed"),
+      log: {
+        "handed-out"(old, { jobs, worker }, { time }, world) {
+          const ids = jobs.split(", ");
+          const isQueued = queueOf(world).some(({ body }) => body.id === old?.job);
+          const story =
+            old && isQueued
+              ? old
+              : { job: ids[0]!, done: 0, dead: false, deliveries: [], from: time, doneAt: null };
+          const next: Delivery = { worker, from: time, work: "busy", end: null };
+          return ids.includes(story.job)
+            ? { ...story, deliveries: [...story.deliveries, next].slice(-SHOWN) }
+            : story;
+        },
+        done: (story, { job }, { node, time }) =>
+          job === story?.job
+            ? stopWork(
+                { ...story, done: story.done + 1, doneAt: story.doneAt ?? time },
+                node,
+                "sent",
+              )
+            : story,
+        failed: (story, { job }, { node }) =>
+          job === story?.job ? stopWork(story, node, "failed") : story,
+        deleted: (story, { job }, { time }) =>
+          job === story?.job ? stopWaiting(story, true, time) : story,
+        "visible-again": (story, { jobs }, { time }) =>
+          story && jobs.split(", ").includes(story.job) ? stopWaiting(story, false, time) : story,
+        "dead-lettered": (story, { job }, { time }) =>
+          job === story?.job ? stopWaiting({ ...story, dead: true }, false, time) : story,
       },
-      done: (story, { job }, { node }) =>
-        job === story?.job ? stopWork({ ...story, done: story.done + 1 }, node, "sent") : story,
-      failed: (story, { job }, { node }) =>
-        job === story?.job ? stopWork(story, node, "failed") : story,
-      deleted: (story, { job }, { time }) =>
-        job === story?.job ? stopWaiting(story, true, time) : story,
-      "visible-again": (story, { jobs }, { time }) =>
-        story && jobs.split(", ").includes(story.job) ? stopWaiting(story, false, time) : story,
-      "dead-lettered": (story, { job }, { time }) =>
-        job === story?.job ? stopWaiting({ ...story, dead: true }, false, time) : story,
     },
-  },
-  read: () => [],
-  figure(story, world) {
-    if (!story) return { type: "cards", title: "Each try", rows: [{ cards: [NO_ONE] }] };
-    const max = numberOf(world.settings.parameters["visibility"]);
-    const cards = story.deliveries.map(({ worker, from, work, end }): Card => ({
-      title: worker,
-      tone: "follower",
-      emblem: WORK[work],
-      meter: { value: Math.min(max, (end?.at ?? world.time) - from), max },
-      ...(end
-        ? end.isAcked
-          ? { severity: "good", stamp: "acked" }
-          : { severity: "warning", stamp: "time’s up" }
-        : { stamp: work === "busy" ? "working" : "no ack" }),
-    }));
-    const fan: Card = { ...fanCard(story.job, story, world), link: { sign: "to" } };
-    return {
-      type: "cards",
-      title: `Each try at ${jobName(story.job)}’s job`,
-      rows: [{ cards: [...cards, fan] }],
-    };
-  },
+    read: () => [],
+    figure: (story, world) =>
+      story
+        ? draw(story, world)
+        : { type: "cards", title: "Each try", rows: [{ cards: [NO_ONE] }] },
+  });
+
+/** Shows each delivery of one job, with a meter for its visibility timeout, and the result for the fan. */
+export const deliveries = storyMetric("deliveries", (story, world) => {
+  const isPoison = queueOf(world).some(({ body }) => body.id === story.job && body.poison);
+  const max = numberOf(world.settings.parameters["visibility"]);
+  const cards = story.deliveries.map(({ worker, from, work, end }): Card => ({
+    title: worker,
+    tone: "follower",
+    emblem: isPoison && work === "busy" ? WORK.failed : WORK[work],
+    meter: { value: Math.min(max, (end?.at ?? world.time) - from), max },
+    ...(end
+      ? end.isAcked
+        ? { severity: "good", stamp: "acked" }
+        : { severity: "warning", stamp: "time’s up" }
+      : {
+          fields: [{ label: "timeout in", text: seconds(Math.max(0, from + max - world.time)) }],
+          stamp: work !== "busy" ? "no ack" : isPoison ? "stuck" : "working",
+        }),
+  }));
+  const fan: Card = {
+    ...fanCard(story.job, story, world),
+    ...(story.doneAt !== null && {
+      fields: [{ label: "waited", text: seconds(story.doneAt - story.from) }],
+    }),
+    link: { sign: "to" },
+  };
+  return {
+    type: "cards",
+    title: `Each try at ${jobName(story.job)}’s job`,
+    rows: [{ cards: [...cards, fan] }],
+  };
+});
+
+const TRUTHS = { busy: "working", sent: "ticket sent", crashed: "crashed", failed: "gave up" };
+
+/** Compares what became of a job's first delivery with what the broker knows about it. */
+export const blindSpot = storyMetric("blind-spot", ({ deliveries: [first] }, world) => {
+  const { worker, from, work, end } = first!;
+  const cards: Card[] = [
+    { title: worker, tone: "follower", emblem: WORK[work], value: TRUTHS[work] },
+    {
+      title: "broker sees",
+      tone: "leader",
+      emblem: end?.isAcked ? "check-mark-button" : "person-shrugging",
+      value: end?.isAcked ? "an ack" : "no ack",
+      fields: [{ label: "after", text: seconds((end?.at ?? world.time) - from) }],
+      link: { sign: "vs." },
+    },
+  ];
+  return { type: "cards", title: "Was the job done?", rows: [{ cards }] };
+});
+
+/** Shows the oldest good job, and the poison messages that are ahead of it with their numbers of deliveries. */
+export const line = figureMetric("line", (world) => {
+  const queue = queueOf(world);
+  const place = queue.findIndex(({ body }) => !body.poison);
+  if (place < 1) return null;
+  const { body, receiveCount } = queue[place]!;
+  const tokens = queue
+    .slice(0, place)
+    .map((job) => ({ emblem: "skull", text: plural(job.receiveCount, "{n} try", "{n} tries") }));
+  const cards: Card[] = [
+    {
+      title: jobName(body.id),
+      epoch: valueColor(jobName(body.id)),
+      emblem: "crying-face",
+      value: plural(receiveCount, "{n} try", "{n} tries"),
+      stamp: "waiting",
+    },
+    { title: "Ahead in line", tone: "candidate", tokens, tokensPerLine: 1, link: { sign: "to" } },
+  ];
+  return { type: "cards", title: "Who gets the workers?", rows: [{ cards }] };
 });
 
 /** Counts the tickets that were sent, next to the length of the queue. */

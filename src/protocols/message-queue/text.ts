@@ -171,19 +171,19 @@ export const logEvents = {
 export const invariantInfo = {
   atLeastOnce: {
     id: "at-least-once",
-    title: "At least once",
+    title: "No job is lost",
     eli5: "Every order gets baked or goes in the problem box. None of them disappear.",
     source: "Amazon SQS, at-least-once delivery; RabbitMQ, consumer acknowledgments",
   },
   boundedReceives: {
     id: "bounded-receives",
-    title: "Limited attempts",
+    title: "A bad job is set aside",
     eli5: "No order gets more than three tries.",
     source: `${DLQ}; RabbitMQ, delivery limit`,
   },
   boundedQueue: {
     id: "bounded-queue",
-    title: "Bounded queue",
+    title: "The queue stays within its limit",
     eli5: "Rosa never takes more orders than her board can hold.",
     source: "RabbitMQ, queue length limit with reject-publish",
   },

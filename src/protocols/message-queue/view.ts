@@ -31,26 +31,29 @@ import { BROKER, PRODUCER, WORKER } from "./selectors.ts";
 /** Returns a job's name. A `!` marks a poison message, which the nodes themselves can't recognize. */
 const labelOf = ({ id, poison }: Job): string => `${jobName(id)}${poison ? "!" : ""}`;
 
+/** Returns the value whose color marks a job. Poison messages are all purple. */
+const inkOf = ({ id, poison }: Job): string => (poison ? "3" : jobName(id));
+
 const messageStyles: MessageStyles<QueueMessage> = {
   SendMessage: {
     glyph: "triangle",
     tone: "client",
     label: ({ body }) => `job ${labelOf(body)}`,
     varies: ({ body }) => ({
-      value: jobName(body.id),
+      value: inkOf(body),
       fields: [{ name: "job", value: labelOf(body) }],
     }),
   },
   "basic.ack": { glyph: "circle", tone: "leader", label: ({ job }) => `ack ${jobName(job)}` },
   "basic.nack": { glyph: "cross", tone: "candidate", label: ({ job }) => `reject ${jobName(job)}` },
   ConnectionClosed: { glyph: "cross", tone: "crashed", label: "connection closed" },
-  ReceiveMessage: { glyph: "ring", tone: "plain", label: "poll" },
+  ReceiveMessage: { glyph: "ring", tone: "plain", label: "next job?" },
   ReceiveMessageResult: {
     glyph: "square",
     tone: "follower",
     label: ({ messages }) => messages.map(({ body }) => labelOf(body)).join(" "),
     varies: ({ messages }) => ({
-      value: jobName(messages[0]!.body.id),
+      value: inkOf(messages[0]!.body),
       fields: messages.map(({ body, receiptHandle, receiveCount }) => ({
         name: labelOf(body),
         value: `receiptHandle ${receiptHandle}, receiveCount ${receiveCount}`,
@@ -64,9 +67,9 @@ function cellOf(job: Job, more: Pick<Cell, "settled" | "title" | "conflict">): C
   return { text: labelOf(job), column: job.id, epoch: valueColor(jobName(job.id)), ...more };
 }
 
-const pendingRow = (job: Job) => ({ value: jobName(job.id), text: labelOf(job), pending: true });
+const pendingRow = (job: Job) => ({ value: inkOf(job), text: labelOf(job), pending: true });
 
-/** The number of jobs in one row of the broker. The queue wraps onto a second row, and dead letters get the third. */
+/** The number of jobs in one row of the broker. The queue wraps onto a second row, and any dead letters get a third. */
 const ROW = 4;
 
 function describe({ body, receiver, receiveCount, visibleAt }: StoredMessage): string {
@@ -81,7 +84,7 @@ const describeDead = ({ body, receiveCount }: StoredMessage): string =>
 function entryOf(stored: StoredMessage) {
   const entry = {
     text: labelOf(stored.body),
-    ink: jobName(stored.body.id),
+    ink: inkOf(stored.body),
     title: describe(stored),
   };
   return stored.visibleAt === null ? entry : { ...entry, state: "pending" as const };
@@ -101,9 +104,9 @@ function contentsOf(queue: readonly StoredMessage[], dead: readonly StoredMessag
   }));
   return {
     tapes: [
-      { label: "1–4", first: 0, entries: entries.slice(0, ROW) },
-      { label: "5–8", first: 0, entries: entries.slice(ROW) },
-      { label: "DLQ", first: 0, entries: deadEntries },
+      { label: "front", first: 0, entries: entries.slice(0, ROW) },
+      { label: "back", first: 0, entries: entries.slice(ROW) },
+      ...(dead.length > 0 ? [{ label: "DLQ", first: 0, entries: deadEntries }] : []),
     ],
     cells: [
       ...queue.map((stored) =>
