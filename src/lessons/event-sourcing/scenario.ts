@@ -197,7 +197,7 @@ export const scenario = lesson({
     [QUEUE]: "Mailbox",
     [VIEW]: "Chalkboard",
     outbox: "tray",
-    "One transaction": "All at once",
+    "One transaction": "One step",
     Relay: "Mail truck",
     "no ack yet": "waiting",
     "Events waiting": "Notes waiting",

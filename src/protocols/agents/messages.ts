@@ -9,7 +9,7 @@ export const isTerminal = (state: TaskState): boolean => TERMINAL.some((end) => 
 
 /** Returns the value whose color marks a state. A completed task is green, and one that needs input is orange. */
 export const inkOf = (state: TaskState): string =>
-  state === "completed" ? "2" : state === "input-required" ? "1" : state;
+  state === "completed" ? "5" : state === "input-required" ? "2" : state;
 
 /** Returns a task's name on the page, such as “task 1” for `t1`. */
 export const taskName = (taskId: string): string => `task ${taskId.slice(1)}`;

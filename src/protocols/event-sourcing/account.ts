@@ -45,4 +45,4 @@ export const isSameCommand = (a: Omit<AccountEvent, "version" | "amount">, b: ty
   a.client === b.client && a.op === b.op;
 
 /** Returns the value whose color marks an event: one for deposits, and another for withdrawals. */
-export const inkOf = ({ amount }: Pick<AccountEvent, "amount">): string => (amount < 0 ? "1" : "2");
+export const inkOf = ({ amount }: Pick<AccountEvent, "amount">): string => (amount < 0 ? "1" : "5");

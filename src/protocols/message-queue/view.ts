@@ -32,7 +32,7 @@ import { BROKER, PRODUCER, WORKER } from "./selectors.ts";
 const labelOf = ({ id, poison }: Job): string => `${jobName(id)}${poison ? "!" : ""}`;
 
 /** Returns the value whose color marks a job. Poison messages are all purple. */
-const inkOf = ({ id, poison }: Job): string => (poison ? "3" : jobName(id));
+const inkOf = ({ id, poison }: Job): string => (poison ? "1" : jobName(id));
 
 const messageStyles: MessageStyles<QueueMessage> = {
   SendMessage: {
@@ -104,8 +104,8 @@ function contentsOf(queue: readonly StoredMessage[], dead: readonly StoredMessag
   }));
   return {
     tapes: [
-      { label: "front", first: 0, entries: entries.slice(0, ROW) },
-      { label: "back", first: 0, entries: entries.slice(ROW) },
+      { label: "next", first: 0, entries: entries.slice(0, ROW) },
+      { label: "later", first: 0, entries: entries.slice(ROW) },
       ...(dead.length > 0 ? [{ label: "DLQ", first: 0, entries: deadEntries }] : []),
     ],
     cells: [

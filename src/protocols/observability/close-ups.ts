@@ -7,6 +7,8 @@ import { formatId, SLO } from "./telemetry.ts";
 
 /** The most orders that are drawn as dots. */
 const MAX_DOTS = 24;
+/** A shorter wait has no room for its label. */
+const MIN_LABELED = 400 * MILLISECOND;
 
 /** Returns a dot for each recent order, and the percentage of them that were bad. */
 function recentOrders(ops: Collector) {
@@ -87,14 +89,18 @@ export const selfTimes = panel("self-time", (ops) => {
       .filter(({ from, to }) => from < to);
     return { service, end, waits, work, own: work.reduce((sum, it) => sum + it.to - it.from, 0) };
   });
-  const [culprit] = rows.toSorted((a, b) => b.own - a.own);
+  const [busiest] = rows.toSorted((a, b) => b.own - a.own);
   const lines = rows.map((row): Timeline => ({
     label: row.service,
     spans: [
-      ...row.waits.map((wait) => ({ ...wait, text: "waiting", state: "open" as const })),
+      ...row.waits.map((wait) => ({
+        ...wait,
+        ...(wait.to - wait.from > MIN_LABELED && { text: "waiting" }),
+        state: "open" as const,
+      })),
       ...row.work.map((it) => ({
         ...it,
-        tone: row === culprit ? ("traitor" as const) : ("follower" as const),
+        tone: row === busiest ? ("traitor" as const) : ("follower" as const),
       })),
     ],
   }));
@@ -105,8 +111,8 @@ export const selfTimes = panel("self-time", (ops) => {
     to: Math.max(MILLISECOND, ...rows.map(({ end }) => end)),
     stopwatch: true,
     lines,
-    below: culprit
-      ? `${culprit.service} worked the longest: ${Math.round(culprit.own / MILLISECOND)} ms`
+    below: busiest
+      ? `${busiest.service} worked the longest: ${Math.round(busiest.own / MILLISECOND)} ms`
       : "No bad order so far.",
   };
 });
