@@ -16,9 +16,11 @@ import {
   attempts,
   backlog,
   breaker,
+  breakers,
   budgets,
   herd,
   traffic,
+  trial,
 } from "../../protocols/circuit-breaker/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
@@ -68,6 +70,7 @@ export const scenario = lesson({
     "emblem shopping-bags": "pancakes",
     "emblem coin": "glowing-star",
     trial: "test",
+    Page: "Pancake",
     Closed: "Go",
     Open: "Stop",
     "Half-open": "Testing",
@@ -92,7 +95,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd, backlog],
+  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd, backlog, trial, breakers],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

@@ -151,7 +151,7 @@ export const traffic = defineMetric<Traffic>({
       title: "Each second",
       direction: "rows",
       max: 3 * capacity,
-      line: { at: capacity, text: "capacity" },
+      line: { at: capacity, text: `capacity: ${capacity}` },
       bars: [
         { ...bar("New requests", rate("first")), epoch: colorOf(1) },
         { ...bar("With retries", all), epoch: colorOf(2) },
@@ -180,10 +180,12 @@ export const budgets = figureMetric("budgets", (world) => {
   return { type: "cards", title: "Retry budgets", rows: [{ cards }] };
 });
 
-const BREAKER_STATES: Readonly<Record<string, string>> = {
-  closed: "closed",
-  open: "open",
-  halfOpen: "half-open",
+const BREAKER_STATES: Readonly<
+  Record<string, Required<Pick<Card, "title" | "emblem" | "severity">>>
+> = {
+  closed: { title: "Closed", emblem: "check-mark-button", severity: "good" },
+  open: { title: "Open", emblem: "stop-sign", severity: "bad" },
+  halfOpen: { title: "Half-open", emblem: "envelope", severity: "warning" },
 };
 
 /** When the first caller's breaker last opened, and how many failures had opened it. */
@@ -192,7 +194,7 @@ interface Trip {
   readonly failures: number;
 }
 
-/** Shows the first caller's breaker as a state machine, with the ways out of half-open or the states of the others below it. */
+/** Shows the first caller's breaker as a state machine. */
 export const breaker = defineMetric<Trip>({
   id: "breaker",
   current: true,
@@ -225,7 +227,7 @@ export const breaker = defineMetric<Trip>({
         title: "Open",
         emblem: "stop-sign",
         meter: { value: stateName === "open" ? world.time - at : 0, max: sleepWindow },
-        link: { sign: "to", text: "half\nfail" },
+        link: { sign: "to", text: `${window / 2} of ${window}\nfail` },
         ...look("open", "bad"),
       },
       {
@@ -236,13 +238,35 @@ export const breaker = defineMetric<Trip>({
         ...look("halfOpen", "warning"),
       },
     ];
-    const others = callersIn(world)
-      .slice(1)
-      .map(({ spec, stateName: state }) => `${spec.id}: ${BREAKER_STATES[state] ?? "down"}.`);
-    const below =
-      stateName === "halfOpen" ? "Good trial → Closed. Failed trial → Open." : others.join(" ");
-    return { type: "cards", title: "c1’s breaker", rows: [{ cards }], below };
+    return { type: "cards", title: "c1’s breaker", rows: [{ cards }] };
   },
+});
+
+/** Shows the two ways out of the half-open state, with the first caller's current state lit up. */
+export const trial = figureMetric("trial", (world) => {
+  const { stateName } = firstCaller(world);
+  const card = (state: string): Card => {
+    const { severity, ...look } = BREAKER_STATES[state]!;
+    return {
+      ...look,
+      ...(state === stateName ? { state: "current", severity } : { state: "idle" }),
+    };
+  };
+  const cards: Card[] = [
+    card("closed"),
+    { ...card("halfOpen"), link: { sign: "from", text: "trial\nworks" } },
+    { ...card("open"), link: { sign: "to", text: "trial\nfails" } },
+  ];
+  return { type: "cards", title: "The two ways out", rows: [{ cards }] };
+});
+
+/** Shows the state of every caller's breaker. */
+export const breakers = figureMetric("breakers", (world) => {
+  const cards = callersIn(world).map(({ spec, stateName }): Card => {
+    const { title: stamp = "down", ...look } = BREAKER_STATES[stateName] ?? {};
+    return { ...look, title: spec.id, stamp };
+  });
+  return { type: "cards", title: "Everyone’s breaker", rows: [{ cards }] };
 });
 
 const SLOT = 100 * MILLISECOND;

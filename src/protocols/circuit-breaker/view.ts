@@ -35,8 +35,7 @@ const inkOf = ({ attempt }: Pick<Job, "attempt">): string => (attempt > 1 ? RETR
 const messages: MessageStyles<Request | Response | Reset> = {
   Request: {
     ...queueView.requestStyles.Request,
-    label: ({ id, attempt }) =>
-      `Request ${queueView.shortId(id)}${attempt > 1 ? ` (${attempt})` : ""}`,
+    label: ({ attempt }) => `Try ${attempt}`,
     varies: (request) => ({
       value: inkOf(request),
       ...(request.attempt > 1 && { tone: "candidate" }),
@@ -44,6 +43,7 @@ const messages: MessageStyles<Request | Response | Reset> = {
   },
   Response: {
     ...queueView.requestStyles.Response,
+    label: "Page",
     varies: (response) => ({ value: inkOf(response) }),
   },
   Reset: { glyph: "cross", tone: "crashed", label: "Reset", legend: "Reset" },
@@ -99,7 +99,7 @@ function callerStatus(caller: CallerContext, stateName: string): Status {
 
 const callerRenderer = createRenderer<CallerContext, { readonly op: number }>({
   body: "crowd",
-  room: { status: 1 },
+  room: { status: 0 },
   stateStyles: callerStyles,
   logEvents,
   help,
@@ -159,10 +159,11 @@ const serverStyles = {
 
 function serverStatus(server: QueueContext): Status {
   const speed = speedOf(server);
-  if (speed < 1) return { caption: "running slowly", severity: "warning" };
+  if (speed < 1) return { caption: `${Math.round(100 * speed)}% speed`, severity: "warning" };
   if (server.queue.length > FULL_QUEUE * speed)
     return { caption: "replies too late", severity: "bad" };
-  return { caption: server.served.some((job) => job !== null) ? "busy" : "idle" };
+  // The workers show whether the server is busy, and “idle” would be wrong while it's frozen.
+  return {};
 }
 
 const serverRenderer = createRenderer<QueueContext, { readonly start: number }>({
@@ -177,7 +178,7 @@ const serverRenderer = createRenderer<QueueContext, { readonly start: number }>(
     const speed = speedOf(server);
     const jobs = served.filter((job) => job !== null);
     return {
-      ...queueView.queueDecorations(server, speed),
+      ...(speed < 1 && { badge: { text: "!", epoch: 2, title: "running slowly" } }),
       ...serverStatus(server),
       overloaded: queue.length > FULL_QUEUE * speed,
       threads: [{ size: served.length, busy: jobs.map(inkOf) }],
