@@ -3,13 +3,16 @@ import {
   contextOf,
   defineChecks,
   figureMetric,
+  metricValue,
   readMonotonic,
   SECOND,
   valueColor,
   type Card,
+  type Cards,
   type Micros,
   type QueueContext,
   type Token,
+  type World,
 } from "#sdk";
 import { disciplineOf } from "./services.ts";
 import { rateOf, threadsOf, timeoutOf } from "./settings.ts";
@@ -135,8 +138,11 @@ export const littlesLaw = figureMetric("littles-law", ({ settings }) => {
 const PER_PICTURE = 20;
 const MAX_PICTURES = 12;
 
-/** Splits the payment queue into the customers who are still waiting and those whose call has timed out. */
-export const paymentLine = figureMetric("line", (world) => {
+/**
+ * Splits the payment queue into the customers who are still waiting and those whose call has timed out. The newest are
+ * on the left, and the customer being served is at the end that the service takes from.
+ */
+function drawLine(world: World): Cards | null {
   const node = world.node("pay");
   const pay = contextOf<QueueContext>(node);
   if (!pay) return null;
@@ -162,12 +168,47 @@ export const paymentLine = figureMetric("line", (world) => {
   const served: Card = job
     ? {
         emblem: isLate ? "ghost" : "slightly-smiling-face",
-        value: seconds(waited),
+        fields: [{ label: "waited", text: seconds(waited), severity: isLate ? "bad" : "good" }],
         severity: isLate ? "bad" : "good",
         stamp: isLate ? "already left" : "in time",
       }
     : { emblem: "credit-card", state: "open" };
-  const [back, front] = newestFirst ? [old, fresh] : [fresh, old];
-  const cards: Card[] = [back, front, { title: "Served after", link: { sign: "to" }, ...served }];
-  return { type: "cards", title: "The line at pay", rows: [{ cards }] };
+  const serving: Card = { title: "Now serving", ...served };
+  const cards: Card[] = newestFirst
+    ? [serving, { ...fresh, link: { sign: "from" } }, old]
+    : [fresh, old, { ...serving, link: { sign: "to" } }];
+  return { type: "cards", title: "The line, from newest to oldest", rows: [{ cards }] };
+}
+
+/** Counts and draws the payment queue. */
+export const paymentLine = defineMetric<null>({
+  id: "line",
+  current: true,
+  start: () => null,
+  read(_, world) {
+    const length = contextOf<QueueContext>(world.node("pay"))?.queue.length ?? null;
+    return [metricValue("line", "orders waiting at pay", length, { kind: "current" })];
+  },
+  figure: (_, world) => drawLine(world),
+});
+
+/** Compares the store with the same store built as one program. */
+export const monolith = figureMetric("monolith", ({ nodes }) => {
+  const card = (title: string, emblem: string, programs: number, calls: string): Card => ({
+    title,
+    emblem,
+    fields: [
+      { label: "programs", text: String(programs) },
+      { label: "calls", text: calls, severity: programs > 1 ? "warning" : "good" },
+    ],
+  });
+  const cards: Card[] = [
+    card("Monolith", "classical-building", 1, "local"),
+    {
+      ...card("Microservices", "puzzle-piece", nodes.length, "network"),
+      link: { sign: "to" },
+      state: "current",
+    },
+  ];
+  return { type: "cards", title: "Two ways to build a store", rows: [{ cards }] };
 });
