@@ -20,6 +20,7 @@ import {
   healthChecks,
   latestChoice,
   queueBars,
+  timeAtServer,
 } from "../../protocols/load-balancing/close-ups.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
@@ -74,7 +75,6 @@ function variantFor(servers: number): LessonVariant {
 
 export const scenario = lesson({
   id: "load-balancing",
-  emblems: { server: "shopping-bags" },
   nodes: nodesFor(5),
   layout: layoutFor(5),
   portrait: layoutFor(5, true),
@@ -122,6 +122,7 @@ export const scenario = lesson({
     queueBars,
     healthChecks,
     bill,
+    timeAtServer,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,

@@ -4,9 +4,11 @@ import {
   figureMetric,
   plural,
   queueView,
+  SECOND,
   valueColor,
   type Card,
   type NodeId,
+  type QueueConfig,
   type Token,
 } from "#sdk";
 import { customerOf } from "./customers.ts";
@@ -21,7 +23,7 @@ const MAX_SHOWN = 5;
 /** The number of requests at a server that fills the bar chart. */
 const LONG_QUEUE = 18;
 /** The most faces in one line. */
-const MAX_FACES = 9;
+const MAX_FACES = 12;
 /** The most customers in one line whose names fit. */
 const MAX_NAMED = 3;
 /** Each row of three customers is farther from the front of the line, and less happy about it. */
@@ -93,10 +95,28 @@ export const queueBars = figureMetric("lines", (world) => ({
     })),
 }));
 
-/** Shows the checks that each server has failed in a row, and whether that took it out of rotation. */
+/** Charts the formula W = S / (1 − ρ) for the servers' service time. */
+export const timeAtServer = figureMetric("wait", (world) => {
+  const work = (serversIn(world)[0]!.spec.config as QueueConfig).service / SECOND;
+  const bars = [10, 30, 50, 70, 90].map((load) => {
+    const value = Number((work / (1 - load / 100)).toFixed(1));
+    const severity = load > 80 ? ("bad" as const) : ("good" as const);
+    return { label: `${load}% load`, value, text: `${value} s`, severity };
+  });
+  const title = "Average time at a server";
+  return { type: "bars", title, direction: "columns", max: 10 * work, bars };
+});
+
+/** Shows the checks that each server has failed in a row, and the customer whose request a crash has stranded. */
 export const healthChecks = figureMetric("health", (world) => {
   const balancer = balancerOf(world);
   if (!balancer || balancer.servers.length > MAX_SHOWN) return null;
+  const lostAt = (id: NodeId): Card => {
+    const lost = balancer.requests.find(({ server }) => server === id);
+    return lost && !queueOf(world.node(id))
+      ? { stamp: `${customerOf(lost.id)} lost`, severity: "bad" }
+      : {};
+  };
   const cards = balancer.servers.map((server): Card => ({
     title: server.id,
     tone: "follower",
@@ -105,6 +125,7 @@ export const healthChecks = figureMetric("health", (world) => {
       i < server.fails ? { text: "✗", severity: "bad" } : { state: "open" },
     ),
     ...(server.fails > 0 && { severity: "warning" }),
+    ...lostAt(server.id),
     ...(!isUp(balancer, server) && { severity: "bad", stamp: "out" }),
   }));
   return { type: "cards", title: "Failed checks in a row", rows: [{ cards }] };

@@ -180,8 +180,8 @@ const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>
         items: queue.slice(0, FULL_QUEUE).map(({ id }) => queueView.shortId(id)),
       },
       ...queueView.queueDecorations(server, speed),
-      // The queue has its own label, so the status line gives the total.
-      ...(queue.length > 0 && { caption: `${queue.length + 1} requests` }),
+      // The queue has its own label, so the status line doesn't repeat it.
+      ...(queue.length > 0 && { caption: "busy" }),
     };
   },
   cells: ({ queue, served }) => [
@@ -215,7 +215,7 @@ const clientPool = {
 
 const clientPoolRenderer = createRenderer<ClientPoolContext, Pick<ClientPoolContext, "op">>({
   body: "crowd",
-  room: { status: 1 },
+  room: { status: 0 },
   stateStyles: clientPool,
   logEvents,
   help,
