@@ -12,7 +12,14 @@ import {
 } from "#sdk";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
-import { bucket, checks, counts, versions } from "../../protocols/api-gateway/close-ups.ts";
+import {
+  bucket,
+  checks,
+  counts,
+  routes,
+  versions,
+  windows,
+} from "../../protocols/api-gateway/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
@@ -98,8 +105,12 @@ const withGateways = (ids: readonly string[]) => ({
     Saved: "In the jar",
     "Newly earned": "New coins",
     tokens: "coins",
-    [API_KEYS.alice]: "Alice",
-    [API_KEYS.bot]: "Robot",
+    "Next token": "Next coin",
+    Bucket: "Jar",
+    Window: "Page",
+    "Where each path goes": "Which desk?",
+    [API_KEYS.alice]: "real",
+    [API_KEYS.bot]: "real",
     "1234": "Crayon",
     "“/films”": "movies",
     "“/tickets”": "tickets",
@@ -133,7 +144,7 @@ export const scenario = lesson({
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [worst, allowance, checks, counts, bucket, versions],
+  metrics: [worst, allowance, checks, counts, bucket, versions, routes, windows],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

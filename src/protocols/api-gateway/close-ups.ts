@@ -11,7 +11,9 @@ import {
   type Card,
   type Micros,
   type NodeId,
+  type Timeline,
   type Token,
+  type VisualMetric,
 } from "#sdk";
 import { API_KEYS, CANARY, isIssued, ROUTES, STABLE, type ApiRequest } from "./api.ts";
 import { AUTHENTICATE, gateways, RATE_LIMIT, resultsOf } from "./gateway.ts";
@@ -79,11 +81,14 @@ export const checks = defineMetric<Inspection>({
         : { severity: i < passed ? "good" : "bad", stamp: i < passed ? "OK" : error };
     const paths = Object.keys(ROUTES).map((path) => `“/${path}”`);
     const path = passed === 0 ? undefined : `“/${request?.path}”`;
-    const keys = choices(Object.values(API_KEYS), request?.apiKey);
+    const fields = Object.entries(API_KEYS).map(([label, key]) => ({
+      label,
+      ...choices([key], request?.apiKey)[0],
+    }));
     const cards: Card[] = [
-      { title: "Valid key?", emblem: "key", value: request?.apiKey ?? "", tokens: keys },
+      { title: "Valid key?", emblem: "key", value: request?.apiKey ?? "", fields },
       { title: "Known path?", tokens: choices(paths, path), tokensPerLine: 1 },
-      { title: "Within limit?", emblem: "stopwatch" },
+      ...(isOn[2] ? [{ title: "Within limit?", emblem: "stopwatch" }] : []),
     ];
     const row = cards.map((card, i): Card => ({
       ...card,
@@ -94,6 +99,35 @@ export const checks = defineMetric<Inspection>({
     return { type: "cards", title: "What g1 checks", rows: [{ cards: row }] };
   },
 });
+
+const SERVICE_EMBLEMS: Readonly<Record<string, string>> = {
+  films: "clapper-board",
+  tickets: "ticket",
+};
+
+/** Shows the routing table, with the route of a person's latest request lit up. */
+export const routes: VisualMetric<Inspection> = {
+  ...checks,
+  id: "routes",
+  read: () => [],
+  figure: ({ request, passed }) => ({
+    type: "cards",
+    title: "Where each path goes",
+    rows: Object.entries(ROUTES).map(([path, service]) => {
+      const look: Card =
+        request?.path === path && passed === CHECKS.length
+          ? { state: "current", severity: "good" }
+          : { state: "idle" };
+      const emblem = SERVICE_EMBLEMS[path]!;
+      return {
+        cards: [
+          { value: `“/${path}”`, ...look },
+          { value: service, emblem, link: { sign: "to" }, ...look },
+        ],
+      };
+    }),
+  }),
+};
 
 /** The bot's requests that one gateway let in during one minute on its clock. */
 interface Count {
@@ -169,40 +203,76 @@ export const counts = defineMetric<readonly Count[]>({
   },
 });
 
+/**
+ * Draws the bot's admitted requests on a time axis, under the limiter's windows: the two minutes that meet at the nearest
+ * boundary, or the last 60 seconds for a sliding log. It assumes that the gateway's clock is right.
+ */
+export const windows: VisualMetric<readonly Count[]> = {
+  ...counts,
+  id: "windows",
+  figure(all, { time, settings }) {
+    const isSliding = settings.parameters["limiter"] === "log";
+    const boundary = Math.max(1, Math.round(time / MINUTE)) * MINUTE;
+    const start = all[0]?.first ?? time;
+    const [from, to] = isSliding
+      ? [Math.max(0, start - 10 * SECOND), start + MINUTE + 10 * SECOND]
+      : [boundary - SECOND, boundary + SECOND];
+    const minute = boundary / MINUTE;
+    const limits: Timeline["spans"] = isSliding
+      ? [{ from: Math.max(from, time - MINUTE), to: time, text: "the last 60 s", tone: "follower" }]
+      : [
+          { from, to: boundary, text: `Minute ${minute}`, tone: "follower" },
+          { from: boundary, to, text: `Minute ${minute + 1}`, tone: "client" },
+        ];
+    const shown = all.filter(({ first, last }) => last >= from && first <= to);
+    const spans = shown.map(({ first, last, count }) => ({
+      from: Math.max(from, first),
+      to: Math.min(to, last),
+      text: String(count),
+      epoch: valueColor("bot"),
+    }));
+    return {
+      type: "times",
+      title: `Requests let in for bot: ${shown.reduce((sum, { count }) => sum + count, 0)}`,
+      from,
+      to,
+      lines: [
+        { label: "Window", spans: limits },
+        { label: "Let in", spans },
+      ],
+    };
+  },
+};
+
 /** The most tokens that are drawn one by one. */
 const MAX_COINS = 6;
 
-/** Shows the tokens that the gateway has stored for Alice, and those that it will add when her next request arrives. */
+/** Shows the tokens that Alice could spend right now, and how close she is to earning the next one. */
 export const bucket = figureMetric("bucket", (world) => {
   const gateway = gateways.getContext(gateways.one(world));
   if (gateway?.parameters["limiter"] !== "bucket") return null;
   const size = numberOf(gateway.parameters["limit"]);
   const counter = gateway.counters[API_KEYS.alice] ?? [];
   const level = limiterOf(gateway).left(counter, clocksOf(gateways.one(world), world));
-  const stored = counter[0] === undefined ? size : Math.floor(counter[0] / MINUTE);
-  // The two cards share the bucket's slots, so together they show its capacity.
-  const coins = (count: number, slots: number): Card =>
-    size > MAX_COINS || slots === 0
-      ? { emblem: "coin", value: String(count) }
-      : {
-          tokens: [
-            ...repeat(count, { emblem: "coin" }),
-            ...repeat(slots - count, { emblem: "coin", state: "open" }),
-          ],
-        };
+  const tokens = Math.floor(level);
+  const coins = [
+    ...repeat(tokens, { emblem: "coin" }),
+    ...repeat(size - tokens, { emblem: "coin", state: "open" }),
+  ];
   const cards: Card[] = [
-    { title: "Saved", tone: "leader", ...coins(stored, stored) },
     {
-      title: "Newly earned",
-      link: { sign: "+" },
-      ...coins(Math.floor(level) - stored, size - stored),
+      title: "Next token",
+      emblem: "hourglass-not-done",
       meter: { value: level % 1, max: 1 },
+      ...(tokens === size && { state: "idle" }),
     },
     {
-      title: "To spend",
-      link: { sign: "=" },
-      value: String(Math.floor(level)),
-      severity: level < 1 ? "bad" : "good",
+      title: "Bucket",
+      tone: "leader",
+      link: { sign: "to" },
+      value: `${tokens} of ${size}`,
+      ...(size <= MAX_COINS && { tokens: coins }),
+      ...(tokens === 0 && { severity: "bad", stamp: "empty" }),
     },
   ];
   return { type: "cards", title: "alice’s tokens", rows: [{ cards }] };
@@ -227,6 +297,7 @@ export const versions = figureMetric("versions", (world) => {
         ...repeat(Math.min(failed, MAX_DOTS), { severity: "bad" }),
         ...repeat(Math.min(ok, MAX_DOTS), { severity: "good" }),
       ].slice(0, MAX_DOTS),
+      stamp: `gets ${title === CANARY ? gateway.weight : 100 - gateway.weight}%`,
       ...(title === CANARY && { link: { sign: "vs." } }),
       ...(title === CANARY && isRolledBack && { severity: "bad", stamp: "rolled back" }),
     };

@@ -44,6 +44,7 @@ const styles = {
   },
   ClientReply: {
     ...requestStyles.Response,
+    tone: "client" as const,
     label: ({ ok, value }: ClientReply) => (ok ? String(value) : String(value).slice(0, 3)),
     varies: ({ ok }: ClientReply) => (ok ? {} : { glyph: error.glyph, tone: error.tone }),
   },
@@ -66,7 +67,7 @@ function gatewayStatus(node: Gateway): Status {
   return {
     caption:
       parameters["limiter"] === "bucket"
-        ? `${latest.client}’s tokens`
+        ? `${latest.client}: ${Math.floor(latest.left)} left`
         : `${latest.client}: ${limit - latest.left} of ${limit}`,
     severity: latest.left < 1 ? "warning" : "plain",
   };
