@@ -41,3 +41,22 @@ test("with ten shards, the busiest one gets all of the pandas", () => {
     below: "10 shards do the work of 5.3 machines.",
   });
 });
+
+test("dinner waits while a fenced write is being retried", () => {
+  expect(figureAt("4-fence", 2.07, "panda")).toHaveProperty(
+    "below",
+    "Dinner waits until the write is saved.",
+  );
+});
+
+test("three consecutive keys hash to three shards", () => {
+  const { rows } = figureAt("5-hashed", 1, "hashing") as Cards;
+  expect(new Set(rows.map(({ cards }) => cards[2]!.value)).size).toBe(3);
+});
+
+test("the global index lists every package in Rome", () => {
+  expect(figureAt("6-cities", 7, "indexes")).toHaveProperty(
+    "rows.0.cards.4.tokens",
+    ["20", "420", "900"].map((text) => expect.objectContaining({ text })),
+  );
+});

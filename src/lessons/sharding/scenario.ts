@@ -14,7 +14,15 @@ import {
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
-import { heat, panda, pandaLine, scan, shelves } from "../../protocols/sharding/close-ups.ts";
+import {
+  cachedRanges,
+  hashing,
+  heat,
+  indexes,
+  panda,
+  pandaLine,
+  scan,
+} from "../../protocols/sharding/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
 import { parameters, rules } from "../../protocols/sharding/text.ts";
@@ -106,7 +114,8 @@ export const scenario = lesson({
     shards: "clerks",
     machines: "clerks",
     fenced: "stopped",
-    "write 420": "420 is in",
+    "Dinner waits until the write is saved": "Dinner waits for the news",
+    "other keys": "other cards",
     "Each picture is 1% of the reads": "Who has the longest line?",
     reads: "questions",
     "Shard by": "Cards are",
@@ -119,7 +128,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors,
-  metrics: [...metrics, shelves, panda, scan, heat, pandaLine],
+  metrics: [...metrics, cachedRanges, panda, scan, heat, pandaLine, hashing, indexes],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   keys,

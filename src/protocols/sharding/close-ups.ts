@@ -1,5 +1,6 @@
 /** Close-ups of the key space, of the panda's row, of a range scan, and of the hot key's share of the reads. */
 import {
+  contextOf,
   defineChecks,
   formatValue,
   figureMetric,
@@ -8,11 +9,13 @@ import {
   type Bar,
   type Bars,
   type Card,
+  type CardRow,
   type Cards,
   type Token,
   type World,
 } from "#sdk";
 import { sum } from "./balancer.ts";
+import type { Cache } from "./client.ts";
 import { capacity, capacityOf, type Loads } from "./metrics.ts";
 import { contains, formatRange, rangeAt, slotOf, SLOTS } from "./ranges.ts";
 import { mapIn, shards } from "./selectors.ts";
@@ -24,20 +27,75 @@ import { HOT_KEY, SALTS, SCANNED } from "./web.ts";
 const [MAX_CARDS, MAX_RANGES] = [4, 12];
 /** The histogram has a bar for every this many slots. The tallest has `MAX_HEAT` times the average load. */
 const [BUCKET, MAX_HEAT] = [50, 7];
+/** The slots that the histogram labels. */
+const TICKS = new Set([0, 100, 250, 500, 750]);
 
-/** Draws the directory's map as shelves of packages, with the panda on the one that holds its key. */
-export const shelves = figureMetric("shelves", (world) => {
-  const cards = mapIn(world)
+/** Shows the ranges that Alice has cached, with the panda in the one that holds its key. */
+export const cachedRanges = figureMetric("cached", (world) => {
+  const cache = contextOf<Cache>(world.node("c1"))?.cache ?? [];
+  const rows = cache.slice(0, 2).map((range): CardRow => {
+    const epoch = colorOf(range.owner);
+    const emblem = contains(range, slotOf(HOT_KEY, world.settings)) ? "panda" : "package";
+    return {
+      cards: [
+        { emblem, value: formatRange(range), epoch },
+        { value: range.owner, epoch, link: { sign: "to", text: "ask" } },
+      ],
+    };
+  });
+  const nothing: CardRow = { cards: [{ emblem: "memo", value: "Nothing yet", state: "open" }] };
+  return { type: "cards", title: "What c1 remembers", rows: rows.length > 0 ? rows : [nothing] };
+});
+
+/** Three consecutive keys, from the packages that are newest when the lesson introduces hashing. */
+const NEIGHBORS = [781, 782, 783];
+
+/** Follows three consecutive keys to their slots and their shards. */
+export const hashing = figureMetric("hashing", (world) => ({
+  type: "cards",
+  title: "Three neighbors part ways",
+  rows: NEIGHBORS.map((key): CardRow => {
+    const slot = slotOf(key, world.settings);
+    const owner = rangeAt(mapIn(world), slot)?.owner ?? "?";
+    return {
+      cards: [
+        { emblem: "package", value: String(key) },
+        { value: String(slot), link: { sign: "to", text: "hash" } },
+        { value: owner, epoch: colorOf(owner), link: { sign: "to", text: "shard" } },
+      ],
+    };
+  }),
+}));
+
+const CITY = "Rome";
+
+/** Shows what a local index on each shard, and one global index, would list for a city. The protocol keeps neither. */
+export const indexes = figureMetric("indexes", (world) => {
+  const local = shards
+    .all(world)
     .slice(0, MAX_CARDS)
-    .map((range): Card => ({
-      title: range.owner,
-      epoch: colorOf(range.owner),
-      tokens: [{ text: formatRange(range), epoch: colorOf(range.owner) }],
-      ...(contains(range, slotOf(HOT_KEY, world.settings))
-        ? { emblem: "panda", state: "current", stamp: String(HOT_KEY) }
-        : { emblem: "package" }),
-    }));
-  return { type: "cards", title: "The map: who has which packages?", rows: [{ cards }] };
+    .map(({ spec: { id }, disk }) => {
+      const epoch = colorOf(id);
+      const tokens = Object.entries({ ...EMPTY, ...disk }.rows).flatMap(([text, { value }]) =>
+        value === CITY ? [{ text, epoch }] : [],
+      );
+      return { title: id, epoch, tokens };
+    });
+  const global: Card = {
+    title: "Global",
+    tone: "leader",
+    link: { sign: "vs." },
+    tokens: local.flatMap(({ tokens }) => tokens),
+    tokensPerLine: 1,
+  };
+  const cards = local.map((card): Card =>
+    card.tokens.length > 0 ? card : { ...card, tokens: [{ text: "none", state: "open" }] },
+  );
+  return {
+    type: "cards",
+    title: `Packages in ${CITY}: four local lists, or one`,
+    rows: [{ cards: [...cards, global] }],
+  };
 });
 
 /** Compares where the panda is, according to the latest write, with each shard's version of its row. */
@@ -93,7 +151,11 @@ export const panda = defineChecks().defineMetric<{
       type: "cards",
       title: "Where’s the panda?",
       rows: [{ cards: [{ title: "Really in", emblem: "panda", ...place(city) }, ...copies] }],
-      below: owner ? `Its dinner goes to ${owner.value}.` : "No one is in charge of it right now.",
+      below: !owner
+        ? "No one is in charge of it right now."
+        : isSaved || owner.value === city
+          ? `Its dinner goes to ${owner.value}.`
+          : "Dinner waits until the write is saved.",
       ...(owner?.severity === "bad" && { severity: "bad" }),
     };
   },
@@ -140,15 +202,22 @@ function heatMap(loads: Loads, world: World): Bars | null {
       // The minimum keeps a range's color visible when no one reads it.
       const value = Math.max(0.15, (share * SLOTS) / (to - from));
       return {
-        label: i === starts.length >> 1 ? owner : "",
+        label: TICKS.has(from) ? String(from) : "",
         value,
-        text: "",
+        text: i === starts.length >> 1 ? owner : "",
         epoch: colorOf(owner),
       };
     });
   });
   const unit = world.settings.parameters["placement"] === "hash" ? "hash" : "package";
-  const below = `The busiest shard gets ${Math.round(100 * busiestShare(loads))}%.`;
+  const total = sum(Object.values(loads.reads)) || 1;
+  const below =
+    shards.all(world).length > MAX_CARDS
+      ? `The busiest shard gets ${Math.round(100 * busiestShare(loads))}%.`
+      : shards
+          .names(world)
+          .map((id) => `${id}: ${Math.round((100 * (loads.reads[id] ?? 0)) / total)}%`)
+          .join(" · ");
   return {
     type: "bars",
     title: `The reads, from ${unit} 0 to 999`,
@@ -174,17 +243,20 @@ function hotKey(loads: Loads, world: World): Cards {
     tokensPerLine: 10,
   });
   const factor = capacityOf(loads, world);
+  const moved = pandas * (SALTS - 1);
+  const copies: Card = { ...line("The panda’s other keys", moved, moved), tone: "client" };
   return {
     type: "cards",
     title: "Each picture is 1% of the reads",
     rows: [
       { cards: [{ ...line("The busiest shard", busiest, pandas), tone: "leader" }] },
       { cards: [{ ...line("A typical shard", others, 0), tone: "follower" }] },
+      ...(keys === SALTS ? [{ cards: [copies] }] : []),
     ],
     below:
       factor === null
         ? ""
-        : `${shards.all(world).length} shards do the work of ${factor.toFixed(1)} machines.`,
+        : `${shards.all(world).length} shards do the work of ${factor.toFixed(factor < 9.95 ? 1 : 0)} machines.`,
   };
 }
 

@@ -2,6 +2,7 @@
 import {
   clientRenderer,
   clientStyle,
+  describeOperation,
   formatValue,
   inMemory,
   createLegend,
@@ -13,6 +14,11 @@ import {
   valueColor,
   type NodeView,
   type Cell,
+  type ClientReply,
+  type ClientRequest,
+  type Message,
+  type MessageView,
+  type Operation,
   type MessageStyles,
   type NodeId,
   type NodeRenderer,
@@ -20,7 +26,7 @@ import {
 } from "#sdk";
 import type { Directory } from "./directory.ts";
 import { logEvents } from "./text.ts";
-import { SHARD, type Rows, type ShardingMessage } from "./messages.ts";
+import { DIRECTORY, SHARD, type Rows, type ShardingMessage } from "./messages.ts";
 import { formatRange, rangeAt, type Range } from "./ranges.ts";
 import { EMPTY, type Shard, type Stored } from "./shard.ts";
 import type { Web } from "./web.ts";
@@ -46,7 +52,7 @@ const reads = { glyph: "triangle", tone: "client", legend: "batch of reads" } as
 
 const messages: MessageStyles<ShardingMessage> = {
   Read: { ...reads, label: ({ keys }) => readCount(keys.length) },
-  Values: { ...reads, label: ({ refused }) => (refused.length > 0 ? "wrong shard" : "values") },
+  Values: { ...reads, label: ({ refused }) => (refused.length > 0 ? "wrong shard" : "answers") },
   GetMap: { ...control, label: "map?" },
   Map: { ...control, label: "map" },
   Poll: { ...control, label: "load?" },
@@ -58,7 +64,34 @@ const messages: MessageStyles<ShardingMessage> = {
   Copied: { glyph: "circle", tone: "candidate", label: "copied" },
   Accepted: { glyph: "circle", tone: "candidate", label: "accepted" },
 };
-const shared = { logEvents, message: createMessageRenderer(messages) };
+
+/** Puts a client's read or write in the story's words. */
+function describeRequest(operation: Operation): string {
+  const { f, key, value } = operation;
+  if (f === "read") return `Where’s ${key}?`;
+  return f === "write" ? `${key} is in ${formatValue(value)}` : describeOperation(operation);
+}
+
+const styles = {
+  ...messages,
+  ClientRequest: {
+    glyph: "diamond",
+    tone: "client",
+    label: ({ operation }: ClientRequest) => describeRequest(operation),
+  } as const,
+};
+const drawMessage = createMessageRenderer<ShardingMessage>(styles);
+const shared = {
+  logEvents,
+  // A reply that names a shard is the directory's normal answer, so it has no error mark.
+  message: (message: Message): MessageView => {
+    const view = drawMessage(message);
+    const { type, leader } = message as Partial<ClientReply>;
+    return type === "ClientReply" && leader && leader !== DIRECTORY
+      ? { ...view, glyph: "circle" }
+      : view;
+  },
+};
 
 const shardStyles = {
   serving: { role: "shard", tone: "follower", shape: "square", legend: "shard" },
@@ -143,7 +176,7 @@ const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
 });
 
 const client: NodeRenderer = {
-  ...clientRenderer(shared.message),
+  ...clientRenderer(shared.message, describeRequest),
   // On a phone, a bubble with a note such as “lost” has no room for the key.
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return {};
@@ -176,6 +209,7 @@ export const renderers = {
         fields,
         overloaded,
         queue: { length: queued, items: ["read"], capacity },
+        ...(shard.parameters["placement"] === "hash" && { caption: "by hash" }),
         ...(overloaded && { caption: "hot spot", severity: "bad" }),
         ...moveStatus(shard),
       };
