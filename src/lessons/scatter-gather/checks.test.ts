@@ -60,3 +60,10 @@ test("with one leaf, only the bar for p99 is slow", () => {
   const slow = figure?.type === "bars" && figure.bars.filter((bar) => bar.severity === "bad");
   expect(slow).toMatchObject([{ label: "p99", text: "1.4 s" }]);
 });
+
+test("the timeline shows Alice's whole wait above the shards'", () => {
+  expect(figureOf(play(scenario, "2-straggler.txt", 2.5), "timeline")).toMatchObject({
+    from: 1_000_000,
+    lines: [{ spans: [{ text: "1.4 s" }] }, {}, { spans: [{ text: "1.2 s" }] }, {}, {}],
+  });
+});

@@ -18,7 +18,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { HOP_MS, latency } from "../../protocols/scatter-gather/metrics.ts";
+import { HOP_MS, latency, searches } from "../../protocols/scatter-gather/metrics.ts";
 import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
@@ -105,7 +105,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency, timeline, merge],
+  metrics: [latency, timeline, merge, searches],
   board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -25,11 +25,13 @@ const roots = nodeSelectors<Root>(ROOT);
 /** A larger search shows only this many shards, picking the slowest. */
 const MAX_LINES = 4;
 /** The timeline covers at least this much time, so that fast and slow searches have the same scale. */
-const MIN_LENGTH = 1_500 * MILLISECOND;
+const MIN_LENGTH = 1_600 * MILLISECOND;
 
 interface Search {
   readonly op: number;
   readonly shards: number;
+  /** When the client searched. */
+  readonly asked: Micros | null;
   /** When the root sent its queries, sent its hedges, and stopped waiting. Each is null until then. */
   readonly began: Micros | null;
   readonly hedged: Micros | null;
@@ -48,6 +50,7 @@ interface Search {
 const emptySearch = ({ settings }: World): Search => ({
   op: 0,
   shards: tuning(settings).fanOut,
+  asked: null,
   began: null,
   hedged: null,
   ended: null,
@@ -94,11 +97,13 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
   current: true,
   start: emptySearch,
   on: {
+    call: (_, { time }, world) => ({ ...emptySearch(world), asked: time }),
     log: {
-      scattered: (_, { shards }, { time }, world) => ({
+      scattered: ({ asked }, { shards }, { time }, world) => ({
         ...emptySearch(world),
         op: roots.getContext(world.node(ROOT))!.op,
         shards,
+        asked,
         began: time,
       }),
       hedged: (search, _, { time }) => ({ ...search, hedged: time }),
@@ -122,19 +127,26 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
   },
   read: () => [],
   figure(search, { time }) {
-    const { began, ended, waited, shards } = search;
-    const from = began ?? time;
-    const subject = shards > MAX_LINES ? "The slowest shards" : "The wait for each shard";
+    const { asked, ended, waited, shards } = search;
+    const from = asked ?? time;
+    const wait: Timeline["spans"][number] =
+      waited === null
+        ? { from, to: null, tone: "client", state: "open" }
+        : { from, to: from + waited, tone: "client", text: `${secondsOf(waited)} s` };
+    const subject = shards > MAX_LINES ? "The slowest shards" : "Who waits how long";
     return {
       type: "times",
-      title: waited === null ? subject : `${USER} waited ${secondsOf(waited)} seconds`,
+      title: subject,
       from,
-      to: Math.max(from + MIN_LENGTH, ended ?? time),
+      to: Math.max(from + MIN_LENGTH, waited === null ? (ended ?? time) : from + waited),
       stopwatch: true,
-      lines: shownShards(search).map((shard) => ({
-        label: `Shard ${shard}`,
-        spans: spansOf(search, shard, time),
-      })),
+      lines: [
+        { label: USER, spans: asked === null ? [] : [wait] },
+        ...shownShards(search).map((shard) => ({
+          label: `Shard ${shard}`,
+          spans: spansOf(search, shard, time),
+        })),
+      ],
     };
   },
 });

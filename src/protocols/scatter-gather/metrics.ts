@@ -18,10 +18,12 @@ import {
   trackFault,
   World,
   type Bar,
+  type Card,
   type Micros,
   type Plot,
   type Settings,
   type LastFault,
+  type VisualMetric,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { STALL } from "./leaf.ts";
@@ -151,12 +153,12 @@ function plotsOf(state: Latency, settings: Settings): Plot[] {
       id: "slow-searches",
       title: "Searches that take over 1 s",
       x,
-      y: axis("searches", { unit: "%", from: 0, to: 100 }),
+      y: axis("slow searches", { unit: "%", from: 0, to: 100 }),
       series: [
         measuredSeries("slow", "measured", "points", points(slow)),
         ...(typeof computed === "string"
           ? []
-          : [publishedSeries("formula", "computed", "line", formula)]),
+          : [publishedSeries("formula", "formula", "line", formula)]),
       ],
       ...(typeof computed === "string" && { note: formulaNote(computed) }),
     },
@@ -253,7 +255,7 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
     if (obstacle !== undefined) sentences.push(formulaNote(obstacle));
     return {
       type: "bars",
-      title: `${plural(all.length, "{n} search", "{n} searches")}, from fastest to slowest`,
+      title: "Searches from fastest to slowest, 5% per bar",
       direction: "columns",
       max: 1.6,
       bars: percentileBars(all),
@@ -262,3 +264,29 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
   },
   plots: (state, { settings }) => plotsOf(state, settings),
 });
+
+/** The most searches that are drawn as dots. */
+const MAX_DOTS = 200;
+
+/** Draws a dot for each recent search, in order, and marks the slow ones. */
+export const searches: VisualMetric<Latency> = {
+  ...latency,
+  id: "searches",
+  read: () => [],
+  plots: () => [],
+  figure({ ended }, { settings }) {
+    const all = under(settings, ended).slice(-MAX_DOTS);
+    const card: Card = {
+      emblem: (slow(all) ?? 0) > 10 ? "sleeping-face" : "smiling-cat-with-heart-eyes",
+      value: `${slow(all) ?? 0}% are slow`,
+      tokens: all.map(({ time }) => ({ severity: time > STALL ? "bad" : "good" })),
+      tokensPerLine: 20,
+    };
+    return {
+      type: "cards",
+      title: plural(all.length, "{n} search", "{n} searches"),
+      rows: [{ cards: [card] }],
+      ...(settings.rules[HEDGE] && { below: `Extra queries: ${extra(all) ?? 0}%` }),
+    };
+  },
+};

@@ -78,7 +78,7 @@ const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value
 };
 
 export const renderers = {
-  client: { ...clientRenderer(message), answer },
+  client: { ...clientRenderer(message, ({ key }) => `Show me ${key}!`), answer },
   [ROOT]: createRenderer<Root>({
     body: "server",
     room: { rows: 2, status: 0 },
