@@ -22,7 +22,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "../../protocols/caching/messages.ts";
 import { lostWrites } from "../../protocols/caching/lost-writes.ts";
-import { herd, hits, staleness } from "../../protocols/caching/metrics.ts";
+import { herd, herdCards, hitCards, hits, staleness } from "../../protocols/caching/metrics.ts";
 import {
   boundedStaleness,
   durable,
@@ -100,7 +100,7 @@ function variantOf({ servers, policy }: Choices) {
       query: "question",
       queries: "questions",
       Formula: "Our guess",
-      "1010": "ticket",
+      "told to wait": "waiting by the board",
       refused: "too old",
       "Since the copy expired": "Since the chalk faded",
       "cache only": "board only",
@@ -126,7 +126,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness, lostWrites, waits, story],
+  metrics: [herd, hits, staleness, lostWrites, waits, story, herdCards, hitCards],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },

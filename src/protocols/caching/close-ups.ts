@@ -1,6 +1,14 @@
 /** Close-ups of how long a hit and a miss take, and of the order in which things happened to the menu. */
-import { defineChecks, MILLISECOND, ruleOn, valueColor, type Card, type Micros } from "#sdk";
-import { formatLease, LEASE, type CachingMessage, type Lease } from "./messages.ts";
+import {
+  defineChecks,
+  MILLISECOND,
+  ruleOn,
+  valueColor,
+  type Card,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import { LEASE, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, CachingMessage>();
@@ -36,6 +44,8 @@ export const waits = defineMetric<Waits>({
 /** One panel of the story. */
 interface Panel {
   readonly card: Card;
+  /** The node that took the step. */
+  readonly by?: NodeId;
   /** The lease that the step was taken under, if any. */
   readonly lease?: Lease;
 }
@@ -47,11 +57,13 @@ interface Story {
   readonly revoked: Lease;
   /** The version of the database's row, once a write has changed it. */
   readonly version: number;
+  /** The sender of the latest write or delete. */
+  readonly writer: NodeId;
 }
 
 const PANELS = 4;
 const DISH_EMBLEMS: Readonly<Record<string, string>> = {
-  soup: "steaming-bowl",
+  soup: "pot-of-food",
   spaghetti: "spaghetti",
 };
 
@@ -60,6 +72,11 @@ const dish = (title: string, value: unknown): Card => ({
   emblem: DISH_EMBLEMS[String(value)] ?? "fork-and-knife-with-plate",
   epoch: valueColor(String(value)),
   tokens: [{ text: String(value), epoch: valueColor(String(value)) }],
+});
+
+const withWriter = (story: Story, _: unknown, { peer }: { readonly peer: NodeId }): Story => ({
+  ...story,
+  writer: peer,
 });
 
 const add = (story: Story, panel: Panel): Story => ({
@@ -71,27 +88,33 @@ const add = (story: Story, panel: Panel): Story => ({
 export const story = defineMetric<Story>({
   id: "story",
   current: true,
-  start: () => ({ panels: [], issued: 0, revoked: 0, version: 0 }),
+  start: () => ({ panels: [], issued: 0, revoked: 0, version: 0, writer: "" }),
   on: {
     send: { Miss: (before, { lease }) => ({ ...before, issued: lease }) },
     deliver: {
-      Query(before, _, __, world) {
+      Update: withWriter,
+      Put: withWriter,
+      Delete: withWriter,
+      Query(before, _, { peer: by }, world) {
         const { value } = (world.node("db").disk["row"] as { value: unknown } | undefined) ?? {};
-        return add(before, { card: dish("Query", value), lease: before.issued });
+        return add(before, { card: dish("Query", value), by, lease: before.issued });
       },
-      Set(before, { value, version, lease }) {
+      Set(before, { value, version, lease }, { peer: by }) {
         const isStale = version !== null && version < before.version;
         const verdict: Card = isStale ? { severity: "bad", stamp: "stale" } : {};
-        return add(before, { card: { ...dish("Fill", value), ...verdict }, lease });
+        return add(before, { card: { ...dish("Fill", value), ...verdict }, by, lease });
       },
     },
     log: {
       committed: (before, { value, version }) =>
-        add({ ...before, version: version ?? 0 }, { card: dish("Write", value) }),
+        add(
+          { ...before, version: version ?? 0 },
+          { card: dish("Write", value), by: before.writer },
+        ),
       deleted: (before) =>
         add(
           { ...before, revoked: before.issued },
-          { card: { title: "Delete", emblem: "wastebasket" } },
+          { card: { title: "Delete", emblem: "wastebasket" }, by: before.writer },
         ),
       // The cache refuses a value in the step that delivers it, so that value is the last panel.
       refused(before) {
@@ -102,6 +125,7 @@ export const story = defineMetric<Story>({
       "kept-back": (before, { value }) =>
         add(before, {
           card: { ...dish("Write", value), severity: "warning", stamp: "cache only" },
+          by: before.writer,
         }),
     },
     crash: (before, { node }) =>
@@ -110,12 +134,12 @@ export const story = defineMetric<Story>({
   read: () => [],
   figure({ panels, revoked }, { settings }) {
     const cards = Array.from({ length: PANELS }, (_, i): Card => {
-      const { card = { value: "?", state: "open" }, lease } = panels[i] ?? {};
+      const { card = { value: "?", state: "open" }, by, lease } = panels[i] ?? {};
       const tokens = [...(card.tokens ?? [])];
       if (lease && ruleOn(settings, LEASE) && settings.parameters["policy"] === "cache-aside") {
         const state = lease <= revoked ? "gone" : "current";
-        tokens.push({ emblem: "ticket", text: formatLease(lease), tone: "candidate", state });
-      }
+        tokens.push({ emblem: "ticket", text: by!, tone: "candidate", state });
+      } else if (by) tokens.push({ text: by, tone: "plain" });
       return { ...card, tokens, tokensPerLine: 1, ...(i > 0 && { link: { sign: "to" } }) };
     });
     return { type: "cards", title: "What happened, in order", rows: [{ cards }] };

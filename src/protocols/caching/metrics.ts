@@ -26,6 +26,7 @@ import {
   type World,
   type SlidingWindow,
   type StepView,
+  type VisualMetric,
 } from "#sdk";
 import { ttlIn } from "./cache.ts";
 import { QUERY } from "./database.ts";
@@ -130,7 +131,7 @@ export const herd = defineMetric<Herd>({
       x: axis("time", { unit: "s" }),
       // Each web server runs one query at a time. The other two nodes are the cache and the database.
       y: axis("running queries", { from: 0, to: nodes.length - 2 }),
-      series: [measuredSeries("now", "this run", "steps", [...past, [time / SECOND, running]])],
+      series: [measuredSeries("now", "queries", "steps", [...past, [time / SECOND, running]])],
     },
   ],
   figure({ queries, fault: pastFault }, world) {
@@ -243,6 +244,25 @@ export const hits = defineMetric<Reads>({
     };
   },
 });
+
+/** Returns a metric that draws the same cards without the formula under them, for the lesson's scenes. */
+function withoutFormula<S>(metric: VisualMetric<S>, id: string): VisualMetric<S> {
+  return {
+    ...metric,
+    id,
+    read: () => [],
+    plots: () => [],
+    figure(state, world) {
+      const figure = metric.figure!(state, world);
+      return figure?.type === "cards"
+        ? { type: "cards", title: figure.title, rows: figure.rows }
+        : figure;
+    },
+  };
+}
+
+export const herdCards = withoutFormula(herd, "herd-cards");
+export const hitCards = withoutFormula(hits, "hit-cards");
 
 interface Staleness {
   readonly writes: readonly Write[];

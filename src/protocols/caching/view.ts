@@ -28,6 +28,7 @@ const web: StateStyle = {
   legend: "web server",
 };
 const loading: StateStyle = { ...web, tone: "candidate", legend: "waiting for the database" };
+const told: StateStyle = { ...web, tone: "leader", legend: "told to wait" };
 const cache: StateStyle = { role: "empty", tone: "follower", shape: "square" };
 const db: StateStyle = { role: "database", tone: "follower", shape: "hexagon" };
 
@@ -41,13 +42,13 @@ const styles: MessageStyles<CachingMessage> = {
   Miss: {
     glyph: "circle",
     tone: "candidate",
-    label: (m) => `miss · lease ${formatLease(m.lease)}`,
+    label: "miss",
   },
   Wait: { glyph: "ring", tone: "client", label: "wait" },
   Set: {
     glyph: "square",
     tone: "client",
-    label: (m) => `set ${valueOf(m)} · lease ${formatLease(m.lease)}`,
+    label: (m) => `set ${valueOf(m)}`,
     varies,
   },
   Delete: { glyph: "cross", tone: "client", label: `delete ${KEY}` },
@@ -60,7 +61,7 @@ const styles: MessageStyles<CachingMessage> = {
   Updated: { glyph: "circle", tone: "client", label: "written" },
 };
 
-export const legend = createLegend([{ web, loading }], styles);
+export const legend = createLegend([{ web, loading, told }], styles);
 
 /** Returns a dish as a picture, and as a row for layouts that have no room for pictures. */
 function dish(value: string, pending = false): Required<Pick<NodeView, "photos" | "rows">> {
@@ -91,7 +92,8 @@ function contents(copy?: Copy | null, expires?: string) {
 type Status = Pick<NodeView, "caption" | "severity" | "rows" | "photos">;
 
 /** Returns what a web server is doing, and the value that it's writing or that it last read or wrote. */
-function webStatus({ operation, last, lease }: WebServer, stateName: string): Status {
+function webStatus(server: WebServer, stateName: string): Status {
+  const { operation, last, lease } = server;
   if (stateName === "idle") {
     if (!last) return {};
     if (last.outcome !== "ok") return { caption: `${last.operation.f} timed out`, severity: "bad" };
@@ -106,19 +108,18 @@ function webStatus({ operation, last, lease }: WebServer, stateName: string): St
   }
   if (stateName !== "busy.loading")
     return { caption: stateName === "busy.waiting" ? "told to wait" : "asking the cache" };
-  return { caption: lease === null ? "skips the cache" : `has lease ${formatLease(lease)}` };
+  if (lease === null) return { caption: "skips the cache" };
+  return { caption: ruleOn(server, LEASE) ? "has a lease" : "querying" };
 }
 
 /** Returns the state of the cache's latest lease, or why its copy is at risk. */
 function cacheStatus({ copy, loader, revoked, ...settings }: Cache): Status {
   if (copy?.version === null) return { caption: "dirty", severity: "warning" };
-  if (!ruleOn(settings, LEASE)) return { caption: "ignores leases" };
-  if (copy || !loader) return {};
-  const lease = `lease ${formatLease(loader.lease)}`;
-  if (loader.lease > revoked) return { caption: `${lease} valid` };
+  if (!ruleOn(settings, LEASE) || copy || !loader) return {};
+  if (loader.lease > revoked) return { caption: "lease is valid" };
   return "refused" in loader
     ? { caption: `refused ${formatValue(loader.refused)}`, severity: "good" }
-    : { caption: `revoked ${formatLease(loader.lease)}`, severity: "warning" };
+    : { caption: "lease revoked", severity: "warning" };
 }
 
 /** With more queries than this at the same time, the database is drawn as overloaded. */
@@ -132,7 +133,7 @@ const webRenderer = createRenderer<WebServer>({
   body: "server",
   room: { rows: 1 },
   ...shared,
-  stateStyles: { idle: web, busy: web, "busy.loading": loading },
+  stateStyles: { idle: web, busy: web, "busy.loading": loading, "busy.waiting": told },
   view: (server, stateName) => ({
     ...webStatus(server, stateName),
     fields: [
