@@ -68,7 +68,7 @@ test("a crowded scene lists the words that the canvas has no room for", async ({
   await page.emulateMedia({ reducedMotion: "reduce" });
   const items = page.getByRole("list", { name: "Status" }).getByRole("listitem");
   await page.goto("./#/consistent-hashing?scene=1.2");
-  await expect(items.first()).toHaveText(/^Alice Read k16 = pizza/);
+  await expect(items.first()).toHaveText(/^Alice Got pizza!/);
   await visit(page, "#/client-server?scene=1.2");
   await expect(page.getByText("Alice has her ticket.").first()).toBeVisible();
   await expect(items).toHaveCount(0);

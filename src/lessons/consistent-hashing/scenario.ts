@@ -9,7 +9,7 @@ import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metric
 import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts";
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
-import { remainder, shares } from "../../protocols/consistent-hashing/close-ups.ts";
+import { remainder, replicas, shares } from "../../protocols/consistent-hashing/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
@@ -34,7 +34,7 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, copies, remainder, shares],
+  metrics: [keysMoved, loadSpread, ring, copies, remainder, shares, replicas],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

@@ -90,6 +90,7 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       "Keys per server": "Books for each friend",
       "Where’s the pizza?": "Who has the pizza book?",
       offline: "stuck",
+      "is overloaded": "has too many",
       partition: "wall",
       Placement: "Book rule",
       "Hash ring": "Round table",

@@ -1,5 +1,13 @@
 /** Close-ups of the arithmetic behind hash mod N, and of how evenly the keys are spread. */
-import { figureMetric, fingerprint, numeral, type Card, type CardRow } from "#sdk";
+import {
+  clockwiseFrom,
+  figureMetric,
+  fingerprint,
+  numeral,
+  virtualNodes,
+  type Card,
+  type CardRow,
+} from "#sdk";
 import type { View } from "./messages.ts";
 import { tableOf } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
@@ -37,6 +45,28 @@ export const remainder = figureMetric("remainder", (world) => {
   return { type: "cards", title: "Where’s the pizza?", rows: [...rows, division(now)] };
 });
 
+/** Shows which servers would hold the pizza recipe with three replicas, and which of them could serve it now. */
+export const replicas = figureMetric("replicas", (world) => {
+  const view = changeIn(world)?.now;
+  if (view?.placement !== "ring") return null;
+  const ring = virtualNodes(view.members, view.virtual, fingerprint);
+  const cards = [...clockwiseFrom(ring, fingerprint(PIZZA) >>> 0)]
+    .slice(0, 3)
+    .map((id, i): Card => ({
+      title: id,
+      epoch: colorOf(id),
+      emblem: "pizza",
+      ...(world.node(id).status === "crashed"
+        ? { state: "idle", stamp: "down" }
+        : { severity: "good", stamp: "ready" }),
+      ...(i > 0 && { link: { sign: "to" } }),
+    }));
+  return { type: "cards", title: "If there were three copies", rows: [{ cards }] };
+});
+
+/** A server is overloaded if it has more than this many times its fair share of the keys. */
+const OVERLOAD = 1.25;
+
 /** Compares the keys that each server stores with a fair share. */
 export const shares = figureMetric("shares", (world) => {
   const members = changeIn(world)?.now.members;
@@ -48,6 +78,9 @@ export const shares = figureMetric("shares", (world) => {
     if (value === 0 && !members.includes(id)) return [];
     return { label: id, value, text: String(value), epoch: colorOf(id) };
   });
+  const busiest = bars
+    .filter(({ value }) => value > Math.ceil(OVERLOAD * fair))
+    .toSorted((a, b) => b.value - a.value)[0];
   return {
     type: "bars",
     title: "Keys per server",
@@ -55,5 +88,7 @@ export const shares = figureMetric("shares", (world) => {
     max: 0.7 * keysIn(world),
     bars,
     line: { at: fair, text: "fair" },
+    below: busiest ? `${busiest.label} is overloaded.` : "No one is overloaded.",
+    severity: busiest ? "bad" : "good",
   };
 });

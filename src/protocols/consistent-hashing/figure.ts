@@ -189,7 +189,7 @@ function lookUp(world: World, key: string, copies: number) {
     }),
     headline:
       nodes.length > 1
-        ? { title: nodes.join(", "), text: `${nodes.length} copies of ${key}` }
+        ? { title: nodes.join(", "), text: `would hold ${key}` }
         : { title, text: `position ${toPercent(hash)}` },
   };
 }
@@ -221,9 +221,12 @@ function summarize(world: World, keys: readonly RingKey[]): Ring["headline"] | n
   if (down > 0)
     return { title: `${down} of ${keys.length}`, text: "keys offline", severity: "bad" };
   if (moved === 0) return null;
+  // Naming the only receiver makes it clear that the count covers just the latest change.
+  const receivers = [...new Set(keys.flatMap((key) => (key.moved ? [key.node] : [])))];
+  const done = receivers.length === 1 ? `moved to ${receivers[0]}` : "keys moved";
   return {
     title: `${moved} of ${keys.length}`,
-    text: open.length > 0 ? "keys moving" : "keys moved",
+    text: open.length > 0 ? "keys moving" : done,
     severity: moved > keys.length / 2 ? "bad" : "good",
   };
 }

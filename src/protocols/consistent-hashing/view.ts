@@ -2,6 +2,7 @@
 import {
   clientStyle,
   describeOperation,
+  formatValue,
   inMemory,
   createLegend,
   createMessageRenderer,
@@ -11,6 +12,7 @@ import {
   type Cell,
   type MessageStyles,
   type NodeRenderer,
+  type Operation,
   type StateStyle,
 } from "#sdk";
 import type { ClientContext } from "./client.ts";
@@ -225,16 +227,18 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
   body: "user",
   room: {},
   answer: ({ operation, outcome, value }) =>
-    operation.f === "read" && outcome === "ok" && value === null
-      ? { service: "failed", text: "No such key", note: describeOperation(operation) }
-      : {},
+    operation.f !== "read" || outcome !== "ok"
+      ? {}
+      : value === null
+        ? { service: "failed", text: "No such key", note: describeOperation(operation) }
+        : { text: `Got ${formatValue(value)}!`, note: operation.key },
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
   help,
   message,
   view({ op, operation, last, queue, change }, stateName) {
     const busy = stateName !== "idle" && operation !== null;
-    const caption = busy ? `${describeOperation(operation)} …` : outcomeOf(last);
+    const caption = busy ? describeWait(operation) : outcomeOf(last);
     return {
       tone: clientStyle.tone,
       ...(caption === undefined ? {} : { caption }),
@@ -247,6 +251,9 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
   },
   down,
 });
+
+const describeWait = (operation: Operation): string =>
+  operation.f === "read" ? `I need ${operation.key}` : `${describeOperation(operation)} …`;
 
 function outcomeOf(last: ClientContext["last"]): string | undefined {
   if (last === null) return undefined;
