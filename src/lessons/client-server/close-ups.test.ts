@@ -8,6 +8,8 @@ test.each([
   ["2-request-lost", 2.9, "screen", "rows.0.cards.1", { value: "$0" }],
   ["3-response-lost", 5, "screen", "rows.0.cards.1", { value: "$24", stamp: "paid twice" }],
   ["4-three-calls", 3, "time-spent", "rows.0.cards.2", { value: "1.6 s" }],
+  ["5-late", 161, "calls", "rows.0.cards.0", { title: "10 gave up" }],
+  ["6-one-retry", 603, "line", "rows.0.cards.0.tokens", { length: 181 }],
   ["6-one-retry", 603, "server", "bars.1", { text: "120%" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
   const figure = figureOf(play(scenario, `${run}.txt`, time), id);

@@ -1,11 +1,14 @@
 /** Close-ups of the inside of a call, what its client can see, where its time goes, and how late the responses are. */
 import {
+  contextOf,
   defineChecks,
+  figureMetric,
   SECOND,
   valueColor,
   type Card,
   type Micros,
   type NodeId,
+  type QueueContext,
   type Request,
   type Response,
   type VisualMetric,
@@ -70,27 +73,32 @@ const following = (id: string, figure: NonNullable<VisualMetric<Journeys>["figur
     },
   });
 
-/** Shows the layers that Alice's call goes through, with the one that is active lit up. */
+/** Shows the layers that Alice's call goes through and back, with the step that is active lit up. */
 export const layers = following("layers", ({ latest: { c1: call } }) => {
-  const isSelling = call?.arrived !== undefined && call.sold === 0;
-  const active = !call || call.ended !== undefined ? 0 : isSelling ? 2 : 1;
-  const isReply = (call?.sold ?? 0) > 0;
-  const text = isReply ? "OK|seat=F7" : "BUY|1";
-  const cards: Card[] = [
-    { title: "App", emblem: call?.answered ? "ticket" : "mobile-phone" },
-    { title: "Stub", emblem: "envelope" },
-    { title: "Server", emblem: isReply ? "ticket" : "gear" },
+  const { arrived, finished, ended } = call ?? {};
+  // The cards for the way back are numbered from the server to the app.
+  const active = !call ? 0 : ended ? 5 : finished ? 4 : arrived ? 2 : 1;
+  const card = (step: number, emblem: string, text: string): Card => {
+    const epoch = valueColor(step < 3 ? "request" : "ticket");
+    return {
+      ...(step < 3 && { title: ["App", "Stub", "Server"][step]! }),
+      epoch,
+      tokens: [{ emblem, text, epoch }],
+      ...(step >= active && { state: step === active ? "current" : "idle" }),
+      ...(step % 5 > 0 && { link: { sign: step < 3 ? "to" : "from" } }),
+    };
+  };
+  const there = [
+    card(0, "mobile-phone", "calls"),
+    card(1, "envelope", "packs"),
+    card(2, "gear", "sells"),
   ];
-  const notes = ["buyTicket()", call ? text : "…", isReply ? "sold" : isSelling ? "selling" : "…"];
-  const epoch = valueColor(isReply ? "ticket" : "request");
-  const row = cards.map((card, i): Card => ({
-    ...card,
-    epoch,
-    tokens: [{ text: notes[i]!, epoch }],
-    ...(i === active && { state: "current" }),
-    ...(i > 0 && { link: { sign: isReply ? "from" : "to" } }),
-  }));
-  return { type: "cards", title: "Inside one call", rows: [{ cards: row }] };
+  const back = [
+    card(5, "ticket", "Seat F7"),
+    card(4, "envelope", "unpacks"),
+    card(3, "envelope", "replies"),
+  ];
+  return { type: "cards", title: "Inside buyTicket()", rows: [{ cards: there }, { cards: back }] };
 });
 
 /** The price of a ticket, in dollars. */
@@ -205,4 +213,40 @@ export const responseTimes = defineMetric<Histogram>({
       severity: late > 0 ? "bad" : "good",
     };
   },
+});
+
+/** The most calls or requests that are drawn as dots, and how many go on a line. */
+const [MAX_DOTS, DOTS_PER_LINE] = [200, 20];
+
+/** Draws a dot for each of the latest calls that have ended, and marks those that timed out. */
+export const recentCalls = defineMetric<readonly boolean[]>({
+  id: "calls",
+  current: true,
+  start: () => [],
+  on: { return: (all, { data }) => [...all.slice(1 - MAX_DOTS), data.outcome === "ok"] },
+  read: () => [],
+  figure(all) {
+    const failed = all.filter((ok) => !ok).length;
+    const card: Card = {
+      title: `${failed} gave up`,
+      severity: failed > 0 ? "bad" : "good",
+      tokens: all.map((ok) => ({ severity: ok ? "good" : "bad" })),
+      tokensPerLine: DOTS_PER_LINE,
+    };
+    return { type: "cards", title: `The last ${all.length} calls`, rows: [{ cards: [card] }] };
+  },
+});
+
+/** Draws the server's whole queue, with the retries in their own color. */
+export const wholeQueue = figureMetric("line", (world) => {
+  const queue = contextOf<QueueContext>(world.node("s1"))?.queue ?? [];
+  const retries = queue.filter(({ attempt }) => attempt > 1).length;
+  const card: Card = {
+    title: `${queue.length} waiting, including ${retries} retries`,
+    tokens: queue
+      .slice(0, MAX_DOTS)
+      .map(({ attempt }) => ({ epoch: valueColor(attempt > 1 ? "retry" : "request") })),
+    tokensPerLine: DOTS_PER_LINE,
+  };
+  return { type: "cards", title: "The whole line", rows: [{ cards: [card] }] };
 });

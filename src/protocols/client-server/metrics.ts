@@ -213,7 +213,7 @@ export const server = counting({
       line: { at: 100, text: "100%" },
       bars: [
         { label: "Calls", value: load, text: `${load}%`, epoch: valueColor("request") },
-        { label: "With retries", value: total, text: `${total}%`, epoch: valueColor("retry") },
+        { label: "All requests", value: total, text: `${total}%`, epoch: valueColor("retry") },
       ],
       below: total > 100 ? "It can’t keep up." : "It can keep up.",
       severity: total > 100 ? "bad" : "good",
