@@ -117,7 +117,7 @@ export const scenario = lesson({
     Bestsellers: "A sticker",
     Loading: "Waiting",
     "The line, from newest to oldest": "The lunch line",
-    "Two ways to build a store": "Two ways to run a café",
+    "Two ways to build it": "Two ways to run a café",
     Monolith: "One big counter",
     Microservices: "Our café",
     programs: "counters",

@@ -51,11 +51,11 @@ test("dinner waits while a fenced write is being retried", () => {
 
 test("three consecutive keys hash to three shards", () => {
   const { rows } = figureAt("5-hashed", 1, "hashing") as Cards;
-  expect(new Set(rows.map(({ cards }) => cards[2]!.value)).size).toBe(3);
+  expect(new Set(rows.map(({ cards }) => cards[2]!.tokens![0]!.text)).size).toBe(3);
 });
 
 test("the global index lists every package in Rome", () => {
-  expect(figureAt("6-cities", 7, "indexes")).toHaveProperty(
+  expect(figureAt("6-cities", 6.9, "indexes")).toHaveProperty(
     "rows.0.cards.4.tokens",
     ["20", "420", "900"].map((text) => expect.objectContaining({ text })),
   );

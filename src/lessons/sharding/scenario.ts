@@ -115,7 +115,6 @@ export const scenario = lesson({
     machines: "clerks",
     fenced: "stopped",
     "Dinner waits until the write is saved": "Dinner waits for the news",
-    "other keys": "other cards",
     "Each picture is 1% of the reads": "Who has the longest line?",
     reads: "questions",
     "Shard by": "Cards are",

@@ -3,6 +3,7 @@ import {
   contextOf,
   defineChecks,
   figureMetric,
+  plural,
   SECOND,
   valueColor,
   type Card,
@@ -242,7 +243,7 @@ export const wholeQueue = figureMetric("line", (world) => {
   const queue = contextOf<QueueContext>(world.node("s1"))?.queue ?? [];
   const retries = queue.filter(({ attempt }) => attempt > 1).length;
   const card: Card = {
-    title: `${queue.length} waiting, including ${retries} retries`,
+    title: `${queue.length} waiting, including ${plural(retries, "{n} retry", "{n} retries")}`,
     tokens: queue
       .slice(0, MAX_DOTS)
       .map(({ attempt }) => ({ epoch: valueColor(attempt > 1 ? "retry" : "request") })),

@@ -210,5 +210,5 @@ export const monolith = figureMetric("monolith", ({ nodes }) => {
       state: "current",
     },
   ];
-  return { type: "cards", title: "Two ways to build a store", rows: [{ cards }] };
+  return { type: "cards", title: "Two ways to build it", rows: [{ cards }] };
 });

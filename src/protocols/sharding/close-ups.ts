@@ -61,7 +61,7 @@ export const hashing = figureMetric("hashing", (world) => ({
       cards: [
         { emblem: "package", value: String(key) },
         { value: String(slot), link: { sign: "to", text: "hash" } },
-        { value: owner, epoch: colorOf(owner), link: { sign: "to", text: "shard" } },
+        { tokens: [{ text: owner, epoch: colorOf(owner) }], link: { sign: "to", text: "shard" } },
       ],
     };
   }),
@@ -204,7 +204,7 @@ function heatMap(loads: Loads, world: World): Bars | null {
       return {
         label: TICKS.has(from) ? String(from) : "",
         value,
-        text: i === starts.length >> 1 ? owner : "",
+        text: i === 0 ? owner : "",
         epoch: colorOf(owner),
       };
     });
@@ -244,7 +244,11 @@ function hotKey(loads: Loads, world: World): Cards {
   });
   const factor = capacityOf(loads, world);
   const moved = pandas * (SALTS - 1);
-  const copies: Card = { ...line("The panda’s other keys", moved, moved), tone: "client" };
+  const copies: Card = {
+    ...line("", moved, moved),
+    title: "Pandas now on other shards",
+    tone: "client",
+  };
   return {
     type: "cards",
     title: "Each picture is 1% of the reads",
