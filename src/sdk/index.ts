@@ -271,7 +271,7 @@ export type {
 export type { Bar, Bars, Card, CardRow, Cards, Token } from "./view/close-up.ts";
 export { mapLayout, type City } from "./view/cities.ts";
 export type { ClockCorrection, StoredRow, Tape, ThreadPool } from "./view/parts.ts";
-export { photoClientRenderer, photoOf } from "./view/photo-album.ts";
+export { photoClientRenderer, photoLabel, photoOf } from "./view/photo-album.ts";
 export type { Plot, Series } from "./view/plot.ts";
 export type { Position } from "./view/scenario-view.ts";
 export type {

@@ -13,22 +13,22 @@ const card = (action: string, value: string) => ({ value, tokens: [{ text: actio
 
 test("a linearizable store's order matches real time", () => {
   expect(orderAt("1-one-copy", 2.1)).toMatchObject({
-    rows: [{ cards: [card("write x", "Sat"), card("write x", "Sun"), card("read x", "Sun")] }],
-    title: "Operations, in real-time order",
+    rows: [{ cards: [card("write", "Sat"), card("write", "Sun"), card("read day", "Sun")] }],
+    title: "One order that explains it",
   });
 });
 
 test("a read that is still waiting comes last, without a value", () => {
-  const waiting = { ...card("read x", "?"), state: "open" };
+  const waiting = { ...card("read day", "?"), state: "open" };
   expect(orderAt("1-one-copy", 1.5)).toMatchObject({
-    rows: [{ cards: [card("write x", "Sat"), card("write x", "Sun"), waiting] }],
+    rows: [{ cards: [card("write", "Sat"), card("write", "Sun"), waiting] }],
   });
 });
 
 test("a stale read comes earlier in the order than in real time", () => {
-  const moved = { ...card("read x", "Sat"), stamp: "moved up" };
+  const moved = { ...card("read day", "Sat"), stamp: "moved up" };
   expect(orderAt("2-own-copy", 1.45)).toMatchObject({
-    rows: [{ cards: [card("write x", "Sat"), moved, card("write x", "Sun")] }],
+    rows: [{ cards: [card("write", "Sat"), moved, card("write", "Sun")] }],
     title: "An order that ignores real time",
   });
 });
@@ -36,8 +36,8 @@ test("a stale read comes earlier in the order than in real time", () => {
 test("if no order explains the results, the figure lists each client's operations", () => {
   expect(orderAt("3-one-van-causal", 1.91)).toMatchObject({
     rows: [
-      { label: "c2", cards: [{ title: "write x Yes" }, { title: "read y = No" }] },
-      { label: "c3", cards: [{ title: "write y Yes" }, { title: "read x = No" }] },
+      { label: "c2", cards: [{ title: "write Bob Yes" }, { title: "read Carol = No" }] },
+      { label: "c3", cards: [{ title: "write Carol Yes" }, { title: "read Bob = No" }] },
     ],
     title: "No single order explains this",
   });
@@ -57,8 +57,8 @@ at 10.5s client c3 read x`;
   const at = run.scenario.metrics.findIndex(({ id }) => id === explainingOrder.id);
   const figure = explainingOrder.figure!(run.world.metrics[at] as never, run.world);
   expect(figure?.type === "table" && figure.rows.at(-1)!.cells).toMatchObject([
-    { text: "write x Sun" },
-    { text: "read y = nothing" },
-    { text: "read x = nothing", tone: "traitor" },
+    { text: "write Sun" },
+    { text: "read food = nothing" },
+    { text: "read day = nothing", tone: "traitor" },
   ]);
 });

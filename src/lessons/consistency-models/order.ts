@@ -18,6 +18,7 @@ import {
   type TraceEvent,
   type VisualMetric,
 } from "#sdk";
+import { labelOf, requestOf } from "../../protocols/consistency-models/party.ts";
 import { isDay } from "../../protocols/consistency-models/words.ts";
 
 /** The figure handles up to nine operations, each with a call and a return. */
@@ -88,7 +89,10 @@ export const explainingOrder: VisualMetric<Seen> = {
         ({ id, returned }) => returned === null && !witness?.includes(id),
       );
       const last = pending.toSorted((a, b) => Number(a.f === "write") - Number(b.f === "write"));
-      return ordered([...describeOperations(witness), ...last]);
+      // A write of No only sets up the van’s scene.
+      return ordered(
+        [...describeOperations(witness), ...last].filter(({ input }) => input !== "No"),
+      );
     }
     return answer === "no" ? contradiction(describeOperations(evidence)) : null;
   },
@@ -106,10 +110,13 @@ function ordered(operations: readonly HistoryOperation[]): Cards {
   }));
   return {
     type: "cards",
-    title: moved.includes(true)
-      ? "An order that ignores real time"
-      : "Operations, in real-time order",
-    rows: [{ cards: chained(cards.slice(-MAX_CARDS)) }],
+    title: moved.includes(true) ? "An order that ignores real time" : "One order that explains it",
+    rows: [
+      {
+        cards:
+          cards.length > 0 ? chained(cards.slice(-MAX_CARDS)) : [{ value: "?", state: "open" }],
+      },
+    ],
   };
 }
 
@@ -147,7 +154,7 @@ function latestOperations(latest: Seen["latest"]): Table {
 }
 
 function cardOf({ f, key, input, output, returned }: HistoryOperation): Card {
-  const action = { text: `${f} ${String(key)}` };
+  const action = { text: f === "read" ? requestOf({ f, key: String(key) }) : f };
   if (f === "read" && returned === null) return { value: "?", tokens: [action], state: "open" };
   const value = formatValue((f === "write" ? input : output) ?? null);
   return {
@@ -162,7 +169,10 @@ function cardOf({ f, key, input, output, returned }: HistoryOperation): Card {
 function describe(f: string, key: unknown, value: unknown) {
   const text = formatValue(value ?? null);
   return {
-    text: f === "write" ? `write ${String(key)} ${text}` : `read ${String(key)} = ${text}`,
+    text:
+      f === "write"
+        ? `write ${labelOf({ key: String(key), value: text })}`
+        : `${requestOf({ f, key: String(key) })} = ${text}`,
     epoch: valueColor(text),
   };
 }

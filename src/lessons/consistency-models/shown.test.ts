@@ -19,8 +19,8 @@ test("a replica stops showing a request after its client gives up", () => {
     const { state, spec } = run.world.node(id);
     return scenario.renderers[spec.kind]!.view(state, spec).caption;
   };
-  expect(caption(3, "n3")).toBe("needs a number");
-  expect(caption(3, "c3")).toBe("Checking x…");
+  expect(caption(3, "n3")).toBe("waiting its turn");
+  expect(caption(3, "c3")).toBe("Checking day…");
   expect(caption(7.9, "n3")).toBe(undefined);
 });
 
@@ -47,7 +47,7 @@ test("a read of an unwritten key shows “nothing”", () => {
         ? [renderer.message(event.data.message).label]
         : [],
     );
-  expect(answers).toEqual(["y = nothing"]);
+  expect(answers).toEqual(["nothing"]);
   const { state, spec } = run.world.node("c3");
   expect(renderer.view(state, spec).caption).toBe("read y = nothing");
 });

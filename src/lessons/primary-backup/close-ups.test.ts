@@ -25,3 +25,9 @@ test("a failover promotes the longest log and then serves Bob", () => {
     rows: [{ cards: [{}, {}, { value: "n2" }, { value: "c2" }] }],
   });
 });
+
+test("only an asynchronous write is acknowledged with one copy", () => {
+  const atRisk = (run: string) => figureOf(play(scenario, run, 2.6), "risk");
+  expect(atRisk("3-toy-semi.txt")).toHaveProperty("bars.1.value", 0);
+  expect(atRisk("3-toy-async.txt")).not.toHaveProperty("bars.1.value", 0);
+});

@@ -37,7 +37,7 @@ import { replicationLegend, replicationRenderers } from "../../protocols/primary
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { costs, uploads } from "../../protocols/primary-backup/close-ups.ts";
+import { costs, risk, uploads } from "../../protocols/primary-backup/close-ups.ts";
 import { pings, steps } from "../../protocols/primary-backup/operator-close-ups.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
@@ -132,6 +132,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       costs,
       steps,
       pings,
+      risk,
     ],
   };
 }

@@ -1,4 +1,4 @@
-/** Shows the values of x and y as the lesson's story: a party's day, its food, and who has claimed the van. */
+/** Shows keys and values as the lesson's story: a party's day (x), its food (y), and who has claimed the van. */
 import {
   formatValue,
   photoOf,
@@ -11,12 +11,35 @@ import { isDay } from "./words.ts";
 
 type Photo = NonNullable<NodeView["photos"]>[number];
 
+const TOPICS = new Map([
+  ["x", "day"],
+  ["y", "food"],
+  ["bob", "Bob"],
+  ["carol", "Carol"],
+]);
+const topicOf = (key = "x") => TOPICS.get(key) ?? key;
+
 const isClaim = (value: string) => value === "Yes" || value === "No";
+
+/** Names a written value. A claim on the van needs its owner's name. */
+export function labelOf({ key, value }: Pick<Operation, "key" | "value">): string {
+  const text = formatValue(value);
+  return isClaim(text) ? `${topicOf(key)} ${text}` : text;
+}
+
+/** Names an operation, as in `read day` or `write Sun`. */
+export const requestOf = (operation: Operation): string =>
+  `${operation.f} ${operation.f === "read" ? topicOf(operation.key) : labelOf(operation)}`;
 
 /** Returns the picture of a stored or buffered value. Someone who hasn't claimed the van is at home. */
 export function pictureOf({ key = "x", value, pending = false }: StoredRow): Photo {
   if (isClaim(value))
-    return { value, label: `${key} ${value}`, subject: value === "Yes" ? "van" : "house", pending };
+    return {
+      value,
+      label: labelOf({ key, value }),
+      subject: value === "Yes" ? "van" : "house",
+      pending,
+    };
   if (isDay(value)) return { value, label: value, subject: "balloons", pending };
   // Any other value is a food, unless it's one of the album's photos.
   const { subject } = photoOf({ key, value });
@@ -25,7 +48,7 @@ export function pictureOf({ key = "x", value, pending = false }: StoredRow): Pho
 
 /** Returns what a client says while it waits. */
 export function questionOf({ f, key, value }: Operation): string {
-  return f === "read" ? `Checking ${key}…` : `Saving ${formatValue(value)}…`;
+  return f === "read" ? `Checking ${topicOf(key)}…` : `Saving ${formatValue(value)}…`;
 }
 
 /** Returns what a client says after a successful request. */
@@ -34,7 +57,7 @@ export const answerOf: NonNullable<NodeRenderer["answer"]> = ({ operation, outco
   const isRead = operation.f === "read";
   const text = formatValue(isRead ? value : operation.value);
   if (isRead && isClaim(text))
-    return { text: text === "No" ? "No? I’ll drive!" : "Yes? I’ll wait." };
+    return { text: text === "No" ? "It’s free. I’ll drive!" : "It’s taken. I’ll stay." };
   if (!isRead && text === "Yes") return { text: "I want the van" };
   if (isClaim(text)) return {};
   if (!isRead) return { text: `Saved ${text}` };

@@ -1,7 +1,6 @@
 /** How the five stores' replicas and messages look. A value has the same color everywhere. */
 import {
   clientRenderer,
-  describeOperation,
   formatValue,
   createLegend,
   createMessageRenderer,
@@ -9,6 +8,8 @@ import {
   valueColor,
   createRenderer,
   type Cell,
+  type ClientReply,
+  type ClientRequest,
   type LegendEntry,
   type Message,
   type MessageStyles,
@@ -34,7 +35,7 @@ import type {
 import { isSequencer, type OrderContext, type OrderDisk } from "./ordered-state.ts";
 import type { Store, StoreContext, StoreDisk } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
-import { answerOf, pictureOf, questionOf } from "./party.ts";
+import { answerOf, labelOf, pictureOf, questionOf, requestOf } from "./party.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
 const blocked = { role: "replica", tone: "candidate", shape: "dashed" } as const;
@@ -60,7 +61,15 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
   view,
   diskFields,
 }: StoreStyle<C, D, M>): Readonly<Record<string, NodeRenderer>> {
-  const message = createMessageRenderer(messages);
+  const styled = createMessageRenderer(messages);
+  const message: NodeRenderer["message"] = (sent, isBrief) => {
+    const view = styled(sent, isBrief);
+    const own = sent as ClientRequest | ClientReply;
+    if (own.type === "ClientRequest") return { ...view, label: requestOf(own.operation) };
+    return own.type === "ClientReply" && own.reads
+      ? { ...view, label: formatValue(own.value) }
+      : view;
+  };
   const contents = (disk: Partial<D>, buffered: readonly StoredRow[] = []) => {
     const copies = Object.entries(disk.copies ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
     const rows = copies.map(([key, { value }]): StoredRow => ({ key, value: formatValue(value) }));
@@ -129,7 +138,7 @@ const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Deliver
     Submit: {
       glyph: "triangle",
       tone: "candidate",
-      label: ({ operation }) => describeOperation(operation),
+      label: ({ operation }) => requestOf(operation),
       varies: ({ operation }) => colorOf(operation),
       legend: "Submit: requests a number",
     },
@@ -138,7 +147,7 @@ const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Deliver
       tone: "leader",
       label({ entries: [first, ...more] }) {
         const { index, operation } = first!;
-        return `#${index} ${describeOperation(operation)}${more.length === 0 ? "" : ` +${more.length}`}`;
+        return `#${index} ${requestOf(operation)}${more.length === 0 ? "" : ` +${more.length}`}`;
       },
       varies: ({ entries }) => colorOf(entries[0]!.operation),
       legend: "Ordered: a numbered operation",
@@ -153,14 +162,14 @@ const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Deliver
   view(context) {
     const { early, delivered, pending } = context;
     return {
-      ...(isSequencer(context) && { ...sequencer, caption: "sequencer" }),
+      ...(isSequencer(context) && { ...sequencer, caption: "sets the order" }),
       badge: { text: `#${delivered}`, title: `has applied every operation up to #${delivered}` },
-      ...(pending !== null && { caption: "needs a number", severity: "warning" }),
+      ...(pending !== null && { caption: "waiting its turn", severity: "warning" }),
       ...holding(early.filter(({ applied }) => !applied).map(({ entry }) => entry.operation)),
     };
   },
   diskFields({ delivered = 0, log = [], last = 0 }) {
-    const entries = log.map(({ index, operation }) => `${index}: ${describeOperation(operation)}`);
+    const entries = log.map(({ index, operation }) => `${index}: ${requestOf(operation)}`);
     return [
       ["delivered", delivered],
       ...(last > 0
@@ -184,7 +193,7 @@ const causalStyle: StoreStyle<CausalContext, CausalDisk, CausalUpdate | Acknowle
     CausalUpdate: {
       glyph: "triangle",
       tone: "candidate",
-      label: ({ key, value }) => `${key} ${formatValue(value)}`,
+      label: labelOf,
       varies: colorOf,
       legend: "a write, with its dependencies",
     },
@@ -214,7 +223,7 @@ const gossipStyle: StoreStyle<StoreContext, StoreDisk, Update | Compare | Newer>
     Update: {
       glyph: "triangle",
       tone: "candidate",
-      label: ({ key, copy }) => `${key} ${formatValue(copy.value)}`,
+      label: ({ key, copy }) => labelOf({ key, value: copy.value }),
       varies: ({ copy }) => colorOf(copy),
       legend: "Update: a write, sent once",
     },

@@ -91,7 +91,7 @@ const settle =
 
 const EMBLEMS = new Map([
   ["Puppy", "dog-face"],
-  ["Wedding", "wedding"],
+  ["Wedding", "woman-with-veil"],
   ["Beach", "beach-with-umbrella"],
 ]);
 

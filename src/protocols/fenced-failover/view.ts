@@ -6,13 +6,16 @@ import {
   createMessageRenderer,
   onDisk,
   photoClientRenderer,
+  photoLabel,
   photoOf,
   plural,
   createRenderer,
   type Badge,
   type Cell,
   type Field,
+  type Message,
   type MessageStyles,
+  type MessageView,
   type NodeRenderer,
   type NodeView,
   type StateStyle,
@@ -75,7 +78,12 @@ const messages: MessageStyles<FailoverMessage> = {
   },
 };
 
-const viewMessage = createMessageRenderer(messages);
+const style = createMessageRenderer(messages);
+
+function viewMessage(message: Message): MessageView {
+  const view = style(message);
+  return { ...view, label: photoLabel(message) ?? view.label };
+}
 
 // ── Epochs and blocks ─────────────────────────────────────────────────────────────────────────────────────────
 
@@ -202,7 +210,7 @@ const serverRenderer = createRenderer<ServerContext, ServerContext>({
 // ── The disk ──────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** How many blocks fit in the disk's body. */
-const PHOTOS = 2;
+const PHOTOS = 3;
 
 const storage = { role: "storage", tone: "plain", shape: "square", ring: "access" } as const;
 
@@ -236,8 +244,8 @@ const diskRenderer = createRenderer<DiskContext, DiskContext>({
     const { cells, photos, fields } = holdingsOf(disk);
     return {
       tone: "plain",
-      ...(highest > 0 ? { badge: epochBadge(highest) } : {}),
-      caption: rules[FENCING] === false ? "no epoch check" : `accepts e${highest} and up`,
+      ...(highest > 0 && rules[FENCING] !== false ? { badge: epochBadge(highest) } : {}),
+      caption: rules[FENCING] === false ? "accepts any write" : `accepts e${highest} and up`,
       cells,
       photos,
       severity: rules[FENCING] === false ? "warning" : "plain",

@@ -5,6 +5,7 @@ import {
   formatValue,
   nodeSelectors,
   plural,
+  SECOND,
   valueColor,
   type Card,
   type Micros,
@@ -21,14 +22,14 @@ const servers = nodeSelectors(SERVER);
 
 const EMBLEMS = new Map([
   ["Puppy", "dog-face"],
-  ["Wedding", "wedding"],
+  ["Wedding", "woman-with-veil"],
   ["Beach", "beach-with-umbrella"],
   ["Cake", "birthday-cake"],
 ]);
 const emblemOf = (photo: string) => EMBLEMS.get(photo) ?? "framed-picture";
 
 /** The most photos that a close-up has room for. */
-const MAX_SHOWN = 4;
+const MAX_SHOWN = 3;
 
 interface Request {
   readonly client: NodeId;
@@ -142,5 +143,48 @@ export const costs = defineMetric<Costs>({
       };
     });
     return { type: "cards", title: "The wait for “Saved,” and what it buys", rows: [{ cards }] };
+  },
+});
+
+/** The times of the latest write, in simulated µs. Each is null until it happens. */
+interface Risk extends Request {
+  readonly began: Micros;
+  readonly saved: Micros | null;
+  /** When a second server had the write. */
+  readonly copied: Micros | null;
+}
+
+/** Shows how long the latest write's client waited, and how long the write then had only one copy. */
+export const risk = defineMetric<Risk | null>({
+  id: "risk",
+  start: () => null,
+  on: {
+    call: (last, { node, time, data: { op, operation } }) =>
+      operation.f === "write" ? { client: node, op, began: time, saved: null, copied: null } : last,
+    return: (last, { node, time, data: { op, outcome } }) =>
+      last?.client === node && last.op === op && outcome === "ok" ? { ...last, saved: time } : last,
+  },
+  step: (last, _, world) =>
+    last?.copied === null && holdersOf(world, last).length > 1
+      ? { ...last, copied: world.time }
+      : last,
+  read: () => [],
+  figure(last, { time }) {
+    if (!last) return null;
+    const saved = last.saved ?? time;
+    const bar = (label: string, value: Micros) => ({ label, value, text: formatSeconds(value) });
+    return {
+      type: "bars",
+      title: "Wait, or risk the photo?",
+      direction: "rows",
+      max: SECOND,
+      bars: [
+        { ...bar(`${last.client} waits`, saved - last.began), severity: "warning" },
+        {
+          ...bar("“Saved,” with one copy", Math.max(0, (last.copied ?? time) - saved)),
+          severity: "bad",
+        },
+      ],
+    };
   },
 });

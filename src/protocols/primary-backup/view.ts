@@ -6,6 +6,7 @@ import {
   createMessageRenderer,
   onDisk,
   photoClientRenderer,
+  photoLabel,
   photoOf,
   plural,
   createRenderer,
@@ -51,7 +52,8 @@ const messages: MessageStyles<ReplicationMessage> = {
   UpdateAck: {
     glyph: "circle",
     tone: "follower",
-    label: ({ length }) => (length < 0 ? "needs full log" : `has ${length}`),
+    label: ({ length }) =>
+      length < 0 ? "needs full log" : plural(length, "has {n} write", "has {n} writes"),
     legend: "acknowledgment",
   },
   Refused: {
@@ -82,7 +84,12 @@ const style = createMessageRenderer(messages);
 function viewMessage(message: Message): MessageView {
   const { type, operation } = message as ClientRequest;
   const manual = type === "ClientRequest" && operation.f === "failover";
-  return { ...style(message), ...(manual ? { glyph: "triangle" } : {}) };
+  const view = style(message);
+  return {
+    ...view,
+    label: photoLabel(message) ?? view.label,
+    ...(manual ? { glyph: "triangle" } : {}),
+  };
 }
 
 // ── Servers ───────────────────────────────────────────────────────────────────────────────────────────────────
@@ -165,7 +172,7 @@ function serverCaption(
     case "backup.behind":
       return { caption: `syncing with ${server.primary ?? ""}` };
     case "backup.sealed":
-      return { caption: `sealed, ${writes(server.log.length)}` };
+      return { caption: `waiting, ${writes(server.log.length)}` };
     default:
       return server.dropped > 0
         ? { caption: `erased ${writes(server.dropped)}`, severity: "warning" }
@@ -228,12 +235,14 @@ const operatorStyles = {
   promoting: { ...busy, ring: "suspicion" },
 } satisfies Record<string, StateStyle>;
 
-function operatorCaption({ primary, sealed, servers }: OperatorContext, stateName: string): string {
+function operatorCaption({ primary, sealed }: OperatorContext, stateName: string): string {
   switch (stateName) {
     case "alarmed":
       return `${primary ?? ""} timed out`;
     case "sealing":
-      return `${Object.keys(sealed).length} of ${servers.length} sealed`;
+      return Object.keys(sealed).length === 0
+        ? "starting a failover"
+        : `${Object.keys(sealed).length} replied`;
     case "promoting":
       return `promoting ${primary ?? ""}`;
     default:

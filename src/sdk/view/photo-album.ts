@@ -1,6 +1,7 @@
 /** Draws a key-value store as a photo album: each value is a photo, and the key x is the album's cover. */
 import type { Message } from "../../sim/behavior.ts";
 import { formatValue } from "../../sim/operation.ts";
+import type { ClientReply, ClientRequest } from "../clients/client.ts";
 import { clientRenderer } from "../clients/client-view.ts";
 import type { Parts } from "./parts.ts";
 import type { MessageView, NodeRenderer } from "./view.ts";
@@ -19,6 +20,16 @@ export function photoOf(write: { readonly key: string; readonly value: unknown }
   const value = formatValue(write.value);
   const label = write.key === "x" ? value : `${write.key} ${value}`;
   return { value, label, subject: SUBJECTS.get(value) ?? "landscape" };
+}
+
+/** Returns the label of a client's request or reply in the album's words, or undefined if it has none. */
+export function photoLabel(message: Message): string | undefined {
+  const sent = message as ClientRequest | ClientReply;
+  if (sent.type === "ClientReply")
+    return sent.ok && typeof sent.value === "string" ? sent.value : undefined;
+  if (sent.type !== "ClientRequest" || sent.operation.key !== "x") return undefined;
+  const { f, value } = sent.operation;
+  return f === "read" ? "get cover" : `upload ${formatValue(value)}`;
 }
 
 /** Creates the renderer for a standard client that says which photo it saved or sees. */
