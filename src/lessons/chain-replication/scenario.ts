@@ -73,7 +73,7 @@ function linked(from: NodeSpec, to: NodeSpec): boolean {
 
 export const scenario = lesson({
   id: "chain-replication",
-  emblems: { server: "airplane-departure", master: "clipboard" },
+  emblems: { master: "clipboard" },
   version: 3,
   names: {
     c1: "Alice",
@@ -102,6 +102,7 @@ export const scenario = lesson({
     "Tail only": "The last one",
     "Any server (CRAQ)": "Anyone",
     committed: "in ink",
+    "in Sent list": "in pencil",
     dirty: "some pencil",
     clean: "all ink",
     version: "note",

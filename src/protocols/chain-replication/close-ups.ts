@@ -1,5 +1,13 @@
-/** Close-ups of where the answers to his reads send Bob, and of the steps of a CRAQ read. */
-import { defineChecks, formatValue, valueColor, type Card, type NodeId, type World } from "#sdk";
+/** Close-ups of each server's gate, of where his reads send Bob, of a chain's costs, and of a CRAQ read. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  valueColor,
+  type Card,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { GATE } from "./clients.ts";
 import { chainIn, servers } from "./invariants.ts";
 import type { ChainMessage } from "./messages.ts";
@@ -20,6 +28,46 @@ const gateCard = (gate: string, emblem: string): Card => ({
 });
 const UNKNOWN: Card = { value: "?", state: "open" };
 
+/** Shows each server's newest gate as a departure board. One that's still in the Sent list is dashed. */
+export const departures = figureMetric("departures", (world) => {
+  const cards = chainIn(world).map((title, i): Card => {
+    const { values, sent } = replicaAt(world, title);
+    const pending = sent.findLast(({ key }) => key === GATE);
+    return {
+      title,
+      ...gateCard(formatValue(pending?.value ?? values[GATE]), "airplane-departure"),
+      ...(pending
+        ? { state: "open", severity: "warning", stamp: "in Sent list" }
+        : { stamp: "committed" }),
+      ...(i > 0 && { link: { sign: "to" } }),
+    };
+  });
+  return { type: "cards", title: "Departure gate", rows: [{ cards }] };
+});
+
+/** Compares the chain with a primary that has as many replicas and waits for all of its backups. */
+export const tradeOff = figureMetric("trade-off", (world) => {
+  const replicas = chainIn(world).length;
+  const count = (title: string, length: number, emblem: string, isBetter: boolean): Card => ({
+    title,
+    value: String(length),
+    tokens: Array.from({ length }, () => ({ emblem })),
+    severity: isBetter ? "good" : "warning",
+  });
+  const row = (label: string, copies: number, delays: number) => ({
+    label,
+    cards: [
+      count("Copies it sends", copies, "envelope", copies === 1),
+      count("Delays", delays, "stopwatch", delays <= 4),
+    ],
+  });
+  return {
+    type: "cards",
+    title: `One write, ${replicas} replicas`,
+    rows: [row("Primary", replicas - 1, 4), row("Head", 1, replicas + 1)],
+  };
+});
+
 /** Shows the last two answers to a read of the gate, and whether each matched the tail's value when it was given. */
 export const gates = defineMetric<readonly Card[]>({
   id: "gates",
@@ -31,21 +79,18 @@ export const gates = defineMetric<readonly Card[]>({
         const gate = formatValue(value);
         const answer: Card = {
           title: `${node} said`,
-          ...gateCard(gate, "person-running"),
           ...(gate === committedGate(world)
-            ? { stamp: "committed" }
-            : { severity: "bad", stamp: "no plane!" }),
+            ? { ...gateCard(gate, "airplane-departure"), severity: "good", stamp: "there it is" }
+            : { ...gateCard(gate, "person-shrugging"), severity: "bad", stamp: "no plane!" }),
         };
         return [...answers.slice(-1), answer];
       },
     },
   },
   read: () => [],
-  figure([first = UNKNOWN, second = UNKNOWN], world) {
-    const plane = { title: "The plane", ...gateCard(committedGate(world), "airplane-departure") };
-    const cards: Card[] = [plane, { ...first, link: { sign: "vs." } }];
-    cards.push({ ...second, link: { sign: "to", text: "then" } });
-    return { type: "cards", title: "Which gate?", rows: [{ cards }] };
+  figure([first = UNKNOWN, second = UNKNOWN]) {
+    const cards: Card[] = [first, { ...second, link: { sign: "to", text: "then" } }];
+    return { type: "cards", title: "What does c2 find at the gate?", rows: [{ cards }] };
   },
 });
 

@@ -23,7 +23,7 @@ import {
 import type { logEvents } from "./text.ts";
 import type { ChainMessage } from "./messages.ts";
 import { chainIn, LIMITS, servers } from "./invariants.ts";
-import { gates, lookup } from "./close-ups.ts";
+import { departures, gates, lookup, tradeOff } from "./close-ups.ts";
 import { countdowns } from "./countdowns.ts";
 import { offeredLoad } from "./clients.ts";
 import { READ_TIME } from "./read-queue.ts";
@@ -225,7 +225,7 @@ const readsByServer: typeof throughput = {
     const max = SECOND / READ_TIME;
     return {
       type: "bars",
-      title: `${numeral(totalRate(served, world))} reads per second in all`,
+      title: `${numeral(loadIn(world))} reads per second: who answers?`,
       direction: "columns",
       max,
       bars,
@@ -243,4 +243,6 @@ export const metrics = [
   lookup,
   countdowns,
   staleReads,
+  departures,
+  tradeOff,
 ];

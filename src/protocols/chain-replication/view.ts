@@ -123,7 +123,7 @@ function statusOf(server: Server, stateName: string) {
     return {
       caption:
         parameters["reads"] === "apportioned"
-          ? `${dirty.key} is dirty`
+          ? `${formatValue(dirty.value)} not confirmed`
           : `${replica.sent.length} in Sent list`,
     };
   return chain.length === 1 ? { caption: "head and tail" } : {};
