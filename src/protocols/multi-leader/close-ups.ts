@@ -4,6 +4,7 @@ import {
   compareTags,
   covers,
   defineChecks,
+  figureMetric,
   formatSeconds,
   formatValue,
   valueColor,
@@ -84,7 +85,7 @@ function linkBetween(a: Write, b: Write, world: World): NonNullable<Card["link"]
   if (byTimestamp(world.settings)) return { sign: a.at === b.at ? "=" : a.at < b.at ? "<" : ">" };
   return covers(causalContext([b]), causalContext([a]))
     ? { sign: "<" }
-    : { sign: "≠", text: "concurrent" };
+    : { sign: "vs.", text: "concurrent" };
 }
 
 /** Compares the latest writes of x by timestamp or version vector, and shows which ones the last leader keeps. */
@@ -126,7 +127,12 @@ export const versions = defineMetric<readonly Write[]>({
       };
     });
     if (cards.length === 0) cards.push({ value: "?", state: "open" });
-    return { type: "cards", title: `What does ${id} keep?`, rows: [{ cards }] };
+    const isConflict = cards.at(-1)!.link?.text !== undefined;
+    return {
+      type: "cards",
+      title: isConflict ? "Each has a write that the other lacks" : `What does ${id} keep?`,
+      rows: [{ cards }],
+    };
   },
 });
 
@@ -151,9 +157,12 @@ export const union: typeof versions = {
       return { title, tone: "leader", tokens, tokensPerLine: 1 };
     };
     const isMerged = a && b && hasReceived(a) && hasReceived(b) && row.length > 1;
+    // Each leader’s list comes from the client next to it.
+    const titleOf = (write?: Write) =>
+      write ? `${write.tag.by.replace("n", "c")}’s list` : "List";
     const cards: Card[] = [
-      list(a?.tag.by ?? "List", a?.value),
-      { ...list(b?.tag.by ?? "List", b?.value), link: { sign: "+" } },
+      list(titleOf(a), a?.value),
+      { ...list(titleOf(b), b?.value), link: { sign: "+" } },
       {
         ...list("Merged", isMerged ? valueOf(world.settings, row) : undefined),
         link: { sign: "=" },
@@ -162,3 +171,28 @@ export const union: typeof versions = {
     return { type: "cards", title: "The snack list", rows: [{ cards }] };
   },
 };
+
+/** Draws four leaders as a ring and as a star, with the routes that a crash of L1 would block in red. */
+export const topologies = figureMetric("topologies", () => {
+  const vertices = ["L1", "L2", "L3", "L4"].map((id, i) => ({
+    id,
+    label: id,
+    ...(i === 0 ? { note: "crashed", open: true } : ({ tone: "leader" } as const)),
+  }));
+  const edge = (from: string, to: string) => ({
+    from,
+    to,
+    label: "",
+    conflict: from === "L1" || to === "L1",
+  });
+  const ring = vertices.map(({ id }, i) => edge(id, vertices[(i + 1) % vertices.length]!.id));
+  const star = vertices.slice(1).flatMap(({ id }) => [edge("L1", id), edge(id, "L1")]);
+  return {
+    type: "graphs",
+    title: "Red routes are blocked",
+    graphs: [
+      { title: "Ring", vertices, edges: ring },
+      { title: "Star", vertices, edges: star },
+    ],
+  };
+});

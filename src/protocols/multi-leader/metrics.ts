@@ -18,7 +18,7 @@ import {
 } from "#sdk";
 import type { logEvents } from "./text.ts";
 import { leaderIndex, writeRateOf } from "./machine.ts";
-import { orders, union, versions } from "./close-ups.ts";
+import { orders, topologies, union, versions } from "./close-ups.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
 import { EMPTY, rowAt, withRow, type Table } from "./rows.ts";
@@ -183,4 +183,4 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-export const metrics = [conflicts, orders, versions, union, undoneRemovals];
+export const metrics = [conflicts, orders, versions, union, undoneRemovals, topologies];

@@ -153,7 +153,7 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "load",
-    label: "Background writes",
+    label: "Writes per leader",
     help: "How many random rows each leader also writes per second.",
     values: [
       { value: "off", label: "Off" },

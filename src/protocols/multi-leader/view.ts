@@ -59,7 +59,13 @@ const messages: MessageStyles<LeaderMessage> = {
   },
   Pull: { glyph: "square", tone: "follower", legend: "request for missed rows", label: "resend" },
 };
-const message = createMessageRenderer(messages);
+const styled = createMessageRenderer(messages);
+
+/** Draws a message. A client's request for x, and the reply, leave out the key. */
+const message: NodeRenderer["message"] = (sent, isBrief) => {
+  const view = styled(sent, isBrief);
+  return { ...view, label: view.label.replace(/^x = |(?<=^write) x(?= )|(?<=^read) x$/, "") };
+};
 
 const stateStyles = {
   clear: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
@@ -127,7 +133,15 @@ const client: NodeRenderer = {
       return { text: `${text}, paid $400` };
     // A set or a list of siblings needs the whole line.
     if (data?.["siblings"] || text.includes("+"))
-      return { text, note: operation.f === "write" ? "saved" : `read ${operation.key}` };
+      return {
+        text,
+        note:
+          operation.f === "write"
+            ? "saved"
+            : operation.key === "x"
+              ? "just read"
+              : `read ${operation.key}`,
+      };
     return operation.key === "x"
       ? { text: `${operation.f === "write" ? "Saved" : "I see"} ${text}` }
       : {};
