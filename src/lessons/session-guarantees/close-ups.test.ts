@@ -16,6 +16,6 @@ test("the older choice wins without monotonic writes", () => {
 
 test("Carol's cake and party don't match", () => {
   expect(figureOf(play(scenario, "5-no-question.txt", 2.85), "plan")).toMatchObject({
-    rows: [{ cards: [{}, { stamp: "wrong day" }] }],
+    rows: [{ cards: [{ value: "Fri", stamp: "out of date" }, {}] }],
   });
 });

@@ -25,7 +25,7 @@ import {
   READ_YOUR_WRITES,
   WRITES_FOLLOW_READS,
 } from "../../protocols/session-guarantees/guarantees.ts";
-import { check, numbers, plan } from "../../protocols/session-guarantees/close-ups.ts";
+import { check, guarantees, numbers, plan } from "../../protocols/session-guarantees/close-ups.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
 import {
@@ -152,7 +152,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, check, plan, numbers, staleReads],
+  metrics: [own, vectors, check, plan, numbers, staleReads, guarantees],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

@@ -1,8 +1,9 @@
-/** Close-ups of a server's check of a token, of the plan that a reader sees, and of two writes' numbers. */
+/** Close-ups of a server's check of a token, a reader's plan, two writes' numbers, and the four guarantees. */
 import {
   compareTags,
   covers,
   defineChecks,
+  figureMetric,
   formatValue,
   nodeSelectors,
   valueColor,
@@ -13,6 +14,7 @@ import {
   type VersionVector,
 } from "#sdk";
 import type { SessionRequest } from "./client.ts";
+import { GUARANTEES } from "./guarantees.ts";
 import { SERVER } from "./invariants.ts";
 import type { ReplyDetails, Server } from "./state.ts";
 
@@ -34,8 +36,14 @@ interface Check {
   readonly answer?: string;
 }
 
-const chipsOf = (vector: VersionVector) =>
-  Object.entries(vector).map(([id, counter]) => ({ text: `${id} #${counter}` }));
+/** Lists a vector's entry for each of the servers. */
+const entriesOf = (vector: VersionVector, names: readonly NodeId[]) =>
+  names.map((label) => ({
+    label,
+    ...(vector[label]
+      ? ({ text: `#${vector[label]}`, tone: "client" } as const)
+      : ({ text: "0", state: "open" } as const)),
+  }));
 
 /** Compares the token of the latest request that reached a server with that server's version vector. */
 export const check = defineMetric<Check | null>({
@@ -61,9 +69,9 @@ export const check = defineMetric<Check | null>({
     const { seen = {} } = servers.contextOrDisk(world.node(server));
     const hasToken = Object.keys(needs).length > 0;
     const isReady = covers(seen, needs);
-    const has = { ...Object.fromEntries(Object.keys(needs).map((id) => [id, 0])), ...seen };
+    const names = servers.names(world);
     const token: Card = hasToken
-      ? { emblem: "ticket", tone: "client", tokens: chipsOf(needs) }
+      ? { tone: "client", fields: entriesOf(needs, names) }
       : { value: "no token", state: "idle" };
     const verdict: Card = isReady
       ? { severity: "good", stamp: "up to date" }
@@ -72,9 +80,8 @@ export const check = defineMetric<Check | null>({
       { title: `${client} needs`, ...token },
       {
         title: `${server} has`,
-        emblem: "clipboard",
         tone: "follower",
-        tokens: chipsOf(has),
+        fields: entriesOf(seen, names),
         link: { sign: isReady ? "to" : ">" },
         ...(hasToken ? verdict : { stamp: "no check" }),
       },
@@ -106,12 +113,12 @@ export const plan = defineMetric<{ client: NodeId; dates: Record<string, string>
     const sign = day === undefined || cake === undefined ? "+" : day === cake ? "=" : "≠";
     const verdicts = {
       "+": {},
-      "=": { severity: "good", stamp: "on time" },
-      "≠": { severity: "bad", stamp: "wrong day" },
+      "=": { severity: "good", stamp: "matches" },
+      "≠": { severity: "bad", stamp: "out of date" },
     } as const;
     const cards: Card[] = [
-      { title: "Party", ...dateCard(day) },
-      { title: "Cake", ...dateCard(cake, "cake"), link: { sign }, ...verdicts[sign] },
+      { title: "Party", ...dateCard(day), ...verdicts[sign] },
+      { title: "Cake", ...dateCard(cake, "cake"), link: { sign } },
     ];
     return {
       type: "cards",
@@ -151,3 +158,19 @@ export const numbers = defineMetric<readonly { value: string; stamp: Tag }[]>({
     return { type: "cards", title: "Which day counts?", rows: [{ cards }] };
   },
 });
+
+/** Arranges the guarantees by which of the session's operations a server needs, and by which request waits for them. */
+export const guarantees = figureMetric("guarantees", () => ({
+  type: "cards",
+  title: "The server first needs everything that…",
+  rows: (["write", "read"] as const).map((kind) => ({
+    label: kind === "write" ? "I wrote" : "I saw",
+    cards: GUARANTEES.filter(({ past }) => past === kind).map(({ id, now }): Card => ({
+      title: `Before I ${now}`,
+      emblem: kind === "write" ? "fountain-pen" : "eyes",
+      tone: now === "read" ? "follower" : "leader",
+      tokens: id.split("-").map((text) => ({ text })),
+      tokensPerLine: 1,
+    })),
+  })),
+}));

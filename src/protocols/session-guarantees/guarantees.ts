@@ -23,7 +23,12 @@ export const WRITES_FOLLOW_READS: Guarantee = {
 };
 export const MONOTONIC_WRITES: Guarantee = { id: "monotonic-writes", past: "write", now: "write" };
 
-const GUARANTEES = [READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES];
+export const GUARANTEES = [
+  READ_YOUR_WRITES,
+  MONOTONIC_READS,
+  WRITES_FOLLOW_READS,
+  MONOTONIC_WRITES,
+];
 
 /** A session's state, which is two version vectors. */
 export interface Session extends Pick<Settings, "rules"> {

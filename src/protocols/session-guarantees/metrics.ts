@@ -45,8 +45,6 @@ interface Count {
   /** The reads that came right after the same client wrote that key. */
   readonly reads: number;
   readonly missed: number;
-  /** Whether each of the latest of those reads missed the write. */
-  readonly recent: readonly boolean[];
   /** The reads that came right after the same client's write and timed out. */
   readonly failed: number;
   /** The newest write of each key that each session has read. */
@@ -69,8 +67,8 @@ function formulaFault(world: World): string | null {
   return anyFault(world, { maxDelay: 250 * MILLISECOND });
 }
 
-/** How many of the latest reads the close-up draws. */
-const RECENT = 30;
+/** How many dots the close-up divides between the reads that missed and the others. */
+const DOTS = 30;
 
 const percent = (part: number): string => `${Math.round(100 * part)}%`;
 const serversIn = (world: World): number => servers.all(world).length;
@@ -97,7 +95,6 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
     last: {},
     reads: 0,
     missed: 0,
-    recent: [],
     failed: 0,
     newest: {},
     backwards: 0,
@@ -133,7 +130,6 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
             ...next,
             reads: count.reads + 1,
             missed: count.missed + Number(misses(now, before)),
-            recent: [...count.recent, misses(now, before)].slice(-RECENT),
           }
         : next;
       return afterRead(counted, node, now);
@@ -158,7 +154,7 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       : []),
   ],
   figure(count, world) {
-    const { reads, missed, failed, recent } = count;
+    const { reads, missed, failed } = count;
     if (reads === 0) return null;
     const fault = count.fault ?? formulaFault(world);
     const n = serversIn(world);
@@ -176,7 +172,9 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       title: "Reads that miss it",
       tone: "client",
       value: percent(missed / reads),
-      tokens: recent.map((isMissed) => ({ severity: isMissed ? "bad" : "good" })),
+      tokens: Array.from({ length: DOTS }, (_, i) => ({
+        severity: i < Math.round((DOTS * missed) / reads) ? "bad" : "good",
+      })),
       severity: missed > 0 ? "bad" : "good",
       stamp: `${missed} of ${reads}`,
     };

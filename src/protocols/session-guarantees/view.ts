@@ -5,7 +5,7 @@ import {
   formatValue,
   formatVector,
   inMemory,
-  join,
+  ruleOn,
   valueColor,
   createLegend,
   createMessageRenderer,
@@ -17,9 +17,8 @@ import {
   type NodeRenderer,
   type StateStyle,
   type StoredRow,
-  type VersionVector,
 } from "#sdk";
-import { needs, type Session } from "./guarantees.ts";
+import { GUARANTEES, type Session } from "./guarantees.ts";
 import { logEvents } from "./text.ts";
 import { SERVER } from "./invariants.ts";
 import type { Compare, Missing, Server, ServerDisk } from "./state.ts";
@@ -56,11 +55,17 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Formats each entry of a vector as a ticket, such as `n1 #2`. The highest comes last. */
-function ticketsOf(vector: VersionVector) {
-  return Object.entries(vector)
-    .toSorted(([, a], [, b]) => a - b)
-    .map(([id, counter]) => ({ text: `${id} #${counter}` }));
+/** Returns a ticket for the highest entry of each vector that a guarantee uses, such as `wrote n1 #2` or `saw n1 #2`. */
+function ticketsOf(session: Session) {
+  return (["write", "read"] as const).flatMap((kind) => {
+    const isUsed = GUARANTEES.some(({ id, past }) => past === kind && ruleOn(session, id));
+    const top = Object.entries(session[kind])
+      .toSorted(([, a], [, b]) => a - b)
+      .at(-1);
+    return isUsed && top
+      ? [{ text: `${kind === "write" ? "wrote" : "saw"} ${top[0]} #${top[1]}` }]
+      : [];
+  });
 }
 
 const PICTURES = { day: "balloons", cake: "cake", band: "drum" } as const;
@@ -83,7 +88,7 @@ function contents({ copies = {}, seen = {} }: Partial<ServerDisk>) {
     photos: stored.map(({ key, value, counter }) => ({
       value,
       // A date such as `May 12` leaves no room for the write's number.
-      label: value.length > 3 ? value : `${value} #${counter}`,
+      label: value.length > 3 ? value : key === "day" ? `${value} #${counter}` : `${key} ${value}`,
       subject: PICTURES[key as keyof typeof PICTURES],
     })),
     cells: stored.map(({ key, value, counter, title }): Cell => ({
@@ -120,8 +125,7 @@ const client: NodeRenderer = {
   },
   view(state, node) {
     const session = (state as { readonly context: Session }).context;
-    const needed = join(needs(session, "read"), needs(session, "write"));
-    return { ...standardClient.view(state, node), tickets: ticketsOf(needed) };
+    return { ...standardClient.view(state, node), tickets: ticketsOf(session) };
   },
 };
 
