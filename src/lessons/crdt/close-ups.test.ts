@@ -8,15 +8,16 @@ test("a duplicate state changes nothing", () => {
   });
 });
 
-test("concurrent letters keep their IDs in the merged word", () => {
-  const tokens = ["c n1:1", "h n2:4", "a n1:2", "t n1:3", "s n1:4"].map((text) => ({ text }));
+test("concurrent letters stay after the letters that they followed", () => {
+  const tokens = ["c", "h", "a", "t", "s"].map((text) => ({ text }));
   expect(figureOf(play(scenario, "6-concurrent-edits.txt", 3.88), "b-into-a")).toMatchObject({
     rows: [{ cards: [{ title: "n1 before" }, { value: "chat" }, { value: "chats", tokens }] }],
+    below: "h follows c (ID n1:1); s follows t (ID n1:3)",
   });
 });
 
 test("two valid sales merge to a negative stock", () => {
   expect(figureOf(play(scenario, "7-below-zero.txt", 4.13), "b-into-a")).toMatchObject({
-    rows: [{ cards: [{ value: "0" }, { value: "0" }, { value: "−1" }] }],
+    rows: [{ cards: [{ value: "0 left" }, { value: "0 left" }, { value: "−1 left" }] }],
   });
 });

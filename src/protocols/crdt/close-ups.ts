@@ -1,6 +1,7 @@
 /** A close-up of a state-based merge: one replica's copy, the copy that it receives, and the result. */
 import {
   defineChecks,
+  figureMetric,
   valueColor,
   type Card,
   type GCounter,
@@ -16,7 +17,7 @@ import { mergePayloads, payloadOf, valueOf, type Payloads, type Schema } from ".
 import { contextOrDisk, payloadsBefore, schemaOf } from "./selectors.ts";
 import { OBJECT } from "./state.ts";
 import type { logEvents } from "./text.ts";
-import { countedBy, formatTag } from "./view.ts";
+import { formatTag } from "./view.ts";
 
 const EMBLEMS = new Map([
   ["milk", "glass-of-milk"],
@@ -48,9 +49,18 @@ function cardOf(
       return { emblem: "red-heart", value, fields };
     }
     case "pn-counter": {
-      const fields = entries((id) => countedBy(payload as PNCounter, id).replace(/(?<=\d)−/, " −"));
+      const { up, down } = payload as PNCounter;
+      const fields = [
+        ...Object.entries(up).map(([id, count]) => [`${id} baked`, id, count] as const),
+        ...counters.map((id) => [`${id} sold`, id, down[id] ?? 0] as const),
+      ].map(([label, id, count]) => ({
+        label,
+        text: String(count),
+        epoch: valueColor(id.slice(1)),
+        ...(count === 0 && ({ state: "open" } as const)),
+      }));
       const isNegative = value.startsWith("−");
-      return { emblem: "birthday-cake", value, fields, ...(isNegative && { severity: "bad" }) };
+      return { value: `${value} left`, fields, ...(isNegative && { severity: "bad" }) };
     }
     case "lww-register": {
       const register = payload as LWWRegister;
@@ -76,13 +86,22 @@ function cardOf(
     }
     case "rga": {
       const tokens = (payload as RGA).map(({ text, id, deleted }) => ({
-        text: `${text} ${formatTag(id)}`,
+        text,
         epoch: valueColor(id.by.slice(1)),
         ...(deleted && ({ state: "gone" } as const)),
       }));
-      return { value, tokens, tokensPerLine: 2 };
+      return { value, tokens };
     }
   }
+}
+
+/** Describes the letters of `copy` that `other` lacks, as in `h follows c (ID n1:1)`. */
+function newLetters(copy: RGA, other: RGA): readonly string[] {
+  return copy.flatMap(({ text, id }, i) =>
+    i === 0 || other.some((letter) => formatTag(letter.id) === formatTag(id))
+      ? []
+      : [`${text} follows ${copy[i - 1]!.text} (ID ${formatTag(copy[i - 1]!.id)})`],
+  );
 }
 
 /** The two copies that went into a merge. */
@@ -129,8 +148,12 @@ function mergeOf(id: string, from: NodeId, to: NodeId) {
         { title: `${from}’s copy`, ...copy(received), link: { sign: "vs." } },
         { title: `Merged at ${to}`, ...result, link: { sign: "to" } },
       ];
+      const [mine, theirs] = [own, received].map((one) => payloadOf(schema, one, key) as RGA);
+      const letters =
+        schema[key] === "rga" ? [...newLetters(theirs!, mine!), ...newLetters(mine!, theirs!)] : [];
       return {
         type: "cards",
+        ...(letters.length > 0 && { below: letters.slice(0, 2).join("; ") }),
         title: last ? RULES[schema[key]!] : "How will they merge?",
         rows: [{ cards }],
       };
@@ -152,3 +175,27 @@ export const merges = [
   mergeOf("b-into-c", "n2", "n3"),
   mergeOf("a-into-c", "n1", "n3"),
 ];
+
+/** Sorts examples by whether two updates that are valid alone are always valid together. */
+export const mergeable = figureMetric("mergeable", () => {
+  const safe = { severity: "good", stamp: "just merge" } as const;
+  const unsafe = { severity: "bad", stamp: "ask first" } as const;
+  return {
+    type: "cards",
+    title: "Are both updates still valid together?",
+    rows: [
+      {
+        cards: [
+          { title: "Two likes", emblem: "red-heart", ...safe },
+          { title: "Milk and tea", emblem: "shopping-cart", ...safe },
+        ],
+      },
+      {
+        cards: [
+          { title: "One cake, two sales", emblem: "birthday-cake", ...unsafe },
+          { title: "Same username", emblem: "identification-card", ...unsafe },
+        ],
+      },
+    ],
+  };
+});

@@ -78,7 +78,8 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
   Downstream: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ update }) => `${nameOf(update)}: ${update.asked}`,
+    label: ({ update }) =>
+      update.asked === "increment likes" ? "add one" : `${nameOf(update)}: ${update.asked}`,
     legend: "Downstream: one operation",
     varies: ({ update }) => ({
       fields: [
@@ -105,7 +106,7 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
   const message = createMessageRenderer(messagesOf(schema));
   const replica = createRenderer<ReplicaContext, ReplicaDisk>({
     body: "database",
-    room: { rows: ROWS, photos: 2 },
+    room: { rows: ROWS, photos: 2, status: 0 },
     stateStyles,
     logEvents,
     help,
@@ -117,9 +118,14 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
       return {
         ...(chosen !== undefined && statusOf(schema, payloads, chosen)),
         ...(waiting.length > 0 && { caption: held, severity: "warning" }),
-        rows: fit(
-          chosen === undefined ? rowsOfAll(schema, payloads) : rowsOf(schema, payloads, chosen),
-        ),
+        rows: fit([
+          ...(waiting.length > 0
+            ? [{ value: "held", text: `${waiting.length} held`, pending: true }]
+            : []),
+          ...(chosen === undefined
+            ? rowsOfAll(schema, payloads)
+            : rowsOf(schema, payloads, chosen)),
+        ]),
         photos: chosen === undefined ? [] : photosOf(schema, payloads, chosen),
         cells:
           chosen === undefined ? cellsOfAll(config, context) : cellsOf(config, payloads, chosen),
@@ -209,7 +215,12 @@ function rowsOf(schema: Schema, payloads: Payloads, key: string): readonly Store
       }));
     case "or-set":
       return setRows(payload as ORSet);
-    case "lww-register":
+    case "lww-register": {
+      const register = payload as LWWRegister;
+      if (register === null) return [];
+      const { value, stamp } = register;
+      return [{ value, text: `${value} (${stamp.counter}, ${stamp.by})` }];
+    }
     case "rga": {
       const value = valueOf(schema, payloads, key);
       return value === "" ? [] : [{ value }];
