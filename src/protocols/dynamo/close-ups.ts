@@ -34,16 +34,16 @@ export const overlap: typeof quorums = {
       ),
     });
     const cards: Card[] = [
-      { title: "Stored it", value: `W = ${w}`, ...seats(stored, w, "leader") },
+      { title: "W: stored it", value: String(w), ...seats(stored, w, "leader") },
       {
-        title: "Answered",
-        value: `R = ${r}`,
+        title: "R: answered",
+        value: String(r),
         link: { sign: "+" },
         ...seats(answered, r, "follower"),
       },
       {
-        title: "Replicas",
-        value: `N = ${n}`,
+        title: "N: replicas",
+        value: String(n),
         link: { sign: r + w > n ? ">" : r + w === n ? "=" : "<" },
         tokens: homeIn(world, "x").map((text) =>
           both.includes(text)

@@ -137,7 +137,7 @@ export const logEvents = {
 export const invariantInfo = {
   quorumIntersection: {
     id: "overlap",
-    title: "Quorum intersection",
+    title: "Quorums overlap",
     eli5: "If R + W is more than N, every read reaches a replica that got each acknowledged write.",
     source: "Gifford 1979; DeCandia 2007 §4.5",
   },
