@@ -21,3 +21,14 @@ test("the wall clock takes over once it passes the remembered time", () => {
     ],
   });
 });
+
+test("the readout shows the fast clock jumping back", () => {
+  const clockAt = (seconds: number) =>
+    figureOf(play(scenario, "2-set-right.txt", seconds), "walls");
+  expect(clockAt(1.4)).toMatchObject({
+    rows: [{ cards: [{}, { value: "4.4 s", stamp: "3.0 s fast" }, {}] }],
+  });
+  expect(clockAt(1.6)).toMatchObject({
+    rows: [{ cards: [{}, { value: "1.6 s", stamp: "right" }, {}] }],
+  });
+});

@@ -28,7 +28,7 @@ import {
   type ClientConfig,
   type ClientContext,
 } from "../../protocols/hybrid-logical-clocks/client.ts";
-import { duel, threeTimes } from "../../protocols/hybrid-logical-clocks/close-ups.ts";
+import { duel, threeTimes, wallClocks } from "../../protocols/hybrid-logical-clocks/close-ups.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
 import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
@@ -186,6 +186,7 @@ export const scenario = lesson({
     timestamps,
     duel,
     threeTimes,
+    wallClocks,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,

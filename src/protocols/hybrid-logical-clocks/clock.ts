@@ -81,7 +81,7 @@ export function formatHLC({ l, c }: HLC): string {
   return c === 0 ? formatTime(l) : `${formatTime(l)}+${c}`;
 }
 
-/** Formats a timestamp to a tenth of a second for the canvas, such as `4.1 s + 7`. */
+/** Formats a timestamp to a tenth of a second for the canvas, such as `4.1 s #7`. */
 export function describeHLC({ l, c }: HLC): string {
-  return `${(l / 1_000).toFixed(1)} s${c === 0 ? "" : ` + ${c}`}`;
+  return `${(l / 1_000).toFixed(1)} s${c === 0 ? "" : ` #${c}`}`;
 }

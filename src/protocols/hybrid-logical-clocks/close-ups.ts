@@ -1,9 +1,36 @@
-/** Close-ups of two writes' timestamps being compared, and of a hybrid clock choosing among three times. */
-import { defineChecks, SECOND, valueColor, type Card, type Micros, type NodeId } from "#sdk";
+/** Close-ups of the wall clocks, of two writes' timestamps being compared, and of a hybrid clock choosing among three times. */
+import {
+  defineChecks,
+  figureMetric,
+  readClock,
+  SECOND,
+  valueColor,
+  type Card,
+  type Micros,
+  type NodeId,
+} from "#sdk";
 import { compare, describeHLC, type HLC } from "./clock.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
+
+const secondsOf = (time: Micros): string => `${(time / SECOND).toFixed(1)} s`;
+
+/** Shows the true time next to the wall clocks of the first two replicas. */
+export const wallClocks = figureMetric("walls", ({ nodes, time }) => {
+  // Rounding down keeps two clocks that are a whole number of seconds apart in step.
+  const readout = (at: Micros) => secondsOf(at - (at % (SECOND / 10)));
+  const clocks = nodes.slice(0, 2).map(({ spec, clock }): Card => {
+    const reading = readClock(clock, time);
+    const card = { title: `${spec.id}’s clock`, value: readout(reading) };
+    const error = secondsOf(Math.abs(reading - time));
+    return error === secondsOf(0)
+      ? { ...card, severity: "good", stamp: "right" }
+      : { ...card, severity: "bad", stamp: `${error} ${reading > time ? "fast" : "slow"}` };
+  });
+  const cards = [{ title: "true time", value: readout(time) }, ...clocks];
+  return { type: "cards", title: "What time is it?", rows: [{ cards }] };
+});
 
 type Write = Compared & { readonly at: Micros };
 
@@ -18,7 +45,7 @@ const writeCard = ({ client, value, stamp, at }: Write): Card => ({
   epoch: valueColor(value),
   emblem: "alarm-clock",
   value: describeHLC(stamp),
-  fields: [{ label: "true time", text: `${(at / SECOND).toFixed(1)} s` }],
+  fields: [{ label: "true time", text: secondsOf(at) }],
 });
 
 const FIRST_WRITE: Card = { title: "First write", value: "?", state: "open" };

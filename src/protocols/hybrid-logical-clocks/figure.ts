@@ -38,7 +38,12 @@ export const timestamps = defineChecks<typeof logEvents>().defineMetric<readonly
       to: Math.max(...times),
       processes: [REAL!, STAMP!].map((id) => ({ id, down: [] })),
       events: [
-        ...writes.map(({ value, at }) => ({ node: REAL!, at, mark: value, lit: true })),
+        ...writes.map(({ value, at }) => ({
+          node: REAL!,
+          at,
+          mark: `${value} at ${(at / SECOND).toFixed(1)} s`,
+          lit: true,
+        })),
         ...stamped.map(({ stamp }) => ({
           node: STAMP!,
           at: stamp.l * MILLISECOND,

@@ -156,7 +156,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
     const open = unconfirmed(replica).map(([peer, key]) => `${peer} ${key}`);
     return {
       tone: replicaStyle.tone,
-      ...(hybrid && { caption: `HLC ${describeHLC(replica.clock)}` }),
+      ...(hybrid && { caption: `memory ${describeHLC(replica.clock)}` }),
       ...partsOf(replica),
       cells: cellsOf(replica),
       fields: [
