@@ -10,7 +10,7 @@ test("sums aren’t checked while no snapshot can finish", () => {
 });
 
 test.each([
-  ["1-coins-vanish.txt", "Consistent cut · 190 of 200 coins ✗", ["forward"]],
+  ["1-coins-vanish.txt", "The photos · 190 of 200 coins ✗", ["forward"]],
   ["2-coins-appear.txt", "Inconsistent cut · 210 of 200 coins ✗", ["backward"]],
   ["3-fifo.txt", "Consistent cut · 200 of 200 coins ✓", []],
   ["5-three-banks.txt", "Consistent cut · 300 of 300 coins ✓", ["forward"]],

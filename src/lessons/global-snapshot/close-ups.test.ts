@@ -19,3 +19,9 @@ test("the recorded balances never occurred", () => {
     rows: [{ cards: [{}, {}, {}, { link: { sign: "≠" } }] }],
   });
 });
+
+test("a channel stays open until its marker arrives", () => {
+  expect(figureOf(play(scenario, "4-recorded.txt", 1.55), "channels")).toMatchObject({
+    rows: [{ cards: [{ stamp: "recording", fields: [{ text: "10…" }] }, { stamp: "done" }] }],
+  });
+});

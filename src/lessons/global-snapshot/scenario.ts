@@ -15,7 +15,7 @@ import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
-import { audit, history } from "../../protocols/global-snapshot/close-ups.ts";
+import { audit, channels, history } from "../../protocols/global-snapshot/close-ups.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -46,13 +46,16 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram, audit, history],
+  metrics: [latestSnapshot, tally, cutDiagram, audit, history, channels],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {
     ...Object.fromEntries(IDS.map((id, i) => [id, FRIENDS[i]!])),
     coins: "marbles",
-    saves: "counts",
+    records: "counts",
+    recording: "watching",
+    "The photos": "The count",
+    "Photos, and coins caught from each channel": "Bags, and marbles from each pipe",
     saved: "counted",
     "in transit": "rolling",
     Recording: "Counting",

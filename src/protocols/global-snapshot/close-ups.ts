@@ -1,7 +1,7 @@
-/** Close-ups of a snapshot's total, and of its balances next to the ones that the banks really had. */
+/** Close-ups of a snapshot's total, of its channels, and of its balances next to the ones that the banks really had. */
 import { defineChecks, figureMetric, nodeSelectors, valueColor, type Card, type World } from "#sdk";
 import { latestNumber, recordedTotal } from "./metrics.ts";
-import { BANK, CAPITAL, inChannels, type Bank } from "./state.ts";
+import { BANK, CAPITAL, inChannels, isOpen, type Bank } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 const banks = nodeSelectors<Bank>(BANK);
@@ -19,7 +19,9 @@ export const audit = figureMetric("audit", (world) => {
     title,
     value: String(coins),
     epoch: valueColor(color),
-    tokens: Array.from({ length: coins / COINS_PER_DOT }, () => ({ epoch: valueColor(color) })),
+    tokens: Array.from({ length: Math.round(coins / COINS_PER_DOT) }, () => ({
+      epoch: valueColor(color),
+    })),
     tokensPerLine: names.length < MAX_BANKS ? 4 : 3,
   });
   const caught = parts.reduce((total, part) => total + (part ? inChannels(part) : 0), 0);
@@ -47,6 +49,32 @@ export const audit = figureMetric("audit", (world) => {
     below: extra === 0 ? "All of the coins are there." : error,
     severity,
   };
+});
+
+/** Shows each bank's recorded balance, and which of its incoming channels it's still recording. */
+export const channels = figureMetric("channels", (world) => {
+  const names = banks.names(world);
+  if (names.length > MAX_BANKS) return null;
+  const { parts } = recordedTotal(world, latestNumber(world));
+  const cards = names.map((title, i): Card => {
+    const part = parts[i];
+    const fields = names
+      .filter((peer) => peer !== title)
+      .map((label) => {
+        if (!part) return { label, text: "–" };
+        const coins = part.coins[label] ?? 0;
+        return part.awaited.includes(label)
+          ? { label, text: `${coins}…`, severity: "warning" as const }
+          : { label, text: `${coins} ✓`, severity: "good" as const };
+      });
+    if (!part)
+      return { title, emblem: "camera", value: "?", fields, state: "open", stamp: "not yet" };
+    const card = { title, emblem: "camera", value: String(part.balance), fields };
+    return isOpen(part)
+      ? { ...card, severity: "warning", stamp: "recording" }
+      : { ...card, severity: "good", stamp: "done" };
+  });
+  return { type: "cards", title: "Photos, and coins caught from each channel", rows: [{ cards }] };
 });
 
 type Balances = readonly number[];
@@ -101,7 +129,7 @@ export const history = defineChecks<typeof logEvents>().defineMetric<Seen>({
     const occurred = states.some((state) => isSame(state, recorded));
     const cards: Card[] = [
       ...states.map((state, i): Card => ({
-        ...cardOf("Real", "bank", state),
+        ...cardOf(i === 0 ? "At first" : "Then", "bank", state),
         ...(i > 0 && { link: { sign: "to" } }),
       })),
       {

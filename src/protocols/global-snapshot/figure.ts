@@ -77,7 +77,9 @@ function titleOf({ snapshot, cut }: Diagram, isInconsistent: boolean, world: Wor
   if (snapshot === 0) return "No snapshot yet";
   const { sum, isComplete } = recordedTotal(world, snapshot);
   const money = CAPITAL * world.nodes.length;
-  const verdict = isInconsistent ? "Inconsistent cut" : "Consistent cut";
+  // A consistent cut isn't to blame for a wrong total, so the title doesn't mention it.
+  const consistent = isComplete && sum !== money ? "The photos" : "Consistent cut";
+  const verdict = isInconsistent ? "Inconsistent cut" : consistent;
   const total = `${sum} of ${money} coins ${isComplete ? (sum === money ? "✓" : "✗") : "so far"}`;
   return `${cut.length < world.nodes.length ? "Recording" : verdict} · ${total}`;
 }
@@ -153,7 +155,7 @@ export const cutDiagram = defineChecks<typeof logEvents>().defineMetric<Diagram>
         }),
       recorded(state, { snapshot, balance }, { node, id, time }, world) {
         if (snapshot < state.snapshot) return state;
-        const send = { node, id, time, mark: `saves ${balance}` };
+        const send = { node, id, time, mark: `records ${balance}` };
         const markers = world.nodes.flatMap(({ spec: { id: to } }) =>
           to === node ? [] : [{ key: markerKey(node, to, snapshot), to, isMarker: true, send }],
         );

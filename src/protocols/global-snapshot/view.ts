@@ -4,6 +4,7 @@ import {
   createMessageRenderer,
   onDisk,
   plural,
+  ruleOn,
   createRenderer,
   type MessageStyles,
   type NodeView,
@@ -14,6 +15,7 @@ import {
   CAPITAL,
   inChannels,
   isOpen,
+  RECORD_CHANNELS,
   type Bank,
   type BankDisk,
   type BankMessage,
@@ -40,8 +42,8 @@ const messages: MessageStyles<BankMessage> = {
   Marker: {
     glyph: "bar",
     tone: "candidate",
-    label: ({ snapshot }) => `marker ${snapshot}`,
-    legend: "marker, with its snapshot’s number",
+    label: ({ snapshot }) => (snapshot === 1 ? "marker" : `marker ${snapshot}`),
+    legend: "marker, numbered after the first snapshot",
     varies: () => ({ control: true }),
   },
   Ack: {
@@ -94,8 +96,8 @@ function statusOf(bank: Bank) {
       severity: "warning" as const,
     };
   const awaited = bank.parts.find(isOpen)?.awaited ?? [];
-  if (awaited.length === 0) return {};
-  return { caption: `awaits ${plural(awaited.length, "{n} marker", "{n} markers")}` };
+  if (awaited.length === 0 || !ruleOn(bank, RECORD_CHANNELS)) return {};
+  return { caption: `waits for ${awaited.length === 1 ? awaited[0] : "others"}` };
 }
 
 export const renderer = createRenderer<Bank, BankDisk>({
