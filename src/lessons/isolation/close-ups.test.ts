@@ -1,6 +1,7 @@
 /** Tests what the close-ups show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
-import { figureOf, play } from "../testing/play.ts";
+import { ALLOWED } from "../../protocols/isolation/close-ups.ts";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const figureAt = (run: string, seconds: number, id: string) =>
@@ -36,4 +37,40 @@ test("the first exercise opens on the patient count", () => {
     photos: [{ label: "5 patients" }],
     rows: [],
   });
+});
+
+test("Bob’s report contradicts itself only at read committed", () => {
+  expect(figureAt("3-two-reads", 1.95, "report")).toMatchObject({
+    below: "The report contradicts itself!",
+  });
+  expect(figureAt("3-repeatable-read", 1.95, "report")).toMatchObject({
+    below: "The count changed, so Bob starts over.",
+  });
+});
+
+test("one shared document keeps a doctor on call", () => {
+  expect(figureAt("9-two-documents", 2, "documents")).toMatchObject({
+    rows: [{ cards: [{}, {}] }],
+    severity: "bad",
+  });
+  expect(figureAt("9-one-document", 2, "documents")).toMatchObject({
+    rows: [{ cards: [{}] }],
+    severity: "good",
+  });
+});
+
+const PROVOKED = {
+  "dirty read": "at 1s client ann admit; at 1.25s client bob admit; at 1.36s crash ann",
+  "lost update": "at 1s client ann admit; at 1.05s client bob admit",
+  "write skew": "at 1s client ann sign-off; at 1.05s client bob sign-off",
+  phantom: "at 1s client ann icu-admit; at 1.3s client bob icu-list",
+  "non-repeatable read": "at 1s client ann admit; at 1.3s client bob count",
+};
+
+test.each(Object.entries(ALLOWED))("the table of levels is right about %s", (level, allowed) => {
+  const found = Object.entries(PROVOKED).filter(([, lines]) => {
+    const script = `set isolation ${level}; set workload off; latency all 100ms; ${lines}`;
+    return metricValueOf(play(scenario, script, 4), "anomalies").value !== 0;
+  });
+  expect(found.map(([name]) => name)).toEqual(allowed);
 });

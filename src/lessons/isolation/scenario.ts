@@ -13,7 +13,14 @@ import {
   type World,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { precedence, snapshots, ward } from "../../protocols/isolation/close-ups.ts";
+import {
+  documents,
+  levels,
+  precedence,
+  report,
+  snapshots,
+  ward,
+} from "../../protocols/isolation/close-ups.ts";
 import { database } from "../../protocols/isolation/database.ts";
 import { doctor } from "../../protocols/isolation/doctor.ts";
 import { parameters, rules } from "../../protocols/isolation/text.ts";
@@ -80,7 +87,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, ward, snapshots, precedence],
+  metrics: [anomalies, orders, schedule, ward, snapshots, precedence, report, documents, levels],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),
@@ -98,6 +105,8 @@ export const scenario = lesson({
     patients: "treats",
     "sign on": "come home",
     "sign off": "go out",
+    "sign\non": "come\nhome",
+    "sign\noff": "go\nout",
     on: "home",
     off: "out",
     admit: "give a treat",

@@ -1,4 +1,4 @@
-/** Close-ups of the ward's dinners, of “first committer wins,” and of the precedence graph. */
+/** Close-ups of the ward's dinners, Bob's report, “first committer wins,” the precedence graph, documents, and levels. */
 import {
   defineChecks,
   figureMetric,
@@ -6,11 +6,12 @@ import {
   valueColor,
   type Card,
   type NodeId,
+  type TableCell,
   type Token,
 } from "#sdk";
 import type { Database } from "./database.ts";
-import { DOCTORS, INITIAL } from "./settings.ts";
-import { inkOf, misses, type Values } from "./store.ts";
+import { DOCTORS, documentOf, INITIAL } from "./settings.ts";
+import { inkOf, misses, versionAt, type Values } from "./store.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -53,6 +54,59 @@ export const ward = defineMetric<{ readonly admitted: number; readonly count: nu
         row(`${admitted} patients`, "face-with-thermometer", admitted, count),
         row(`${count} dinners`, "pot-of-food", count, admitted),
       ],
+    };
+  },
+});
+
+interface Report {
+  readonly counts: readonly number[];
+  readonly outcome: "running" | "committed" | "aborted";
+}
+
+const closes =
+  (outcome: Report["outcome"]) =>
+  (state: Report, { by }: { readonly by: NodeId }) =>
+    by === "bob" ? { ...state, outcome } : state;
+
+/** Shows the two counts that Bob's latest transaction read, as the top and bottom of a report. */
+export const report = defineMetric<Report>({
+  id: "report",
+  start: () => ({ counts: [], outcome: "running" }),
+  on: {
+    log: {
+      read(state, { by, rows }) {
+        const count = countIn(rows);
+        if (by !== "bob" || count === null) return state;
+        const earlier = state.outcome === "running" ? state.counts.slice(-1) : [];
+        return { counts: [...earlier, count], outcome: "running" };
+      },
+      committed: closes("committed"),
+      invalid: closes("aborted"),
+    },
+  },
+  read: () => [],
+  figure({ counts: [top, bottom], outcome }) {
+    const cardOf = (title: string, count: number | undefined): Card =>
+      count === undefined
+        ? { title, value: "?", state: "open" }
+        : {
+            title,
+            value: `${count} patients`,
+            tokens: Array.from({ length: Math.min(count, MAX_BEDS) }, () => ({
+              emblem: "face-with-thermometer",
+            })),
+            tokensPerLine: 3,
+            ...colorOf(count),
+          };
+    const differs = bottom !== undefined && bottom !== top;
+    const sign = bottom === undefined ? "vs." : differs ? "≠" : "=";
+    const retry = outcome === "aborted" ? "The count changed, so Bob starts over." : "";
+    return {
+      type: "cards",
+      title: "Bob’s report",
+      rows: [{ cards: [cardOf("Top", top), { ...cardOf("Bottom", bottom), link: { sign } }] }],
+      below: differs ? "The report contradicts itself!" : retry,
+      severity: differs ? "bad" : "warning",
     };
   },
 });
@@ -136,7 +190,9 @@ export const precedence = figureMetric("precedence", (world) => {
   const edges = pairs.map(([from, to]) => ({
     from: from!,
     to: to!,
-    label: "read before write",
+    label: by(from!).some(({ reads }) => reads.includes(to!))
+      ? `${from} saw ${to} on`
+      : "read before write",
     conflict: isCycle,
   }));
   const vertices = DOCTORS.map((id) => ({
@@ -155,3 +211,59 @@ export const precedence = figureMetric("precedence", (world) => {
     graphs: [{ vertices, edges, verdict: isCycle ? "a cycle" : "no cycle" }],
   };
 });
+
+/** Draws each document that holds a doctor's status as one card. */
+export const documents = figureMetric("documents", (world) => {
+  const store = stores.getContext(stores.one(world));
+  if (!store) return null;
+  const sheets = DOCTORS.map((id) => documentOf(id, store)).filter(
+    ([first], i) => first === DOCTORS[i],
+  );
+  const isOn = (id: string) => versionAt(store, id).value === "on";
+  const cards = sheets.map((ids, i): Card => ({
+    title: `Document ${i + 1}`,
+    emblem: "memo",
+    fields: ids.map((label) => ({
+      label,
+      text: isOn(label) ? "on call" : "at home",
+      severity: isOn(label) ? "good" : "warning",
+    })),
+  }));
+  const isCovered = DOCTORS.some(isOn);
+  return {
+    type: "cards",
+    title: "What’s stored",
+    rows: [{ cards }],
+    below: isCovered ? "The ward has a doctor." : "No one is on call!",
+    severity: isCovered ? "good" : "bad",
+  };
+});
+
+const ANOMALIES = ["dirty read", "lost update", "write skew", "phantom", "non-repeatable read"];
+
+/** The anomalies that each of this database's levels allows. */
+export const ALLOWED: Readonly<Record<string, readonly string[]>> = {
+  "read-uncommitted": ANOMALIES,
+  "read-committed": ANOMALIES.slice(1),
+  "repeatable-read": ["phantom"],
+  "snapshot-isolation": ["write skew"],
+  serializable: [],
+};
+
+/** Lists what can still go wrong at each level, from the weakest to the strongest. */
+export const levels = figureMetric("levels", () => ({
+  type: "table",
+  title: "What can still go wrong at each level",
+  rows: Object.entries(ALLOWED).map(([level, allowed]) => {
+    const cell: TableCell =
+      allowed.length === 0
+        ? { text: "nothing", tone: "client" }
+        : {
+            text: allowed
+              .map((name, i) => (i % 2 === 1 ? ", " : i > 0 ? ",\n" : "") + name)
+              .join(""),
+            tone: "traitor",
+          };
+    return { label: level.replace("-", " "), cells: [cell] };
+  }),
+}));

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type TableCell,
 } from "#sdk";
-import { describeRead, describeWrite, type logEvents } from "./text.ts";
+import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
 import { DOCTORS, hasDocuments } from "./settings.ts";
 import { inkOf, type Values } from "./store.ts";
@@ -34,16 +34,16 @@ export const orders = defineMetric<Tester["results"] | null>({
   figure(results) {
     if (!results) return null;
     const cells = ORDERS.map((order, i): TableCell => {
-      const text = order.join("");
+      const text = order.map((step) => (step === "a" ? "●" : "○")).join("");
       if (i >= results.length) return { text, state: "open" };
       return results[i] ? { text: `${text} ✗`, tone: "traitor" } : { text, tone: "client" };
     });
-    const row = (i: number) => ({ label: "", cells: cells.slice(i, i + 4) });
+    const row = (i: number) => ({ label: "", cells: cells.slice(i, i + 3) });
     const below = `${results.filter(Boolean).length} of ${results.length} go wrong.`;
-    const rows = [0, 4, 8, 12, 16].map(row);
+    const rows = [0, 3, 6, 9, 12, 15, 18].map(row);
     return {
       type: "table",
-      title: "Every schedule (a: Ann, b: Bob)",
+      title: "Every schedule (● Ann, ○ Bob)",
       rows,
       ...(results.length > 0 && { below }),
     };
@@ -113,7 +113,7 @@ export const schedule = defineMetric<Schedule>({
       late: fails("abort"),
       invalid: fails("abort"),
       dangerous: fails("abort"),
-      refused: fails("abort"),
+      refused: fails("rejected"),
       "rolled-back": fails("roll\nback"),
     },
   },
@@ -126,7 +126,7 @@ export const schedule = defineMetric<Schedule>({
     return { ...state, steps, history };
   },
   read: () => [],
-  figure({ steps, isCut }) {
+  figure({ steps, isCut }, { settings }) {
     const flagged = steps.findLast(({ anomaly }) => anomaly);
     const rows = DOCTORS.map((label) => ({
       label,
@@ -135,7 +135,9 @@ export const schedule = defineMetric<Schedule>({
         return anomaly ? { text: `${cell.text}!`, tone: "traitor" } : cell;
       }),
     }));
-    const plain = isCut ? "Schedule (earlier steps hidden)" : "Schedule (left to right)";
+    const levels = parameters.find(({ id }) => id === "isolation")!.values;
+    const level = levels.find(({ value }) => value === settings.parameters["isolation"])!.label;
+    const plain = `Schedule${isCut ? " (latest steps)" : ""}${hasDocuments(settings) ? "" : ` · ${level}`}`;
     const title = flagged ? `Schedule: ${flagged.anomaly}!` : plain;
     return { type: "table", title, rows };
   },

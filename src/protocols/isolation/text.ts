@@ -17,13 +17,15 @@ export function describeRead(values: Values): string {
   const keys = Object.keys(values);
   if (keys.some((key) => key in ICU)) return `read ${keys.join(", ")}`;
   const onCall = keys.filter((key) => values[key] === "on").length;
-  return `read ${values["patients"] ?? `${onCall} on`}`;
+  if ("patients" in values) return `read ${values["patients"]}`;
+  return `sees ${onCall === 2 ? "both" : onCall} on`;
 }
 
 /** Summarizes a write in a few words, such as `write 6` or `insert Lee`. */
 export function describeWrite(values: Values): string {
   const [key, value] = Object.entries(values)[0]!;
-  return key in ICU ? `${value ? "insert" : "delete"} ${key}` : `write ${value}`;
+  if (key in ICU) return `${value ? "insert" : "delete"} ${key}`;
+  return `${key === "patients" ? "write" : "sign"} ${value}`;
 }
 
 const BERENSON = "Berenson et al. 1995";
