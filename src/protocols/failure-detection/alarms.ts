@@ -115,7 +115,7 @@ function bills({ gaps, scores }: Tally, { settings }: World) {
   );
   return drawBills(
     [Math.max(0, phi), 1, 2].map((i) => ({
-      name: i < FIXED.length ? "Fixed," : "Phi,",
+      name: i < FIXED.length ? (phi < 0 ? "Timeout" : "Fixed") : "Phi",
       wait: scores[i]!.waited / gaps,
       count: scores[i]!.count,
     })),

@@ -1,4 +1,4 @@
-/** Close-ups of what false alarms cost, of the odds of one, and of the gaps that phi accrual learns from. */
+/** Close-ups of what false alarms cost, of the odds of one, and of how phi accrual scores a silence. */
 import {
   defineChecks,
   figureMetric,
@@ -14,33 +14,40 @@ import {
   type Token,
 } from "#sdk";
 import { lossIn } from "./assumptions.ts";
+import { phi } from "./detectors.ts";
 import { members, timeoutOf, watchOf } from "./machine.ts";
 import { BILL } from "./view.ts";
 
 const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
 
 /** The most helicopters that a card has room for on a phone. */
-const MAX_HELICOPTERS = 32;
+const MAX_HELICOPTERS = 16;
 
-/** Rounds to whole helicopters. Less than half of one is written as a fraction, so that it doesn't look like none. */
+/** Rounds to whole helicopters. Less than half of one is dashed, so that it doesn't look like none. */
 function helicopters(amount: number): Token[] {
-  if (amount > 0 && amount < 0.5)
-    return [{ emblem: "helicopter", text: `× ${amount.toPrecision(1)}` }];
+  if (amount > 0 && amount < 0.5) return [{ emblem: "helicopter", state: "open" }];
   return Array.from({ length: Math.round(amount) }, () => ({ emblem: "helicopter" }));
 }
 
-/** Draws each detector's false alarms as helicopters, with their bill. `wait` is its mean timeout. */
+/** Draws both costs of each detector: `wait`, its mean timeout, and its false alarms as helicopters with a bill. */
 export function drawBills(
   detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
 ): Cards {
   const scale = Math.max(1, ...detectors.map(({ count }) => Math.ceil(count / MAX_HELICOPTERS)));
+  const longest = Math.max(...detectors.map(({ wait }) => wait));
   return {
     type: "cards",
     title: `One helicopter per ${scale === 1 ? "false alarm" : `${scale} alarms, rounded`}`,
     rows: detectors.map(({ name, wait, count }) => ({
-      label: `${name} ${seconds(wait)} s\n${plural(count, "{n} alarm", "{n} alarms")}`,
       cards: [
         {
+          title: name,
+          value: `${seconds(wait)} s`,
+          meter: { value: wait, max: longest },
+          ...(wait === longest && { severity: "warning", stamp: "slowest" }),
+        },
+        {
+          title: plural(count, "{n} false alarm", "{n} false alarms"),
           tokens: helicopters(count / scale),
           tokensPerLine: 8,
           stamp: `$${numeral(1_000 * BILL * count)}`,
@@ -101,10 +108,31 @@ export const gaps = defineChecks().defineMetric<Readonly<Record<NodeId, readonly
         const times = arrivals[peer] ?? [];
         const timeout = timeoutOf(watcher, watchOf(watcher, peer));
         return [
-          ...times.slice(1).map((time, k) => ({ ...barOf("♥", time - times[k]!), epoch: i + 1 })),
-          { ...barOf(peer, timeout), epoch: i + 1, state: "open" },
+          ...times.slice(1).map((time, k) => ({ ...barOf(peer, time - times[k]!), epoch: i + 1 })),
+          { ...barOf("wait", timeout), epoch: i + 1, state: "open" },
         ];
       }),
     };
   },
+});
+
+/** Shows how long each peer has to be silent for the first node's φ to reach 1, 2, and 3. */
+export const suspicion = figureMetric("suspicion", (world) => {
+  const watcher = members.getContext(world.node("n1"));
+  if (!watcher || watcher.peers.length > MAX_PEERS) return null;
+  const rows = watcher.watches.map(({ peer, sample }, i) => ({
+    label: peer,
+    cards: ["neutral-face", "thinking-face", "helicopter"].map((emblem, k): Card => ({
+      title: `φ = ${k + 1}`,
+      emblem,
+      epoch: i + 1,
+      tokens: [
+        { text: `${seconds(phi(k + 1)(sample))} s`, epoch: i + 1 },
+        { text: `1 in ${numeral(power(10, k + 1))}` },
+      ],
+      tokensPerLine: 1,
+      ...(k > 0 && { link: { sign: "to" } }),
+    })),
+  }));
+  return { type: "cards", title: "How rare is a silence this long?", rows };
 });

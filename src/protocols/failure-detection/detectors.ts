@@ -46,7 +46,7 @@ export const afterMissing = (missed: number): Micros => (missed + 0.5) * PERIOD;
  * Phi accrual (Hayashibara et al. 2004): φ = −log10 P(gap > silence), for normally distributed gaps. φ reaches a threshold Φ at `z`
  * deviations above the mean, where the normal tail is 10^−Φ.
  */
-function phi(threshold: number): (sample: Sample) => Micros {
+export function phi(threshold: number): (sample: Sample) => Micros {
   const z = deviationsFor(threshold);
   return ({ mean, deviation }) => Math.round(mean + z * Math.max(MIN_DEVIATION, deviation));
 }

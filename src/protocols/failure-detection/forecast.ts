@@ -64,16 +64,16 @@ function plotsOf(world: World): Plot[] {
   return [
     {
       id: "hour",
-      title: "Forecast: three heartbeats lost in a row",
+      title: "False alarms in the first hour",
       x: axis("minutes", { from: 0, to: MINUTES }),
       y: axis("false alarms so far", { from: 0 }),
       ...(fault !== null && { note: formulaNote(fault) }),
       series: [
-        measuredSeries("counted", "counted", "steps", points),
+        measuredSeries("counted", "this run", "steps", points),
         ...(fault !== null
           ? []
           : [
-              publishedSeries("computed", "formula", "line", [
+              publishedSeries("computed", "expected", "line", [
                 [0, 0],
                 [MINUTES, computed],
               ]),

@@ -10,7 +10,7 @@ const TONES = {
   running: "client",
   paused: "leader",
   crashed: "crashed",
-  trusts: "client",
+  "he’s fine": "follower",
   suspects: "candidate",
   "false alarm": "traitor",
 } as const;
@@ -40,7 +40,7 @@ export const timeline = defineChecks().defineMetric<Lines>({
   step(lines, _, { nodes: [n1, n2], time }) {
     const watch = members.getContext(n1!)?.watches[0];
     const isRight = n2!.status === "crashed" || lines.opinion.at(-1)?.text === "suspects";
-    const belief = !watch?.suspected ? "trusts" : isRight ? "suspects" : "false alarm";
+    const belief = !watch?.suspected ? "he’s fine" : isRight ? "suspects" : "false alarm";
     const truth = continued(lines.truth, n2!.status === "up" ? "running" : n2!.status, time);
     const opinion = continued(lines.opinion, watch ? belief : "crashed", time);
     return truth === lines.truth && opinion === lines.opinion
@@ -58,9 +58,9 @@ export const timeline = defineChecks().defineMetric<Lines>({
       from,
       to: from + SHOWN,
       lines: [
-        { label: "n2", spans: visible(truth) },
-        { label: "heard", spans: [], marks },
-        { label: "n1", spans: visible(opinion) },
+        { label: "n2 is", spans: visible(truth) },
+        { label: "n1 hears", spans: [], marks },
+        { label: "n1 thinks", spans: visible(opinion) },
       ],
     };
   },

@@ -45,7 +45,7 @@ function rowsOf(node: Member, suspects: readonly Watch[]): StoredRow[] {
     const until = deadlineOf(watch);
     return {
       value: "trusted",
-      text: `${watch.peer} ✓`,
+      text: `trusts ${watch.peer}`,
       title: `Trusts ${watch.peer} until its timeout expires`,
       ...(until !== Infinity && { expires: { until, span: until - watch.last } }),
     };
