@@ -32,3 +32,28 @@ test("all eight players pay after the partition heals", () => {
     rows: [{ cards: [{ value: "n1" }, { value: "$160" }] }],
   });
 });
+
+test("the detour leads through each of the three helpers", () => {
+  const arrows = ["n3", "n5", "n8"].flatMap((helper) => [
+    { from: "n1", to: helper, tone: "client" },
+    { from: helper, to: "n2", tone: "client" },
+  ]);
+  expect(figureOf(play(scenario, "2-detour.txt", 2.3), "detour")).toMatchObject({
+    arrows: expect.arrayContaining(arrows),
+  });
+});
+
+test("six messages tell the six other running members about a suspicion", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 6.1), "rumor")).toMatchObject({
+    arrows: { length: 6 },
+  });
+});
+
+test("the timeline says what a timeout costs", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 12), "opinions")).toMatchObject({
+    below: "The group waited 6.3 s for n6.",
+  });
+  expect(figureOf(play(scenario, "5-too-long.txt", 12), "opinions")).toMatchObject({
+    below: "n2 is dropped by mistake.",
+  });
+});

@@ -1,7 +1,7 @@
 /** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { beliefs, disputeAt, games, load } from "../../protocols/swim/close-ups.ts";
-import { opinions, probes } from "../../protocols/swim/figure.ts";
+import { beliefs, disputeAt, followers, games, load } from "../../protocols/swim/close-ups.ts";
+import { detour, opinions, probes, rumor } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
 import { parameters } from "../../protocols/swim/text.ts";
@@ -17,6 +17,10 @@ const PLAYERS = "Amy Bo Cleo Dev Eva Finn Gia Hal Ivy Jon Kim Lou".split(" ");
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 
 const CHILD_WORDS = {
+  Suspect: "Doubt",
+  Drop: "Cross off",
+  dropped: "crossed off",
+  timeout: "wait",
   alive: "awake",
   running: "awake",
   failed: "asleep",
@@ -61,7 +65,6 @@ function variantFor(members: number) {
 
 export const scenario = lesson({
   id: "swim",
-  emblems: { member: "video-game" },
   version: 2,
   ...variantFor(8),
   variant: ({ members }) => variantFor(numberOf(members)),
@@ -75,7 +78,19 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [strongCompleteness, accuracy, noFalseSuspicion],
-  metrics: [firstPings, failures, opinions, probes, load, beliefs, disputeAt("n6"), games],
+  metrics: [
+    firstPings,
+    failures,
+    opinions,
+    probes,
+    load,
+    beliefs,
+    disputeAt("n6"),
+    games,
+    detour,
+    rumor,
+    followers,
+  ],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,
   renderers: { [MEMBER]: memberRenderer },

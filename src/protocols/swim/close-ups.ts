@@ -24,6 +24,8 @@ const LOOKS = {
   confirm: { title: "failed", emblem: "cross-mark", severity: "bad" },
 } as const;
 
+const VERBS = { alive: "Trust", suspect: "Suspect", confirm: "Drop" } as const;
+
 /** The most names that a close-up has room for. */
 const MAX_NAMES = 8;
 
@@ -53,6 +55,7 @@ export const beliefs = defineMetric<NodeId | null>({
         .map(({ spec }) => ({ text: spec.id, severity }));
       return {
         ...look,
+        title: `${VERBS[status]} ${about}`,
         tokens,
         tokensPerLine: Math.max(1, Math.ceil(tokens.length / 2)),
         ...(tokens.length > 0 ? { severity } : { state: "idle" }),
@@ -124,13 +127,27 @@ export const disputeAt = (id: NodeId) =>
 /** What it costs to rejoin the lesson's game, in dollars. */
 const FEE = 20;
 
-/** Groups the players by the host that they follow, which is the first one on their list that hasn't failed. */
+/** Returns the host that a player follows, which is the first one on their list that hasn't failed. */
+const hostIn =
+  ({ nodes }: World) =>
+  ({ members }: MemberContext): NodeId =>
+    nodes.find(({ spec }) => members[spec.id]?.status !== "confirm")!.spec.id;
+
+/** Draws an arrow from each player to their host. */
+export const followers = figureMetric("followers", (world) => ({
+  type: "arrows",
+  arrows: world.nodes
+    .map(getContext)
+    .filter((player) => player !== null)
+    .map((player) => ({ from: player.id, to: hostIn(world)(player), tone: "leader" as const }))
+    .filter(({ from, to }) => from !== to),
+}));
+
+/** Groups the players by their host. */
 export const games = figureMetric("games", (world) => {
   if (world.nodes.length > MAX_NAMES) return null;
-  const ids = world.nodes.map(({ spec }) => spec.id);
   const players = world.nodes.map(getContext).filter((player) => player !== null);
-  const hostOf = ({ members }: MemberContext) =>
-    ids.find((id) => members[id]?.status !== "confirm")!;
+  const hostOf = hostIn(world);
   const byHost = new Map(
     players.map(hostOf).map((host) => [host, players.filter((one) => hostOf(one) === host)]),
   );

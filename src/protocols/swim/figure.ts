@@ -1,14 +1,16 @@
-/** Figures of whom each member probes, and of what the group believes about one member compared with the truth. */
+/** Figures of probes, of the routes that messages took, and of what the group believes compared with the truth. */
 import {
   defineChecks,
   figureMetric,
   SECOND,
+  type Arrow,
   type Micros,
   type NodeId,
   type Timeline,
   type World,
 } from "#sdk";
-import type { Status } from "./messages.ts";
+import { suspicionTimeout } from "./parameters.ts";
+import type { Status, SwimMessage } from "./messages.ts";
 import { believedStatus, getContext } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
 
@@ -21,6 +23,39 @@ export const probes = figureMetric("probes", ({ nodes }) => ({
   }),
 }));
 
+/** Returns a figure of the latest deliveries that `toneOf` gives a tone, as arrows. */
+const routes = (
+  id: string,
+  most: number,
+  toneOf: (message: SwimMessage, to: NodeId, arrows: readonly Arrow[]) => Arrow["tone"] | null,
+) =>
+  defineChecks().defineMetric<readonly Arrow[]>({
+    id,
+    current: true,
+    start: () => [],
+    on: {
+      deliver(arrows, { node, peer, data }) {
+        const tone = toneOf(data.message as SwimMessage, node, arrows);
+        return tone ? [...arrows, { from: peer, to: node, tone }].slice(-most) : arrows;
+      },
+    },
+    read: () => [],
+    figure: (arrows) => ({ type: "arrows", arrows }),
+  });
+
+/** Draws the two hops through each helper of the latest indirect probe. */
+export const detour = routes("detour", 6, (message) =>
+  message.type === "PingReq" || (message.type === "Ping" && message.for !== null) ? "client" : null,
+);
+
+/** Draws who first told each member about a suspicion. */
+export const rumor = routes("rumor", 8, ({ updates }, to, arrows) =>
+  updates.some(({ status }) => status === "suspect") &&
+  !arrows.some((arrow) => arrow.to === to || arrow.from === to)
+    ? "candidate"
+    : null,
+);
+
 /** The time axis grows by this much at a time, up to `MAX_SHOWN`. */
 const STEP = 5 * SECOND;
 const MAX_SHOWN = 30 * SECOND;
@@ -28,10 +63,10 @@ const MAX_SPANS = 30;
 
 const TONES = {
   running: "client",
-  paused: "leader",
+  paused: "plain",
   crashed: "crashed",
   alive: "client",
-  suspected: "candidate",
+  suspected: "leader",
   failed: "crashed",
   "wrongly failed": "traitor",
 } as const;
@@ -75,6 +110,18 @@ function withBelief(spans: Spans, belief: Status | undefined, about: NodeId, wor
   return continued(spans, isRight ? "failed" : "wrongly failed", world.time);
 }
 
+/** Says what the latest silence cost, once that's known. */
+function outcomeOf(about: NodeId, { truth, anyone, everyone }: Omit<Opinions, "about">): string {
+  if (anyone.some(({ text }) => text === "wrongly failed"))
+    return `${about} is dropped by mistake.`;
+  const [now, verdict] = [truth.at(-1), everyone.at(-1)];
+  if (now?.text === "crashed" && verdict?.text === "failed" && verdict.from >= now.from)
+    return `The group waited ${((verdict.from - now.from) / SECOND).toFixed(1)} s for ${about}.`;
+  const isCleared =
+    anyone.at(-1)?.text === "alive" && anyone.some(({ text }) => text === "suspected");
+  return isCleared ? `${about} stays in the group.` : "";
+}
+
 export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>({
   id: "opinions",
   start: () => ({ ...NONE, about: null }),
@@ -97,7 +144,7 @@ export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>(
       : { about, truth, anyone, everyone };
   },
   read: () => [],
-  figure(state, { time, nodes }) {
+  figure(state, { time, nodes, settings }) {
     // Until a member fails or misses a ping, the figure shows the first one, which everyone believes is alive.
     const alive = continued([], "alive", 0);
     const healthy = { truth: continued([], "running", 0), anyone: alive, everyone: alive };
@@ -108,14 +155,14 @@ export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>(
     const visible = (spans: Spans): Spans => spans.filter((span) => (span.to ?? time) > from);
     return {
       type: "times",
-      title: `What the others think of ${about}`,
+      title: `${about}, with a ${+(suspicionTimeout(settings, nodes.length) / SECOND).toFixed(1)} s timeout`,
       from,
       to,
       lines: [
-        { label: about, spans: visible(truth) },
-        { label: "someone", spans: visible(anyone) },
-        { label: "everyone", spans: visible(everyone) },
+        { label: "Truth", spans: visible(truth) },
+        { label: "Rumor", spans: visible(anyone) },
       ],
+      below: outcomeOf(about, { truth, anyone, everyone }),
     };
   },
 });
