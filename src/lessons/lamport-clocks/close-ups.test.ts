@@ -16,6 +16,6 @@ test("an old message still advances the counter", () => {
 
 test("Quinn waits for the crashed Rosa", () => {
   expect(figureOf(play(scenario, "7-wait.txt", 2), "safe")).toMatchObject({
-    rows: [{ cards: [{ stamp: "all clear" }, { stamp: "too early" }, { title: "Waiting" }] }],
+    rows: [{ cards: [{ stamp: "all clear" }, { stamp: "need higher" }, { title: "Waiting" }] }],
   });
 });

@@ -22,7 +22,7 @@ import {
 } from "../../protocols/lamport-clocks/close-ups.ts";
 import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
-import { processLegend, processRenderer } from "../../protocols/lamport-clocks/view.ts";
+import { processLegend, rendererFor } from "../../protocols/lamport-clocks/view.ts";
 import { PROCESS } from "../../protocols/lamport-clocks/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
@@ -65,13 +65,16 @@ function linksWith(delay: number) {
   return () => ({ latency, order: "fifo" }) as const;
 }
 
-function variantOf({ processes = "3", delay = "350ms" }: Choices) {
-  return { ...groupOf(numberOf(processes)), links: linksWith(numberOf(delay)) };
+function variantOf({ processes = "3", delay = "350ms", shown = "all" }: Choices) {
+  return {
+    ...groupOf(numberOf(processes)),
+    links: linksWith(numberOf(delay)),
+    renderers: { [PROCESS]: rendererFor(shown) },
+  };
 }
 
 export const scenario = lesson({
   id: "lamport-clocks",
-  emblems: { process: "money-bag" },
   version: 2,
   ...variantOf({}),
   variant: variantOf,
@@ -112,7 +115,6 @@ export const scenario = lesson({
   dashboard: ["lists"],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },
-  renderers: { [PROCESS]: processRenderer },
   legend: processLegend,
   presets: faultPresets,
   pace: 0.4,

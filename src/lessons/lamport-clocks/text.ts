@@ -73,6 +73,19 @@ export const parameters: readonly Parameter[] = [
     range: { min: "50ms", max: "450ms" },
     atStart: true,
   },
+  {
+    id: "shown",
+    label: "What to draw",
+    help: "Which parts of each process appear on the canvas. It doesn’t change the run.",
+    values: [
+      { value: "all", label: "Everything" },
+      { value: "balances", label: "Only balances" },
+      { value: "counters", label: "Only counters" },
+      { value: "clocks", label: "Only wall clocks" },
+      { value: "messages", label: "Only messages" },
+    ],
+    atStart: true,
+  },
 ];
 
 /** The text of the presets' buttons, by ID. */

@@ -19,7 +19,7 @@ export const updateLists = figureMetric("lists", (world) => {
     const isWhole = applied === log.length;
     const balance = valueAfter(log);
     const fields = [...log, ...queue.slice(0, MAX_SHOWN - 1)].map((update, i) => ({
-      label: isSorted ? `stamp ${update.ts}` : i === 0 && isWhole ? "first" : "then",
+      label: isSorted ? `${update.ts}, ${update.origin}` : i === 0 && isWhole ? "first" : "then",
       text: operationOf(update),
       epoch: valueColor(inkOf(update)),
       ...(i >= log.length && { state: "open" as const }),
@@ -96,7 +96,7 @@ export const safeToApplyAt = (id: NodeId) =>
           emblem: isClear ? "envelope" : "hourglass-not-done",
           fields: [{ label: "stamp", text: String(ts) }],
           severity: isClear ? "good" : "warning",
-          stamp: isClear ? "all clear" : "too early",
+          stamp: isClear ? "all clear" : "need higher",
         };
       });
     const next: Card = {

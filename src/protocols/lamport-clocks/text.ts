@@ -98,7 +98,7 @@ export const invariantInfo = {
   },
   sameOrder: {
     id: "total-order",
-    title: "Total order",
+    title: "Same order everywhere",
     eli5: "Everyone follows the cards in the same order.",
     source: "Lamport 1978, ordering the events totally; Hadzilacos & Toueg 1993, Total Order",
   },

@@ -13,6 +13,7 @@ import {
   type MessageStyle,
   type MessageStyles,
   type MessageView,
+  type NodeRenderer,
   type NodeView,
   type StateStyle,
 } from "#sdk";
@@ -43,7 +44,7 @@ function photosOf({
  * Returns a status line that says how far the balance is off because updates weren't applied in timestamp order, or
  * else which peers the first queued update is waiting for.
  */
-function statusOf(process: ProcessContext): Partial<NodeView> {
+function statusOf(process: ProcessContext, showsWait: boolean): Partial<NodeView> {
   const { applied, log } = process;
   const error = applied > log.length ? 0 : valueAfter(log) - valueAfter(log.toSorted(compare));
   if (error !== 0) {
@@ -51,7 +52,7 @@ function statusOf(process: ProcessContext): Partial<NodeView> {
     return { caption, severity: "bad" };
   }
   const [first, ...others] = waitsFor(process);
-  if (first === undefined) return {};
+  if (first === undefined || !showsWait) return {};
   return { caption: `waits for ${others.length === 0 ? first : "others"}`, severity: "warning" };
 }
 
@@ -122,7 +123,7 @@ const messages: MessageStyles<ProcessMessage> = {
   Acknowledge: {
     glyph: "circle",
     tone: "follower",
-    label: ({ clock, update }) => `ack ${operationOf(update)}, stamp ${clock}`,
+    label: ({ clock }) => `ack, stamp ${clock}`,
     legend: "acknowledgment",
   },
 };
@@ -155,6 +156,14 @@ function viewMessage(message: Message): MessageView {
   };
 }
 
+/** Describes a message without its timestamp. */
+function viewUnstamped(message: Message): MessageView {
+  const { type, update } = message as ProcessMessage;
+  const label =
+    type === "Multicast" ? operationOf(update) : type === "Acknowledge" ? "ack" : "message";
+  return { ...viewMessage(message), label };
+}
+
 export const processLegend = createLegend([stateStyles], {
   Multicast: messages.Multicast,
   again,
@@ -162,25 +171,36 @@ export const processLegend = createLegend([stateStyles], {
   Letter: letter,
 });
 
-export const processRenderer = createRenderer<ProcessContext, ProcessDisk>({
-  body: "user",
-  room: { rows: 1, photos: 1, status: 1 },
-  stateStyles,
-  logEvents,
-  help,
-  message: viewMessage,
-  view: (process) => ({
-    // A process that applies updates as they arrive doesn't use its counter.
-    rows: process.rules[WAIT_FOR_ALL] === false ? [] : rowsOf(process),
-    photos: photosOf(process),
-    ...statusOf(process),
-    cells: cellsOf(process),
-    fields: fieldsOf(process),
-  }),
-  down: (disk) => ({
-    rows: rowsOf(disk),
-    photos: photosOf(disk),
-    cells: cellsOf(disk),
-    fields: fieldsOf(disk),
-  }),
-});
+/** The room for each value of the `shown` parameter. */
+const ROOMS: Readonly<Record<string, NodeRenderer["room"]>> = {
+  all: { rows: 1, photos: 1, status: 1 },
+  balances: { photos: 1, status: 1 },
+  counters: { rows: 1, status: 0 },
+  clocks: { clock: true, status: 0 },
+  messages: { status: 0 },
+};
+
+/** Returns the processes' renderer, which draws only the given `parts`. Timestamps appear along with the counters. */
+export const rendererFor = (parts: string) =>
+  createRenderer<ProcessContext, ProcessDisk>({
+    body: "user",
+    room: ROOMS[parts]!,
+    stateStyles,
+    logEvents,
+    help,
+    message: ROOMS[parts]!.rows ? viewMessage : viewUnstamped,
+    view: (process) => ({
+      // A process that applies updates as they arrive doesn't use its counter.
+      rows: process.rules[WAIT_FOR_ALL] === false ? [] : rowsOf(process),
+      photos: photosOf(process),
+      ...statusOf(process, parts === "all"),
+      cells: cellsOf(process),
+      fields: fieldsOf(process),
+    }),
+    down: (disk) => ({
+      rows: rowsOf(disk),
+      photos: photosOf(disk),
+      cells: cellsOf(disk),
+      fields: fieldsOf(disk),
+    }),
+  });
