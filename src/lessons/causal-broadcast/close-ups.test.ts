@@ -4,6 +4,7 @@ import { scenario } from "./scenario.ts";
 
 test("the entry for the missing question holds the answer back", () => {
   expect(figureOf(play(scenario, "2-held-back.txt", 1.4), "rule")).toMatchObject({
+    below: "Waiting for ann’s message #1.",
     rows: [
       {
         cards: [

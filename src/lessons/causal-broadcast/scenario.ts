@@ -22,13 +22,13 @@ import { createMemberRenderer, legend } from "../../protocols/causal-broadcast/v
 
 const TRIANGLE = { ann: { x: 0.14, y: 0.2 }, bob: { x: 0.5, y: 0.8 }, cat: { x: 0.86, y: 0.2 } };
 
-function groupOf(size: number) {
+function groupOf(size: number, stamps = true) {
   const names = MEMBER_IDS.slice(0, size);
   return {
     nodes: nodeGroup(names, { kind: MEMBER, behavior: memberNode }),
     layout: size === 3 ? TRIANGLE : circleLayout(names),
     portrait: size === 3 ? TRIANGLE : circleLayout(names),
-    renderers: { [MEMBER]: createMemberRenderer(size === 3) },
+    renderers: { [MEMBER]: createMemberRenderer(size === 3, stamps) },
   };
 }
 
@@ -46,11 +46,13 @@ export const scenario = lesson({
   id: "causal-broadcast",
   version: 2,
   ...groupOf(3),
-  variant: ({ members }) => groupOf(numberOf(members)),
+  variant: ({ members, timestamps }) => groupOf(numberOf(members), timestamps !== "hidden"),
   names: Object.fromEntries(MEMBER_IDS.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
   childNames: {
     ...CARD_COUNTS,
     held: "drawer",
+    "hold-back queue": "drawer",
+    message: "card",
     "held back": "in the drawer",
     Chats: "Walls",
     delivered: "pinned up",

@@ -19,11 +19,16 @@ const members = nodeSelectors<Member>(MEMBER);
 const [MAX_ENTRIES, MAX_POSTS] = [3, 2];
 
 /** Lists a timestamp's entries. Those that count an undelivered cause are red. */
-function postCard(post: Post, own: VersionVector, isHeld: boolean): Card {
+function postCard(post: Post, own: VersionVector, isHeld: boolean, isAlone: boolean): Card {
   const missing = missingFor(own, post).map(({ sender }) => sender);
+  const noteOf = (id: NodeId): string => {
+    if (!isHeld) return "";
+    if (missing.includes(id)) return isAlone ? " ✗ missing" : " ✗";
+    return isAlone && id === post.sender ? " ✓ this one" : " ✓";
+  };
   const fields = Object.entries(post.vector).map(([label, count]) => ({
     label,
-    text: String(count),
+    text: `${count}${noteOf(label)}`,
     ...(isHeld && { severity: missing.includes(label) ? ("bad" as const) : ("good" as const) }),
   }));
   const card = { title: post.text, epoch: valueColor(post.text), fields };
@@ -58,12 +63,15 @@ export const deliveryRuleAt = (id: NodeId) =>
         fields: Object.entries(own).map(([label, count]) => ({ label, text: String(count) })),
       };
       const cards = posts.map((post, i): Card => ({
-        ...postCard(post, own, held.length > 0),
+        ...postCard(post, own, held.length > 0, posts.length === 1),
         ...(i === 0 && { link: { sign: "vs." } }),
       }));
+      const [gap] = held.flatMap((post) => missingFor(own, post));
       return {
         type: "cards",
-        title: `Has ${id} missed anything?`,
+        title: gap ? `${id}’s hold-back queue` : `Has ${id} missed anything?`,
+        below: gap ? `Waiting for ${gap.sender}’s message #${gap.number}.` : "",
+        severity: "warning",
         rows: [{ cards: [seen, ...cards] }],
       };
     },

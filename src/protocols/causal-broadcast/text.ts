@@ -152,4 +152,14 @@ export const parameters: readonly Parameter[] = [
     label: "Automatic questions",
     help: "How often members ask questions on their own. Normal is about one question per second in the whole group.",
   },
+  {
+    id: "timestamps",
+    label: "Timestamps",
+    help: "Whether the canvas writes each message’s timestamp on it. It doesn’t change the run.",
+    atStart: true,
+    values: [
+      { value: "shown", label: "Shown" },
+      { value: "hidden", label: "Hidden" },
+    ],
+  },
 ];

@@ -11,7 +11,7 @@ import {
   type NodeView,
 } from "#sdk";
 import { BUY, help, logEvents } from "./text.ts";
-import { counts, formatStamp, isSame, missingFor, type Post } from "./post.ts";
+import { counts, formatStamp, isSame, type Post } from "./post.ts";
 import { HOLD_BACK_QUEUE } from "./rules.ts";
 import type { ChatMessage, Member, MemberDisk } from "./machine.ts";
 
@@ -38,7 +38,7 @@ const messages: MessageStyles<ChatMessage> = {
   Status: {
     glyph: "ring",
     tone: "plain",
-    label: ({ vector }) => `I have ${formatStamp(vector)}`,
+    label: ({ vector }) => `I’ve seen ${formatStamp(vector)}`,
     legend: "status: what a member has delivered",
     varies: () => ({ mark: "", control: true }),
   },
@@ -55,18 +55,17 @@ function isOutOfOrder({ chat, early }: Member, post: Post): boolean {
   );
 }
 
-/** Returns the member's vector, its latest delivered messages, and then those that are held back. */
+const chatRow = (post: Post) => ({
+  value: post.text,
+  text: `${post.sender}: ${post.text}`,
+  title: stamped(post),
+});
+
+/** Returns the member's vector and its latest delivered messages. Those that are held back aren't in the chat. */
 function rowsOf(member: Member) {
-  const chat = [
-    ...member.chat.map((post) => ({
-      value: post.text,
-      title: stamped(post),
-      conflict: isOutOfOrder(member, post),
-    })),
-    ...member.queue
-      .slice(0, ROWS - 1)
-      .map((post) => ({ value: post.text, title: `${stamped(post)}: held back`, pending: true })),
-  ].slice(-ROWS);
+  const chat = member.chat
+    .slice(-ROWS)
+    .map((post) => ({ ...chatRow(post), conflict: isOutOfOrder(member, post) }));
   // Without the hold-back queue, delivery doesn't depend on the vector.
   if (!ruleOn(member, HOLD_BACK_QUEUE)) return chat;
   const stamp = formatStamp(member.vector);
@@ -85,13 +84,11 @@ export function ticketsOf({ chat, early, vector }: Member): NonNullable<NodeView
 }
 
 function statusOf(member: Member): Partial<NodeView> {
-  const { chat, queue, vector } = member;
+  const { chat, queue } = member;
   const [ticket] = ticketsOf(member);
   if (chat.slice(-ROWS).some((post) => isOutOfOrder(member, post)))
     return { caption: ticket?.severity === "bad" ? "lost $60" : "out of order", severity: "bad" };
-  const [missing] = queue.flatMap((post) => missingFor(vector, post));
-  if (missing)
-    return { caption: `needs ${missing.sender}’s #${missing.number}`, severity: "warning" };
+  if (queue.length > 0) return { caption: `holds ${queue.length} back`, severity: "warning" };
   return ticket?.severity === "good" ? { severity: "good" } : {};
 }
 
@@ -106,7 +103,7 @@ const cellOf = (post: Post, settled: boolean) => ({
 function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
   const stamp = vector ? formatStamp(vector) : null;
   return {
-    rows: chat.slice(-ROWS).map(({ text }) => ({ value: text })),
+    rows: chat.slice(-ROWS).map(chatRow),
     cells: chat.map((post) => cellOf(post, true)),
     fields: onDisk({
       VT: stamp,
@@ -116,15 +113,17 @@ function stored({ vector, chat = [], unstable = [] }: Partial<MemberDisk>) {
   };
 }
 
-/** Returns the members' renderer. A large group has no room for `tickets`. */
-export const createMemberRenderer = (tickets: boolean) =>
+/** Returns the members' renderer. A large group has no room for `tickets`. Without `stamps`, a post shows only its text. */
+export const createMemberRenderer = (tickets: boolean, stamps: boolean) =>
   createRenderer<Member, MemberDisk>({
     body: "user",
     room: { rows: ROWS + 1, status: 1, ...(tickets && { tickets }) },
     stateStyles,
     logEvents,
     help,
-    message: createMessageRenderer(messages),
+    message: createMessageRenderer<ChatMessage>(
+      stamps ? messages : { ...messages, Post: { ...messages.Post, label: ({ text }) => text } },
+    ),
     view(member) {
       const { cells, fields } = stored(member);
       const { queue } = member;
