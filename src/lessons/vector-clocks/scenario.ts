@@ -58,7 +58,7 @@ function variantOf({ processes = "3", delay = "450ms", payload = "clock" }: Choi
 
 export const scenario = lesson({
   id: "vector-clocks",
-  emblems: { process: "shopping-cart" },
+  emblems: { p: "shopping-cart" },
   version: 2,
   ...variantOf({}),
   variant: variantOf,
@@ -74,7 +74,7 @@ export const scenario = lesson({
     x: "Xena",
   },
   childNames: {
-    version: "numbers",
+    clock: "numbers",
     "The arriving list": "This card",
     "it’s ignored": "it goes in the trash",
     message: "card",

@@ -10,7 +10,7 @@ import {
 import { nextRecipient, type Letter, type Process, type ProcessDisk } from "./machine.ts";
 import { formatItems, type Version } from "./shopping-list.ts";
 import { help, logEvents } from "./text.ts";
-import { formatVector } from "./vector.ts";
+import { formatVector, type Vector } from "./vector.ts";
 
 const stateStyles = {
   informed: { role: "informed", tone: "follower", shape: "circle", legend: "has news of everyone" },
@@ -45,6 +45,23 @@ function photosOf(versions: readonly Version[]): NonNullable<NodeView["photos"]>
   }));
 }
 
+/** The most entries that have room for their owners' initials. */
+const MAX_LABELED = 3;
+
+function labelEntries(vector: Vector): string {
+  const entries = Object.entries(vector);
+  if (entries.length > MAX_LABELED) return `(${formatVector(vector)})`;
+  return entries.map(([id, count]) => `${id.toUpperCase()}${count}`).join(" · ");
+}
+
+/** Returns the tag on a process's list, which is its version. */
+function tagOf([first, ...others]: readonly Version[]): NonNullable<NodeView["rows"]> {
+  if (!first) return [];
+  if (others.length > 0)
+    return [{ value: "clock", text: `${others.length + 1} lists`, pending: true }];
+  return [{ value: formatItems(first.items), text: `list (${formatVector(first.vector)})` }];
+}
+
 /** Returns the view of the state on disk, which a crashed process has too. */
 function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
   const clock = vector ? formatVector(vector) : null;
@@ -53,7 +70,7 @@ function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
     ({ items, vector: at }) => `${formatItems(items)} (${formatVector(at)})`,
   );
   return {
-    rows: clock === null ? [] : [{ value: "clock", text: `(${clock})` }],
+    rows: vector ? [{ value: "clock", text: labelEntries(vector), title: `(${clock})` }] : [],
     photos: photosOf(versions),
     cells: events.slice(-4).map((title) => {
       const [text = ""] = title.split(" ");
@@ -67,14 +84,14 @@ function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
   };
 }
 
-/** Returns a status line about the list: its version, a conflict, or a version that was just discarded. */
-function statusOf({ versions, ignored }: Process, versioned: boolean): Partial<NodeView> {
+/** Returns a status line about a conflict or a version that was just discarded, or else the process's clock. */
+function statusOf({ versions, ignored, vector }: Process, versioned: boolean): Partial<NodeView> {
   const lost = ignored?.items.find((item) => !versions.some(({ items }) => items.includes(item)));
   if (lost) return { caption: `lost the ${lost}`, severity: "bad" };
   if (!versioned) return {};
   if (versions.length > 1) return { caption: "conflict", severity: "warning" };
   if (ignored) return { caption: "ignored old list", severity: "good" };
-  return versions[0] ? { caption: `version (${formatVector(versions[0].vector)})` } : {};
+  return { caption: `clock (${formatVector(vector)})` };
 }
 
 /** Returns the processes' renderer, which has room only for what the `payload` parameter puts to use. */
@@ -93,9 +110,16 @@ export function rendererFor(payload: string) {
     view(process) {
       const { fields, ...shown } = stored(process);
       const next = onDisk({ "next message to": nextRecipient(process) });
-      return { ...shown, ...statusOf(process, versioned), fields: [...fields, ...next] };
+      const list = payload !== "clock" && {
+        rows: tagOf(process.versions),
+        ...statusOf(process, versioned),
+      };
+      return { ...shown, ...list, fields: [...fields, ...next] };
     },
-    down: stored,
+    down: (disk) => ({
+      ...stored(disk),
+      ...(payload !== "clock" && { rows: tagOf(disk.versions ?? []) }),
+    }),
   });
 }
 
