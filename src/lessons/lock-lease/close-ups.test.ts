@@ -11,7 +11,7 @@ test("a late write sells a seat twice", () => {
 test("the timeline marks a pause, before and after the lease expires", () => {
   const spans = [{}, { from: 2.4e6, text: "frozen" }, { text: "frozen", tone: "traitor" }];
   expect(figureOf(play(scenario, "4-after-the-check.txt", 6.9), "turns")).toMatchObject({
-    lines: [{}, { label: "alice", spans }, {}],
+    lines: [{}, { label: "alice thinks", spans }, {}],
   });
 });
 

@@ -72,6 +72,15 @@ const presets = definePresets(presetTexts, {
   "service-restarts": presetScripts.serviceRestarts,
 });
 
+const renderers = {
+  [LOCK]: view.serviceRenderer,
+  [STORAGE]: view.storageRenderer,
+  [HOLDER]: view.holderRenderer,
+};
+const tokenless = Object.fromEntries(
+  Object.entries(renderers).map(([kind, renderer]) => [kind, view.withoutTokens(renderer)]),
+);
+
 export const scenario = lesson({
   id: "lock-lease",
   emblems: { lock: "key", storage: "clipboard" },
@@ -104,11 +113,8 @@ export const scenario = lesson({
   ],
   metrics: [lockTally, lockTurns, seats, countdowns, fence],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
-  renderers: {
-    [LOCK]: view.serviceRenderer,
-    [STORAGE]: view.storageRenderer,
-    [HOLDER]: view.holderRenderer,
-  },
+  renderers,
+  variant: ({ tokens }) => ({ renderers: tokens === "hidden" ? tokenless : renderers }),
   layout,
   portrait: {
     lock: { x: 0.22, y: 0.14 },
@@ -138,6 +144,7 @@ export const scenario = lesson({
     Lease: "Turn",
     lease: "turn",
     frozen: "asleep",
+    "same seat": "missed coin",
     "no checks": "trusts all",
     "Who thinks they hold the lock": "Who thinks it’s their turn",
     "someone else has the lock": "it’s someone else’s turn",

@@ -64,6 +64,16 @@ export const parameters: readonly Parameter[] = [
     ],
   },
   workloadParameter,
+  {
+    id: "tokens",
+    label: "Tokens",
+    help: "Whether the canvas writes tokens on padlocks and messages. It doesn’t change the run.",
+    atStart: true,
+    values: [
+      { value: "shown", label: "Shown" },
+      { value: "hidden", label: "Hidden" },
+    ],
+  },
 ];
 
 /** The text of each preset’s button, by ID. */

@@ -29,6 +29,9 @@ const SHORTEST = 4 * SECOND;
 /** The fraction of extra time on the right, so that a period that just started is visible. */
 const AHEAD = 0.1;
 
+/** Blue, purple, and green. Orange would look too much like the red of a mistaken client. */
+const COLORS = [1, 4, 3];
+
 /** Starts or ends a client's period at `time`, depending on whether the client `has` the lock. */
 function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time: Micros) {
   const open = turns.find(({ to, client: whose }) => to === null && whose === client);
@@ -64,7 +67,9 @@ export const lockTurns: VisualMetric<Turns> = {
     if (lent.length === 0) return null;
     const from = lent[0]!.from;
     const clients = [...new Set([...lent, ...believed].map(({ client }) => client))].toSorted();
-    const colorOf = (client: NodeId): Color => ({ epoch: clients.indexOf(client) + 1 });
+    const colorOf = (client: NodeId): Color => ({
+      epoch: COLORS[clients.indexOf(client) % COLORS.length]!,
+    });
     const mistaken = believed.some(
       (turn) => beliefsOf(turn, lent, colorOf(turn.client)).length > 1,
     );
@@ -75,7 +80,7 @@ export const lockTurns: VisualMetric<Turns> = {
       to: Math.max(time + (time - from) * AHEAD, from + SHORTEST),
       lines: [
         {
-          label: "Lease",
+          label: "Real lease",
           // Each client gets a color, in case its name doesn't fit.
           spans: lent.map(({ client, ...turn }) => ({
             ...turn,
@@ -84,7 +89,7 @@ export const lockTurns: VisualMetric<Turns> = {
           })),
         },
         ...clients.map((client): Timeline => ({
-          label: client,
+          label: `${client} thinks`,
           spans: believed
             .filter((turn) => turn.client === client)
             .flatMap((turn) => beliefsOf(turn, lent, colorOf(client)))

@@ -52,7 +52,7 @@ interface Updates {
   /** Each client's latest read. */
   readonly reads: ReadonlyMap<NodeId, EventId>;
   /** The latest accepted write. */
-  readonly last: { readonly client: NodeId; readonly event: EventId } | null;
+  readonly last: { readonly client: NodeId; readonly op: number; readonly event: EventId } | null;
 }
 
 /** Checks that every accepted write was computed from the value that it replaces. */
@@ -75,11 +75,16 @@ export const noLostUpdate = defineInvariant<Updates>({
         reads: new Map(reads).set(client, id),
         last,
       }),
-      wrote({ reads, last }, { client, token, before, value = 0 }, { id }) {
-        if (value === before + 1) return { reads, last: { client, event: id } };
+      wrote({ reads, last }, { client, op, token, before, value = 0 }, { id }) {
+        if (value === before + 1) return { reads, last: { client, op, event: id } };
         return violated({
           ...verdicts.lostUpdate(last, client, value, before, token),
           nodes: [client, ...(last === null ? [] : [last.client])],
+          wrongAnswers: [{ client, op }, ...(last === null ? [] : [last])].map((write) => ({
+            client: write.client,
+            op: write.op,
+            note: "same seat",
+          })),
           events: [reads.get(client) ?? 0, last?.event ?? 0, id].toSorted((a, b) => a - b),
         });
       },

@@ -142,7 +142,7 @@ export const invariantInfo = {
   },
   oneLease: {
     id: "one-lease",
-    title: "One lease at a time, by the service’s clock",
+    title: "The service grants one lease at a time",
     eli5: "Mom doesn’t start a new turn until the last one is over.",
     source: "Gray & Cheriton 1989 §2",
   },

@@ -12,6 +12,7 @@ import {
   type Message,
   type MessageStyles,
   type MessageView,
+  type NodeRenderer,
   type NodeView,
   type StateStyle,
 } from "#sdk";
@@ -105,7 +106,7 @@ function describeQueue({ waiting }: ServiceContext): string {
 
 export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
   body: "server",
-  room: { lock: true },
+  room: { lock: true, rows: 1 },
   stateStyles: serviceStyles,
   logEvents,
   help,
@@ -115,6 +116,14 @@ export const serviceRenderer = createRenderer<ServiceContext, ServiceDisk>({
     const durable = rules[DURABLE_LEASE] !== false;
     return {
       ...leaseParts(lease, expires(context)),
+      rows: [
+        {
+          value: "next token",
+          text: `next: #${lastToken + 1}`,
+          pending: !durable,
+          title: "The next token",
+        },
+      ],
       caption: describeQueue(context),
       cells: waiting.map(({ client }) => ({
         text: client.charAt(0).toUpperCase(),
@@ -272,6 +281,7 @@ export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, 
       ...(op === 0 && stateName === "idle"
         ? {}
         : { caption: describeActivity(stateName, context) }),
+      tone: "client",
       ...heldLock(context),
       ...(stateName === "idle" &&
         context.last !== null &&
@@ -288,5 +298,24 @@ export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, 
   },
   down: ({ op = 0 }) => ({ fields: turnField(op) }),
 });
+
+/** Returns a renderer that leaves tokens out of a node's padlock, rows, and messages. */
+export function withoutTokens(renderer: NodeRenderer): NodeRenderer {
+  const { rows: _, ...room } = renderer.room;
+  return {
+    ...renderer,
+    room,
+    message(sent) {
+      const view = renderer.message(sent);
+      return { ...view, label: view.label.replace(/ #\d+$/, "") };
+    },
+    view(...args) {
+      const view = renderer.view(...args);
+      if (!view.lock) return view;
+      const { token: __, ...lock } = view.lock;
+      return { ...view, lock };
+    },
+  };
+}
 
 export const leaseLegend = createLegend([serviceStyles, storageStyles, holderStyles], messages);
