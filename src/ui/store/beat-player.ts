@@ -53,7 +53,10 @@ export class BeatPlayer {
       how !== "end" && own.length > 0 && !this.session.lab.page.getState().reducedMotion;
     // The previous step may still be playing if the learner skipped the rest of it.
     this.session.lab.playbackControls.pause();
-    await this.session.lab.playbackControls.seek(plays ? before : (own.at(-1) ?? before));
+    const time = plays ? before : (own.at(-1) ?? before);
+    await this.session.lab.playbackControls.seek(time);
+    // The beat's text describes both runs, so it isn't in place until the second one has caught up.
+    if (isCurrent()) await this.session.state.getState().second?.run.follow(time);
     if (!plays || part.type !== "beat" || !isCurrent()) return;
     this.session.state.setState({ moving: true });
     await wait(WATCH_LEAD);

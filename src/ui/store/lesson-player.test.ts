@@ -291,3 +291,21 @@ test.each([
     { what: "turn", scene: 1, earned: false },
   ]);
 });
+
+test("a slow second run doesn't show its ending early, and a beat waits for it", async () => {
+  const second = new FakeWorker();
+  const answer = second.postMessage.bind(second);
+  second.postMessage = (message) => void setTimeout(() => answer(message));
+  worker.lab.makeWorker = () => second;
+  await enter(null);
+  const player = getLessonPlayer(worker.lab);
+  const beside = { script: OTHER, titles: [], results: [] };
+  const pair = { ...scene("A pair", [beat("Early.", 5 * S), beat("Late.", 30 * S)]), beside };
+  const shown: number[] = [];
+  worker.lab.page.subscribe(({ staged }, before) => {
+    if (staged && !before.staged) shown.push(second.position[1]);
+  });
+  await player.show({ ...lesson, scenes: [pair] }, { scene: 0, part: 0 });
+  expect(shown).toEqual([1]);
+  expect(second.position).toEqual([OTHER, 5]);
+});

@@ -104,7 +104,10 @@ export class SceneRuns {
     this.session.state.setState({ second: { run, opens } });
     const why = await run.open(beside.script, {}, end);
     if (why !== null && this.session.state.getState().second?.run === run) fail(why);
-    return run.live.getState().rows.all;
+    const { all } = run.live.getState().rows;
+    // The canvas is about to show this run, and its ending would give the scene away.
+    if (why === null) await run.follow(opens);
+    return all;
   }
 
   /** Closes the second run, if there is one. */
