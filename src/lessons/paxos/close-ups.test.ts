@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import type { Cards, Outlines } from "#sdk";
+import type { Cards, Figure } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
+
+type Outlines = Extract<Figure, { type: "outlines" }>;
 
 const closeUp = (id: string, script: string, seconds: number) =>
   figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;

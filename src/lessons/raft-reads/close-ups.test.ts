@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import type { Cards, Timelines } from "#sdk";
+import type { Cards, Figure } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
+
+type Timelines = Extract<Figure, { type: "times" }>;
 
 const closeUp = (id: string, script: string, seconds: number) =>
   figureOf(play(scenario, `${script}.txt`, seconds), id) as Cards;

@@ -159,6 +159,7 @@ const own = lesson({
     "emblem drum": "megaphone",
     "Lease and promises": "Egg timers",
     lease: "can answer alone",
+    overlap: "two captains",
     "no lease": "has to ask",
     "won’t vote": "no new captain",
     "clock at": "timer speed",

@@ -151,7 +151,7 @@ export const overlap = figureMetric("overlap", (world) => {
   const outlines: Outline[] = [
     {
       nodes: accepted.map(({ id }) => id),
-      label: `${accepted.length} accepted ${shortName(first.command)}`,
+      label: `${accepted.length} accepted`,
       tone: "write",
       incomplete: accepted.length < phase2Quorum(world.settings),
     },

@@ -76,7 +76,7 @@ export const ballots = defineMetric<Ballots>({
   },
 });
 
-/** Outlines the acceptors that accepted a value in the lowest ballot, and those that promised the highest one. */
+/** Outlines the acceptors that chose a value in the lowest ballot, and those that promised the highest one. */
 export const overlap: typeof ballots = {
   ...ballots,
   id: "overlap",
@@ -84,7 +84,7 @@ export const overlap: typeof ballots = {
     if (rows.size < 2) return null;
     const [first, last] = [Math.min(...rows.keys()), Math.max(...rows.keys())];
     const accepted = [...rows.get(first)!].filter(([, value]) => value !== null);
-    if (accepted.length === 0) return null;
+    if (accepted.length < majority(acceptors.names(world).length)) return null;
     const outline = (nodes: NodeId[], label: string, tone: "write" | "read") => ({
       nodes,
       label,
@@ -96,10 +96,10 @@ export const overlap: typeof ballots = {
       outlines: [
         outline(
           accepted.map(([id]) => id),
-          `accepted ${accepted[0]![1]} first`,
+          `chose ${accepted[0]![1]}`,
           "write",
         ),
-        outline([...rows.get(last)!.keys()], `promised ballot ${last}`, "read"),
+        outline([...rows.get(last)!.keys()], `promised ${last}`, "read"),
       ],
     };
   },

@@ -309,9 +309,11 @@ export const paxosRenderers: Readonly<Record<string, NodeRenderer>> = {
 };
 
 /** Returns a node's view without its badge, and with only the value on its picture. */
-function withoutBallot<V extends Partial<NodeView>>({ badge: _, ...view }: V): V {
+function withoutBallot<V extends Partial<NodeView>>(view: V): V {
   const photos = view.photos?.map(({ value }) => fruitOf(value));
-  return { ...view, ...(photos && { photos }) } as V;
+  const plain = { ...view, ...(photos && { photos }) };
+  Reflect.deleteProperty(plain, "badge");
+  return plain;
 }
 
 /** The same renderers without ballots, for showing what goes wrong before ballots are introduced. */

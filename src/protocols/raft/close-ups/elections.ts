@@ -121,7 +121,7 @@ export const rivals = figureMetric("rivals", (world) => {
       const borrowed = pair[1 - i]!.granted.toReversed().slice(0, missing);
       return {
         nodes: [...granted, ...borrowed],
-        label: missing > 0 ? `${id} would need ${borrowed.join(" ")} too` : `${id}’s majority`,
+        label: missing > 0 ? `${id} needs ${borrowed.join(" ")}` : `for ${id}`,
         tone: i === 0 ? "write" : "read",
         incomplete: missing > 0,
       };
