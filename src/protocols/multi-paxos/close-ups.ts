@@ -157,7 +157,8 @@ export const overlap = figureMetric("overlap", (world) => {
     },
     {
       nodes: promised.map(({ id }) => id),
-      label: `${promised.length} promised`,
+      // The candidate’s status line counts its promises.
+      label: "",
       tone: "read",
       incomplete: promised.length < phase1Quorum(world.settings),
     },

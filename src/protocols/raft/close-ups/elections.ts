@@ -121,7 +121,8 @@ export const rivals = figureMetric("rivals", (world) => {
       const borrowed = pair[1 - i]!.granted.toReversed().slice(0, missing);
       return {
         nodes: [...granted, ...borrowed],
-        label: missing > 0 ? `${id} needs ${borrowed.join(" ")}` : `for ${id}`,
+        // The servers already show their votes.
+        label: "",
         tone: i === 0 ? "write" : "read",
         incomplete: missing > 0,
       };
