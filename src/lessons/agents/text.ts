@@ -52,7 +52,7 @@ export const childNames = {
   "emblem check-mark-button": "birthday-cake",
   "emblem gear": "cooking",
   final: "all done",
-  "(each dot is 1%)": "in all",
+  "(each dot is 2%)": "in all",
   translate: "cakes",
   draw: "pictures",
   submitted: "ordered",

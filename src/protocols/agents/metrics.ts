@@ -115,8 +115,8 @@ export const tally = defineMetric<Tally | null>({
     if (!count) return null;
     const expected = percent(qualityProbabilities(count).right);
     const fault = faultOf(count);
-    const tokens = Array.from({ length: 100 }, (_, i): Token => {
-      const job = ((i + 0.5) * count.jobs) / 100;
+    const tokens = Array.from({ length: 50 }, (_, i): Token => {
+      const job = ((i + 0.5) * count.jobs) / 50;
       const quality =
         job < count.right ? "right" : job < count.right + count.wrong ? "wrong" : "failed";
       return { severity: SEVERITIES[quality] };
@@ -129,7 +129,7 @@ export const tally = defineMetric<Tally | null>({
     const emblem = count.wrong > 0 ? "nauseated-face" : "partying-face";
     return {
       type: "cards",
-      title: `${plural(count.jobs, "{n} menu", "{n} menus")} (each dot is 1%)`,
+      title: `${plural(count.jobs, "{n} menu", "{n} menus")} (each dot is 2%)`,
       rows: [
         {
           cards: [

@@ -96,9 +96,8 @@ export const chunkTable = figureMetric("chunks", (world) => {
         };
         return { label: node.spec.id, cells: chunks.map(cellOf) };
       }),
-      { label: "Copies", cells: chunks.map(copiesOf) },
+      { label: "Total", cells: chunks.map(copiesOf) },
     ],
-    below: missing.length === 0 ? "" : `Missing from the swarm: ${missing.join(", ")}`,
   };
 });
 
