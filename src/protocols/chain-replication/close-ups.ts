@@ -51,13 +51,14 @@ export const tradeOff = figureMetric("trade-off", (world) => {
   const count = (title: string, length: number, emblem: string, isBetter: boolean): Card => ({
     title,
     value: String(length),
-    tokens: Array.from({ length }, () => ({ emblem })),
+    emblem,
+    meter: { value: length, max: replicas + 1 },
     severity: isBetter ? "good" : "warning",
   });
   const row = (label: string, copies: number, delays: number) => ({
     label,
     cards: [
-      count("Copies it sends", copies, "envelope", copies === 1),
+      count("Copies sent", copies, "envelope", copies === 1),
       count("Delays", delays, "stopwatch", delays <= 4),
     ],
   });

@@ -172,27 +172,23 @@ export const union: typeof versions = {
   },
 };
 
-/** Draws four leaders as a ring and as a star, with the routes that a crash of L1 would block in red. */
-export const topologies = figureMetric("topologies", () => {
-  const vertices = ["L1", "L2", "L3", "L4"].map((id, i) => ({
-    id,
-    label: id,
-    ...(i === 0 ? { note: "crashed", open: true } : ({ tone: "leader" } as const)),
+/** Creates a diagram of four leaders. Each route is two digits, as in `12`, and it's red if a crash of L1 blocks it. */
+function topology(id: string, title: string, routes: readonly string[]) {
+  const vertices = ["1", "2", "3", "4"].map((digit) => ({
+    id: digit,
+    label: `L${digit}`,
+    ...(digit === "1" ? { note: "crashed", open: true } : ({ tone: "leader" } as const)),
   }));
-  const edge = (from: string, to: string) => ({
-    from,
-    to,
+  const edges = routes.map((route) => ({
+    from: route[0]!,
+    to: route[1]!,
     label: "",
-    conflict: from === "L1" || to === "L1",
-  });
-  const ring = vertices.map(({ id }, i) => edge(id, vertices[(i + 1) % vertices.length]!.id));
-  const star = vertices.slice(1).flatMap(({ id }) => [edge("L1", id), edge(id, "L1")]);
-  return {
-    type: "graphs",
-    title: "Red routes are blocked",
-    graphs: [
-      { title: "Ring", vertices, edges: ring },
-      { title: "Star", vertices, edges: star },
-    ],
-  };
-});
+    conflict: route.includes("1"),
+  }));
+  return figureMetric(id, () => ({ type: "graphs", title, graphs: [{ vertices, edges }] }));
+}
+
+export const topologies = [
+  topology("ring", "A ring", ["12", "23", "34", "41"]),
+  topology("star", "A star, with L1 as its hub", ["41", "12", "13"]),
+];

@@ -183,4 +183,4 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-export const metrics = [conflicts, orders, versions, union, undoneRemovals, topologies];
+export const metrics = [conflicts, orders, versions, union, undoneRemovals, ...topologies];

@@ -166,11 +166,10 @@ export const guarantees = figureMetric("guarantees", () => ({
   rows: (["write", "read"] as const).map((kind) => ({
     label: kind === "write" ? "I wrote" : "I saw",
     cards: GUARANTEES.filter(({ past }) => past === kind).map(({ id, now }): Card => ({
-      title: `Before I ${now}`,
+      title: id[0]!.toUpperCase() + id.slice(1).replaceAll("-", " "),
       emblem: kind === "write" ? "fountain-pen" : "eyes",
       tone: now === "read" ? "follower" : "leader",
-      tokens: id.split("-").map((text) => ({ text })),
-      tokensPerLine: 1,
+      tokens: [{ text: `before I ${now}` }],
     })),
   })),
 }));

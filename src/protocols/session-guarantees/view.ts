@@ -55,7 +55,7 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Returns a ticket for the highest entry of each vector that a guarantee uses, such as `wrote n1 #2` or `saw n1 #2`. */
+/** Returns a ticket for the highest entry of each vector that a guarantee uses, such as `my n1 #2` or `saw n1 #2`. */
 function ticketsOf(session: Session) {
   return (["write", "read"] as const).flatMap((kind) => {
     const isUsed = GUARANTEES.some(({ id, past }) => past === kind && ruleOn(session, id));
@@ -63,7 +63,7 @@ function ticketsOf(session: Session) {
       .toSorted(([, a], [, b]) => a - b)
       .at(-1);
     return isUsed && top
-      ? [{ text: `${kind === "write" ? "wrote" : "saw"} ${top[0]} #${top[1]}` }]
+      ? [{ text: `${kind === "write" ? "my" : "saw"} ${top[0]} #${top[1]}` }]
       : [];
   });
 }
