@@ -185,7 +185,11 @@ function topology(id: string, title: string, routes: readonly string[]) {
     label: "",
     conflict: route.includes("1"),
   }));
-  return figureMetric(id, () => ({ type: "graphs", title, graphs: [{ vertices, edges }] }));
+  return figureMetric(id, () => ({
+    type: "graphs",
+    title,
+    graphs: [{ vertices, edges, verdict: "L4 can’t reach L2" }],
+  }));
 }
 
 export const topologies = [
