@@ -18,7 +18,7 @@ export function describeRead(values: Values): string {
   if (keys.some((key) => key in ICU)) return `read ${keys.join(", ")}`;
   const onCall = keys.filter((key) => values[key] === "on").length;
   if ("patients" in values) return `read ${values["patients"]}`;
-  return `sees ${onCall === 2 ? "both" : onCall} on`;
+  return `sees ${onCall} on`;
 }
 
 /** Summarizes a write in a few words, such as `write 6` or `insert Lee`. */

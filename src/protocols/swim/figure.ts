@@ -3,10 +3,10 @@ import {
   defineChecks,
   figureMetric,
   SECOND,
-  type Arrow,
   type Micros,
   type NodeId,
   type Timeline,
+  type Tone,
   type World,
 } from "#sdk";
 import { suspicionTimeout } from "./parameters.ts";
@@ -23,11 +23,17 @@ export const probes = figureMetric("probes", ({ nodes }) => ({
   }),
 }));
 
+interface Arrow {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly tone: Tone;
+}
+
 /** Returns a figure of the latest deliveries that `toneOf` gives a tone, as arrows. */
 const routes = (
   id: string,
   most: number,
-  toneOf: (message: SwimMessage, to: NodeId, arrows: readonly Arrow[]) => Arrow["tone"] | null,
+  toneOf: (message: SwimMessage, to: NodeId, arrows: readonly Arrow[]) => Tone | null,
 ) =>
   defineChecks().defineMetric<readonly Arrow[]>({
     id,
