@@ -116,7 +116,7 @@ export const rivals = figureMetric("rivals", (world) => {
   if (pair.length !== 2) return null;
   return {
     type: "outlines",
-    outlines: pair.map(({ id, granted }, i) => {
+    outlines: pair.map(({ granted }, i) => {
       const missing = Math.max(0, majority(servers.length) - granted.length);
       const borrowed = pair[1 - i]!.granted.toReversed().slice(0, missing);
       return {
