@@ -42,7 +42,12 @@ function importedBy(...roots: string[]) {
  * small files would compress worse and cost a request each.
  */
 function groups(): Rolldown.CodeSplittingGroup[] {
-  const inFirstScreen = importedBy(MAIN, CANVAS, source("sandbox/design/id.ts"), ...FIRST_SCREEN);
+  const inLesson = importedBy(MAIN, CANVAS, source("sandbox/design/id.ts"));
+  const inLab = importedBy(...FIRST_SCREEN);
+  const inWorker = importedBy(...SIMULATOR, ...COMPONENTS, source("sdk/index.ts"));
+  // A lesson shouldn't download what only the lab needs, unless the worker needs it too.
+  const inFirstScreen: typeof inLab = (id, graph) =>
+    inLesson(id, graph) || (inLab(id, graph) && inWorker(id, graph));
   const list: Rolldown.CodeSplittingGroup[] = [
     {
       debugName: "common",
