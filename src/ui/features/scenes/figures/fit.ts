@@ -20,10 +20,10 @@ const MAX_SHARE = 42;
 
 /**
  * Returns the percentage of the stage for a board whose figure needs `needed` percent. A board keeps its `current`
- * share, so that the nodes hold still, unless the figure has outgrown it by so much that it's hard to read.
+ * share, so that the nodes hold still, unless the figure has outgrown it.
  */
 export function boardShare(needed: number, current = 0): number {
-  if (needed < 1.1 * current) return current;
+  if (needed < current) return current;
   // A figure that has grown once is likely to grow again.
   return current > 0 ? MAX_SHARE : Math.min(MAX_SHARE, Math.ceil(needed) + 3);
 }
