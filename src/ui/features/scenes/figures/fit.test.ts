@@ -14,7 +14,7 @@ test("a close-up doesn't grow past its earlier size", () => {
   expect(growthOf({ offsetWidth: 50, offsetHeight: 50 }, box, 1.1)).toBe(1.1);
 });
 
-test("a board takes what its figure needs, and keeps that unless the figure gets much larger", () => {
+test("a board takes what its figure needs, and keeps that until the figure outgrows it", () => {
   expect([24.5, 50].map((needed) => boardShare(needed))).toEqual([28, 42]);
-  expect([10, 30, 32].map((needed) => boardShare(needed, 28))).toEqual([28, 28, 42]);
+  expect([10, 27, 29].map((needed) => boardShare(needed, 28))).toEqual([28, 28, 42]);
 });
