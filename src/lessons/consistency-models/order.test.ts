@@ -58,7 +58,7 @@ at 10.5s client c3 read x`;
   const figure = explainingOrder.figure!(run.world.metrics[at] as never, run.world);
   expect(figure?.type === "table" && figure.rows.at(-1)!.cells).toMatchObject([
     { text: "write Sun" },
-    { text: "read food = nothing" },
-    { text: "read day = nothing", tone: "traitor" },
+    { text: "read no food" },
+    { text: "read no day", tone: "traitor" },
   ]);
 });

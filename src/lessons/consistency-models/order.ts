@@ -18,7 +18,7 @@ import {
   type TraceEvent,
   type VisualMetric,
 } from "#sdk";
-import { labelOf, requestOf } from "../../protocols/consistency-models/party.ts";
+import { labelOf, requestOf, summaryOf } from "../../protocols/consistency-models/party.ts";
 import { isDay } from "../../protocols/consistency-models/words.ts";
 
 /** The figure handles up to nine operations, each with a call and a return. */
@@ -59,11 +59,7 @@ function afterEvent(seen: Seen, event: TraceEvent): Seen {
   if (event.type === "call" || event.data.outcome !== "ok") return { ...seen, events };
   const { operation, value } = event.data;
   // Only a stale read gets a color here, so that it stands out.
-  const { text } = describe(
-    operation.f,
-    operation.key,
-    operation.f === "write" ? operation.value : value,
-  );
+  const text = summaryOf(operation, value ?? null);
   const own = [...(seen.latest[node!] ?? []), { text }].slice(-LATEST);
   return { events, at: event.time, latest: { ...seen.latest, [node!]: own } };
 }

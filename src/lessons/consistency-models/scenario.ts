@@ -251,6 +251,7 @@ export const scenario = lesson({
     "read x": "hears",
     "Request timeline": "Who waited, and when",
     write: "picks",
+    read: "hears",
     "read day": "hears",
     Saved: "Picked",
     Saving: "Picking",

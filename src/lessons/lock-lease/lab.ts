@@ -10,7 +10,7 @@ export const lab: LabGuide = {
   },
   mainSetting: { rule: "lease-expiry" },
   traffic: workloadTraffic,
-  phoneHeight: 630,
+  phoneHeight: 620,
   window: 5 * SECOND,
   stuckAfter: 8 * SECOND,
   metrics: [

@@ -31,6 +31,13 @@ export function labelOf({ key, value }: Pick<Operation, "key" | "value">): strin
 export const requestOf = (operation: Operation): string =>
   `${operation.f} ${operation.f === "read" ? topicOf(operation.key) : labelOf(operation)}`;
 
+/** Names a finished operation so briefly that three fit across a phone, as in `read Sun` or `read no food`. */
+export function summaryOf(operation: Operation, result: unknown): string {
+  if (operation.f !== "read") return requestOf(operation);
+  if (result === null) return `read no ${topicOf(operation.key)}`;
+  return `read ${labelOf({ ...operation, value: result })}`;
+}
+
 /** Returns the picture of a stored or buffered value. Someone who hasn't claimed the van is at home. */
 export function pictureOf({ key = "x", value, pending = false }: StoredRow): Photo {
   if (isClaim(value))
