@@ -114,7 +114,7 @@ function withWorkers(count: number) {
       tickets: "pizzas",
       job: "order",
       acked: "ding!",
-      "timeout in": "timer",
+      "time left": "timer",
       "no ack": "no bell",
       fan: "kid",
       fans: "kids",

@@ -56,7 +56,7 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   const scheduler: Card = {
     ...SCHEDULER,
     ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
-    link: { sign: "to" },
+    link: { sign: "+" },
     stamp: `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
       tokens: [...new Set(links)].map((link) => {

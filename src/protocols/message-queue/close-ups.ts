@@ -147,7 +147,7 @@ export const deliveries = storyMetric("deliveries", (story, world) => {
         ? { severity: "good", stamp: "acked" }
         : { severity: "warning", stamp: "time’s up" }
       : {
-          fields: [{ label: "timeout in", text: seconds(Math.max(0, from + max - world.time)) }],
+          fields: [{ label: "time left", text: seconds(Math.max(0, from + max - world.time)) }],
           stamp: work !== "busy" ? "no ack" : isPoison ? "stuck" : "working",
         }),
   }));
