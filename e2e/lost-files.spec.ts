@@ -25,7 +25,7 @@ const PARTS: readonly Part[] = [
     open: (page) => text(page).locator("span[role=button]").last().click(),
     shown: (page) => page.getByRole("link", { name: "In the glossary" }),
   },
-  { name: "chart", scene: "3.3", shown: (page) => text(page).locator("figure svg").first() },
+  { name: "chart", scene: "3.4", shown: (page) => page.locator("[data-board] figure svg").first() },
   {
     name: "exercise",
     scene: "2.2",
