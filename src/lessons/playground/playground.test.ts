@@ -55,7 +55,7 @@ test("an isolated Raft server becomes a candidate, then the leader once it gets 
   expect(candidate.reactions.at(-1)!.effects).toEqual(
     expect.arrayContaining([
       "writes to disk: currentTerm 1, votedFor n1",
-      "sends “RequestVote 1” to n2, n3, n4, n5",
+      "sends “vote for me?” to n2, n3, n4, n5",
     ]),
   );
   const vote = /^vote for term 1/;
