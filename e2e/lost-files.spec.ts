@@ -7,6 +7,7 @@ const LESSON = "circuit-breaker";
 
 interface Part {
   readonly name: string;
+  readonly lesson?: string;
   /** The position in the lesson. */
   readonly scene?: string;
   readonly open?: (page: Page) => Promise<void>;
@@ -25,7 +26,6 @@ const PARTS: readonly Part[] = [
     open: (page) => text(page).locator("span[role=button]").last().click(),
     shown: (page) => page.getByRole("link", { name: "In the glossary" }),
   },
-  { name: "chart", scene: "3.4", shown: (page) => page.locator("[data-board] figure svg").first() },
   {
     name: "exercise",
     scene: "2.2",
@@ -52,10 +52,21 @@ const PARTS: readonly Part[] = [
     scene: "end",
     shown: (page) => page.getByRole("link", { name: /^Next lesson/ }),
   },
+  { name: "opening", lesson: "caching", shown: node },
+  {
+    name: "chart",
+    lesson: "caching",
+    scene: "5.2",
+    shown: (page) => text(page).locator("figure svg").first(),
+  },
 ];
 
-async function show(page: Page, site: string, { scene, open }: Part): Promise<void> {
-  await page.goto(`${site}#/${LESSON}${scene ? `?scene=${scene}` : ""}`);
+async function show(
+  page: Page,
+  site: string,
+  { lesson = LESSON, scene, open }: Part,
+): Promise<void> {
+  await page.goto(`${site}#/${lesson}${scene ? `?scene=${scene}` : ""}`);
   if (!open) return;
   await expect(page.locator("#static-page")).toHaveCount(0);
   await open(page);
@@ -101,7 +112,7 @@ test("losing any one file affects only the part that needs it, and it comes back
       if (!path.includes("position-popover"))
         await expect(retrying.or(part.shown(tab)).filter({ visible: true }).first()).toBeVisible();
       await expect(tab.locator("#root").getByRole("heading", { level: 1 })).toBeVisible();
-      if (!path.includes(`lesson-${LESSON}`))
+      if (!path.includes(`lesson-${part.lesson ?? LESSON}`))
         await expect(text(tab).locator("p").first()).toBeAttached();
       if (part.name !== "opening") await expect(node(tab)).toBeAttached();
 
