@@ -4,7 +4,7 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { latency } from "../../protocols/scatter-gather/metrics.ts";
+import { latency, searches } from "../../protocols/scatter-gather/metrics.ts";
 import { scenario } from "./scenario.ts";
 
 const runs = import.meta.glob<string>("./runs/*.txt", {
@@ -54,7 +54,10 @@ test.each([
 ])("the figure of %s matches its caption", (name, seconds, cells) => {
   const run = runOf(runs[`./runs/${name}.txt`]!);
   run.seek(seconds * SECOND);
-  const figure = JSON.stringify(latency.figure!(contextOf(run), run.world));
-  expect(figure).toContain("200 searches");
-  expect(figure.match(/[\d.]+%/g)).toEqual(cells);
+  const dots = JSON.stringify(searches.figure!(contextOf(run), run.world));
+  expect(dots).toContain("200 searches");
+  // The cells alternate between a measured value and the formula's, which only the bar chart shows.
+  expect(dots.match(/[\d.]+%/g)).toEqual(cells.filter((_, i) => i % 2 === 0));
+  const bars = latency.figure!(contextOf(run), run.world);
+  expect(bars?.type === "bars" && bars.below?.match(/[\d.]+%/g)).toEqual(cells);
 });
