@@ -82,9 +82,11 @@ test("a tapped control is painted pressed before its action runs", async ({ page
   const controls = [page.locator("label", { hasText: "Like I’m five" }), lab.button("Play")];
   for (const control of controls) {
     const frame = await control.evaluateHandle((element) => {
-      const seen = { shadow: "", acted: true };
+      const seen = { pressed: false, acted: true };
       const look = (): void => {
-        seen.shadow = getComputedStyle(element).boxShadow;
+        seen.pressed = element.hasAttribute("data-press-layer")
+          ? getComputedStyle(element, "::after").opacity === "1"
+          : getComputedStyle(element).boxShadow.includes("inset");
         const { playing } = window.netsplit.state();
         seen.acted = playing || element.querySelector("input")?.checked === true;
       };
@@ -100,10 +102,7 @@ test("a tapped control is painted pressed before its action runs", async ({ page
       return seen;
     });
     await control.tap();
-    expect(await frame.jsonValue()).toEqual({
-      shadow: expect.stringContaining("inset"),
-      acted: false,
-    });
+    expect(await frame.jsonValue()).toEqual({ pressed: true, acted: false });
     await expect(page.locator("[data-touched]")).toHaveCount(0);
   }
   await expect(page.getByRole("radio", { name: "Like I’m five" })).toBeChecked();

@@ -105,8 +105,7 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
     const onMessage = host.startDrag(at, touch);
     const line = !onMessage && host.draws(at) ? [at] : null;
     press = { id: event.pointerId, touch, at, client, onMessage, line, reach: 0 };
-    // A finger's events already follow it, and moving its capture would delay the response to a tap.
-    if (onMessage || (line && !touch)) surface.setPointerCapture(event.pointerId);
+    if (onMessage || line) surface.setPointerCapture(event.pointerId);
     if (touch) longPress = setTimeout(() => host.menu(at, true, client) && finish(), LONG_PRESS);
   };
 
@@ -132,8 +131,6 @@ export function listen(surface: HTMLElement, host: GestureHost): Gestures {
     }
     if (!isDrag(current)) return;
     clearTimeout(longPress);
-    // The button under the finger may be removed during the drag.
-    if (line) surface.setPointerCapture(event.pointerId);
     if (line && current.reach >= MIN_STROKE) host.stroke(line);
     if (!onMessage) return;
     surface.style.cursor = "grabbing";

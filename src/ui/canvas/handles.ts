@@ -301,6 +301,7 @@ export class Handles {
     button.tabIndex = -1;
     button.dataset["key"] = key;
     button.dataset[handle.target.type] = handle.mark;
+    if (handle.target.type === "node") button.dataset["pressLayer"] = "";
     if (handle.ends) button.dataset["ends"] = handle.ends;
     button.dataset["order"] = String(ORDER[handle.target.type]);
     positionButton(button, handle);

@@ -30,7 +30,8 @@ export class Zooming {
     const touch = (event: TouchEvent): void => {
       const before = fingers;
       const own = [...event.touches].filter(({ target }) => root.contains(target as Node));
-      fingers = own.map((finger) => this.pointOf(finger));
+      // Locating a finger forces a layout, which a plain tap doesn't need.
+      fingers = own.length < 2 ? [] : own.map((finger) => this.pointOf(finger));
       if (event.type !== "touchmove" || before.length < 2 || fingers.length < 2) return;
       if (event.cancelable) event.preventDefault();
       this.move(middleOf(before), middleOf(fingers), spreadOf(fingers) / spreadOf(before));

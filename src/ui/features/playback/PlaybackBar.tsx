@@ -46,6 +46,7 @@ function PlayButton() {
     <button
       type="button"
       className={styles.play}
+      data-press-layer
       disabled={!useIsReady()}
       aria-label={playing ? "Pause" : "Play"}
       aria-keyshortcuts="Space"
