@@ -98,3 +98,12 @@ test("a measured line's label has a second line for its latest value, which no o
   expect([upper!.showsValue, lower!.showsValue]).toEqual([true, false]);
   expect(lower!.y - upper!.y).toBeGreaterThanOrEqual(28);
 });
+
+test("the labels of lines that end at zero stay above the axis and clear of both lines", () => {
+  const { area } = FRAMES.figure;
+  const lines = [series("line", [0, 9], [10, 0]), series("steps", [0, 9], [9, 0])];
+  for (const { x, y } of endLabels(layOutChart(plot(...lines), area).series, area)) {
+    expect(x).toBeGreaterThan(area.right);
+    expect(y + 14).toBeLessThan(area.bottom);
+  }
+});

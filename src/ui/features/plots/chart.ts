@@ -177,11 +177,13 @@ export function endLabels(drawn: readonly Drawn[], area: Area): readonly EndLabe
       ];
     })
     .toSorted((a, b) => a.y - b.y);
-  let lowest = area.bottom + 4;
+  let lowest = area.bottom - 2;
   const bottomUp = labels.toReversed().map((label) => {
     const y = Math.min(label.y, lowest - (label.showsValue ? LINE_HEIGHT : 0));
     lowest = y - LINE_HEIGHT;
-    return { ...label, y };
+    // A label also clears the series that end at about the same height, but farther right.
+    const near = labels.filter((other) => Math.abs(other.y - label.y) < 2 * LINE_HEIGHT);
+    return { ...label, x: Math.max(...near.map(({ x }) => x)), y };
   });
   return bottomUp.toReversed();
 }

@@ -4,8 +4,10 @@ import { emptyRun, type Run } from "../../store/run.ts";
 import { measure } from "./results.ts";
 
 /** Returns a run whose playhead is at `event`. Request number n begins at n µs. */
-function runAt(event: number): Run {
-  const requests = ["order fail", "order ok", "browse fail", "order unknown"];
+function runAt(
+  event: number,
+  requests = ["order fail", "order ok", "browse fail", "order unknown"],
+): Run {
   const rows = requests.map((label, i) => {
     const outcome = label.split(" ")[1];
     return { id: i + 1, began: i + 1, time: 9, type: "return", label, outcome } as TraceRow;
@@ -21,6 +23,14 @@ test("a count includes only matching requests between the scene's start and the 
   expect(countAt(1)).toBeNull();
   expect(countAt(3)).toEqual({ text: "1 of 1 orders succeeded", tone: "good" });
   expect(countAt(4)).toEqual({ text: "1 of 2 orders failed", tone: "bad" });
+});
+
+test("a rare failure is reported, but not in red", () => {
+  const run = runAt(100, ["order fail", ...Array<string>(99).fill("order ok")]);
+  expect(measure({ label: "orders", type: "count", of: "order" }, run, 0, "student")).toEqual({
+    text: "1 of 100 orders failed",
+    tone: "plain",
+  });
 });
 
 test("an answer that the user's bubble shows as wrong isn't green", () => {

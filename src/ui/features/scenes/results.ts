@@ -9,6 +9,9 @@ export interface Result {
   readonly tone: "good" | "bad" | "plain";
 }
 
+/** Below this share of failures, a count isn't red, because the run would look as bad as one that collapsed. */
+const RARE = 0.05;
+
 const WORDS = {
   student: { ok: "succeeded", fail: "failed", unknown: "no answer", stale: "stale" },
   child: { ok: "okay", fail: "not now", unknown: "no answer", stale: "old news" },
@@ -66,7 +69,7 @@ function count(noun: string, requests: readonly TraceRow[]): Result | null {
   const { length } = requests;
   if (length === 0) return null;
   const failed = requests.filter(({ outcome }) => outcome !== "ok").length;
-  return failed > 0
-    ? { text: `${failed} of ${length} ${noun} failed`, tone: "bad" }
-    : { text: `${length} of ${length} ${noun} succeeded`, tone: "good" };
+  if (failed === 0) return { text: `${length} of ${length} ${noun} succeeded`, tone: "good" };
+  const tone = failed / length < RARE ? "plain" : "bad";
+  return { text: `${failed} of ${length} ${noun} failed`, tone };
 }
