@@ -56,7 +56,7 @@ export class BeatPlayer {
     const time = plays ? before : (own.at(-1) ?? before);
     await this.session.lab.playbackControls.seek(time);
     // The beat's text describes both runs, so it isn't in place until the second one has caught up.
-    if (isCurrent()) await this.session.state.getState().second?.run.follow(time);
+    if (isCurrent()) await this.session.state.getState().second?.run.stopAt(time);
     if (!plays || part.type !== "beat" || !isCurrent()) return;
     this.session.state.setState({ moving: true });
     await wait(WATCH_LEAD);

@@ -72,6 +72,13 @@ export class ComparisonRun {
     return this.#following;
   }
 
+  /** Moves this run to a time in simulated µs where it will rest, and updates the panels without their usual delay. */
+  async stopAt(time: number): Promise<void> {
+    await this.follow(time);
+    this.#shownAt = -Infinity;
+    this.#show();
+  }
+
   close(): void {
     clearTimeout(this.#panelTimer);
     this.#port.close();

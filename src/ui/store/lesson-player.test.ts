@@ -301,11 +301,13 @@ test("a slow second run doesn't show its ending early, and a beat waits for it",
   const player = getLessonPlayer(worker.lab);
   const beside = { script: OTHER, titles: [], results: [] };
   const pair = { ...scene("A pair", [beat("Early.", 5 * S), beat("Late.", 30 * S)]), beside };
+  const panelTime = (): number => player.state.getState().second!.run.shown.getState().time / S;
   const shown: number[] = [];
   worker.lab.page.subscribe(({ staged }, before) => {
-    if (staged && !before.staged) shown.push(second.position[1]);
+    if (staged && !before.staged) shown.push(second.position[1], panelTime());
   });
   await player.show({ ...lesson, scenes: [pair] }, { scene: 0, part: 0 });
-  expect(shown).toEqual([1]);
+  expect(shown).toEqual([1, 1]);
   expect(second.position).toEqual([OTHER, 5]);
+  expect(panelTime()).toBe(5);
 });

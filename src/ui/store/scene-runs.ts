@@ -106,7 +106,7 @@ export class SceneRuns {
     if (why !== null && this.session.state.getState().second?.run === run) fail(why);
     const { all } = run.live.getState().rows;
     // The canvas is about to show this run, and its ending would give the scene away.
-    if (why === null) await run.follow(opens);
+    if (why === null) await run.stopAt(opens);
     return all;
   }
 

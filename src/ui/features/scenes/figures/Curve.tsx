@@ -1,4 +1,5 @@
 import type { Plot } from "../../../../worker/messages/plots.ts";
+import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage, useRun } from "../../../components/lab-context.ts";
 import { Chart } from "../../plots/Chart.tsx";
 import { usePlots } from "../../plots/Plots.tsx";
@@ -26,13 +27,15 @@ export function Curve({ name, className }: CurveProps) {
   if (!plot) return null;
   return (
     <figure className={className}>
-      <figcaption>
-        {plot.title}
-        <DataNote of={plot} />
-      </figcaption>
-      <div className={styles.room}>
-        <SceneChart plot={plot} />
-      </div>
+      <ChildWords>
+        <figcaption>
+          {plot.title}
+          <DataNote of={plot} />
+        </figcaption>
+        <div className={styles.room}>
+          <SceneChart plot={plot} />
+        </div>
+      </ChildWords>
     </figure>
   );
 }

@@ -22,7 +22,7 @@ export function Lines({ figure: { from, to, lines, stopwatch } }: { readonly fig
   const placed = lines.map(({ spans }) =>
     placeLabels(
       spans.map(({ text = "", ...span }) => ({
-        text,
+        text: nameOf(text),
         from: toPercent(span.from) / 100,
         to: toPercent(span.to ?? now) / 100,
       })),
