@@ -166,6 +166,8 @@ test("an opened lesson works offline to its end, even after a release", async ({
   await page.evaluate(() => void (location.hash = "#/quorum?scene=end"));
   await expect(page.getByRole("link", { name: /^Next lesson/ })).toBeVisible();
   await expect(page.getByRole("alert")).toHaveCount(0);
+  await page.getByRole("link", { name: "Netsplit home" }).click();
+  await expect(page.getByRole("link", { name: /Quorums/ }).first()).toBeVisible();
 });
 
 test("a lesson that was left in its first minute opens offline, even after a release", async ({

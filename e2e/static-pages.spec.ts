@@ -186,6 +186,10 @@ test("a challenge's page opens the challenge", async ({ page }) => {
   await expect(page.getByRole("region", { name: "Challenge" })).toContainText("Sell 500 tickets");
   await expect(page).toHaveURL(/\/path\/sandbox\/flash-sale\/$/);
   await expect(page).toHaveTitle(/^Flash sale/);
+  await page.evaluate(() => void (location.hash = "#/sandbox?challenge=payments"));
+  await expect(page).toHaveTitle(/^Payments/);
+  await page.evaluate(() => void (location.hash = "#/glossary"));
+  await expect(page).toHaveTitle(/^Glossary/);
   expect(lab.consoleErrors).toEqual([]);
 });
 

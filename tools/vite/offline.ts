@@ -40,6 +40,9 @@ const LESSON_PARTS = [
   "ui/features/home/NextStop.tsx",
   "ui/features/practice/LessonProblems.tsx",
   "ui/features/sandbox/examples/SandboxLink.tsx",
+  // The logo leads to the home page, which is the way to the other saved lessons.
+  "ui/app/pages/HomePage.tsx",
+  "ui/features/home/Paths.tsx",
 ];
 
 /** The Workshop loads these modules only when a program runs, but they must be there once it has been opened. */

@@ -170,7 +170,8 @@ function Router(): null {
   return null;
 }
 
-function titleOf({ route, lesson, lessonMeta }: Page): string | null {
+function titleOf({ route, lesson, lessonMeta, pageTitle }: Page): string | null {
+  if (pageTitle !== null) return pageTitle;
   if (route.type === "lesson" && lesson === SANDBOX) return "Sandbox";
   if (route.type === "home") return "Learn distributed systems by breaking them";
   if (route.type === "check") return "Consistency checker";

@@ -9,10 +9,12 @@ import { Notice } from "../../features/overlays/Notice.tsx";
 import { PlaybackBar } from "../../features/playback/PlaybackBar.tsx";
 import { ComponentPalette } from "../../features/sandbox/ComponentPalette.tsx";
 import { DesignActions } from "../../features/sandbox/DesignActions.tsx";
+import { useChallenge } from "../../features/sandbox/challenges/use-challenge.ts";
 import app from "../App.module.css";
 import { Canvases } from "../Canvases.tsx";
 import { RunBar } from "../RunBar.tsx";
 import { NARROW_SANDBOX, useMedia } from "../use-media.ts";
+import { usePageTitle } from "../use-page-title.ts";
 import { MachineNames } from "./MachineNames.tsx";
 import { DesignLinks, SandboxHeader } from "./SandboxHeader.tsx";
 import styles from "./SandboxLayout.module.css";
@@ -33,6 +35,7 @@ const CHALLENGE_ROOM = 280;
 /** The Sandbox's page. */
 export function SandboxLayout() {
   const phone = useMedia(NARROW_SANDBOX);
+  usePageTitle(useChallenge()?.title);
   return (
     <>
       <SandboxHeader phone={phone} />

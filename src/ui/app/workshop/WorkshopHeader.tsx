@@ -7,9 +7,11 @@ import { MyCodeButton } from "../../features/workshop/MyCodeButton.tsx";
 import { shareProgram } from "../../features/workshop/program-io.ts";
 import { useChallenge } from "../../features/workshop/use-workshop.ts";
 import sandbox from "../sandbox/SandboxLayout.module.css";
+import { usePageTitle } from "../use-page-title.ts";
 
 export function WorkshopHeader({ phone }: { readonly phone: boolean }) {
   const challenge = useChallenge();
+  usePageTitle(challenge?.title);
   return (
     <header className={`${header.header} ${sandbox.header}`}>
       <a className={header.logo} href="#/" aria-label="Netsplit home" title="All lessons">
