@@ -49,6 +49,13 @@ test("an action is described in a sentence instead of a script line", () => {
   expect(rowOf("intervention", { what: cut }).expert).toBe("The link between n1 and n2 is cut.");
 });
 
+test("an operation on nodes isn't quoted, so that they get their display names", () => {
+  const described = (operation: object) =>
+    rowOf("return", { call: 1, operation, outcome: "ok", began: 3 }).eli5;
+  expect(described({ f: "add", value: "n2" })).toBe("n1 asked to add n2, and it worked.");
+  expect(described({ f: "add", value: "nuts" })).toBe("n1 asked for “add nuts,” and it worked.");
+});
+
 test("a timer's row doesn't show its code name", () => {
   expect(rowOf("timer", { label: "electionTimeout" })).toMatchObject({
     label: "election timeout fires",

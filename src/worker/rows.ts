@@ -353,8 +353,14 @@ export class Rows {
   private describeReturn(event: TraceEventOf<"return">): RowDescription {
     const { operation, outcome, value, began, data } = event.data;
     const operationText = describeOperation(operation);
+    // An operation on nodes isn't quoted, because IDs in quotation marks don't get display names.
+    const ids = operation.key === undefined ? String(operation.value).split("+") : [""];
+    const onNodes =
+      ids.every((id) => this.kinds.has(id)) && `${ids.length > 1 ? "for" : "to"} ${operationText}`;
+    const asked = (comma = "") =>
+      `${event.node} asked ${onNodes ? onNodes + comma : `for “${operationText}${comma}”`}`;
     // If the operation is itself named “request,” omit the name to avoid “c1’s request ‘request.’”
-    const request = `${event.node}’s request${operationText === "request" ? "" : ` “${operationText}”`}`;
+    const request = `${event.node}’s request${operationText === "request" ? "" : ` ${onNodes || `“${operationText}”`}`}`;
     const after = formatSpan(event.time - began);
     const reason = describeReason(data ?? {});
     const answered = data?.["answered"];
@@ -386,7 +392,7 @@ export class Rows {
               }
             : {
                 label: `${operationText} done`,
-                eli5: `${node} asked for “${operationText},” and it worked.`,
+                eli5: `${asked(",")} and it worked.`,
                 expert: `${request} succeeded in ${after}.`,
               };
         return { ...description, weight: "event", tone: "client" };
@@ -395,14 +401,14 @@ export class Rows {
         if (answered === false)
           return {
             label: `${operationText} unanswered`,
-            eli5: `${node} asked for “${operationText}” but didn’t get an answer${reason}.`,
+            eli5: `${asked()} but didn’t get an answer${reason}.`,
             expert: `${request} timed out after ${after}${reason}. It had no effect.`,
             weight: "event",
           };
         // Call it “refused” only if the client reports that it got a response.
         return {
           label: `${operationText} ${answered === true ? "refused" : "failed"}`,
-          eli5: `${node} asked for “${operationText},” but it didn’t work${reason}.`,
+          eli5: `${asked(",")} but it didn’t work${reason}.`,
           expert: `${request} failed after ${after}${reason}.${isSpan ? "" : " It had no effect."}`,
           weight: "event",
         };
@@ -410,7 +416,7 @@ export class Rows {
         return {
           label:
             answered === true ? `${operationText} outcome unknown` : `${operationText} unanswered`,
-          eli5: `${node} asked for “${operationText}” but never found out if it worked${reason}.`,
+          eli5: `${asked()} but never found out if it worked${reason}.`,
           expert: `${request} got no definite response after ${after}${reason}. It may have taken effect, and if not, it still could.`,
           weight: "event",
         };

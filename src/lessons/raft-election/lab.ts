@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals on Mia’s soccer team need a captain to keep track of where they’ll play. If the captain stops calling, they vote for a new one.",
     student:
-      "The servers elect a [leader](term:leader) to handle Alice’s bookings. The leader sends [heartbeats](term:heartbeat), and a follower that stops hearing them tries to get elected.",
+      "The servers elect a [leader](term:leader) to handle Alice’s bookings. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
   mainSetting: { parameter: "random-timeouts" },
   traffic: workloadTraffic,

@@ -16,6 +16,14 @@ test("a joint configuration is counted against both lists", () => {
   expect(stamps(closeUp("roll-call", "5-both-majorities", 4.15))).toEqual(["needs 2", "enough"]);
 });
 
+test("the count names the entry that it’s about", () => {
+  expect([
+    closeUp("roll-call", "5-both-majorities", 4.15).title,
+    closeUp("roll-call", "4-a-dead-server", 6.7).title,
+    closeUp("roll-call", "7-with-the-rule", 5.7).title,
+  ]).toEqual(["Who has both lists?", "Who has Oslo?", "Who has the no-op?"]);
+});
+
 test("a dead voter still counts toward the total", () => {
   expect(closeUp("roll-call", "4-a-dead-server", 5.1).rows[0]!.cards).toMatchObject([
     { value: "2", stamp: "needs 3" },

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Friends join and leave a soccer team while it keeps playing. Coach Ben asks for each change, and the captain writes the new names in the notebook.",
     student:
-      "Sam, the administrator, adds and removes servers while Alice reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log.",
+      "Sam, the administrator, adds and removes servers while Alice reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log. Each “copy” message is an AppendEntries.",
   },
   mainSetting: { parameter: "method" },
   traffic: workloadTraffic,
@@ -61,7 +61,7 @@ export const lab: LabGuide = {
       text: {
         five: "The coach adds or crosses out one name at a time. That way, the old team and the new team are almost the same.",
         student:
-          "A [single-server change](term:single-server-change) adds or removes one voter, so every majority of the old configuration overlaps every majority of the new one.",
+          "A [single-server change](term:single-server-change) adds or removes one voter, so every majority of the old configuration overlaps every majority of the new one. A new leader refuses changes until it has committed an entry of its own.",
         expert:
           "Majorities of n and n + 1 voters total n + 2, so they intersect. The leader must first commit the previous change and an entry in its own term.",
       },

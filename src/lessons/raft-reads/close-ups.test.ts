@@ -50,3 +50,18 @@ test("the chart keeps expired promises, and marks the gap or overlap between two
   ]);
   expect(texts("7-a-slow-clock", 7.8)[0]).toContain("overlap!");
 });
+
+test("the new leader’s bar starts where the gap ends", () => {
+  const { lines } = figureOf(play(scenario, "7-a-margin.txt", 8.45), "lease") as Timelines;
+  const [gap, lease] = [lines[0]!.spans.at(-1)!, lines[1]!.spans.at(-1)!];
+  expect([gap.text, lease.text]).toEqual(["safe gap: 1 s", "lease"]);
+  expect(lease.from - gap.to!).toBeLessThan(50_000);
+});
+
+test("only the slow clock is marked", () => {
+  expect(stamps(closeUp("clock-speeds", "7-a-slow-clock", 4.2))).toEqual([
+    "slow",
+    undefined,
+    undefined,
+  ]);
+});

@@ -43,7 +43,7 @@ import {
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { leases } from "../../protocols/raft/lease-figure.ts";
+import { clockSpeeds, leases } from "../../protocols/raft/lease-figure.ts";
 import { storeRenderer } from "../../protocols/raft/postcard-view.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
@@ -144,7 +144,7 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readWriteSeries), staleReads, leases, checklist],
+  metrics: [latencies("latency", readWriteSeries), staleReads, leases, checklist, clockSpeeds],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
@@ -162,6 +162,7 @@ const own = lesson({
     overlap: "two captains",
     "no lease": "has to ask",
     "won’t vote": "no new captain",
+    "each clock runs": "each egg timer ticks",
     "clock at": "timer speed",
     "Read mode": "Who answers",
     ReadIndex: "Ask first",

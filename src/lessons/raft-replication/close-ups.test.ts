@@ -27,3 +27,14 @@ test("the consistency check passes once the leader has backed up to Rome", () =>
     { value: "Rome", stamp: "accepts" },
   ]);
 });
+
+test("the check says why the leader backed up past index 3", () => {
+  expect(closeUp("check", "5-found-and-overwritten", 9.58).below).toBe(
+    "Index 3 doesn’t: no-op ≠ Lima",
+  );
+});
+
+test("five missed entries take five messages of one entry each", () => {
+  expect(closeUp("catch-up", "9-toy", 6.9).rows[0]!.cards[1]).toMatchObject({ value: "0" });
+  expect(closeUp("catch-up", "9-toy", 9.5).rows[0]!.cards[1]).toMatchObject({ value: "5" });
+});

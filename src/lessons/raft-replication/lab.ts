@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals on Mia and Ben’s soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
     student:
-      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings. The leader appends every request, sends it to the followers, and responds once the entry is [committed](term:commit).",
+      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
   },
   mainSetting: { rule: "log-matching-check" },
   traffic: workloadTraffic,

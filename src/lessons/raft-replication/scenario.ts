@@ -26,7 +26,7 @@ import {
   type Position,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { check, copies, endings } from "../../protocols/raft/close-ups/replication.ts";
+import { catchUp, check, copies, endings } from "../../protocols/raft/close-ups/replication.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
@@ -178,7 +178,7 @@ const own = lesson({
     freshReads,
     storedIsCommitted,
   ],
-  metrics: [latencies("latency", readWriteSeries), lostCommits, copies, endings, check],
+  metrics: [latencies("latency", readWriteSeries), lostCommits, copies, endings, check, catchUp],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
@@ -187,6 +187,8 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    "Entries in each": "Lines in each call",
+    Messages: "Calls",
     read: "ask",
     index: "line",
     term: "captain",

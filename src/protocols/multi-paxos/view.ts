@@ -53,9 +53,7 @@ const messages: MessageStyles<MultiPaxosMessage> = {
   Promise: {
     ...answer,
     label: (promise) =>
-      contents(promise)
-        ? `promise: I have ${contents(promise)}`
-        : `promise (ballot ${promise.ballot})`,
+      contents(promise) ? `promise: ${contents(promise)}` : `promise (ballot ${promise.ballot})`,
   },
   Accept: {
     glyph: "square",
@@ -68,7 +66,7 @@ const messages: MessageStyles<MultiPaxosMessage> = {
   Refused: {
     ...answer,
     glyph: "cross",
-    label: ({ ballot }) => `rejected: I promised ballot ${ballot}`,
+    label: ({ ballot }) => `rejected: I promised ${ballot}`,
     legend: "rejection",
   },
   Chosen: {
@@ -108,7 +106,9 @@ const describeEntry = (key: string, value: string): string =>
 function stored({ promised, log }: Stored) {
   const shown = log.entries.slice(-SHOWN);
   return {
-    badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
+    ...(promised > 0 && {
+      badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
+    }),
     cells: shown.map((entry, i) => cellOf(entry, lastSlot(log) - shown.length + i + 1)),
     rows: Object.entries(log.machine.store).map(([key, stored]) => {
       const value = formatValue(stored);

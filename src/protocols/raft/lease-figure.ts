@@ -1,8 +1,10 @@
-/** A figure that shows why a leader can answer a read alone: it holds a lease. */
+/** Figures of the lease that lets a leader answer a read alone, and of the clocks that measure it. */
 import {
+  figureMetric,
   readMonotonic,
   SECOND,
   TRUE_RATE,
+  type Card,
   type Clock,
   type Micros,
   type NodeId,
@@ -19,6 +21,8 @@ type Span = NonNullable<ReturnType<typeof spanOf>>;
 interface Past {
   readonly latest?: Span;
   readonly earlier?: Span;
+  /** When the unbroken series of renewals that ends in `latest` began. */
+  readonly since?: Micros;
   readonly elected?: Micros;
 }
 
@@ -26,12 +30,15 @@ interface Past {
 const KEPT = 7 * SECOND;
 
 /** Returns a server's past, brought up to the present. */
-function updated({ latest, earlier, elected }: Past, node: NodeState, now: Micros): Past {
+function updated({ latest, earlier, since, elected }: Past, node: NodeState, now: Micros): Past {
   const span = spanOf(node, now);
   const before = span && latest && latest.to <= span.from ? latest : earlier;
   const last = span ?? (latest && { ...latest, to: Math.min(latest.to, now) });
+  const renews = span && latest?.tone === span.tone && span.from < latest.to;
+  const began = span && !renews ? span.from : since;
   return {
     ...(last && { latest: last }),
+    ...(began !== undefined && { since: began }),
     ...(before && { earlier: before }),
     ...(raftOf(node) && node.stateName === "leader" && { elected: elected ?? now }),
   };
@@ -70,10 +77,20 @@ export const leases: VisualMetric<Readonly<Record<NodeId, Past>>> = {
     const from = Math.max(now - KEPT, Math.min(now, ...kept.flat().map((span) => span.from)));
     const to = Math.max(from + 1.5 * timeout, now + 0.3 * timeout);
     const elected = Math.max(...pasts.map((past) => past.elected ?? -Infinity));
+    const oldLeases = kept.map((spans, i) =>
+      pasts[i]!.elected === elected
+        ? undefined
+        : spans.find((span) => span.tone === "leader" && span.from < elected),
+    );
     const lines = servers.map((node, i): Timeline => {
-      const spans: Timeline["spans"][number][] = [...kept[i]!];
-      const lease = kept[i]!.find((span) => span.tone === "leader" && span.from < elected);
-      if (lease && pasts[i]!.elected !== elected) spans.push(handoverAfter(lease, elected));
+      const [{ latest, since = now }, lease] = [pasts[i]!, oldLeases[i]];
+      // After a handover, the new bars include their renewals, so that they start where the gap ends.
+      const spans = kept[i]!.map((span): Timeline["spans"][number] =>
+        span === latest && since >= elected && oldLeases.some(Boolean)
+          ? { ...span, from: since, text: span.tone === "leader" ? "lease" : "won’t vote" }
+          : span,
+      );
+      if (lease) spans.push(handoverAfter(lease, elected));
       if (pasts[i]!.elected !== undefined && !spanOf(node, now))
         spans.push({ from: now, to, tone: "plain", text: "no lease", state: "open" });
       return {
@@ -85,12 +102,28 @@ export const leases: VisualMetric<Readonly<Record<NodeId, Past>>> = {
   },
 };
 
+/** Shows how fast each server's clock runs. */
+export const clockSpeeds = figureMetric("clock-speeds", (world) => {
+  const cards = serversOf(world).map((node): Card => {
+    const percent = percentOf(node.clock);
+    return {
+      title: node.spec.id,
+      value: `${percent}%`,
+      emblem: percent < 100 ? "snail" : "alarm-clock",
+      ...(percent !== 100 && { severity: "warning", stamp: percent < 100 ? "slow" : "fast" }),
+    };
+  });
+  return { type: "cards", title: "How fast each clock runs", rows: [{ cards }] };
+});
+
+const percentOf = ({ rate }: Clock) => Math.round((100 * rate) / TRUE_RATE);
+
 /** Returns a leader's latest lease or a follower's latest promise, or null if there is none. */
 function spanOf(node: NodeState, now: Micros) {
   const raft = raftOf(node);
   if (!raft) return null;
   const at = (local: Micros) => trueTime(node.clock, local, now);
-  const percent = Math.round((100 * node.clock.rate) / TRUE_RATE);
+  const percent = percentOf(node.clock);
   const speed = percent === 100 ? "" : ` (clock at ${percent}%)`;
   if (node.stateName === "leader") {
     const end = leaseEnd(raft);

@@ -1,12 +1,19 @@
 /** Draws Raft's servers in a column, each with its log. */
 import { createRenderer, EMPTY_LOG, lastIndex, type Cell, type Log, type Tape } from "#sdk";
-import type { Command } from "./messages.ts";
+import type { Command, RaftMessage } from "./messages.ts";
 import type { RaftContext, RaftDisk } from "./state.ts";
-import { cellsOf, nameOf, SHOWN, storyStyle } from "./view.ts";
+import { cellsOf, nameOf, SHOWN, storyMessage, storyStyle } from "./view.ts";
 
 /** Draws a server with its log beside it, so that all the logs line up. */
 export const logRenderer = createRenderer<RaftContext, RaftDisk>({
   ...storyStyle,
+  message(sent, isBrief) {
+    const [view, reply] = [storyMessage(sent, isBrief), sent as RaftMessage];
+    // Only a failed consistency check suggests an index to try next.
+    return reply.type === "AppendEntriesReply" && !reply.success && reply.index > 0
+      ? { ...view, label: "no match", tone: "traitor" }
+      : view;
+  },
   room: { tapes: { count: 1, entries: 7 }, status: 0 },
   view(server, stateName) {
     const tape = tapeOf(server.log, server.commitIndex);

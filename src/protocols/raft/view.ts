@@ -343,9 +343,10 @@ export function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow
   const value = formatValue(command.operation.value);
   const pending = log.baseIndex + position + 1 > commitIndex;
   const title = `The last write in its log${pending ? ", not known to be committed" : ""}`;
-  // In the lessons' story, x is the city of the next show.
+  // In the lessons' story, x is the city of the next show, and y is the one after it.
   const { key } = command.operation;
-  return [{ value, text: key === "x" ? `show: ${value}` : `${key} = ${value}`, pending, title }];
+  const name = key === "x" ? "show" : key === "y" ? "later" : key;
+  return [{ value, text: `${name}: ${value}`, pending, title }];
 }
 
 /** Returns a word or two for an entry, such as `Oslo` or `no-op`. */

@@ -41,7 +41,7 @@ const messages: MessageStyles<ZabMessage> = {
   Nominate: { ...opening, label: "follow me?" },
   CEpoch: {
     ...answer,
-    label: ({ epoch, gap }) => (gap ? "I missed a sale!" : `I’m in epoch ${epoch}`),
+    label: ({ epoch, gap }) => (gap ? "no, I missed a sale" : `I’m in epoch ${epoch}`),
   },
   NewEpoch: { ...opening, label: ({ epoch }) => `join epoch ${epoch}?` },
   AckEpoch: { ...answer, label: ({ history }) => `yes, ${holding(history)}` },
@@ -109,7 +109,7 @@ function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
 /** The status line for each state in which a server can’t answer reads. In the others, it shows the sales. */
 const PHASES: Readonly<Record<string, string>> = {
   looking: "no leader",
-  joining: "joining",
+  joining: "catching up",
   election: "election",
   discovery: "discovery",
   synchronisation: "syncing",
@@ -117,11 +117,12 @@ const PHASES: Readonly<Record<string, string>> = {
 };
 
 function statusOf(
-  { state: { value, length } }: Server,
+  { state: { value, length }, acceptedEpoch, currentEpoch }: Server,
   stateName: string,
 ): Pick<NodeView, "caption" | "severity"> {
   if (value > length)
     return { caption: `${value} sold, ${value - length} missing`, severity: "bad" };
+  if (stateName === "joining" && acceptedEpoch > currentEpoch) return { caption: "promised" };
   return { caption: PHASES[stateName] ?? plural(value, "{n} seat sold", "{n} seats sold") };
 }
 

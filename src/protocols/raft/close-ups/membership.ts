@@ -4,7 +4,7 @@ import {
   metricValue,
   type Cards,
   lastIndex,
-  lastTerm,
+  isJoint,
   figureMetric,
   majority,
   termAt,
@@ -13,14 +13,27 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
+import type { Command } from "../messages.ts";
 import { leaderOf, raftOf, serversOf } from "../selectors.ts";
+import { nameOf } from "../view.ts";
 
 const runningIn = (world: World) => serversOf(world).flatMap((node) => raftOf(node) ?? []);
 
 /** Returns the color that a list of voters has on the canvas. */
 const colorOf = (voters: readonly NodeId[]): number => valueColor(voters.toSorted().join("+"));
 
-/** Counts the running voters that have the last entry of the leader's log, or of the longest log if there is no leader. */
+/** Returns what the card calls an entry, or null for one that the story doesn't follow, such as a read. */
+function subjectOf(command: Command): string | null {
+  if (command.is === "noop") return "the no-op";
+  if (command.is === "configuration")
+    return isJoint(command.configuration) ? "both lists" : "the new list";
+  return command.is === "operation" && command.operation.f === "write" ? nameOf(command) : null;
+}
+
+/**
+ * Counts the running voters that have the last write, configuration, or no-op in the leader's log, or in the longest log if
+ * there is no leader.
+ */
 export const rollCall = figureMetric("roll-call", (world) => {
   const running = runningIn(world);
   const owner =
@@ -28,8 +41,10 @@ export const rollCall = figureMetric("roll-call", (world) => {
     running.toSorted((a, b) => lastIndex(b.log) - lastIndex(a.log))[0];
   if (!owner) return null;
   const { log, members } = owner;
+  const position = log.entries.findLastIndex(({ command }) => subjectOf(command) !== null);
+  const entry = log.entries[position];
   const holders = running
-    .filter((peer) => termAt(peer.log, lastIndex(log)) === lastTerm(log))
+    .filter((peer) => termAt(peer.log, log.baseIndex + position + 1) === entry?.term)
     .map(({ id }) => id);
   const listCard = (title: string, voters: readonly NodeId[]): Card => {
     const count = voters.filter((id) => holders.includes(id)).length;
@@ -57,7 +72,8 @@ export const rollCall = figureMetric("roll-call", (world) => {
           listCard("Old voters", outgoing),
           { ...listCard("New voters", voters), link: { sign: "+" } },
         ];
-  return { type: "cards", title: "Who has the latest entry?", rows: [{ cards }] };
+  const title = `Who has ${(entry && subjectOf(entry.command)) ?? "the next entry"}?`;
+  return { type: "cards", title, rows: [{ cards }] };
 });
 
 /**

@@ -1,4 +1,4 @@
-/** Close-ups of the three rules that keep the logs safe: committing, voting, and the consistency check. */
+/** Close-ups of committing, voting, the consistency check, and a follower that catches up. */
 import {
   lastIndex,
   lastTerm,
@@ -7,6 +7,9 @@ import {
   replicatedLog,
   type Card,
   type Cards,
+  type NodeId,
+  type Token,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import type { RaftMessage } from "../messages.ts";
@@ -133,12 +136,51 @@ export const check = figureMetric("check", (world) => {
     : matches
       ? { link: { sign: "=" }, severity: "good", stamp: "accepts" }
       : { link: { sign: "≠" }, severity: "bad", stamp: "rejects" };
+  const [sent, stored] = [entries[0], replicatedLog.entryAt(follower.log, prevLogIndex + 1)];
+  const below =
+    sent && stored && sent.term !== stored.term
+      ? `Index ${prevLogIndex + 1} doesn’t: ${nameOf(sent.command)} ≠ ${nameOf(stored.command)}`
+      : `New entries: ${entries.map(({ command }) => nameOf(command)).join(", ")}`;
   return {
     type: "cards",
     title: `Does index ${prevLogIndex} match?`,
     rows: [{ cards: [cardOf(leader), { ...cardOf(follower), ...verdict }] }],
-    ...(entries.length > 0 && {
-      below: `New entries: ${entries.map(({ command }) => nameOf(command)).join(", ")}`,
-    }),
+    ...(sent && { below }),
   };
 });
+
+/** The server that crashed last, the length of its log, and the entries that each message has added to it since. */
+interface CatchUp {
+  readonly id: NodeId;
+  readonly length: number;
+  readonly batches: readonly number[];
+}
+
+/** The most messages that the count has room for. */
+const MAX_BATCHES = 6;
+
+/** Counts the messages that have extended the log of the server that crashed last. */
+export const catchUp: VisualMetric<CatchUp | null> = {
+  id: "catch-up",
+  current: true,
+  start: () => null,
+  observe(known, { node }) {
+    if (node?.spec.kind !== "server") return known;
+    const [{ id }, length] = [node.spec, lastIndex(logIn(node))];
+    if (node.status === "crashed") return { id, length, batches: [] };
+    return known?.id === id && length > known.length && known.batches.length < MAX_BATCHES
+      ? { id, length, batches: [...known.batches, length - known.length] }
+      : known;
+  },
+  read: () => [],
+  figure(known) {
+    if (!known) return null;
+    const { id, batches } = known;
+    const tokens = batches.map((count): Token => ({ text: `+${count}`, tone: "leader" }));
+    const cards: Card[] = [
+      { title: "Entries in each", tokens: tokens[0] ? tokens : [{ text: "…", state: "open" }] },
+      { title: "Messages", value: String(batches.length), link: { sign: "to" } },
+    ];
+    return { type: "cards", title: `What it takes to catch ${id} up`, rows: [{ cards }] };
+  },
+};
