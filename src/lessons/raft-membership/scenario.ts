@@ -224,6 +224,7 @@ const own = lesson({
   names: { ...raftNames, a1: "Sam" },
   childNames: {
     ...raftChildNames,
+    book: "pick",
     ...teamSizes(),
     a1: "Ben",
     "emblem guitar": "soccer-ball",

@@ -158,7 +158,7 @@ const own = lesson({
     "emblem guitar": "soccer-ball",
     "emblem drum": "megaphone",
     "Lease and promises": "Egg timers",
-    lease: "can answer alone",
+    lease: "answers",
     overlap: "two captains",
     "no lease": "has to ask",
     "won’t vote": "no new captain",

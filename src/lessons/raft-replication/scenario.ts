@@ -187,6 +187,7 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
+    book: "pick",
     "Entries in each": "Lines in each call",
     Messages: "Calls",
     read: "ask",
