@@ -9,8 +9,8 @@ import type { Board } from "../view/scenario-view.ts";
 
 /**
  * The figures available in every lesson. `contents` shows node state, `roles` shows roles over time, and `operations`
- * shows a timeline of requests. The other three are space-time diagrams, labeled with timestamps (`spacetime`), letters
- * (`events`), or the nodes' local times (`clocks`).
+ * shows a timeline of requests. The other four are space-time diagrams, labeled with timestamps (`spacetime`), letters
+ * (`events`), both (`answers`), or the nodes' local times (`clocks`).
  */
 export const FIGURES = [
   "contents",
@@ -18,6 +18,7 @@ export const FIGURES = [
   "operations",
   "spacetime",
   "events",
+  "answers",
   "clocks",
 ] as const;
 

@@ -113,6 +113,7 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
         {labels.map(({ box: plate }, i) => (
           <rect key={i} className={styles.plate} rx={em / 4} {...plate} />
         ))}
+        <path className={styles.past} d={layout.past} />
         {newest && (
           <circle
             className={styles.newest}

@@ -6,7 +6,7 @@ import type { Manifest } from "../../../../worker/messages/manifest.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 import { wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { sceneNodes, rowsSoFar, type FigureView } from "./selectors.ts";
-import { clocks, events, spacetime } from "./spacetime.ts";
+import { answers, clocks, events, spacetime } from "./spacetime.ts";
 
 type FigureBuilder = (run: Run, manifest: Manifest, staged: FigureView) => Figure;
 
@@ -17,6 +17,7 @@ const BUILDERS: Readonly<Record<string, FigureBuilder>> = {
   operations,
   spacetime,
   events,
+  answers,
   clocks,
 };
 

@@ -23,9 +23,12 @@ export interface SpacetimeLayout {
   /** Each message's full path, even if the message hasn't arrived yet. */
   readonly messages: readonly { readonly start: Point; readonly end: Point }[];
   /**
-   * The SVG path of a distributed snapshot's cut. It connects the points at which the processes recorded their state.
+   * The SVG path of a distributed snapshot's cut. It passes just to the right of the points at which the processes
+   * recorded their state, and continues past their lines so that it doesn't look like a message.
    */
   readonly cut: string;
+  /** The SVG path of the area to the left of the cut, which holds the events in the snapshot. */
+  readonly past: string;
 }
 
 /** A character's width, in ems. */
@@ -117,16 +120,22 @@ export function layOutSpacetime(
   const crossings = processes.map(
     ({ id }) => placed[events.findLastIndex(({ node, cut }) => node === id && cut)],
   );
-  const cut = crossings.flatMap((at, i) => {
+  const pieces = crossings.flatMap((at, i) => {
     if (!at) return [];
+    const edge = at.x + 0.45 * em;
     // Draw the snapshot's cut with straight lines. A curve could bulge across a message arrow and wrongly suggest that
     // the message crosses the cut.
-    const reach = crossings[i - 1] ? "" : `M${at.x} ${at.y - em / 2}`;
-    return [`${reach}L${at.x} ${at.y}${crossings[i + 1] ? "" : `v${em / 2}`}`];
+    const [isFirst, isLast] = [!crossings[i - 1], !crossings[i + 1]];
+    const line = `L${edge} ${at.y}${isLast ? `V${(i + 1) * row}` : ""}`;
+    return {
+      cut: `${isFirst ? `M${edge} ${i * row}` : ""}${line}`,
+      past: `${isFirst ? `M${left} ${i * row}H${edge}` : ""}${line}${isLast ? `H${left}Z` : ""}`,
+    };
   });
 
   return {
-    cut: cut.join(""),
+    cut: pieces.map(({ cut }) => cut).join(""),
+    past: pieces.map(({ past }) => past).join(""),
     height: processes.length * row,
     lines: processes.map(({ id, down }) => ({
       y: y(id),

@@ -3,7 +3,7 @@ import { emptyRun } from "../../../store/run.ts";
 import type { TraceRow } from "../../../../worker/messages/frame.ts";
 import { placeLabels } from "./spacetime-labels.ts";
 import { layOutSpacetime } from "./spacetime-layout.ts";
-import { spacetime } from "./spacetime.ts";
+import { answers, spacetime } from "./spacetime.ts";
 
 const manifest = { nodes: ["p", "q", "r"].map((id) => ({ id })) };
 const staged = { places: null, light: null, span: { from: 0, to: 400 } };
@@ -81,8 +81,16 @@ test("markers leave from the recording event, and the cut joins the processes th
   const snapshot = spacetime(runOf(rows), manifest, staged);
   expect(snapshot.events.map(({ mark }) => mark)).toEqual(["records 5", "records 7"]);
   expect(snapshot.messages).toMatchObject([{ sending: 0, receipt: 1, control: true }]);
-  expect(layOutSpacetime(snapshot, 250, 800, 20).cut.replaceAll(/[^MLv]/g, "")).toBe("MLLv");
+  const { cut, past, height } = layOutSpacetime(snapshot, 250, 800, 20);
+  // The cut spans the rows of p and q, but r hasn't recorded.
+  expect(cut).toMatch(new RegExp(`^M[\\d.]+ 0(L[\\d. ]+){2}V${(2 * height) / 3}$`));
+  expect(past.replaceAll(/[\d. ]/g, "")).toBe("MHLLVHZ");
   expect(layOutSpacetime(figure, 250, 800, 20).cut).toBe("");
+});
+
+test("the answers keep each event’s letter beside its timestamp", () => {
+  const rows = [{ type: "log", time: 100, node: "p", mark: "1" }] as const;
+  expect(answers(runOf(rows), manifest, staged).events).toMatchObject([{ mark: "a: 1" }]);
 });
 
 test("labels move out of the way of arrows", () => {

@@ -50,14 +50,27 @@ export function spacetime(
   };
 }
 
-/** Builds a space-time figure whose events are labeled with letters, so that the text can refer to them. */
-export function events(run: Run, manifest: Manifest, staged: FigureView): Spacetime {
-  const figure = spacetime(run, manifest, staged);
-  return {
-    ...figure,
-    events: figure.events.map((event, i) => ({ ...event, mark: String.fromCodePoint(97 + i) })),
+/** Returns a builder of space-time figures whose events have letters, which `markOf` turns into labels. */
+const lettered =
+  (markOf: (letter: string, timestamp?: string) => string): typeof spacetime =>
+  (...args) => {
+    const figure = spacetime(...args);
+    return {
+      ...figure,
+      events: figure.events.map((event, i) => ({
+        ...event,
+        mark: markOf(String.fromCodePoint(97 + i), event.mark),
+      })),
+    };
   };
-}
+
+/** Builds a space-time figure whose events are labeled with letters, so that the text can refer to them. */
+export const events = lettered((letter) => letter);
+
+/** Builds a space-time figure whose events have both their letters and their timestamps. */
+export const answers = lettered((letter, timestamp) =>
+  timestamp ? `${letter}: ${timestamp}` : letter,
+);
 
 /**
  * Builds a space-time figure labeled with each process's local clock. Events before the clock was last set get no
