@@ -19,6 +19,12 @@ test("the entry for the missing question holds the answer back", () => {
   });
 });
 
+test("a sender’s second message isn’t next until its first is delivered", () => {
+  expect(figureOf(play(scenario, "3-two-conditions.txt", 1.53), "rule")).toMatchObject({
+    rows: [{ cards: [{}, { fields: [{ text: "2 ✗ not next" }, {}, {}] }] }],
+  });
+});
+
 test("one arrival releases both held messages", () => {
   expect(figureOf(play(scenario, "3-two-conditions.txt", 1.95), "rule")).toMatchObject({
     rows: [{ cards: [{}, { stamp: "delivered" }, { stamp: "delivered" }] }],

@@ -23,8 +23,10 @@ function postCard(post: Post, own: VersionVector, isHeld: boolean, isAlone: bool
   const missing = missingFor(own, post).map(({ sender }) => sender);
   const noteOf = (id: NodeId): string => {
     if (!isHeld) return "";
-    if (missing.includes(id)) return isAlone ? " ✗ missing" : " ✗";
-    return isAlone && id === post.sender ? " ✓ this one" : " ✓";
+    const isMissing = missing.includes(id);
+    if (!isAlone || counts(own, post)) return isMissing ? " ✗" : " ✓";
+    if (id === post.sender) return isMissing ? " ✗ not next" : " ✓ next";
+    return isMissing ? " ✗ not seen" : " ✓";
   };
   const fields = Object.entries(post.vector).map(([label, count]) => ({
     label,
@@ -67,11 +69,12 @@ export const deliveryRuleAt = (id: NodeId) =>
         ...(i === 0 && { link: { sign: "vs." } }),
       }));
       const [gap] = held.flatMap((post) => missingFor(own, post));
+      const released = held.length > 0 ? "Nothing is missing now." : "";
       return {
         type: "cards",
-        title: gap ? `${id}’s hold-back queue` : `Has ${id} missed anything?`,
-        below: gap ? `Waiting for ${gap.sender}’s message #${gap.number}.` : "",
-        severity: "warning",
+        title: held.length > 0 ? `${id}’s hold-back queue` : `Has ${id} missed anything?`,
+        below: gap ? `Waiting for ${gap.sender}’s message #${gap.number}.` : released,
+        severity: gap ? "warning" : "good",
         rows: [{ cards: [seen, ...cards] }],
       };
     },

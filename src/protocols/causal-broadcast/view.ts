@@ -61,15 +61,21 @@ const chatRow = (post: Post) => ({
   title: stamped(post),
 });
 
-/** Returns the member's vector and its latest delivered messages. Those that are held back aren't in the chat. */
+/** The most held messages that are drawn. They take the place of the oldest delivered ones. */
+const HELD_ROWS = 2;
+
+/** Returns the member's vector, its latest delivered messages, and then the ones that it holds back, which are dashed. */
 function rowsOf(member: Member) {
+  const held = member.queue
+    .slice(0, HELD_ROWS)
+    .map((post) => ({ ...chatRow(post), text: `held: ${post.text}`, pending: true }));
   const chat = member.chat
-    .slice(-ROWS)
+    .slice(held.length - ROWS)
     .map((post) => ({ ...chatRow(post), conflict: isOutOfOrder(member, post) }));
   // Without the hold-back queue, delivery doesn't depend on the vector.
   if (!ruleOn(member, HOLD_BACK_QUEUE)) return chat;
   const stamp = formatStamp(member.vector);
-  return [{ value: "counts", text: `seen ${stamp}`, title: `Vector: ${stamp}` }, ...chat];
+  return [{ value: "counts", text: `seen ${stamp}`, title: `Vector: ${stamp}` }, ...chat, ...held];
 }
 
 /** Returns the ticket that a member bought. It's for the old day if “Buy now!” was shown before its question. */
@@ -88,7 +94,9 @@ function statusOf(member: Member): Partial<NodeView> {
   const [ticket] = ticketsOf(member);
   if (chat.slice(-ROWS).some((post) => isOutOfOrder(member, post)))
     return { caption: ticket?.severity === "bad" ? "lost $60" : "out of order", severity: "bad" };
-  if (queue.length > 0) return { caption: `holds ${queue.length} back`, severity: "warning" };
+  if (queue.length > HELD_ROWS)
+    return { caption: `holds ${queue.length} back`, severity: "warning" };
+  if (queue.length > 0) return { severity: "warning" };
   return ticket?.severity === "good" ? { severity: "good" } : {};
 }
 
@@ -128,6 +136,8 @@ export const createMemberRenderer = (tickets: boolean, stamps: boolean) =>
       const { cells, fields } = stored(member);
       const { queue } = member;
       return {
+        // A member keeps its own shirt while it holds a message back.
+        tone: "follower",
         rows: rowsOf(member),
         tickets: ticketsOf(member),
         ...statusOf(member),
