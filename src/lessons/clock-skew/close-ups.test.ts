@@ -24,11 +24,17 @@ test("the wall clock takes over once it passes the remembered time", () => {
 
 test("the readout shows the fast clock jumping back", () => {
   const clockAt = (seconds: number) =>
-    figureOf(play(scenario, "2-set-right.txt", seconds), "walls");
+    figureOf(play(scenario, "2-set-right.txt", seconds), "stored");
   expect(clockAt(1.4)).toMatchObject({
-    rows: [{ cards: [{}, { value: "4.4 s", stamp: "3.0 s fast" }, {}] }],
+    rows: [{ cards: [{ value: "4.4 s", stamp: "3.0 s fast" }, { value: "4.1 s" }] }],
   });
   expect(clockAt(1.6)).toMatchObject({
-    rows: [{ cards: [{}, { value: "1.6 s", stamp: "right" }, {}] }],
+    rows: [{ cards: [{ value: "1.6 s", stamp: "right" }, { value: "4.1 s" }] }],
+  });
+});
+
+test("the memory runs ahead of an accurate clock", () => {
+  expect(figureOf(play(scenario, "3-go-on-from-there.txt", 1.25), "memory")).toMatchObject({
+    rows: [{ cards: [{ value: "1.2 s", stamp: "right" }, { value: "4.1 s #3" }] }],
   });
 });

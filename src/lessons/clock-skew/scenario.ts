@@ -28,7 +28,13 @@ import {
   type ClientConfig,
   type ClientContext,
 } from "../../protocols/hybrid-logical-clocks/client.ts";
-import { duel, threeTimes, wallClocks } from "../../protocols/hybrid-logical-clocks/close-ups.ts";
+import {
+  duel,
+  memory,
+  storedStamp,
+  threeTimes,
+  wallClocks,
+} from "../../protocols/hybrid-logical-clocks/close-ups.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
 import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
@@ -146,6 +152,8 @@ export const scenario = lesson({
     "emblem television": "world-map",
     "Wall clock": "Clock",
     Request: "Note",
+    "Receiving adds 1, and replying adds 1": "One note in and one note out make 2 more",
+    "The count restarts, and replying adds 1": "The counting starts over",
     "Hybrid clock": "Count up from notes",
   },
   ...variantOf({}),
@@ -187,6 +195,8 @@ export const scenario = lesson({
     duel,
     threeTimes,
     wallClocks,
+    storedStamp,
+    memory,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,

@@ -8,28 +8,61 @@ import {
   type Card,
   type Micros,
   type NodeId,
+  type NodeState,
 } from "#sdk";
-import { compare, describeHLC, type HLC } from "./clock.ts";
+import { compare, describeHLC, unpack, type HLC } from "./clock.ts";
+import { contextOrDisk } from "./selectors.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
+const VERSUS = { sign: "vs." } as const;
+
 const secondsOf = (time: Micros): string => `${(time / SECOND).toFixed(1)} s`;
 
-/** Shows the true time next to the wall clocks of the first two replicas. */
+/** Rounds down, which keeps two clocks that are a whole number of seconds apart in step. */
+const readout = (at: Micros): string => secondsOf(at - (at % (SECOND / 10)));
+
+function clockCard({ spec, clock }: NodeState, time: Micros): Card {
+  const reading = readClock(clock, time);
+  const card = { title: `${spec.id}’s clock`, emblem: "alarm-clock", value: readout(reading) };
+  const error = secondsOf(Math.abs(reading - time));
+  return error === secondsOf(0)
+    ? { ...card, severity: "good", stamp: "right" }
+    : { ...card, severity: "bad", stamp: `${error} ${reading > time ? "fast" : "slow"}` };
+}
+
+/** Shows the wall clocks of the first two replicas. */
 export const wallClocks = figureMetric("walls", ({ nodes, time }) => {
-  // Rounding down keeps two clocks that are a whole number of seconds apart in step.
-  const readout = (at: Micros) => secondsOf(at - (at % (SECOND / 10)));
-  const clocks = nodes.slice(0, 2).map(({ spec, clock }): Card => {
-    const reading = readClock(clock, time);
-    const card = { title: `${spec.id}’s clock`, value: readout(reading) };
-    const error = secondsOf(Math.abs(reading - time));
-    return error === secondsOf(0)
-      ? { ...card, severity: "good", stamp: "right" }
-      : { ...card, severity: "bad", stamp: `${error} ${reading > time ? "fast" : "slow"}` };
-  });
-  const cards = [{ title: "true time", value: readout(time) }, ...clocks];
-  return { type: "cards", title: "What time is it?", rows: [{ cards }] };
+  const cards = [clockCard(nodes[0]!, time), { ...clockCard(nodes[1]!, time), link: VERSUS }];
+  return { type: "cards", title: `The true time is ${readout(time)}`, rows: [{ cards }] };
+});
+
+/** Compares the first replica's wall clock with the timestamp of the value that it stores. */
+export const storedStamp = figureMetric("stored", ({ nodes: [replica], time }) => {
+  const [version] = Object.values(contextOrDisk(replica!).registers ?? {});
+  const stored: Card = version
+    ? {
+        title: `Stamp on ${version.value}`,
+        emblem: "television",
+        value: describeHLC(unpack(version.stamp.counter)),
+        epoch: valueColor(version.value),
+      }
+    : { title: "Stamp", value: "?", state: "open" };
+  const cards = [clockCard(replica!, time), { ...stored, link: VERSUS }];
+  return { type: "cards", title: `The true time is ${readout(time)}`, rows: [{ cards }] };
+});
+
+/** Compares the second replica's wall clock with its hybrid clock. */
+export const memory = figureMetric("memory", ({ nodes: [, replica], time }) => {
+  const { clock } = contextOrDisk(replica!);
+  if (!clock) return null;
+  const title = `${replica!.spec.id}’s memory`;
+  const cards: Card[] = [
+    clockCard(replica!, time),
+    { title, emblem: "brain", value: describeHLC(clock), link: VERSUS },
+  ];
+  return { type: "cards", title: "What it sees, and what it remembers", rows: [{ cards }] };
 });
 
 type Write = Compared & { readonly at: Micros };
@@ -49,7 +82,7 @@ const writeCard = ({ client, value, stamp, at }: Write): Card => ({
 });
 
 const FIRST_WRITE: Card = { title: "First write", value: "?", state: "open" };
-const NEXT_WRITE: Card = { title: "Next write", value: "?", state: "open", link: { sign: "vs." } };
+const NEXT_WRITE: Card = { title: "Next write", value: "?", state: "open", link: VERSUS };
 
 /** Compares the timestamps of the latest two writes. */
 export const duel = defineMetric<readonly Write[]>({
@@ -131,6 +164,15 @@ export const threeTimes = defineMetric<Stamping>({
         link: { sign: "to" },
       },
     ];
-    return { type: "cards", title: `${write.by} counts up from the latest`, rows: [{ cards }] };
+    const below =
+      receipt.c === 0
+        ? "The count restarts, and replying adds 1."
+        : "Receiving adds 1, and replying adds 1.";
+    return {
+      type: "cards",
+      title: `${write.by} counts up from the latest`,
+      rows: [{ cards }],
+      below,
+    };
   },
 });
