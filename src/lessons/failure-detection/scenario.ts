@@ -43,11 +43,9 @@ const CHILD_WORDS = {
   "Phi 20": "Guess very late",
   "Custom phi": "Guess my way",
   down: "asleep",
-  peers: "friends",
   running: "awake",
-  paused: "daydream",
+  paused: "dreamy",
   crashed: "asleep",
-  trusts: "hears",
   "he’s fine": "“Awake!”",
   suspects: "“Asleep!”",
   "false alarm": "wrong!",
@@ -70,7 +68,6 @@ function cluster(size: number) {
 
 export const scenario = lesson({
   id: "failure-detection",
-  emblems: { member: "snow-capped-mountain" },
   ...cluster(3),
   variant: (choices) => cluster(numberOf(choices["nodes"])),
   links: () => ({ latency: { type: "uniform", low: 80 * MILLISECOND, high: 120 * MILLISECOND } }),

@@ -25,7 +25,8 @@ const MAX_HELICOPTERS = 16;
 
 /** Rounds to whole helicopters. Less than half of one is dashed, so that it doesn't look like none. */
 function helicopters(amount: number): Token[] {
-  if (amount > 0 && amount < 0.5) return [{ emblem: "helicopter", state: "open" }];
+  if (amount > 0 && amount < 0.5)
+    return [{ emblem: "helicopter", text: "too few to draw", state: "open" }];
   return Array.from({ length: Math.round(amount) }, () => ({ emblem: "helicopter" }));
 }
 
@@ -50,6 +51,7 @@ export function drawBills(
           title: plural(count, "{n} false alarm", "{n} false alarms"),
           tokens: helicopters(count / scale),
           tokensPerLine: 8,
+          ...(count === 0 && { emblem: "slightly-smiling-face" }),
           stamp: `$${numeral(1_000 * BILL * count)}`,
           severity: count > 0 ? "bad" : "good",
         },
@@ -77,7 +79,11 @@ export const odds = figureMetric("odds", (world) => {
     tokens: [{ text: `1 in ${numeral(Math.round(1 / power(loss, MISSED)))}`, severity: "bad" }],
     link: { sign: "=" },
   };
-  return { type: "cards", title: "Three in a row", rows: [{ cards: [...losses, alarm] }] };
+  return {
+    type: "cards",
+    title: "Three losses in a row on one link",
+    rows: [{ cards: [...losses, alarm] }],
+  };
 });
 
 const SHOWN_GAPS = 5;

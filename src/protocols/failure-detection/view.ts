@@ -38,7 +38,7 @@ const FEW = 2;
 /** The price of a false alarm in the lesson's story, in thousands of dollars. */
 export const BILL = 5;
 
-function rowsOf(node: Member, suspects: readonly Watch[]): StoredRow[] {
+function rowsOf(node: Member): StoredRow[] {
   const deadlineOf = deadlinesOf(node);
   const rowOf = (watch: Watch): StoredRow => {
     if (watch.suspected) return { value: "maybe", text: `${watch.peer} down?`, pending: true };
@@ -50,10 +50,7 @@ function rowsOf(node: Member, suspects: readonly Watch[]): StoredRow[] {
       ...(until !== Infinity && { expires: { until, span: until - watch.last } }),
     };
   };
-  if (node.peers.length <= FEW) return node.watches.map(rowOf);
-  if (suspects.length === 0) return [{ value: "trusted", text: `${node.peers.length} peers ✓` }];
-  if (suspects.length === 1) return suspects.map(rowOf);
-  return [{ value: "maybe", text: `${suspects.length} down?`, pending: true }];
+  return node.watches.map(rowOf);
 }
 
 /** Returns the bill for the suspicions that the node withdrew, and a rescue if it still holds one. */
@@ -92,8 +89,7 @@ const renderer = createRenderer<Member>({
   help: { suspects: "The peers that have been silent for longer than their timeout." },
   message: createMessageRenderer(messages),
   view(node) {
-    const suspected = node.watches.filter((watch) => watch.suspected);
-    const suspects = suspected.map(({ peer }) => peer);
+    const suspects = node.watches.filter((watch) => watch.suspected).map(({ peer }) => peer);
     const named = suspects.length > FEW ? `${suspects.length} nodes` : suspects.join(", ");
     const caption = named === "" ? timeoutCaption(node) : `suspects ${named}`;
     const cellOf = (watch: Watch) => ({
@@ -104,7 +100,8 @@ const renderer = createRenderer<Member>({
     return {
       ...(caption !== undefined && { caption }),
       severity: named === "" ? "plain" : "warning",
-      rows: rowsOf(node, suspected),
+      // A row already shows a suspicion, so a climber who has rows doesn't change shirts.
+      ...(node.peers.length <= FEW && { rows: rowsOf(node), tone: "follower" }),
       photos: photosOf(node),
       cells: node.peers.length > FEW ? [] : node.watches.map(cellOf),
       fields: inMemory({ suspects: suspects.join(", ") || "nobody" }),
@@ -112,10 +109,8 @@ const renderer = createRenderer<Member>({
   },
 });
 
-/** Returns the renderer for a cluster of this size. Only a small one has room for rows by name and a status line. */
+/** Returns the renderer for a cluster of this size. Only a small one has room for a row per peer. */
 export function rendererFor(size: number) {
   if (size === 2) return { ...renderer, room: { ...renderer.room, rows: 1, photos: 2 } };
-  return size > FEW + 1
-    ? { ...renderer, room: { ...renderer.room, rows: 1, status: 0 as const } }
-    : renderer;
+  return size > FEW + 1 ? { ...renderer, room: { photos: 1 } } : renderer;
 }
