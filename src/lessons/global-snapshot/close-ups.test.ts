@@ -22,6 +22,13 @@ test("the recorded balances never occurred", () => {
 
 test("a channel stays open until its marker arrives", () => {
   expect(figureOf(play(scenario, "4-recorded.txt", 1.55), "channels")).toMatchObject({
-    rows: [{ cards: [{ stamp: "recording", fields: [{ text: "10…" }] }, { stamp: "done" }] }],
+    rows: [
+      {
+        cards: [
+          { stamp: "recording", fields: [{ text: "10", severity: "warning" }] },
+          { stamp: "done" },
+        ],
+      },
+    ],
   });
 });

@@ -55,7 +55,7 @@ export const scenario = lesson({
     records: "counts",
     recording: "watching",
     "The photos": "The count",
-    "Photos, and coins caught from each channel": "Bags, and marbles from each pipe",
+    "Snapshot 1": "The count",
     saved: "counted",
     "in transit": "rolling",
     Recording: "Counting",

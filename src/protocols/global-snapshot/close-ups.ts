@@ -55,16 +55,18 @@ export const audit = figureMetric("audit", (world) => {
 export const channels = figureMetric("channels", (world) => {
   const names = banks.names(world);
   if (names.length > MAX_BANKS) return null;
-  const { parts } = recordedTotal(world, latestNumber(world));
+  const number = latestNumber(world);
+  const { parts, sum, isComplete } = recordedTotal(world, number);
   const cards = names.map((title, i): Card => {
     const part = parts[i];
     const fields = names
       .filter((peer) => peer !== title)
-      .map((label) => {
+      .map((peer) => {
+        const label = `from ${peer}`;
         if (!part) return { label, text: "–" };
-        const coins = part.coins[label] ?? 0;
-        return part.awaited.includes(label)
-          ? { label, text: `${coins}…`, severity: "warning" as const }
+        const coins = part.coins[peer] ?? 0;
+        return part.awaited.includes(peer)
+          ? { label, text: String(coins), severity: "warning" as const }
           : { label, text: `${coins} ✓`, severity: "good" as const };
       });
     if (!part)
@@ -74,7 +76,9 @@ export const channels = figureMetric("channels", (world) => {
       ? { ...card, severity: "warning", stamp: "recording" }
       : { ...card, severity: "good", stamp: "done" };
   });
-  return { type: "cards", title: "Photos, and coins caught from each channel", rows: [{ cards }] };
+  const progress = isComplete ? `${sum} coins in all` : `${sum} coins so far`;
+  const title = number === 0 ? "No snapshot yet" : `Snapshot ${number}: ${progress}`;
+  return { type: "cards", title, rows: [{ cards }] };
 });
 
 type Balances = readonly number[];
