@@ -54,8 +54,14 @@ test("one shared document keeps a doctor on call", () => {
     severity: "bad",
   });
   expect(figureAt("9-one-document", 2, "documents")).toMatchObject({
-    rows: [{ cards: [{}] }],
+    rows: [{ cards: [{ stamp: "bob rejected" }] }],
     severity: "good",
+  });
+});
+
+test("serializable aborts a transaction in every schedule that overlaps", () => {
+  expect(figureAt("8-orders", 4, "orders")).toMatchObject({
+    below: "0 of 20 go wrong. Aborts (↻): 18.",
   });
 });
 

@@ -108,6 +108,8 @@ export const scenario = lesson({
     "sign\non": "come\nhome",
     "sign\noff": "go\nout",
     on: "home",
+    // A photo has no room for “Ann: home.”
+    ": on": ": in",
     off: "out",
     admit: "give a treat",
     commit: "ink",

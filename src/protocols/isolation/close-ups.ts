@@ -5,9 +5,11 @@ import {
   nodeSelectors,
   valueColor,
   type Card,
+  type Cards,
   type NodeId,
   type TableCell,
   type Token,
+  type World,
 } from "#sdk";
 import type { Database } from "./database.ts";
 import { DOCTORS, documentOf, INITIAL } from "./settings.ts";
@@ -212,8 +214,8 @@ export const precedence = figureMetric("precedence", (world) => {
   };
 });
 
-/** Draws each document that holds a doctor's status as one card. */
-export const documents = figureMetric("documents", (world) => {
+/** Draws each document that holds a doctor's status as one card. `rejected` is whose update last failed. */
+function drawDocuments(rejected: NodeId | null, world: World): Cards | null {
   const store = stores.getContext(stores.one(world));
   if (!store) return null;
   const sheets = DOCTORS.map((id) => documentOf(id, store)).filter(
@@ -223,6 +225,10 @@ export const documents = figureMetric("documents", (world) => {
   const cards = sheets.map((ids, i): Card => ({
     title: `Document ${i + 1}`,
     emblem: "memo",
+    ...(ids.some((id) => id === rejected) && {
+      stamp: `${rejected} rejected`,
+      severity: "warning",
+    }),
     fields: ids.map((label) => ({
       label,
       text: isOn(label) ? "on call" : "at home",
@@ -237,6 +243,17 @@ export const documents = figureMetric("documents", (world) => {
     below: isCovered ? "The ward has a doctor." : "No one is on call!",
     severity: isCovered ? "good" : "bad",
   };
+}
+
+export const documents = defineMetric<NodeId | null>({
+  id: "documents",
+  current: true,
+  start: () => null,
+  on: {
+    log: { refused: (_, { by }) => by, committed: (last, { by }) => (by === last ? null : last) },
+  },
+  read: () => [],
+  figure: drawDocuments,
 });
 
 const ANOMALIES = ["dirty read", "lost update", "write skew", "phantom", "non-repeatable read"];

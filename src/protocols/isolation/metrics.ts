@@ -17,12 +17,29 @@ import { ORDERS, type Tester } from "./tester.ts";
 const { defineMetric } = defineChecks<typeof logEvents>();
 const testers = nodeSelectors<Tester>("tester");
 
-/** The tester's results, or null if there is no tester. */
-export const orders = defineMetric<Tester["results"] | null>({
+interface Orders {
+  /** The tester's results, or null if there is no tester. */
+  readonly results: Tester["results"] | null;
+  /** The indexes of the interleavings in which a doctor's transaction was aborted. */
+  readonly aborted: readonly number[];
+}
+
+function afterAbort(state: Orders, { by }: { readonly by: NodeId }): Orders {
+  const index = state.results?.length;
+  if (index === undefined || !DOCTORS.includes(by) || state.aborted.includes(index)) return state;
+  return { ...state, aborted: [...state.aborted, index] };
+}
+
+/** Shows every interleaving, and marks those that went wrong or needed an abort. */
+export const orders = defineMetric<Orders>({
   id: "orders",
-  start: () => null,
-  step: (results, { node }) => testers.getContext(node)?.results ?? results,
-  read(results) {
+  start: () => ({ results: null, aborted: [] }),
+  on: { log: { late: afterAbort, invalid: afterAbort, dangerous: afterAbort } },
+  step(state, { node }) {
+    const results = testers.getContext(node)?.results ?? state.results;
+    return results === state.results ? state : { ...state, results };
+  },
+  read({ results }) {
     if (!results) return [];
     const wrong = errorCount(
       "wrong",
@@ -31,15 +48,17 @@ export const orders = defineMetric<Tester["results"] | null>({
     );
     return [metricValue("played", "interleavings tested", results.length), wrong];
   },
-  figure(results) {
+  figure({ results, aborted }) {
     if (!results) return null;
     const cells = ORDERS.map((order, i): TableCell => {
       const text = order.map((step) => (step === "a" ? "●" : "○")).join("");
       if (i >= results.length) return { text, state: "open" };
-      return results[i] ? { text: `${text} ✗`, tone: "traitor" } : { text, tone: "client" };
+      if (results[i]) return { text: `${text} ✗`, tone: "traitor" };
+      return { text: `${text} ${aborted.includes(i) ? "↻" : "✓"}`, tone: "client" };
     });
     const row = (i: number) => ({ label: "", cells: cells.slice(i, i + 3) });
-    const below = `${results.filter(Boolean).length} of ${results.length} go wrong.`;
+    const aborts = aborted.length > 0 ? ` Aborts (↻): ${aborted.length}.` : "";
+    const below = `${results.filter(Boolean).length} of ${results.length} go wrong.${aborts}`;
     const rows = [0, 3, 6, 9, 12, 15, 18].map(row);
     return {
       type: "table",
