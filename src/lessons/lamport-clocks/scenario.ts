@@ -97,6 +97,7 @@ export const scenario = lesson({
     larger: "bigger",
     "×2": "double",
     // The story's watches show a tenth of a second as a minute.
+    "−500 ms": "slow",
     "0.6 s": "2:56",
     "1.0 s": "3:00",
     "1.2 s": "3:02",

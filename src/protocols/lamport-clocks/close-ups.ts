@@ -104,7 +104,7 @@ export const safeToApplyAt = (id: NodeId) =>
       value: operationOf(update),
       epoch: valueColor(inkOf(update)),
       fields: [{ label: "stamp", text: String(update.ts) }],
-      link: { sign: queue[0] ? "broken" : "to" },
+      link: { sign: queue[0] ? "vs." : "to" },
       ...(queue[0] && { state: "open" }),
     };
     return {

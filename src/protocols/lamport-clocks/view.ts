@@ -164,6 +164,13 @@ function viewUnstamped(message: Message): MessageView {
   return { ...viewMessage(message), label };
 }
 
+/** Words the plain messages as the story about wall clocks does, where the first event is a question. */
+function viewAsChat(message: Message): MessageView {
+  if (message.type !== "Letter") return viewUnstamped(message);
+  const label = (message as Letter).clock === 1 ? "Deposit $50?" : "Yes!";
+  return { ...viewMessage(message), label };
+}
+
 export const processLegend = createLegend([stateStyles], {
   Multicast: messages.Multicast,
   again,
@@ -188,8 +195,10 @@ export const rendererFor = (parts: string) =>
     stateStyles,
     logEvents,
     help,
-    message: ROOMS[parts]!.rows ? viewMessage : viewUnstamped,
+    message: ROOMS[parts]!.rows ? viewMessage : parts === "clocks" ? viewAsChat : viewUnstamped,
     view: (process) => ({
+      // People keep their own shirts while they wait.
+      tone: "follower",
       // A process that applies updates as they arrive doesn't use its counter.
       rows: process.rules[WAIT_FOR_ALL] === false ? [] : rowsOf(process),
       photos: photosOf(process),
