@@ -26,3 +26,9 @@ test("the storage rejects the older token", () => {
     rows: [{ cards: [{ value: "#33", stamp: "rejected" }, { value: "#34" }] }],
   });
 });
+
+test("the timeline says why Alice’s turn stops short", () => {
+  expect(figureOf(play(scenario, "2-the-holder-crashes.txt", 6.3), "turns")).toMatchObject({
+    lines: [{}, { spans: [{}, { text: "crashed", to: null }] }, {}],
+  });
+});

@@ -100,13 +100,17 @@ export const fence = defineChecks<typeof logEvents>().defineMetric<Check | null>
         stamp: isAccepted ? "accepted" : "rejected",
       },
       {
-        title: "Highest before",
-        emblem: "clipboard",
+        title: "The fence",
+        emblem: "construction",
         value: newest > 0 ? `#${newest}` : "none",
         epoch: valueColor(String(newest)),
         link: { sign: (["<", "=", ">"] as const)[Math.sign(token - newest) + 1]! },
       },
     ];
-    return { type: "cards", title: "Is this token too old?", rows: [{ cards }] };
+    return {
+      type: "cards",
+      title: "The fence is the highest token seen before",
+      rows: [{ cards }],
+    };
   },
 });

@@ -20,6 +20,7 @@ interface Turns {
   readonly lent: readonly Turn[];
   readonly believed: readonly Turn[];
   readonly paused: readonly Turn[];
+  readonly crashed: readonly Turn[];
 }
 
 /** The number of turns to draw. */
@@ -43,12 +44,15 @@ function track(turns: readonly Turn[], client: NodeId | null, has: boolean, time
 
 export const lockTurns: VisualMetric<Turns> = {
   id: "turns",
-  start: () => ({ lent: [], believed: [], paused: [] }),
+  start: () => ({ lent: [], believed: [], paused: [], crashed: [] }),
   observe(state, { node }, world) {
     const { time } = world;
-    let { lent, believed, paused } = state;
-    for (const { spec, status } of world.nodes)
-      if (spec.kind === HOLDER) paused = track(paused, spec.id, status === "paused", time);
+    let { lent, believed, paused, crashed } = state;
+    for (const { spec, status } of world.nodes) {
+      if (spec.kind !== HOLDER) continue;
+      paused = track(paused, spec.id, status === "paused", time);
+      crashed = track(crashed, spec.id, status === "crashed", time);
+    }
     if (node?.spec.kind === HOLDER)
       believed = track(
         believed,
@@ -59,11 +63,15 @@ export const lockTurns: VisualMetric<Turns> = {
     const holder = serviceOf(world)?.lease?.client ?? null;
     const before = lent.find(({ to }) => to === null)?.client ?? null;
     if (holder !== before) lent = track(track(lent, before, false, time), holder, true, time);
-    const isSame = lent === state.lent && believed === state.believed && paused === state.paused;
-    return isSame ? state : { lent, believed, paused };
+    const isSame =
+      lent === state.lent &&
+      believed === state.believed &&
+      paused === state.paused &&
+      crashed === state.crashed;
+    return isSame ? state : { lent, believed, paused, crashed };
   },
   read: () => [],
-  figure({ lent, believed, paused }, { time }) {
+  figure({ lent, believed, paused, crashed }, { time }) {
     if (lent.length === 0) return null;
     const from = lent[0]!.from;
     const clients = [...new Set([...lent, ...believed].map(({ client }) => client))].toSorted();
@@ -98,7 +106,8 @@ export const lockTurns: VisualMetric<Turns> = {
                 span,
                 paused.filter((pause) => pause.client === client),
               ),
-            ),
+            )
+            .concat(downtimeOf(client, crashed, from)),
         })),
       ],
       ...(mistaken ? { below: "Red: someone else has the lock." } : {}),
@@ -107,6 +116,13 @@ export const lockTurns: VisualMetric<Turns> = {
 };
 
 type Span = Timeline["spans"][number];
+
+/** Returns the spans after `since` in which a client was down. */
+function downtimeOf(client: NodeId, crashed: readonly Turn[], since: Micros): readonly Span[] {
+  return crashed
+    .filter((turn) => turn.client === client && (turn.to ?? Infinity) > since)
+    .map(({ from, to }) => ({ from: Math.max(from, since), to, text: "crashed", tone: "crashed" }));
+}
 
 /** Splits a span at the given pauses, which are in order, and labels the parts that they cover. */
 function withPauses(span: Span, pauses: readonly Turn[]): readonly Span[] {
