@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -23,5 +24,12 @@ test("a list in flight has no verdict yet", () => {
 test("the late list is older", () => {
   expect(figureOf(play(scenario, "4-late-and-old.txt", 1.7), "versions")).toMatchObject({
     below: expect.stringContaining("older"),
+  });
+});
+
+test("a clock that was reset is drawn in place of the list’s version", () => {
+  const { state, spec } = play(scenario, "7-it-forgets.txt", 1.35).world.node("q");
+  expect(rendererFor("list").view(state, spec)).toMatchObject({
+    rows: [{ text: "clock (0,0,0)" }],
   });
 });

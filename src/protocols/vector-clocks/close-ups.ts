@@ -151,7 +151,10 @@ function drawLists({ to, stored, arriving }: Arrival, isDecided: boolean): Cards
   return {
     type: "cards",
     title: `Which list does ${to} keep?`,
-    rows: [listRow("Has", stored, arriving), listRow("Gets", arriving, stored)],
+    rows: [
+      listRow(isDecided ? "Had" : "Has", stored, arriving),
+      listRow(isDecided ? "Got" : "Gets", arriving, stored),
+    ],
     ...(isDecided ? VERDICTS[orderOf(stored.vector, arriving.vector)] : { below: "" }),
   };
 }

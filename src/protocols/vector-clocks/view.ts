@@ -51,7 +51,7 @@ const MAX_LABELED = 3;
 function labelEntries(vector: Vector): string {
   const entries = Object.entries(vector);
   if (entries.length > MAX_LABELED) return `(${formatVector(vector)})`;
-  return entries.map(([id, count]) => `${id.toUpperCase()}${count}`).join(" · ");
+  return entries.map(([id, count]) => `${id.toUpperCase()}:${count}`).join("  ");
 }
 
 /** Returns the tag on a process's list, which is its version. */
@@ -84,14 +84,20 @@ function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
   };
 }
 
-/** Returns a status line about a conflict or a version that was just discarded, or else the process's clock. */
-function statusOf({ versions, ignored, vector }: Process, versioned: boolean): Partial<NodeView> {
+/** Shows the clock in place of the list's tag if a restart has left it behind the process's own edits. */
+function resetClockOf({ id, vector, versions }: Process): Partial<NodeView> {
+  if (versions.every((version) => version.vector[id]! <= vector[id]!)) return {};
+  const row = { value: "clock", text: `clock (${formatVector(vector)})`, conflict: true };
+  return { rows: [row], caption: "clock was reset", severity: "warning" };
+}
+
+/** Returns a status line about a conflict or a version that was just discarded. */
+function statusOf({ versions, ignored }: Process, versioned: boolean): Partial<NodeView> {
   const lost = ignored?.items.find((item) => !versions.some(({ items }) => items.includes(item)));
   if (lost) return { caption: `lost the ${lost}`, severity: "bad" };
   if (!versioned) return {};
   if (versions.length > 1) return { caption: "conflict", severity: "warning" };
-  if (ignored) return { caption: "ignored old list", severity: "good" };
-  return { caption: `clock (${formatVector(vector)})` };
+  return ignored ? { caption: "ignored old list", severity: "good" } : {};
 }
 
 /** Returns the processes' renderer, which has room only for what the `payload` parameter puts to use. */
@@ -113,6 +119,7 @@ export function rendererFor(payload: string) {
       const list = payload !== "clock" && {
         rows: tagOf(process.versions),
         ...statusOf(process, versioned),
+        ...(versioned && resetClockOf(process)),
       };
       return { ...shown, ...list, fields: [...fields, ...next] };
     },
