@@ -57,3 +57,9 @@ test("the timeline says what a timeout costs", () => {
     below: "n2 is dropped by mistake.",
   });
 });
+
+test("the detour also shows the pings that a crashed member never gets", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 4.01), "detour")).toMatchObject({
+    arrows: expect.arrayContaining([expect.objectContaining({ from: "n2", to: "n6" })]),
+  });
+});

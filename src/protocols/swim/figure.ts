@@ -29,33 +29,39 @@ interface Arrow {
   readonly tone: Tone;
 }
 
-/** Returns a figure of the latest deliveries that `toneOf` gives a tone, as arrows. */
+/** Returns a figure of the latest messages that `toneOf` gives a tone, as arrows. They appear at the event `at`. */
 const routes = (
   id: string,
+  at: "send" | "deliver",
   most: number,
   toneOf: (message: SwimMessage, to: NodeId, arrows: readonly Arrow[]) => Tone | null,
-) =>
-  defineChecks().defineMetric<readonly Arrow[]>({
+) => {
+  const add = (arrows: readonly Arrow[], from: NodeId, to: NodeId, message: unknown) => {
+    const tone = toneOf(message as SwimMessage, to, arrows);
+    return tone ? [...arrows, { from, to, tone }].slice(-most) : arrows;
+  };
+  return defineChecks().defineMetric<readonly Arrow[]>({
     id,
     current: true,
     start: () => [],
     on: {
-      deliver(arrows, { node, peer, data }) {
-        const tone = toneOf(data.message as SwimMessage, node, arrows);
-        return tone ? [...arrows, { from: peer, to: node, tone }].slice(-most) : arrows;
-      },
+      send: (arrows, { node, peer, data }) =>
+        at === "send" ? add(arrows, node, peer, data.message) : arrows,
+      deliver: (arrows, { node, peer, data }) =>
+        at === "deliver" ? add(arrows, peer, node, data.message) : arrows,
     },
     read: () => [],
     figure: (arrows) => ({ type: "arrows", arrows }),
   });
+};
 
-/** Draws the two hops through each helper of the latest indirect probe. */
-export const detour = routes("detour", 6, (message) =>
+/** Draws the two hops through each helper of the latest indirect probe, even if its target has crashed. */
+export const detour = routes("detour", "send", 6, (message) =>
   message.type === "PingReq" || (message.type === "Ping" && message.for !== null) ? "client" : null,
 );
 
 /** Draws who first told each member about a suspicion. */
-export const rumor = routes("rumor", 8, ({ updates }, to, arrows) =>
+export const rumor = routes("rumor", "deliver", 8, ({ updates }, to, arrows) =>
   updates.some(({ status }) => status === "suspect") &&
   !arrows.some((arrow) => arrow.to === to || arrow.from === to)
     ? "candidate"
