@@ -34,9 +34,9 @@ test("a liar's view has the labels of its claims, not their IDs", () => {
   const nodes = new Frames(run, new UndoHistory(run)).nodesOf(run.world);
   expect(nodes.slice(0, 4).map(({ view }) => view.lie)).toEqual([
     "another order",
-    "nothing",
+    "nothing to r2",
     undefined,
-    "Atlantis",
+    "Atlantis to c1",
   ]);
 });
 

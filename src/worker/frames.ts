@@ -322,7 +322,8 @@ export class Frames {
     const renderer = this.run.scenario.renderers[node.spec.kind];
     if (!renderer) throw new Error(`kind ${node.spec.kind} has no renderer`);
     if (node.status !== "crashed") {
-      const view = renderer.view(node.state, { id: node.spec.id, isBrief });
+      const isTraitor = node.traitor !== null;
+      const view = renderer.view(node.state, { id: node.spec.id, isBrief, isTraitor });
       return node.lies.length === 0 ? view : { lie: this.describeLies(node), ...view };
     }
     return {
@@ -333,15 +334,19 @@ export class Frames {
     };
   }
 
-  /** Lists the labels of a node's false claims, without quotation marks, or “nothing” if it only withholds messages. */
+  /**
+   * Lists the labels of a node's false claims, without quotation marks, or “nothing” if it only withholds messages. If
+   * it lies to just one node, the text names that node.
+   */
   private describeLies({ lies }: NodeState): string {
     const spoken = lies.filter(({ claim }) => claim !== NOTHING);
-    if (spoken.length === 0) return NOTHING;
+    const victim = lies.every(({ to }) => to === lies[0]!.to) ? ` to ${lies[0]!.to}` : "";
+    if (spoken.length === 0) return NOTHING + victim;
     const labels = spoken.map(({ topic, claim }) => {
       const claims = this.run.scenario.topics?.find(({ id }) => id === topic)?.claims;
       return claims?.find(({ id }) => id === claim)?.label.replaceAll(/[“”]/g, "") ?? claim;
     });
-    return [...new Set(labels)].join(", ");
+    return [...new Set(labels)].join(", ") + victim;
   }
 
   /** The page gets one of every so many messages. */

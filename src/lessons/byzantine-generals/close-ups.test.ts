@@ -17,6 +17,17 @@ test("every loyal lieutenant counts the same vote for Fay", () => {
   expect(stamps(closeUp("retold", "5-seven", 4.5))).toEqual(Array(5).fill("attack"));
 });
 
+test("Adam rejects the order that Beth forged", () => {
+  expect(stamps(closeUp("signed", "6-signed-orders", 2.9))).toEqual([undefined, "forged"]);
+});
+
+test("a traitor shows no decision", () => {
+  const { state } = play(scenario, "2-beth-lies.txt", 2.9).world.node("g2");
+  const renderer = scenario.renderers["lieutenant"]!;
+  expect(renderer.view(state, { id: "g2" }).photos).toHaveLength(1);
+  expect(renderer.view(state, { id: "g2", isTraitor: true }).photos).toEqual([]);
+});
+
 test("two signed orders expose the commander", () => {
   expect(closeUp("signed", "6-signed-orders", 3.5).below).toBeUndefined();
   expect(closeUp("signed", "6-signed-orders", 7.5).below).toBe("Caught! She signed both.");

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "The commander orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
     expert:
-      "The generals run OM(m) in synchronous rounds with oral messages. It guarantees [interactive consistency](term:interactive-consistency) if there are more than 3m generals and at most m [traitors](term:traitor).",
+      "By default, the generals run OM(m) in synchronous rounds with oral messages. It guarantees [interactive consistency](term:interactive-consistency) if there are more than 3m generals and at most m [traitors](term:traitor).",
   },
   mainSetting: { parameter: "m" },
   window: 5 * SECOND,
@@ -15,6 +15,16 @@ export const lab: LabGuide = {
     { type: "gauge", metric: "messages-per-order", label: "messages, last order" },
   ],
   explanations: [
+    {
+      settings: { messages: "signed" },
+      text: {
+        five: "The captain signs her notes, and no one can copy her handwriting. If you get no note, or two different ones, you go home.",
+        student:
+          "The lieutenants pass on the commander’s signed orders and discard forgeries. One that ends up with no order, or two different ones, retreats.",
+        expert:
+          "With [signed messages](term:signed-message), SM(m) tolerates m faulty generals in an army of any size. It still needs m + 1 synchronous rounds.",
+      },
+    },
     {
       down: "commander",
       text: {

@@ -88,6 +88,7 @@ export const scenario = lesson({
     retreat: "go home",
     retreats: "goes home",
     lieutenant: "friend",
+    forged: "fake",
     Generals: "Kids",
     "Relay rounds (m)": "Rounds of calls",
     "the order": "the plan",

@@ -28,7 +28,7 @@ export const parameters: readonly Parameter[] = [
   {
     id: "m",
     label: "Relay rounds (m)",
-    help: "How many times the lieutenants relay what they heard, starting with the next order. Tolerating m traitors takes more than 3m generals, so the rule “enough loyal generals” limits m to 0 for three generals, 1 for four to six, and 2 for seven to nine.",
+    help: "How many times the lieutenants relay what they heard, starting with the next order. Without signatures, tolerating m traitors takes more than 3m generals, so the rule “enough loyal generals” limits m to 0 for three generals, 1 for four to six, and 2 for seven to nine.",
     values: [
       {
         value: "1",
@@ -48,6 +48,16 @@ export const parameters: readonly Parameter[] = [
       { value: "coin", label: "Random", help: "A coin flip decides each order." },
       { value: "attack", label: "Attack" },
       { value: "retreat", label: "Retreat" },
+    ],
+  },
+  {
+    id: "messages",
+    label: "Messages",
+    help: "Whether the commander signs her orders, so that no lieutenant can misquote her.",
+    atStart: true,
+    values: [
+      { value: "oral", label: "Oral", help: "OM(m): each lieutenant follows the majority." },
+      { value: "signed", label: "Signed", help: "SM(m): each lieutenant discards forgeries." },
     ],
   },
 ];

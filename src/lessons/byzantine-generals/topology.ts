@@ -13,7 +13,7 @@ import { maxTraitors } from "../../protocols/byzantine-generals/counts.ts";
 import { lieutenant } from "../../protocols/byzantine-generals/lieutenant.ts";
 import type { Schedule } from "../../protocols/byzantine-generals/schedule.ts";
 import { COMMANDER, LIEUTENANT } from "../../protocols/byzantine-generals/selectors.ts";
-import { generalsRenderers, pictureRenderers } from "../../protocols/byzantine-generals/view.ts";
+import { renderersFor } from "../../protocols/byzantine-generals/view.ts";
 
 /** The choices for the number of generals. The first is the default. */
 export const GENERALS = ["4", "3", "5", "6", "7"] as const;
@@ -36,10 +36,10 @@ export function variant(choices: Choices) {
   const nodes = nodesOf(generals);
   return {
     nodes,
-    renderers: generals <= 4 ? pictureRenderers : generalsRenderers,
-    // The generals form a ring, with the commander at the top.
+    renderers: renderersFor(generals),
+    // The generals form a ring, with the commander at the top and the first lieutenant to the left.
     layout: circleLayout(
-      nodes.map(({ id }) => id),
+      nodes.map((_, i) => nodes.at(-i)!.id),
       { rx: 0.38, ry: 0.38 },
     ),
     faults: {

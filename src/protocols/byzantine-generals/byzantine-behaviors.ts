@@ -13,11 +13,13 @@ function isOdd(id: NodeId): boolean {
   return Number(id.slice(1)) % 2 === 1;
 }
 
-/** Returns a behavior that replaces each message's plan, depending on the receiver. */
+/** Returns a behavior that replaces each message's plan, depending on the receiver. Only the commander can sign it again. */
 export function rewritePlan(plan: (wanted: Plan, to: NodeId) => Plan): ByzantineBehavior["says"] {
   return (message, { to }) => {
     const wanted = message as GeneralsMessage;
-    return { ...wanted, plan: plan(wanted.plan, to) } satisfies GeneralsMessage;
+    const said = plan(wanted.plan, to);
+    const signature = wanted.type === "Order" && wanted.signed && { signed: said };
+    return { ...wanted, plan: said, ...signature } satisfies GeneralsMessage;
   };
 }
 

@@ -93,21 +93,28 @@ export const cockpit = figureMetric("cockpit", (world) => {
   };
 });
 
-/**
- * Presents the same two votes as signed orders. The protocol has no signatures, so this is only meaningful in a run in
- * which no lieutenant changes an order.
- */
+/** Shows the orders that the first loyal lieutenant of three generals received, and whether their signatures match. */
 export const signedOrders = figureMetric("signed", (world) => {
   const [first] = loyalIn(world);
   if (!first) return null;
-  const signature: Token = { emblem: "fountain-pen", text: first.commander, tone: "leader" };
-  const cards = compared(first, (plan) => ({
+  const { commander, others, forgery, obeys } = first;
+  const signature: Token = { emblem: "fountain-pen", text: commander, tone: "leader" };
+  const letter = (plan: Plan): Card => ({
     emblem: "scroll",
     value: plan,
     epoch: colorOf(plan),
     tokens: [signature],
-  }));
-  const isCaught = first.obeys !== null && cards[1]!.link!.sign === "≠";
+  });
+  const cards = compared(first, letter);
+  if (forgery)
+    cards[1] = {
+      ...letter(forgery.plan),
+      title: `From ${others[0]}`,
+      tokens: [{ ...signature, severity: "bad", state: "gone" }],
+      severity: "bad",
+      stamp: "forged",
+    };
+  const isCaught = obeys !== null && cards[1]!.link?.sign === "≠";
   return {
     type: "cards",
     title: `${first.id}’s signed orders`,
@@ -128,19 +135,22 @@ export const relayedReports = figureMetric("retold", (world) => {
       const branch = tree.reports[reporter];
       const tokens = witnesses.map((name): Token => {
         const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
-        return plan ? { epoch: colorOf(plan) } : { state: "open" };
+        return plan ? lookOf(plan) : { text: "?", state: "open" };
       });
-      if (obeys === null) {
-        const heard = branch?.heard;
-        return { title: id, tokens, ...(heard && { epoch: colorOf(heard), stamp: `${heard}?` }) };
-      }
+      if (obeys === null) return { title: `${id}’s notes`, tokens, tokensPerLine: 3 };
       const plan = valueOf(branch, without(others, reporter), depth - 1);
-      return { title: id, tokens, epoch: colorOf(plan), severity: "good", stamp: plan };
+      return {
+        title: `${id}’s notes`,
+        tokens,
+        tokensPerLine: 3,
+        epoch: colorOf(plan),
+        stamp: plan,
+      };
     });
   const half = Math.ceil(cards.length / 2);
   return {
     type: "cards",
-    title: `What did ${reporter} tell each of us?`,
+    title: `The ${witnesses.length} things that ${reporter} said`,
     rows: [{ cards: cards.slice(0, half) }, { cards: cards.slice(half) }],
   };
 });

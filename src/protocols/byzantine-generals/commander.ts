@@ -4,7 +4,7 @@
  * replaces its outgoing messages.
  */
 import { happens, protocol, type Boot, type NodeEvent, type NodeId, type Settings } from "#sdk";
-import type { Plan, GeneralsMessage } from "./messages.ts";
+import { usesSignatures, type Plan, type GeneralsMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import { isNewOrderDue, nearestNumber, untilNextOrder, type Schedule } from "./schedule.ts";
 
@@ -54,7 +54,8 @@ const giveOrder = action((node) => {
   const plan = choice(node.context, node);
   node.assign({ number, orders: plan });
   node.log("ordered", { number, plan, lieutenants: lieutenants.length });
-  node.send(lieutenants, { type: "Order", number, plan });
+  const signature = usesSignatures(node.context) && { signed: plan };
+  node.send(lieutenants, { type: "Order", number, plan, ...signature });
   node.restartTimer("nextOrder");
 });
 

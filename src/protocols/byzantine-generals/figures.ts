@@ -1,7 +1,7 @@
 /** A table of the votes that each loyal lieutenant holds. Lieutenants with identical rows make the same decision. */
 import { figureMetric, type NodeId, type TableCell, type World } from "#sdk";
 import { depthOf, type LieutenantContext } from "./lieutenant-state.ts";
-import type { Plan } from "./messages.ts";
+import { usesSignatures, type Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
 import { colorOf, plans } from "./view.ts";
 import { lieutenants } from "./selectors.ts";
@@ -26,7 +26,7 @@ export const reportedOrders = figureMetric("told", (world) => {
               if (name === id) return cellOf(tree.heard);
               const branch = tree.reports[name];
               return cellOf(
-                obeys === null
+                obeys === null || usesSignatures(world.settings)
                   ? (branch?.heard ?? null)
                   : valueOf(branch, without(others, name), left - 1),
               );

@@ -80,7 +80,7 @@ const ic1 = invariant({
     const dissenter = others.find(({ plan }) => plan !== first?.plan);
     if (!first || !dissenter) return null;
     return {
-      nodes: [first.id, dissenter.id],
+      nodes: [first, ...others].map(({ id }) => id),
       events: [first.event, dissenter.event],
       ...verdicts.split(first, dissenter, outcome.number),
     };

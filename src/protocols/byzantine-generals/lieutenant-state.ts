@@ -1,7 +1,13 @@
 /** A lieutenant's state during one order, and the pure functions that update it. */
 import { ruleOn, type Boot, type Micros, type NodeId, type Received, type Settings } from "#sdk";
 import { maxTraitors } from "./counts.ts";
-import { RETREAT, type GeneralsMessage, type Plan, type Relay } from "./messages.ts";
+import {
+  RETREAT,
+  usesSignatures,
+  type GeneralsMessage,
+  type Plan,
+  type Relay,
+} from "./messages.ts";
 import * as relayTree from "./relay-tree.ts";
 import type { RelayTree } from "./relay-tree.ts";
 import { nearestNumber, type Schedule } from "./schedule.ts";
@@ -18,6 +24,8 @@ export interface LieutenantContext extends Settings {
   readonly depth: number;
   readonly round: number;
   readonly tree: RelayTree;
+  /** This order's latest report whose signature didn't match. It isn't in the tree. */
+  readonly forgery: Relay | null;
   /** The lieutenant's decision, or null while it collects reports. */
   readonly obeys: Plan | null;
 }
@@ -40,14 +48,15 @@ export function startLieutenant({ id, peers, members, config, settings }: Boot):
     depth: 0,
     round: 0,
     tree: relayTree.EMPTY_TREE,
+    forgery: null,
     obeys: null,
   };
 }
 
-/** Returns the number of relay rounds: the parameter m, limited by the rule to the traitors that can be tolerated. */
+/** Returns the number of relay rounds: the parameter m, which the rule limits if messages are oral. */
 export function depthOf(settings: Settings, generals: number): number {
   const requestedDepth = Number(settings.parameters["m"] ?? 1);
-  return ruleOn(settings, ENOUGH_LOYAL)
+  return ruleOn(settings, ENOUGH_LOYAL) && !usesSignatures(settings)
     ? Math.min(requestedDepth, maxTraitors(generals))
     : requestedDepth;
 }
@@ -60,6 +69,7 @@ export function begin(lieutenant: LieutenantContext, now: Micros): Change {
     depth: depthOf(lieutenant, lieutenant.others.length + 2),
     round: 0,
     tree: relayTree.EMPTY_TREE,
+    forgery: null,
     obeys: null,
   };
 }
@@ -88,12 +98,19 @@ export function collect({ tree }: LieutenantContext, message: GeneralsMessage): 
 }
 
 /** Returns the messages that relay the current round's reports to every lieutenant that isn't on their path. */
-export function relays({ id, commander, others, number, round, tree }: LieutenantContext) {
+export function relays(lieutenant: LieutenantContext) {
+  const { id, commander, others, number, round, tree } = lieutenant;
+  const isSigned = usesSignatures(lieutenant);
   return relayTree.pathsThrough(others, round).flatMap((relayers) => {
+    const heard = relayTree.heardOn(tree, relayers);
+    // A lieutenant can't make up a signature for an order that never arrived.
+    if (isSigned && heard === null) return [];
+    const plan = heard ?? RETREAT;
     const message: Relay = {
       type: "Relay",
       number,
-      plan: relayTree.heardOn(tree, relayers) ?? RETREAT,
+      plan,
+      ...(isSigned && { signed: plan }),
       path: [commander, ...relayers, id],
     };
     return others.filter((other) => !relayers.includes(other)).map((to) => ({ to, message }));
@@ -109,9 +126,12 @@ export function absent({ commander, others, round, tree }: LieutenantContext): r
   return [...new Set(missing.map((relayers) => relayers.at(-1)!))];
 }
 
-/** Returns the plan that the whole relay tree yields. */
-export function decide({ tree, others, depth }: LieutenantContext): Plan {
-  return relayTree.valueOf(tree, others, depth);
+/** Returns the plan that the whole relay tree yields. With signatures, that's the only signed plan, if there is one. */
+export function decide(lieutenant: LieutenantContext): Plan {
+  const { tree, others, depth } = lieutenant;
+  if (!usesSignatures(lieutenant)) return relayTree.valueOf(tree, others, depth);
+  const plans = relayTree.plansIn(tree);
+  return plans.length === 1 ? plans[0]! : RETREAT;
 }
 
 /** Counts the votes behind the decision: the lieutenant's own order and one for each other lieutenant. */

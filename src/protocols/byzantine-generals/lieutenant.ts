@@ -4,12 +4,22 @@
  * Finally, it takes majorities recursively and obeys the result. A missing message counts as RETREAT, and so does a
  * tie.
  *
+ * With signatures, it runs SM(m) (§4) instead: it discards forged reports, and retreats unless it has exactly one
+ * signed plan. Unlike in the paper, it also relays plans that it has already seen.
+ *
  * Rounds end on a timer (§6). Nothing is durable, so a lieutenant that restarts waits for the next order.
  */
 import { protocol, type NodeEvent, type ProtocolNode, type Received } from "#sdk";
 import * as state from "./lieutenant-state.ts";
 import { relays, decide, type LieutenantContext } from "./lieutenant-state.ts";
-import { RETREAT, type GeneralsMessage, type Order, type Relay } from "./messages.ts";
+import {
+  RETREAT,
+  usesSignatures,
+  type GeneralsMessage,
+  type Order,
+  type Relay,
+} from "./messages.ts";
+import { plansIn } from "./relay-tree.ts";
 import type { logEvents } from "./text.ts";
 import { endOfRound, isNewOrderDue, untilNextOrder } from "./schedule.ts";
 
@@ -45,7 +55,12 @@ const recordOrder = action((node, order: Received<Order>) => {
 });
 
 const recordRelay = action((node, relay: Received<Relay>) => {
-  const { from, number, plan, path } = relay;
+  const { from, number, plan, path, signed = plan } = relay;
+  if (signed !== plan) {
+    node.assign({ forgery: relay });
+    node.log("forged", { from, number, plan });
+    return;
+  }
   node.assign(state.collect(node.context, relay));
   node.log("heard-relay", { from, number, plan, path });
 });
@@ -53,7 +68,7 @@ const recordRelay = action((node, relay: Received<Relay>) => {
 function logAbsent(node: LieutenantNode): void {
   const { number, round } = node.context;
   const who = state.absent(node.context);
-  if (who.length > 0) node.log("absent", { who, number, round });
+  if (who.length > 0 && !usesSignatures(node.context)) node.log("absent", { who, number, round });
 }
 
 const relayReports = action((node) => {
@@ -75,7 +90,9 @@ const obey = action((node) => {
   const plan = decide(node.context);
   logAbsent(node);
   node.assign({ obeys: plan });
-  node.log("obeys", { plan, ...state.countVotes(node.context), depth: node.context.depth });
+  const { tree, depth } = node.context;
+  if (usesSignatures(node.context)) node.log("obeys-signed", { plan, plans: plansIn(tree).length });
+  else node.log("obeys", { plan, ...state.countVotes(node.context), depth });
 });
 
 /** A lieutenant's statechart. Its `config` is a `Schedule`. */

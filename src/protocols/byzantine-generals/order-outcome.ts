@@ -21,7 +21,7 @@ import {
   type World,
 } from "#sdk";
 import { verdicts } from "./text.ts";
-import type { GeneralsMessage, Plan } from "./messages.ts";
+import { usesSignatures, type GeneralsMessage, type Plan } from "./messages.ts";
 import { beginOf, endOfRound, numberAt, type Schedule } from "./schedule.ts";
 import { commanders, LIEUTENANT, lieutenants } from "./selectors.ts";
 
@@ -244,9 +244,10 @@ export function resultOf(
   // Generals that only count as disloyal because of a fault are left out of the comparison, but they may disagree.
   const isIncomplete =
     disloyal.length > depth && disloyal.some((id) => world.node(id).traitor === null);
+  const algorithm = usesSignatures(world.settings) ? "SM" : "OM";
   if (evidence === null)
     return isIncomplete
-      ? notChecked(`OM(${depth}) doesn’t tolerate faults in ${disloyal.join(", ")}`)
+      ? notChecked(`${algorithm}(${depth}) doesn’t tolerate faults in ${disloyal.join(", ")}`)
       : HOLDS;
   const { nodes, events, eli5, expert } = evidence;
   if (disloyal.length <= depth) return { verdict: "violated", nodes, events, eli5, expert };
@@ -255,6 +256,6 @@ export function resultOf(
     guaranteed: false,
     nodes,
     events,
-    ...verdicts.tooManyTraitors(eli5, disloyal.join(", "), depth, expert, number),
+    ...verdicts.tooManyTraitors(eli5, disloyal.join(", "), depth, expert, number, algorithm),
   };
 }

@@ -64,6 +64,11 @@ export function valuesOf(
   return [heard, ...reported];
 }
 
+/** Returns the distinct plans that arrived on any path. */
+export function plansIn({ heard, reports }: RelayTree): readonly Plan[] {
+  return [...new Set([...(heard ? [heard] : []), ...Object.values(reports).flatMap(plansIn)])];
+}
+
 /** Returns every sequence of `length` distinct names. */
 export function pathsThrough(names: readonly NodeId[], length: number): readonly NodeId[][] {
   if (length === 0) return [[]];

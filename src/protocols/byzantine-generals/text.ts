@@ -95,6 +95,20 @@ export const logEvents = {
     source: `${PAPER} §3, OM(m) step 3`,
     weight: "turn",
   }),
+  forged: (n, { from, plan }: Heard) => ({
+    label: "rejects a forgery",
+    eli5: `${n} throws away the note from ${from}. That isn’t the captain’s handwriting!`,
+    expert: `${n} rejects “${plan}” from ${from}, because the commander’s signature doesn’t match.`,
+    source: `${PAPER} §4, A4`,
+    weight: "turn",
+  }),
+  "obeys-signed": (n, { plan, plans }: { readonly plan: Plan; readonly plans: number }) => ({
+    label: `obeys: ${plan}`,
+    eli5: `${n} reads the signed notes and ${childAction(plan)}.`,
+    expert: `${n} has ${["no signed order", "one signed order", "two conflicting signed orders"][plans]}, and ${plan}s.`,
+    source: `${PAPER} §4, SM(m) step 3`,
+    weight: "turn",
+  }),
 } satisfies LogEvents;
 
 export const invariantInfo = {
@@ -131,9 +145,10 @@ export const verdicts = {
     depth: number,
     expert: string,
     number: number,
+    algorithm: string,
   ) => ({
     eli5: `${eli5} There was too much fibbing or too many missed calls for this plan to work.`,
-    expert: `${expert} OM(${depth}) tolerates ${plural(depth, "{n} traitor", "{n} traitors")}, but ${traitors} failed or lied during order ${number}. Nothing was guaranteed.`,
+    expert: `${expert} ${algorithm}(${depth}) tolerates ${plural(depth, "{n} traitor", "{n} traitors")}, but ${traitors} failed or lied during order ${number}. Nothing was guaranteed.`,
   }),
 };
 
@@ -143,7 +158,8 @@ export const help = {
   "OM(m)": "The algorithm used for this order. It has m relay rounds.",
   round:
     "The commander sends in round 0. In each later round, the lieutenants relay what they just received.",
-  majority: "The lieutenant’s decision, which is the majority of its votes. A tie means “retreat.”",
+  majority:
+    "The lieutenant’s decision, which is the majority of its votes. A tie means “retreat,” and so do conflicting signed orders.",
 };
 
 /** Help for rows whose names vary. */

@@ -17,8 +17,8 @@ import {
 import type { CommanderContext } from "./commander.ts";
 import { help, logEvents, rowHelp } from "./text.ts";
 import { countVotes, type LieutenantContext } from "./lieutenant-state.ts";
-import type { GeneralsMessage, Plan } from "./messages.ts";
-import { valueOf, type RelayTree } from "./relay-tree.ts";
+import { usesSignatures, type GeneralsMessage, type Plan } from "./messages.ts";
+import { plansIn, valueOf, type RelayTree } from "./relay-tree.ts";
 import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 /** The style of each plan. `action` is the word in a general's row, and it also selects the plan's color. */
@@ -48,16 +48,17 @@ const room = { rows: 1, status: 1 } as const;
 
 function viewMessage(message: Message): MessageView {
   const typed = message as GeneralsMessage;
-  const { number, plan } = typed;
+  const { number, plan, signed } = typed;
   const { glyph, tone, action } = plans[plan];
   const path = typed.type === "Order" ? [] : typed.path;
   // The pill names the general who is being quoted, not the sender.
   const report = path.length > 2 ? `${path.at(-2)} said: ${plan}` : `I heard ${plan}`;
+  const oral = path.length < 2 ? plan : report;
   return {
     glyph,
     tone,
     value: action,
-    label: path.length < 2 ? plan : report,
+    label: signed ? `${signed === plan ? "signed" : "forged"}: ${plan}` : oral,
     fields: [
       { name: "order", value: `#${number}` },
       { name: "v", value: plan },
@@ -139,7 +140,7 @@ const lieutenantRenderer = createRenderer<LieutenantContext>({
       fields: [
         ...orderField(number),
         ...inMemory({
-          "OM(m)": number === 0 ? "–" : `OM(${depth})`,
+          "OM(m)": number === 0 ? "–" : `${usesSignatures(lieutenant) ? "SM" : "OM"}(${depth})`,
           round: number === 0 ? "–" : `${round} of ${depth}`,
           majority: obeys ?? "–",
         }),
@@ -153,15 +154,25 @@ function captionOf(lieutenant: LieutenantContext): string {
   const { round, depth, obeys } = lieutenant;
   if (obeys === null) return round === 0 ? "listening" : "comparing";
   if (depth === 0) return lieutenant.tree.heard === null ? "got no order" : "obeys the order";
+  if (usesSignatures(lieutenant))
+    return ["got no order", "one signed order", "two signed orders"][
+      plansIn(lieutenant.tree).length
+    ]!;
   const { attacks, retreats } = countVotes(lieutenant);
   return attacks === retreats
     ? `tie, ${attacks} to ${retreats}`
     : `vote: ${Math.max(attacks, retreats)} to ${Math.min(attacks, retreats)}`;
 }
 
+/** Returns whether the lieutenant has taken its majorities, which it never does with signatures. */
+function hasVoted(lieutenant: LieutenantContext): boolean {
+  return lieutenant.obeys !== null && !usesSignatures(lieutenant);
+}
+
 /** Returns one cell for each vote: the commander's order and each other lieutenant's report. */
-function cellsOf({ id, commander, others, tree, depth, obeys }: LieutenantContext): Cell[] {
-  const settled = obeys !== null;
+function cellsOf(lieutenant: LieutenantContext): Cell[] {
+  const { id, commander, others, tree, depth } = lieutenant;
+  const settled = hasVoted(lieutenant);
   // Every lieutenant uses the same columns. Its own column holds the order that it received.
   const own = {
     column: depth === 0 ? commander : id,
@@ -202,7 +213,8 @@ function cellOf(heard: Plan | null, value: Plan | null, settled: boolean, what: 
 }
 
 /** Returns the relay tree as inspector rows, with one row for each lieutenant's branch. */
-function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext): Field[] {
+function treeFields(lieutenant: LieutenantContext): Field[] {
+  const { commander, others, tree, depth } = lieutenant;
   const describeReports = (
     branch: RelayTree | undefined,
     names: readonly NodeId[],
@@ -213,7 +225,7 @@ function treeFields({ commander, others, tree, depth, obeys }: LieutenantContext
     const inner = names.map(
       (name) => `${name} ${describeReports(branch?.reports[name], without(names, name), left - 1)}`,
     );
-    const value = obeys === null ? "" : ` = ${valueOf(branch, names, left)}`;
+    const value = hasVoted(lieutenant) ? ` = ${valueOf(branch, names, left)}` : "";
     return `${heard} (${inner.join(", ")})${value}`;
   };
   return inMemory(
@@ -234,15 +246,19 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
   [LIEUTENANT]: lieutenantRenderer,
 };
 
-/** Draws a general's plan as a picture. The shirt then doesn't have to show the plan, so it keeps its color. */
-const withPicture = (renderer: NodeRenderer): NodeRenderer => ({
-  ...renderer,
-  room: { photos: 1, status: 1 },
-  view: (state, node) => ({ ...renderer.view(state, node), tone: "plain" }),
-});
-
-/** Pictures take more space than a large army has. */
-export const pictureRenderers: typeof generalsRenderers = {
-  [COMMANDER]: withPicture(commanderRenderer),
-  [LIEUTENANT]: withPicture(lieutenantRenderer),
-};
+/**
+ * Returns the renderers for an army of this size. A small army has room for pictures, and a large one needs its shirts
+ * to show the plans. A traitor has no plan, because no one cares what it decides.
+ */
+export function renderersFor(generals: number): typeof generalsRenderers {
+  const adapt = (renderer: NodeRenderer): NodeRenderer => ({
+    ...renderer,
+    ...(generals <= 4 && { room: { photos: 1, status: 1 } }),
+    view: (state, node) => ({
+      ...renderer.view(state, node),
+      ...(generals <= 7 && { tone: "plain" }),
+      ...(node.isTraitor && { rows: [], photos: [], caption: "traitor", severity: "bad" }),
+    }),
+  });
+  return { [COMMANDER]: adapt(commanderRenderer), [LIEUTENANT]: adapt(lieutenantRenderer) };
+}

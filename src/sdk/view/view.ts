@@ -131,6 +131,8 @@ interface ViewedNode {
   readonly id: NodeId;
   /** Whether only the canvas will show the view, so that `fields` and the cells that it doesn't draw can be left out. */
   readonly isBrief?: boolean;
+  /** Whether the node is Byzantine, so that its messages may not match its state. */
+  readonly isTraitor?: boolean;
 }
 
 /** Describes how to display one kind of node, its messages, and its log events. */
