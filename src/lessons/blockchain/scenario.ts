@@ -154,7 +154,6 @@ export const scenario = lesson({
     "is on each branch": "has each book",
     stale: "torn out",
     "pays self": "keeps coin",
-    "coin 1": "coin",
     confirmation: "page",
     confirmations: "pages",
     "bike delivered": "cake handed over",

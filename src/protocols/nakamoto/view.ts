@@ -75,7 +75,7 @@ const messages: MessageStyles<NakamotoMessage> = {
   Payment: {
     glyph: "circle",
     tone: "client",
-    label: ({ transaction }) => `Payment ${transaction.coin}`,
+    label: "Payment",
     legend: "Payment",
     varies: ({ transaction: { coin, to } }) => ({ fields: fieldsOf({ coin: String(coin), to }) }),
   },
@@ -247,11 +247,10 @@ function statusOf({ state, confirmations }: Sale): string {
 function saleRows({ sales }: ShopContext): StoredRow[] {
   const settled = sales.findLast(({ state }) => state !== "unpaid");
   if (settled?.state === "reversed")
-    return [{ value: LOST_INK, text: `coin ${settled.coin} lost`, pending: true, conflict: true }];
+    return [{ value: LOST_INK, text: "coin lost", pending: true, conflict: true }];
   const sale = sales.at(-1);
-  return sale
-    ? [{ value: COIN_INK, text: `coin ${sale.coin}`, pending: sale.state === "unpaid" }]
-    : [];
+  const pending = sale?.state === "unpaid";
+  return sale ? [{ value: COIN_INK, text: pending ? "coin?" : "coin", pending }] : [];
 }
 
 type Status = Pick<NodeView, "caption" | "severity">;
@@ -324,7 +323,7 @@ const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
         ...onDisk({ coin }),
         ...inMemory({
           "secret blocks": secret.length,
-          lead: leadOf(attacker),
+          lead: describeLead(leadOf(attacker)),
           goods: delivered === null ? "not yet" : "received",
         }),
       ],
@@ -334,13 +333,12 @@ const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
 });
 
 function attackStatus(attacker: AttackerContext): Status {
-  const { settings, secret, coin } = attacker;
+  const { settings, secret } = attacker;
   const share = shareIn(settings);
   if (share === 0) return { caption: "not mining" };
-  if (secret.length > 0) return { caption: `secret chain: ${describeLead(leadOf(attacker))}` };
   // The severity sets her face, and for her, a theft is good news.
-  return tookBackLastCoin(attacker)
-    ? { caption: `took back coin ${coin - 1}`, severity: "good" }
+  return secret.length === 0 && tookBackLastCoin(attacker)
+    ? { caption: "took her coin back", severity: "good" }
     : { caption: `${percent(share)} hash power` };
 }
 

@@ -9,7 +9,7 @@ import { layOut, longest, type Placed } from "./tree-layout.ts";
 
 /** The minimum column width, the maximum column width, and the height of a block, in ems. */
 const NARROW = 4.7;
-const WIDE = 6.4;
+const WIDE = 7;
 const HIGH = 2.45;
 /** The gap between two rows, and the height of a line of node names, in ems. */
 const GAP = 0.55;
@@ -106,7 +106,8 @@ export function Branches({ figure }: { readonly figure: Tree }) {
           const { id, height, by, mark, state, conflict } = entry.block;
           const note = mark ?? (state && STATE_LABELS[state]);
           const name = rename(by);
-          const fits = `${height} ${name}`.length * CHARACTER * em <= box.wide;
+          const fits = (text: string) => `${height} ${text}`.length * CHARACTER * em <= box.wide;
+          const author = name && ([`by ${name}`, name].find(fits) ?? `by ${name.slice(0, 1)}`);
           const center = left(entry) + box.wide / 2;
           const lines = names.get(id)!;
           const under = tops[entry.row]! + box.high;
@@ -125,7 +126,7 @@ export function Branches({ figure }: { readonly figure: Tree }) {
                 rx={0.35 * em}
               />
               <text x={center} y={tops[entry.row]! + (note ? 1.05 : 1.58) * em}>
-                <tspan className={styles.height}>{height}</tspan> {fits ? name : name.slice(0, 1)}
+                <tspan className={styles.height}>{height}</tspan> {author}
               </text>
               {note && (
                 <text className={styles.note} x={center} y={tops[entry.row]! + 2.1 * em}>
