@@ -12,6 +12,11 @@ test("D counts only the prepares that match what the primary told it", () => {
   expect(stamps(closeUp("ladder", "3-two-orders", 1.41))).toEqual([undefined, "1 of 2", "0 of 3"]);
 });
 
+test("only D’s envelopes put Rome first", () => {
+  const { cards } = closeUp("envelopes", "1-trust-the-primary", 1.15).rows[0]!;
+  expect(cards.map((card) => card!.tokens![0]!.text)).toEqual(["#1 Oslo", "#1 Oslo", "#1 Rome"]);
+});
+
 test("a forged order is rejected only if signatures are on", () => {
   expect(closeUp("forgery", "6-oral", 1.41).rows[0]!.cards[0]).toMatchObject({
     value: "Atlantis",

@@ -13,7 +13,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { checkpoint, ladder, replies } from "../../protocols/pbft/close-ups.ts";
+import { checkpoint, envelopes, ladder, replies } from "../../protocols/pbft/close-ups.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { conflicts, phases } from "../../protocols/pbft/figures.ts";
 import {
@@ -95,6 +95,7 @@ export const scenario = lesson({
     overlap,
     tooFew,
     handover,
+    envelopes,
   ],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,

@@ -1,7 +1,7 @@
 /** Close-ups of the votes that one replica counts, of a client's replies, and of a checkpoint. */
 import { formatValue, figureMetric, nodeSelectors, valueColor, type Card, type Token } from "#sdk";
 import type { Client } from "./client.ts";
-import { nameOf, type Vote } from "./messages.ts";
+import { digestOf, nameOf, type PbftMessage, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import { replicas } from "./selectors.ts";
 import { primaryOf, type Replica, type Slot } from "./state.ts";
@@ -51,6 +51,27 @@ export const ladder = figureMetric("ladder", (world) => {
       ? `What ${replica.id} has heard about #1`
       : `${replica.id} executed ${nameOf(done)} as #1`;
   return { type: "cards", title, rows: [{ cards }] };
+});
+
+/** Opens the pre-prepares that are on their way from the first replica to each of the others. */
+export const envelopes = figureMetric("envelopes", (world) => {
+  const [primary, ...backups] = replicas.names(world);
+  const cards = backups.map((id): Card => {
+    const tokens = [...world.packets.values()]
+      .filter(({ to }) => world.nodes[to]!.spec.id === id)
+      .map(({ message }) => message as PbftMessage)
+      .filter((message) => message.type === "PrePrepare")
+      .toSorted((a, b) => a.seq - b.seq)
+      .map(({ seq, request }) => {
+        const place = nameOf(digestOf(request));
+        return { ...chip(place), text: `#${seq} ${place}` };
+      });
+    const title = `To ${id}`;
+    return tokens.length > 0
+      ? { title, emblem: "envelope", tokens, tokensPerLine: 1 }
+      : { title, value: "?", state: "open" };
+  });
+  return { type: "cards", title: `Inside ${primary}’s envelopes`, rows: [{ cards }] };
 });
 
 const clients = nodeSelectors<Client>("client");

@@ -143,7 +143,7 @@ function rowOf({ text, value, settled, title }: Cell, { stable }: Durable): Stor
   const shown = value ?? placeOf(stable.service.value);
   return {
     value: shown,
-    text: `${value === undefined ? "" : "#"}${text} ${shown}`,
+    text: `${value === undefined ? `1–${stable.seq}` : `#${text}`} ${shown}`,
     pending: !settled,
     conflict: shown === MADE_UP,
     ...(title !== undefined && { title }),
@@ -155,6 +155,12 @@ function goldOf({ service }: Durable): NonNullable<NodeView["photos"]> {
   if (service.value === null) return [];
   const value = placeOf(service.value);
   return [{ value, label: value, subject: "gold", childSubject: "landscape" }];
+}
+
+/** Labels a certificate. A long place leaves no room for the number. */
+function ticketOf(certified: Assignment): string {
+  const place = placeIn(digestOf(certified.request));
+  return place.length > 5 ? place : numbered(certified);
 }
 
 function durableView(
@@ -169,7 +175,7 @@ function durableView(
     cells: cellsOf(disk),
     rows: shown.map((cell) => rowOf(cell, disk)),
     photos: goldOf(disk),
-    tickets: certified ? [{ text: numbered(certified) }] : [],
+    tickets: certified ? [{ text: ticketOf(certified) }] : [],
   };
 }
 
