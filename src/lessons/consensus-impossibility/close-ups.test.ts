@@ -8,10 +8,23 @@ const closeUp = (id: string, script: string, seconds: number) =>
 const stamps = ({ rows }: Cards) => rows.flatMap(({ cards }) => cards.map((card) => card?.stamp));
 
 test("the scheduler restores the votes by delaying three messages", () => {
-  expect(stamps(closeUp("trick", "3-hostile", 1.11))[1]).toBe("2 delayed");
+  expect(closeUp("trick", "3-hostile", 1.11).rows[0]!.cards[1]!.tokens).toHaveLength(2);
   const trick = closeUp("trick", "3-hostile", 1.26);
-  expect(stamps(trick)[1]).toBe("3 delayed");
+  expect(trick.rows[0]!.cards[1]).toMatchObject({
+    stamp: "delays n1",
+    tokens: [{ text: "vote to n2" }, { text: "vote to n3" }, { text: "proposal to n3" }],
+  });
   expect(trick.below).toBe("Right back where they started.");
+});
+
+test("the rule that applies to Bob stands out", () => {
+  const current = (script: string) =>
+    closeUp("rulebook", script, 1.23).rows[0]!.cards.find((card) => card!.state)!.title;
+  expect(["1-one-round", "3-hostile", "2-crashed"].map(current)).toEqual([
+    "Two or more",
+    "One",
+    "None",
+  ]);
 });
 
 test("Bob’s phone looks the same whether Alice is down or slow", () => {
@@ -43,6 +56,6 @@ test("the inputs on either side of the flip look the same once Bob has crashed",
   expect(closeUp("masked", "4-mirrored", 2).rows[0]!.cards[0]!.tokens).toMatchObject([
     { text: "n1", emblem: "house" },
     { text: "n2", state: "gone" },
-    { text: "n3", emblem: "bridge-at-night" },
+    { text: "n3", emblem: "footbridge" },
   ]);
 });

@@ -54,7 +54,6 @@ function variant(choices: Choices) {
 
 export const scenario = lesson({
   id: "consensus-impossibility",
-  emblems: { peer: "backpack" },
   ...variant({ nodes: "3-1" }),
   variant,
   // Every link has the same latency, so only the scheduler makes delays differ.

@@ -34,6 +34,8 @@ export const childNames = {
   round: "try",
   Round: "Try",
   delayed: "late",
+  delays: "slows",
+  proposal: "news",
   Decision: "Pick",
   decided: "picked",
   "How many proposals name a place?": "How many friends saw a winner?",

@@ -1,6 +1,6 @@
 /** Close-ups of the scheduler's trick and of the two ways to beat it, and of what one node can see. */
 import { defineChecks, figureMetric, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
-import { waitOf, type BenOrMessage } from "./machine.ts";
+import { heard, waitOf, type BenOrMessage } from "./machine.ts";
 import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
 import type { Proposed } from "./round.ts";
 import { hostileDelay, peers } from "./scheduler.ts";
@@ -40,7 +40,11 @@ function delayedIn({ round, late }: Round, { packets, nodes }: World): Round["la
     .filter(({ progress, message }) => progress >= 1 && (message as BenOrMessage).round === round);
   return [
     ...late,
-    ...held.map(({ from, to }) => ({ from: nodes[from]!.spec.id, to: nodes[to]!.spec.id })),
+    ...held.map(({ from, to, message: { type } }) => ({
+      from: nodes[from]!.spec.id,
+      to: nodes[to]!.spec.id,
+      type,
+    })),
   ];
 }
 
@@ -52,17 +56,18 @@ export const trick = roundsFigure("trick", (rounds, world) => {
       ? [previous, last]
       : [last, { round: last.round + 1, ...EMPTY_ROUND }];
   const delayed = delayedIn(before, world);
-  const links = delayed.map(({ from, to }) => `${from}→${to}`);
+  const [sender, ...otherSenders] = new Set(delayed.map(({ from }) => from));
+  const isOneSender = sender !== undefined && otherSenders.length === 0;
   const scheduler: Card = {
     ...SCHEDULER,
     ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
     link: { sign: "+" },
-    stamp: `${delayed.length} delayed`,
+    stamp: isOneSender ? `delays ${sender}` : `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
-      tokens: [...new Set(links)].map((link) => {
-        const { length } = links.filter((other) => other === link);
-        return { text: length > 1 ? `${link} ×${length}` : link, tone: "candidate" };
-      }),
+      tokens: delayed.map(({ from, to, type }) => ({
+        text: isOneSender ? `${type.toLowerCase()} to ${to}` : `${from}→${to}`,
+        tone: "candidate",
+      })),
       tokensPerLine: 1,
     }),
   };
@@ -82,9 +87,9 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   };
 });
 
-/** Shows what a node does at the end of a round, for each number of proposals that it can have. */
-export const rulebook = figureMetric("rulebook", ({ settings }) => {
-  const { fallback } = settings.parameters;
+/** Shows what a node does at the end of a round, for each number of proposals, and marks the second node's case. */
+export const rulebook = figureMetric("rulebook", (world) => {
+  const { fallback } = world.settings.parameters;
   const bit = fallback === "1" ? 1 : 0;
   const cards: Card[] = [
     { title: "Two or more", emblem: "helicopter", severity: "good", stamp: "decide it" },
@@ -93,6 +98,11 @@ export const rulebook = figureMetric("rulebook", ({ settings }) => {
       ? { title: "None", emblem: "coin", stamp: "flip a coin" }
       : { title: "None", ...lookOf(bit), stamp: `vote ${formatValue(bit)}` },
   ];
+  const peer = peers.getContext(peers.all(world)[1]!);
+  const mark = (i: number) => void (cards[i] = { ...cards[i], state: "current" });
+  if (peer?.step === "decided") mark(0);
+  if (peer?.step === "proposing")
+    mark(Math.max(0, 2 - Object.values(heard(peer)).filter((value) => value !== null).length));
   return { type: "cards", title: "How many proposals name a place?", rows: [{ cards }] };
 });
 

@@ -9,7 +9,7 @@ export interface Round extends RoundId {
   /** The nodes whose votes came from a coin flip. */
   readonly flipped: readonly NodeId[];
   /** The messages that arrived after their receivers had moved on. */
-  readonly late: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  readonly late: readonly { readonly from: NodeId; readonly to: NodeId; readonly type: string }[];
   readonly decided: Bit | null;
   /** When the latest vote was cast. */
   readonly at: Micros;
@@ -54,9 +54,9 @@ export const recentRounds = defineChecks<typeof logEvents>().defineMetric<readon
         })),
       tossed: (rounds, data, { node }) =>
         updateRound(rounds, data, ({ flipped }) => ({ flipped: [...flipped, node] })),
-      late: (rounds, { from, round }, { node: to }) =>
+      late: (rounds, { from, round, type }, { node: to }) =>
         rounds.map((other) =>
-          other.round === round ? { ...other, late: [...other.late, { from, to }] } : other,
+          other.round === round ? { ...other, late: [...other.late, { from, to, type }] } : other,
         ),
       decided: (rounds, data) => updateRound(rounds, data, () => ({ decided: data.value })),
     },

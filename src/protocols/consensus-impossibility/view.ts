@@ -22,7 +22,7 @@ const inkOf = (value: Proposed): string => (value === null ? "no majority" : for
 
 /** Returns the picture and color that stand for a value in a close-up. */
 export const lookOf = (value: Proposed) => ({
-  emblem: value === null ? "cloud" : value === 1 ? "house" : "bridge-at-night",
+  emblem: value === null ? "cloud" : value === 1 ? "house" : "footbridge",
   epoch: valueColor(inkOf(value)),
 });
 
@@ -149,7 +149,12 @@ export const renderer = createRenderer<Peer, Durable>({
   logEvents,
   help,
   message: createMessageRenderer(messages),
-  view: (peer, stateName) => ({ ...viewOf(peer, stateName), fields: fieldsOf(peer) }),
+  view: (peer, stateName) => ({
+    ...viewOf(peer, stateName),
+    // A small group has room for pictures and captions, so its shirts can keep their colors.
+    ...(peer.peers.length < 5 && { tone: "plain" }),
+    fields: fieldsOf(peer),
+  }),
   down: (disk) => ({
     photos: disk.step === "decided" ? [pictureOf(disk.value!)] : [],
     fields: fieldsOf(disk),
