@@ -173,8 +173,8 @@ export const pivot = figureMetric("pivot", () => {
   const link = { sign: "to" } as const;
   const cards: Card[] = [
     {
-      title: "Before",
-      tokens: STEPS.map(({ emblem }) => ({ emblem })),
+      title: "Steps 1 to 4",
+      tokens: [...STEPS.map(({ emblem }) => ({ emblem })), { emblem: "world-map" }],
       tokensPerLine: 2,
       ...UNDONE,
       stamp: "← undo",
@@ -208,7 +208,7 @@ export const twoStyles = figureMetric("styles", () => {
   }));
   return {
     type: "cards",
-    title: "With an orchestrator, and without",
+    title: "Orchestration (top) and choreography",
     rows: [{ cards: orchestrated }, { cards: chained }],
   };
 });
