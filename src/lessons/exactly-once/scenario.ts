@@ -23,6 +23,7 @@ import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
+import { tries } from "../../protocols/exactly-once/tries.ts";
 import { bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -102,6 +103,7 @@ export const scenario = lesson({
     ]),
     dilemma,
     shelves,
+    tries,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],

@@ -10,6 +10,12 @@ test("each ack adds one level of knowledge", () => {
   });
 });
 
+test("the endless levels appear only at dawn", () => {
+  expect(figureOf(play(scenario, "3-two-confirmations.txt", 1.3), "ladder")).toMatchObject({
+    rows: [{ cards: [{}, {}, { stamp: "lost" }] }],
+  });
+});
+
 test("the chain of nights forces Bob to attack without a plan", () => {
   expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "proof-4")).toMatchObject({
     rows: [
@@ -20,7 +26,7 @@ test("the chain of nights forces Bob to attack without a plan", () => {
 });
 
 test("a longer chain shows its last three messages", () => {
-  expect(figureOf(play(scenario, "set confirmations 3", 2), "ladder")).toMatchObject({
+  expect(figureOf(play(scenario, "set confirmations 3", 2.6), "ladder")).toMatchObject({
     rows: [{ cards: [{ title: "ack 1" }, { title: "ack 2" }, { title: "ack 3" }, {}] }],
   });
 });

@@ -37,6 +37,7 @@ export const ladder = figureMetric("ladder", (world) => {
   const isComing = [...world.packets.values()].some(
     ({ message }) => (message as Letter).number === received + 1,
   );
+  const isOver = generals.contexts(world).every((general) => general.last === null);
   const cards = Array.from({ length: last + 1 }, (_, number): Card => {
     const isKnown = number <= received;
     const tokens = Array.from({ length: Math.min(number + 1, MAX_RUNGS) }, (__, depth): Token => {
@@ -57,7 +58,7 @@ export const ladder = figureMetric("ladder", (world) => {
   return {
     type: "cards",
     title: "Who knows the plan? Who knows that?",
-    rows: [{ cards: [...cards.slice(-MAX_RUNGS), ...(isComing ? [] : [BEYOND])] }],
+    rows: [{ cards: [...cards.slice(-MAX_RUNGS), ...(isOver ? [BEYOND] : [])] }],
   };
 });
 
@@ -81,12 +82,14 @@ function drawNights(nights: readonly Night[], world: World, proven: number): Car
     cards: nights.map((night, i): Card => {
       const heard = lastHeard(night, general);
       const isAbsurd = night.received < 0 && general === 1;
+      // The plan is orange and the first acknowledgment is blue, as they are in flight.
+      const epoch = heard < 2 ? 2 - heard : heard + 1;
       const isProof = i < proven;
       const reason = i === 0 ? "attacks" : isSame(i, general) ? "can’t tell" : "must join";
       return {
         title: `Night ${night.night}`,
-        tokens: [heard < 0 ? { text: "none" } : { text: nameOf(heard), epoch: heard + 1 }],
-        ...(heard >= 0 && { epoch: heard + 1 }),
+        tokens: [heard < 0 ? { text: "none" } : { text: nameOf(heard), epoch }],
+        ...(heard >= 0 && { epoch }),
         ...(isProof && isSame(i, general) && { link: { sign: "=" } }),
         ...(isProof &&
           isForced(i) && {
