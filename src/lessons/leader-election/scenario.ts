@@ -21,6 +21,8 @@ import {
   sent,
   support,
   takeovers,
+  total,
+  track,
 } from "../../protocols/leader-election/close-ups.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
@@ -110,7 +112,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, sent, takeovers, leaders, rent, comparison, support],
+  metrics: [cost, sent, takeovers, leaders, rent, comparison, support, total, track],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

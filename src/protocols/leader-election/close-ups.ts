@@ -91,7 +91,7 @@ export const sent = counting({
       ...(replies > 0 ? [`${replies} OK`] : []),
       ...(announcements > 0 ? [`${announcements} “leads”`] : []),
     ];
-    const total = plural(messages, "{n} message", "{n} messages");
+    const inAll = plural(messages, "{n} message", "{n} messages");
     return {
       type: "bars",
       title: isRing(world)
@@ -106,10 +106,40 @@ export const sent = counting({
       }),
       below:
         isRing(world) || others.length === 0
-          ? `${total} in all`
+          ? `${inAll} in all`
           : `${[elections, ...others].join(" + ")} = ${messages}`,
     };
   },
+});
+
+/** Shows the number of messages in the current election, and its winner. */
+export const total = counting({
+  id: "total",
+  read: () => [],
+  figure({ messages }, world) {
+    const [leader] = leadersIn(world);
+    const cards: Card[] = [
+      { title: "Messages", emblem: "envelope", value: numeral(messages) },
+      {
+        title: "Leader",
+        link: { sign: "to" },
+        ...(leader
+          ? { emblem: "crown", value: leader, tone: "leader" }
+          : { value: "?", state: "open" }),
+      },
+    ];
+    return { type: "cards", title: "This election", rows: [{ cards }] };
+  },
+});
+
+/** Draws an arrow from each node of a ring to the next one. */
+export const track = figureMetric("track", (world) => {
+  if (!isRing(world)) return null;
+  const ids = electors.names(world);
+  return {
+    type: "arrows",
+    arrows: ids.map((from, i) => ({ from, to: ids[(i + 1) % ids.length]!, tone: "plain" })),
+  };
 });
 
 /** Shows a crown for each time that a leader was deposed. */

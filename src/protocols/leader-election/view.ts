@@ -60,8 +60,8 @@ const messages: MessageStyles<ElectionMessage> = {
 /** What a node that has no leader is doing about it, by state. */
 const WITHOUT_LEADER: Readonly<Record<string, string>> = {
   candidate: "candidate",
-  silenced: "waiting",
-  relaying: "waiting",
+  silenced: "gave up",
+  relaying: "forwarded",
 };
 
 export const legend = createLegend([stateStyles], messages);
