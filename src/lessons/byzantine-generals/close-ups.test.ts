@@ -24,8 +24,10 @@ test("Adam rejects the order that Beth forged", () => {
 test("a traitor shows no decision", () => {
   const { state } = play(scenario, "2-beth-lies.txt", 2.9).world.node("g2");
   const renderer = scenario.renderers["lieutenant"]!;
-  expect(renderer.view(state, { id: "g2" }).photos).toHaveLength(1);
-  expect(renderer.view(state, { id: "g2", isTraitor: true }).photos).toEqual([]);
+  expect(renderer.view(state, { id: "g2" }).photos).toMatchObject([{ label: "attacks" }]);
+  expect(renderer.view(state, { id: "g2", isTraitor: true }).photos).toMatchObject([
+    { label: "traitor" },
+  ]);
 });
 
 test("two signed orders expose the commander", () => {

@@ -86,8 +86,9 @@ export const scenario = lesson({
   childNames: {
     g0: "Captain",
     retreat: "go home",
-    retreats: "goes home",
+    retreats: "leaves",
     lieutenant: "friend",
+    traitor: "fibber",
     forged: "fake",
     Generals: "Kids",
     "Relay rounds (m)": "Rounds of calls",

@@ -12,7 +12,7 @@ test("the scheduler restores the votes by delaying three messages", () => {
   const trick = closeUp("trick", "3-hostile", 1.26);
   expect(trick.rows[0]!.cards[1]).toMatchObject({
     stamp: "delays n1",
-    tokens: [{ text: "vote to n2" }, { text: "vote to n3" }, { text: "proposal to n3" }],
+    tokens: [{ text: "vote→n2" }, { text: "vote→n3" }, { text: "proposal→n3" }],
   });
   expect(trick.below).toBe("Right back where they started.");
 });

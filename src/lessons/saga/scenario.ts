@@ -153,6 +153,7 @@ export const scenario = lesson({
     completed: "all set",
     failed: "no trip",
     refused: "can’t go",
+    canceled: "undone",
     compensate: "canceling",
     "Steps (T) and compensations (C)": "Booking and undoing",
     ...Object.fromEntries(

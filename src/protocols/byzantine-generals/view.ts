@@ -246,6 +246,13 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
   [LIEUTENANT]: lieutenantRenderer,
 };
 
+/** What a traitor shows in place of a plan. The value selects orange. */
+const TRAITOR: Partial<NodeView> = {
+  rows: [{ value: "2", text: "traitor" }],
+  photos: [{ value: "2", label: "traitor", subject: "fog" }],
+  caption: "can say anything",
+};
+
 /**
  * Returns the renderers for an army of this size. A small army has room for pictures, and a large one needs its shirts
  * to show the plans. A traitor has no plan, because no one cares what it decides.
@@ -257,7 +264,7 @@ export function renderersFor(generals: number): typeof generalsRenderers {
     view: (state, node) => ({
       ...renderer.view(state, node),
       ...(generals <= 7 && { tone: "plain" }),
-      ...(node.isTraitor && { rows: [], photos: [], caption: "traitor", severity: "bad" }),
+      ...(node.isTraitor && TRAITOR),
     }),
   });
   return { [COMMANDER]: adapt(commanderRenderer), [LIEUTENANT]: adapt(lieutenantRenderer) };

@@ -65,7 +65,7 @@ export const trick = roundsFigure("trick", (rounds, world) => {
     stamp: isOneSender ? `delays ${sender}` : `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
       tokens: delayed.map(({ from, to, type }) => ({
-        text: isOneSender ? `${type.toLowerCase()} to ${to}` : `${from}→${to}`,
+        text: isOneSender ? `${type.toLowerCase()}→${to}` : `${from}→${to}`,
         tone: "candidate",
       })),
       tokensPerLine: 1,

@@ -193,6 +193,14 @@ export const speed: typeof throughput = {
     });
     const max = Math.max(1, ...bars.map(({ value }) => value));
     const below = view === 0 ? "No backup has replaced the primary." : "The primary was replaced.";
-    return { type: "bars", title: "Requests per second", direction: "columns", max, bars, below };
+    const isStalled = tallies.some(({ stall }) => stall > 0);
+    return {
+      type: "bars",
+      title: "Requests per second",
+      direction: "columns",
+      max,
+      bars,
+      ...(isStalled && { below }),
+    };
   },
 };

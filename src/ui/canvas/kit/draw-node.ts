@@ -337,7 +337,9 @@ function drawWords(
   // A user has no container, so its status line moves up to meet its last row.
   if (kind === "user" && slots.rows && slots.status.y === slots.rows.y + slots.rows.height)
     y -= slots.rows.height * Math.max(0, 1 - (view.rows?.length ?? 0) / room.rows!);
-  const alert = lie === null ? annotation : `says ${lie}`;
+  // A lie that would be cut off does without its verb.
+  const verb = lie !== null && pen.measure(`says ${lie}`) > max - 4 ? "" : "says ";
+  const alert = lie === null ? annotation : verb + lie;
   if (alert !== null) {
     const width = Math.min(max, pen.measure(alert) + 14);
     const box = { x: -width / 2, y: y - 10, width, height: 18 };
