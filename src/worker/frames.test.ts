@@ -33,7 +33,7 @@ test("a liar's view has the labels of its claims, not their IDs", () => {
   const run = new Run(pbft, parseScript(script, scriptSchemaOf(pbft)));
   const nodes = new Frames(run, new UndoHistory(run)).nodesOf(run.world);
   expect(nodes.slice(0, 4).map(({ view }) => view.lie)).toEqual([
-    "another order",
+    "the reverse",
     "nothing to r2",
     undefined,
     "Atlantis to c1",

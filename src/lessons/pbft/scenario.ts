@@ -123,7 +123,7 @@ export const scenario = lesson({
     executed: "inked",
     Replies: "Answers",
     faulty: "fibber",
-    "another order": "a fib",
+    "the reverse": "a fib",
     "matching replies": "double-checking",
     v0: "1st",
     v1: "2nd",

@@ -63,7 +63,7 @@ export const scenario = lesson({
   childNames: {
     attack: "go",
     Attack: "Seesaw",
-    ack: "reply",
+    ack: "OK",
     "in camp": "at home",
     charging: "at play",
     "Victory!": "Whee!",

@@ -102,7 +102,7 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
 ];
 
 const claim = (id: string, label: string, lie: Lie) => ({ id, label, says: rewriteWith(lie) });
-const SWAPPED = claim("swapped", "another order", swap);
+const SWAPPED = claim("swapped", "the reverse", swap);
 const FORGED = claim("forged", `“${MADE_UP}”`, forge);
 
 function topic(
