@@ -12,8 +12,10 @@ import {
   bill,
   lengths,
   lifeCycle,
+  race,
   reports,
   steps,
+  views,
 } from "../../protocols/agents/close-ups.ts";
 import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
@@ -63,7 +65,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates, reports, lengths],
+  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates, reports, lengths, views, race],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

@@ -46,6 +46,8 @@ export const childNames = {
   "message ID": "order",
   "Agent cards received": "What does each shop make?",
   "Bids received": "How much is a cake?",
+  record: "ticket",
+  behind: "old news",
   hired: "picked",
   "A task’s life cycle": "How’s the cake?",
   "emblem scroll": "birthday-cake",

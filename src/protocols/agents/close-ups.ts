@@ -6,17 +6,19 @@ import {
   valueColor,
   type Bar,
   type Card,
+  type Micros,
   type NodeId,
   type Token,
   type World,
 } from "#sdk";
-import { AGENT, type Agent, type Task } from "./agent.ts";
+import { AGENT, DELAYS, type Agent, type Task } from "./agent.ts";
 import { MANAGER, SKILL, type Manager } from "./manager.ts";
 import { dishAt } from "./menu.ts";
 import { inkOf, isTerminal, taskName, type AgentMessage, type TaskState } from "./messages.ts";
 import { qualityProbabilities, workOf, type StepResult } from "./steps.ts";
 import type { logEvents } from "./text.ts";
 
+const { defineMetric } = defineChecks<typeof logEvents, AgentMessage>();
 const agents = nodeSelectors<Agent>(AGENT);
 const managers = nodeSelectors<Manager>(MANAGER);
 
@@ -110,6 +112,78 @@ export const reports = figureMetric("reports", (world) => {
   return { type: "cards", title: "How did the task end?", rows: [{ cards }] };
 });
 
+/** Compares the last state that the manager heard with the state that its contractor has stored. */
+export const views = defineMetric<TaskState | null>({
+  id: "views",
+  current: true,
+  start: () => null,
+  on: { call: () => null, deliver: { TaskStatus: (_, { state }) => state } },
+  read: () => [],
+  figure(heard, world) {
+    const stored = latestTask(world)?.state ?? null;
+    const { contractor } = managers.getContext(managers.one(world)) ?? {};
+    const card = (title: string, state: TaskState | null): Card =>
+      state === null
+        ? { title, emblem: "person-shrugging", tokens: [{ text: "nothing", state: "open" }] }
+        : { title, emblem: STATE_EMBLEMS[state], tokens: [tokenOf(state)] };
+    const cards: Card[] = [
+      {
+        ...card("c1 last heard", heard),
+        ...(heard !== stored && { severity: "warning", stamp: "behind" }),
+      },
+      {
+        ...card(`${contractor ?? "The agent"}’s record`, stored),
+        link: { sign: heard === stored ? "=" : "≠" },
+      },
+    ];
+    return { type: "cards", title: "Who knows what?", rows: [{ cards }] };
+  },
+});
+
+type Span = { readonly from: Micros; readonly to: Micros | null } | null;
+const ended = (span: Span, to: Micros): Span => span && { ...span, to: span.to ?? to };
+
+/** Draws the time that an agent takes to save its work, below the time that a cancellation spends in flight. */
+export const race = defineMetric<{ readonly save: Span; readonly cancel: Span }>({
+  id: "race",
+  current: true,
+  start: () => ({ save: null, cancel: null }),
+  on: {
+    send: { CancelTask: (spans, _, { time }) => ({ ...spans, cancel: { from: time, to: null } }) },
+    deliver: {
+      CancelTask: (spans, _, { time }) => ({ ...spans, cancel: ended(spans.cancel, time) }),
+    },
+    log: {
+      worked: (spans, _, { time }) => ({ ...spans, save: { from: time, to: time + DELAYS.save } }),
+    },
+  },
+  read: () => [],
+  figure({ save, cancel }, { time }) {
+    const from = save?.from ?? time;
+    return {
+      type: "times",
+      title: "Which ending gets recorded first?",
+      from,
+      to: from + 2 * DELAYS.save,
+      stopwatch: true,
+      lines: [
+        {
+          label: "Cancel",
+          spans: cancel
+            ? [{ ...cancel, text: "in flight", epoch: valueColor(inkOf("canceled")) }]
+            : [],
+        },
+        {
+          label: "Complete",
+          spans: save
+            ? [{ ...save, text: "saving the work", epoch: valueColor(inkOf("completed")) }]
+            : [],
+        },
+      ],
+    };
+  },
+});
+
 /** Draws the computed share of correct jobs for menus of several lengths. */
 export const lengths = figureMetric("lengths", ({ settings }) => {
   const work = workOf(settings.parameters);
@@ -144,10 +218,11 @@ export const steps = figureMetric("steps", (world) => {
   const severity = result && SEVERITIES[result];
   const line: Card = {
     title: `Step ${step + 1}`,
-    emblem: dish.emblem,
+    ...(result !== "corrected" && { emblem: dish.emblem }),
     tokensPerLine: 1,
     tokens: [
       { text: dish.spanish, tone: "plain" },
+      ...(result === "corrected" ? [{ text: dish.wrong, state: "gone" } as const] : []),
       severity
         ? { text: severity === "bad" ? dish.wrong : dish.right, severity }
         : { text: "…", state: "open" },
@@ -166,7 +241,7 @@ interface Bill {
 }
 
 /** Adds up the bids for the latest job's completed tasks. */
-export const bill = defineChecks<typeof logEvents, AgentMessage>().defineMetric<Bill>({
+export const bill = defineMetric<Bill>({
   id: "bill",
   current: true,
   start: () => ({ job: 0, prices: {}, tasks: [] }),

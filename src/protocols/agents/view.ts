@@ -74,9 +74,9 @@ const isDuplicate = (task: Task, tasks: readonly Task[]): boolean =>
 
 /** Returns the task's progress, or what went wrong. The learner sees undetected mistakes, although the agent doesn't. */
 function statusOf(task: Task, tasks: readonly Task[]): Pick<NodeView, "caption" | "severity"> {
-  const { job, state, results, work } = task;
+  const { state, results, work } = task;
   const mistake = results.findIndex((result) => result === "wrong" || result === "failed");
-  if (isDuplicate(task, tasks)) return { caption: `menu ${job} again`, severity: "bad" };
+  if (isDuplicate(task, tasks)) return { caption: "same menu again", severity: "bad" };
   if (mistake >= 0) return { caption: `step ${mistake + 1} is wrong`, severity: "bad" };
   if (state === "failed") return { caption: "lost in a crash", severity: "bad" };
   if (state === "input-required") return { caption: QUESTION, severity: "warning" };
