@@ -34,3 +34,9 @@ test("with a long interval, every repair comes after the purge", () => {
   const repairs = figure?.type === "times" ? figure.lines[1]!.spans : [];
   expect(new Set(repairs.map(({ tone }) => tone))).toEqual(new Set(["traitor"]));
 });
+
+test("the search reveals only the seven hashes that the replicas compared", () => {
+  const figure = figureOf(play(scenario, "1-missed.txt", 3.46), "asked");
+  const boxes = figure?.type === "hashes" ? figure.levels.flat() : [];
+  expect(boxes.filter(({ hashes }) => hashes.length > 0)).toHaveLength(7);
+});

@@ -120,6 +120,7 @@ export const scenario = lesson({
     repair: "check",
     Quarters: "Chapters",
     Leaves: "Pages",
+    "Fay: deleted": "Fay: gone",
     deleted: "crossed out",
     "emblem headstone": "cross-mark",
   },

@@ -87,6 +87,7 @@ function cardOf(
   row: Row | undefined,
   other: Row | undefined,
   { settings, time }: World,
+  isDecided: boolean,
 ): Card {
   if (!row) return { title, value: "nothing", state: "open" };
   const { value, at } = row;
@@ -95,7 +96,7 @@ function cardOf(
   const card = { title, epoch: valueColor(value ?? "gone"), fields };
   if (value === null) {
     const meter = { value: at + GRACE - time, max: GRACE };
-    return { ...card, emblem: "headstone", value: "deleted", meter };
+    return { ...card, emblem: "headstone", value: "deleted", ...(!isDecided && { meter }) };
   }
   const isCaught = ruleOn(settings, CHECKSUM) && !isIntact(row);
   const checksum = { label: "checksum", text: "wrong", severity: "bad" } as const;
@@ -137,8 +138,8 @@ export const duel = defineMetric<Duel>({
       !decided ? {} : won ? { state: "current", stamp: "wins" } : { state: "gone" };
     const link = { sign: !decided ? "vs." : isFirst ? "to" : "from" } as const;
     const cards = [
-      { ...cardOf("n1", a, b, world), ...verdict(isFirst) },
-      { ...cardOf("n2", b, a, world), ...verdict(!isFirst), link },
+      { ...cardOf("n1", a, b, world, decided !== null), ...verdict(isFirst) },
+      { ...cardOf("n2", b, a, world, decided !== null), ...verdict(!isFirst), link },
     ];
     const title =
       decided && winner ? reasonFor(winner, loser, world.settings) : "Which copy will win?";

@@ -18,7 +18,7 @@ import { hashAt, shortHash } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
 import { wrongReads } from "./wrong-reads.ts";
-import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
+import { isNumbered, LARGE, leafOf, LETTERS, MISSED, shapeOf } from "./table.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 
@@ -92,8 +92,17 @@ export const traffic = defineMetric<Traffic>({
   figure(sent, world) {
     const { hashes, most, sample } = sent;
     const fault = formulaFault(sent, world);
-    const { large, perLeaf } = shapeOf(world.settings);
+    const shape = shapeOf(world.settings);
+    const { large, perLeaf } = shape;
     if (!large) return null;
+    const changed = Object.keys(rowsAt(world, "n1")).filter(
+      (key) => isNumbered(key) && leafOf(key, shape) === sample[0],
+    ).length;
+    const example =
+      changed > 0
+        ? `First amber leaf: ${numeral(perLeaf)} rows sent to fix ${numeral(changed)}`
+        : null;
+    const below = fault === null ? example : formulaNote(fault);
     const percent = (100 * most) / LARGE;
     const leaves: Card = {
       title: `The first ${SAMPLE} leaves`,
@@ -118,7 +127,7 @@ export const traffic = defineMetric<Traffic>({
       type: "cards",
       title: `Each leaf has ${numeral(perLeaf)} rows`,
       rows: [{ cards: [leaves, total] }],
-      ...(fault !== null && { below: formulaNote(fault) }),
+      ...(below !== null && { below }),
     };
   },
   plots(sent, world) {
@@ -155,44 +164,52 @@ interface Walk {
 
 const forget = (walk: Walk): Walk => ({ ...walk, compared: [] });
 
-const tree = defineMetric<Walk>({
-  id: "tree",
-  current: true,
-  start: () => ({ compared: [], event: 0 }),
-  on: {
-    log: { written: forget, rotted: forget, purged: forget },
-    deliver: {
-      Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
-        if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
-        const before = level === 0 ? [] : walk.compared;
-        return { ...walk, compared: [...before, ...hashes.map(([at]) => `${level} ${at}`)] };
+/** Creates a figure of the owners' trees. If `isBlind`, it shows only the hashes that the repair has compared. */
+const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlind = false) =>
+  defineMetric<Walk>({
+    id,
+    current: true,
+    start: () => ({ compared: [], event: 0 }),
+    on: {
+      log: { written: forget, rotted: forget, purged: forget },
+      deliver: {
+        Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
+          if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
+          const before = level === 0 ? [] : walk.compared;
+          return { ...walk, compared: [...before, ...hashes.map(([at]) => `${level} ${at}`)] };
+        },
       },
     },
-  },
-  step: (walk, _, { lastEvent }) => ({ ...walk, event: lastEvent }),
-  read: () => [],
-  figure({ compared }, world) {
-    const shape = shapeOf(world.settings);
-    if (shape.large) return null;
-    const levels = [0, 1, 2, 3].map((level) =>
-      Array.from({ length: 1 << level }, (_, index) => {
-        const both = PAIR.map((id) => hashAt(rowsAt(world, id), shape, level, index));
-        return {
-          hashes: both.map(shortHash),
-          differs: both[0] !== both[1],
-          compared: compared.includes(`${level} ${index}`),
-        };
-      }),
-    );
-    const leaves = levels[3]!.map((_, i) => LETTERS.slice(2 * i, 2 * i + 2).join(" "));
-    return {
-      type: "hashes",
-      title: "Merkle trees: n1’s hash, then n2’s",
-      owners: PAIR,
-      levels,
-      leaves,
-    };
-  },
-});
+    step: (walk, _, { lastEvent }) => ({ ...walk, event: lastEvent }),
+    read: () => [],
+    figure({ compared }, world) {
+      const shape = shapeOf(world.settings);
+      if (shape.large) return null;
+      const levels = [0, 1, 2, 3].map((level) =>
+        Array.from({ length: 1 << level }, (_, index) => {
+          const isCompared = compared.includes(`${level} ${index}`);
+          const known = isBlind && !isCompared ? [] : owners;
+          const hashes = known.map((owner) => hashAt(rowsAt(world, owner), shape, level, index));
+          return {
+            hashes: hashes.map(shortHash),
+            differs: new Set(hashes).size > 1,
+            compared: isCompared,
+          };
+        }),
+      );
+      const leaves = levels[3]!.map((_, i) => LETTERS.slice(2 * i, 2 * i + 2).join(" "));
+      return {
+        type: "hashes",
+        title,
+        owners,
+        levels,
+        leaves,
+      };
+    },
+  });
 
-export const metrics = [traffic, tree, search, duel, wrongReads, hashing, race];
+const tree = treeMetric("tree", "Merkle trees: n1’s hash, then n2’s", PAIR);
+const oneTree = treeMetric("one-tree", "n1’s tree of hashes", ["n1"]);
+const asked = treeMetric("asked", "What n1 and n2 have compared", PAIR, true);
+
+export const metrics = [traffic, tree, search, duel, wrongReads, hashing, race, oneTree, asked];

@@ -21,7 +21,7 @@ import {
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
 import { REPLICA, type Replica, type ReplicaMessage, type Stored } from "./machine.ts";
-import { CHECKSUM, GRACE, GRACE_PERIOD, isIntact, keys, type Row, type Rows } from "./rows.ts";
+import { CHECKSUM, isIntact, keys, type Row, type Rows } from "./rows.ts";
 import { isNumbered, LARGE } from "./table.ts";
 
 /** The customers whose addresses are in the rows that the lesson’s story follows. */
@@ -109,13 +109,12 @@ function cellOf([key, row]: Entry): Cell {
   };
 }
 
-/** Returns a row for the canvas. If `hasGrace` is set, a tombstone counts down to its purge. Only `hasChecksum` reveals damage. */
-function storedRowOf([key, row]: Entry, hasGrace: boolean, hasChecksum: boolean): StoredRow {
+/** Returns a row for the canvas. Only `hasChecksum` reveals damage. */
+function storedRowOf([key, row]: Entry, hasChecksum: boolean): StoredRow {
   const [title, text] = [titleOf(row), labelOf([key, row])];
   if (row.value !== null)
     return { value: row.value, text, conflict: hasChecksum && !isIntact(row), title };
-  const expiry = hasGrace && { expires: { until: row.at + GRACE, span: GRACE } };
-  return { value: "gone", text, pending: true, title, ...expiry };
+  return { value: "gone", text, pending: true, title };
 }
 
 /** Returns a picture of where a replica thinks that Fay lives, or of her tombstone. */
@@ -148,11 +147,7 @@ function statusOf(
   };
 }
 
-function viewTable(
-  { rows = {}, hasTable = false }: Partial<Stored>,
-  hasGrace = false,
-  hasChecksum = false,
-) {
+function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasChecksum = false) {
   const all = Object.keys(rows);
   const named = all
     .filter((key) => !isNumbered(key))
@@ -169,7 +164,7 @@ function viewTable(
         ],
       }
     : {
-        rows: featured.map((entry) => storedRowOf(entry, hasGrace, hasChecksum)),
+        rows: featured.map((entry) => storedRowOf(entry, hasChecksum)),
         ...statusOf(named, hasChecksum),
       };
   return {
@@ -210,8 +205,7 @@ export const renderersFor = (isLarge: boolean) => ({
       logEvents,
       help,
       message,
-      view: (replica) =>
-        viewTable(replica, ruleOn(replica, GRACE_PERIOD), ruleOn(replica, CHECKSUM)),
+      view: (replica) => viewTable(replica, ruleOn(replica, CHECKSUM)),
       down(disk) {
         const { cells, fields, rows, photos } = viewTable(disk);
         return { cells, fields, rows, photos };

@@ -293,7 +293,7 @@ export interface HashTree {
   readonly owners: readonly NodeId[];
   /** The levels of the tree, starting at the root. Each level has twice as many nodes as the one above it. */
   readonly levels: readonly (readonly {
-    /** Each replica's hash at this position in the tree, shortened for display, in the order of `owners`. */
+    /** Each replica's hash at this position in the tree, shortened for display, in the order of `owners`. Empty if unknown. */
     readonly hashes: readonly string[];
     readonly differs: boolean;
     /** Whether the replicas have exchanged their hashes for this position in the tree. */

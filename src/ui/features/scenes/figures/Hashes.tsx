@@ -13,6 +13,7 @@ const PARENT_WIDTH = 76;
 /**
  * Draws two replicas' Merkle trees as one tree, in which each box has both hashes: side by side in a parent, and
  * stacked in a leaf. Paths that differ are highlighted, and the boxes that the replicas have compared are filled.
+ * A box without hashes has a question mark.
  */
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
@@ -25,7 +26,13 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
       compared,
       level,
       index,
-      lines: level === depth ? hashes : [hashes.join(differs ? " ≠ " : " = ")],
+      unknown: hashes.length === 0,
+      lines:
+        hashes.length === 0
+          ? ["?"]
+          : level === depth
+            ? hashes
+            : [hashes.join(differs ? " ≠ " : " = ")],
       width: level === depth ? LEAF_WIDTH : PARENT_WIDTH,
       x: center(level, index),
       y: 2 + level * LEVEL,
@@ -35,21 +42,32 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
   const bottom = 2 + depth * LEVEL;
   const labelsAt = bottom + heightOf(owners.length) + LINE;
   const differing = leaves.filter((_, index) => levels.at(-1)![index]!.differs);
-  const label = `The trees ${differing.length === 0 ? "are equal" : `differ from the root down to: ${differing.join(", ")}`}.`;
+  const root = nodes[0]!;
+  const verdict = root.differs
+    ? `The trees differ from the root down${differing.length > 0 ? ` to: ${differing.join(", ")}` : ""}.`
+    : "The trees are equal.";
+  const label =
+    root.unknown || owners.length < 2 ? `A tree with ${leaves.length} leaves.` : verdict;
 
   return (
     <div className={styles.tree}>
       <svg viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${labelsAt + 4}`} aria-hidden="true">
-        {nodes.slice(1).map(({ level, index, x, y, differs }) => (
+        {nodes.slice(1).map(({ level, index, x, y, differs, unknown }) => (
           <path
             key={`${level} ${index}`}
             className={styles.edge}
             data-differs={differs}
+            data-unknown={unknown}
             d={`M${center(level - 1, index >> 1)} ${y - LEVEL + heightOf(1)}L${x} ${y}`}
           />
         ))}
-        {nodes.map(({ level, index, x, y, lines, width, differs, compared }) => (
-          <g key={`${level} ${index}`} data-differs={differs} data-compared={compared}>
+        {nodes.map(({ level, index, x, y, lines, width, differs, compared, unknown }) => (
+          <g
+            key={`${level} ${index}`}
+            data-differs={differs}
+            data-compared={compared}
+            data-unknown={unknown}
+          >
             <rect x={x - width / 2} y={y} width={width} height={heightOf(lines.length)} rx={5} />
             {lines.map((line, i) => (
               <text key={owners[i]} className={styles.hash} x={x} y={y + (i + 1) * LINE}>
