@@ -9,6 +9,8 @@ test.each([
   ["2-slow", 15.1, "self-time", "lines.1.spans.0", { text: "waiting" }],
   ["2-slow", 15.1, "self-time", "lines.2.spans.0", { tone: "traitor" }],
   ["2-slow", 15.1, "both", "spans.5", { label: "Bad: web" }],
+  ["2-slow", 15.1, "order-times", "line", { at: expect.closeTo(800_000, -5) }],
+  ["7-toy-head", 30.1, "traces", "rows.0.cards.4", { stamp: "5 of 5" }],
   ["5-errors", 15.1, "errors", "bars.0", { value: 7 }],
   ["8-case", 15.1, "calls", "bars.2", { label: "db", value: 43 }],
   ["6-no-context", 2.1, "traces", "rows.0.cards.4", { stamp: "1 of 5" }],

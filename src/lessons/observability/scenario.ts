@@ -17,6 +17,7 @@ import {
   errorBudget,
   indicator,
   lastTraces,
+  orderTimes,
   selfTimes,
 } from "../../protocols/observability/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -75,6 +76,7 @@ function shopWith(fault: Fault | null) {
     bothTraces,
     counterBars("errors"),
     counterBars("calls"),
+    orderTimes,
   ];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }

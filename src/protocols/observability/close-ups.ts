@@ -1,9 +1,20 @@
-/** Close-ups of the SLI, the error budget, each service's counts and self time, and the latest traces. They use only what the collector has. */
-import { MILLISECOND, valueColor, type Bar, type Card, type Timeline, type Token } from "#sdk";
+/** Close-ups of the SLI, the error budget, each service's counts and self time, and the latest traces. They draw only what the collector has. */
+import {
+  contextOf,
+  MILLISECOND,
+  SECOND,
+  valueColor,
+  type Bar,
+  type Card,
+  type Timeline,
+  type Token,
+  type World,
+} from "#sdk";
 import { ALERT, burnRate, total, type Collector } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
+import type { Service, ShopMessage } from "./service.ts";
 import { EMBLEMS, FRONT, SERVICES } from "./shop.ts";
-import { formatId, SLO } from "./telemetry.ts";
+import { formatId, isBad, SLO, traceInk } from "./telemetry.ts";
 
 /** The most orders that are drawn as dots. */
 const MAX_DOTS = 24;
@@ -117,9 +128,23 @@ export const selfTimes = panel("self-time", (ops) => {
   };
 });
 
-/** Shows which services have a span in each of the latest traces. */
-export const lastTraces = panel("traces", ({ traces }) => {
-  const cards = traces.slice(-5).map((trace): Card => {
+/** Returns the IDs of the traces that have a span that is still open, unreported, or in flight. */
+function unfinishedIn(world: World): ReadonlySet<number> {
+  const held = SERVICES.flatMap((id) => {
+    const { jobs = [], ended = [] } = contextOf<Service>(world.node(id)) ?? {};
+    return [...jobs.map(({ context }) => context), ...ended];
+  });
+  const sent = (world.arriving() as readonly ShopMessage[]).flatMap((message) =>
+    message.type === "Report" ? message.spans : [],
+  );
+  return new Set([...held, ...sent].map(({ trace }) => trace));
+}
+
+/** Shows which services have a span in each of the latest traces. One that is still arriving is left out, because it would look broken. */
+export const lastTraces = panel("traces", ({ traces }, world) => {
+  const unfinished = unfinishedIn(world);
+  const finished = traces.filter(([first]) => !unfinished.has(first!.trace));
+  const cards = finished.slice(-5).map((trace): Card => {
     const title = formatId(trace[0]!.trace);
     const tokens = SERVICES.map((id): Token => ({
       emblem: EMBLEMS[id]!,
@@ -128,7 +153,7 @@ export const lastTraces = panel("traces", ({ traces }) => {
     const found = tokens.filter(({ state }) => state !== "open").length;
     return {
       title,
-      epoch: valueColor(title),
+      epoch: valueColor(traceInk(trace[0]!.trace)),
       tokens,
       tokensPerLine: 2,
       stamp: `${found} of ${SERVICES.length}`,
@@ -136,4 +161,33 @@ export const lastTraces = panel("traces", ({ traces }) => {
     };
   });
   return { type: "cards", title: "Spans in the latest traces", rows: [{ cards }] };
+});
+
+/** Draws how long each recent order took, with a line at the average. It needs every order's trace. */
+export const orderTimes = panel("order-times", (ops) => {
+  const calls = total(ops, FRONT, "calls");
+  const orders =
+    calls === 0
+      ? []
+      : ops.traces
+          .flat()
+          .filter(({ service }) => service === FRONT)
+          .slice(-calls);
+  const mean = total(ops, FRONT, "time") / (calls || 1);
+  const format = (time: number) => `${(time / SECOND).toFixed(1)} s`;
+  const slowest = Math.max(0, ...orders.map(({ duration }) => duration));
+  const bars = orders.map((order): Bar => ({
+    label: "",
+    value: order.duration,
+    severity: isBad(order) ? "bad" : "good",
+  }));
+  return {
+    type: "bars",
+    title: "How long each order took",
+    direction: "columns",
+    max: 1.6 * SLO.within,
+    bars,
+    line: { at: mean, text: "average" },
+    below: `Average: ${format(mean)}. Slowest: ${format(slowest)}.`,
+  };
 });

@@ -4,22 +4,24 @@ import {
   nodeSelectors,
   figureMetric,
   SECOND,
+  valueColor,
   type Figure,
   type TableCell,
+  type Tone,
   type Waterfall,
   type World,
 } from "#sdk";
 import { total, type Collector, type Trace } from "./collector.ts";
 import { FRONT, SERVICES } from "./shop.ts";
-import { isBad, formatId, type Span } from "./telemetry.ts";
+import { isBad, formatId, traceInk, type Span } from "./telemetry.ts";
 
 const collectors = nodeSelectors<Collector>("collector");
 
 /** Creates a figure that draws what the collector knows, and nothing while it is down. */
-export const panel = (id: string, draw: (ops: Collector) => Figure) =>
+export const panel = (id: string, draw: (ops: Collector, world: World) => Figure) =>
   figureMetric(id, (world) => {
     const ops = collectors.getContext(collectors.one(world));
-    return ops ? draw(ops) : null;
+    return ops ? draw(ops, world) : null;
   });
 
 /** Orders a trace's spans so that each follows its parent. A span whose parent is missing goes at the top level. */
@@ -68,13 +70,17 @@ const waterfall = (kind: Kind) => panel(kind, (ops) => waterfallOf(ops, kind));
 /** Puts the latest good and bad orders on one time scale. */
 export const bothTraces = panel("both", (ops) => {
   const [good, bad] = [waterfallOf(ops, "good"), waterfallOf(ops, "bad")];
-  const named = (name: string, { spans }: Waterfall) =>
-    spans.map((span) => (span.depth === 0 ? { ...span, label: `${name}: ${span.label}` } : span));
+  const named = (name: string, tone: Tone, { spans }: Waterfall) =>
+    spans.map((span) => ({
+      ...span,
+      tone,
+      ...(span.depth === 0 && { label: `${name}: ${span.label}` }),
+    }));
   return {
     type: "waterfall",
     title: "A good order and a bad one",
     length: Math.max(good.length, bad.length),
-    spans: [...named("Good", good), ...named("Bad", bad)],
+    spans: [...named("Good", "client", good), ...named("Bad", "leader", bad)],
   };
 });
 
@@ -122,7 +128,9 @@ const metrics = figureMetric("metrics", (world) => {
 const logs = panel("logs", ({ lines }) => ({
   type: "log",
   title: "Latest log lines",
-  lines: lines.toSorted((a, b) => a.at - b.at).map((it) => ({ ...it, tag: formatId(it.trace) })),
+  lines: lines
+    .toSorted((a, b) => a.at - b.at)
+    .map((it) => ({ ...it, tag: formatId(it.trace), epoch: valueColor(traceInk(it.trace)) })),
   ...(lines.length === 0 && { below: "None so far." }),
 }));
 

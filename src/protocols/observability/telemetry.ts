@@ -84,3 +84,6 @@ export function childOf(
 
 /** Formats an ID as its last four hexadecimal digits, such as `#3fa9`. */
 export const formatId = (id: number): string => `#${id.toString(16).padStart(4, "0").slice(-4)}`;
+
+/** Returns the value whose color marks a trace. The prefix gives different colors to IDs that the lesson shows together. */
+export const traceInk = (id: number): string => `45 ${formatId(id)}`;

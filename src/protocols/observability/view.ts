@@ -18,7 +18,7 @@ import { ALERT, burnRate, total, type Collector } from "./collector.ts";
 import { logEvents } from "./text.ts";
 import type { Service, ShopMessage } from "./service.ts";
 import { CALLS, FRONT } from "./shop.ts";
-import { formatId } from "./telemetry.ts";
+import { formatId, traceInk } from "./telemetry.ts";
 
 const messages: MessageStyles<ShopMessage> = {
   Call: {
@@ -27,7 +27,7 @@ const messages: MessageStyles<ShopMessage> = {
     legend: "call",
     label: ({ context }) => (context ? `call ${formatId(context.trace)}` : "call"),
     varies: ({ context }) => ({
-      ...(context && { value: formatId(context.trace) }),
+      ...(context && { value: traceInk(context.trace) }),
       fields: context
         ? inMemory({
             trace: formatId(context.trace),
@@ -69,11 +69,11 @@ const collectorStyles = {
 function spanRows({ jobs, ended }: Service): NonNullable<NodeView["rows"]> {
   const span = jobs.at(-1)?.context ?? ended.at(-1);
   if (!span) return [];
-  const id = formatId(span.trace);
+  const [id, value] = [formatId(span.trace), traceInk(span.trace)];
   if (!span.sampled)
-    return [{ value: id, text: "not kept", pending: true, title: `Span dropped from trace ${id}` }];
+    return [{ value, text: "not kept", pending: true, title: `Span dropped from trace ${id}` }];
   // Unlike a value, a row’s text gets the child’s names.
-  return [{ value: id, text: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
+  return [{ value, text: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
 }
 
 const serviceRenderer = (body: "server" | "database"): NodeRenderer => ({

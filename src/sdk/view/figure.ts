@@ -155,6 +155,8 @@ export interface Waterfall {
     readonly start: Micros;
     readonly duration: Micros;
     readonly failed: boolean;
+    /** The color of a span that didn't fail. */
+    readonly tone?: Tone;
   }[];
   readonly below?: string;
 }
@@ -169,6 +171,8 @@ export interface Log {
     readonly text: string;
     /** An identifier shared by related lines, such as a trace ID. */
     readonly tag: string;
+    /** The tag's color. */
+    readonly epoch: number;
   }[];
   readonly below?: string;
 }

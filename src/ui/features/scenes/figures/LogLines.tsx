@@ -6,9 +6,11 @@ import styles from "./LogLines.module.css";
 export function LogLines({ figure: { lines } }: { readonly figure: Log }) {
   return (
     <ol className={styles.log}>
-      {lines.map(({ node, level, text, tag }, i) => (
+      {lines.map(({ node, level, text, tag, epoch }, i) => (
         <li key={i} style={colors({ tone: level === "error" ? "traitor" : "candidate" })}>
-          <span className={styles.tag}>{tag}</span>
+          <span className={styles.tag} style={colors({ epoch })}>
+            {tag}
+          </span>
           <span className={styles.level}>{level}</span>
           <b>{node}</b>
           <span>{text}</span>

@@ -28,12 +28,12 @@ export function Spans({ figure: { spans, length }, format = milliseconds }: Span
   });
   return (
     <ol className={styles.spans}>
-      {spans.map(({ label, depth, start, duration, failed, parts, note }, i) => (
+      {spans.map(({ label, depth, start, duration, failed, tone = "follower", parts, note }, i) => (
         <li
           key={i}
           data-failed={failed}
           style={{
-            ...colors({ tone: failed ? "traitor" : parts ? "plain" : "follower" }),
+            ...colors({ tone: failed ? "traitor" : parts ? "plain" : tone }),
             ["--depth" as string]: depth,
           }}
         >
