@@ -31,7 +31,7 @@ test("the close-up stays with Ann's job while Ben's overtakes it", () => {
 
 test("a job that was deleted before the crash is lost", () => {
   expect(figureAt("3-ack-first", 1.6, "fans")).toMatchObject({
-    rows: [{ cards: [{ stamp: "lost forever" }] }],
+    rows: [{ cards: [{ stamp: "no ticket" }] }],
   });
 });
 
@@ -47,5 +47,14 @@ test.each([
 ])("in %s, the worker's card says “%s,” but the broker sees only 3 s of silence", (run, value) => {
   expect(figureAt(run, 4.15, "blind-spot")).toMatchObject({
     rows: [{ cards: [{ value }, { value: "no ack", fields: [{ text: "3.0 s" }] }] }],
+  });
+});
+
+test("the first ack arrives 0.1 s after a timeout of 1 s", () => {
+  expect(figureAt("5-too-short", 2.22, "deadline")).toMatchObject({
+    lines: [
+      { spans: [{ to: 2_100_000 }] },
+      { spans: [{}, {}, { text: "ack", to: expect.closeTo(2_200_000, -3) }] },
+    ],
   });
 });

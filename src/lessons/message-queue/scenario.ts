@@ -16,6 +16,7 @@ import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
 import {
   blindSpot,
+  deadline,
   deliveries,
   fans,
   line,
@@ -113,6 +114,7 @@ function withWorkers(count: number) {
       ticket: "pizza",
       tickets: "pizzas",
       job: "order",
+      "Deliveries of": "Cooks for",
       acked: "ding!",
       "time left": "timer",
       "no ack": "no bell",
@@ -125,7 +127,7 @@ function withWorkers(count: number) {
 
 export const scenario = lesson({
   id: "message-queue",
-  emblems: { client: "shopping-bags", worker: "receipt" },
+  emblems: { client: "shopping-bags", worker: "e-mail" },
   version: 2,
   ...withWorkers(3),
   variant: ({ workers }) => withWorkers(numberOf(workers)),
@@ -139,7 +141,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
-  metrics: [queueTally, jobs, fans, deliveries, sale, blindSpot, line],
+  metrics: [queueTally, jobs, fans, deliveries, sale, blindSpot, line, deadline],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],

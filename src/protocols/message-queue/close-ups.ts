@@ -12,13 +12,14 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { jobName } from "./job-name.ts";
+import { jobInk, jobName } from "./job-name.ts";
+import type { QueueMessage } from "./messages.ts";
 import { after, type JobOutcome, type Outcomes } from "./outcomes.ts";
 import { deadOf, isStillLive, queueOf } from "./selectors.ts";
 import { capacityOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
-const { defineMetric } = defineChecks<typeof logEvents>();
+const { defineMetric } = defineChecks<typeof logEvents, QueueMessage>();
 
 /** The most fans or deliveries, and the most tickets, that a close-up has room for. */
 const [SHOWN, MAX_TICKETS] = [3, 40];
@@ -26,7 +27,7 @@ const [SHOWN, MAX_TICKETS] = [3, 40];
 /** Shows how a job ended for its fan. That includes a lost job, of which no node has a trace. */
 function fanCard(job: string, outcome: Pick<JobOutcome, "done" | "dead">, world: World): Card {
   const { done, dead } = outcome;
-  const fan = { title: jobName(job), epoch: valueColor(jobName(job)) };
+  const fan = { title: jobName(job), epoch: valueColor(jobInk(job)) };
   const stamp = plural(done, "{n} ticket", "{n} tickets");
   if (done > 1) return { ...fan, emblem: "flushed-face", severity: "bad", stamp };
   if (done === 1) return { ...fan, emblem: "partying-face", severity: "good", stamp };
@@ -34,10 +35,10 @@ function fanCard(job: string, outcome: Pick<JobOutcome, "done" | "dead">, world:
   const isKept = [...queueOf(world), ...deadOf(world)].some(({ body }) => body.id === job);
   return isKept || isStillLive(job, world)
     ? { ...fan, emblem: "hourglass-not-done", stamp: "waiting" }
-    : { ...fan, emblem: "crying-face", severity: "bad", stamp: "lost forever" };
+    : { ...fan, emblem: "crying-face", severity: "bad", stamp: "no ticket" };
 }
 
-const NO_ONE: Card = { title: "No jobs yet", value: "?", state: "open" };
+const NO_ONE: Card = { title: "No one yet", value: "?", state: "open" };
 
 /** Shows the fans who ordered last. */
 export const fans = defineMetric<Outcomes>({
@@ -77,6 +78,8 @@ type Story =
   | null;
 
 const WORK = { busy: "gear", sent: "ticket", crashed: "collision", failed: "skull" };
+
+const WAITS = { busy: "working", sent: "no ack yet", crashed: "no ack", failed: "no ack" };
 
 const change = (story: Story, update: (delivery: Delivery) => Partial<Delivery> | false): Story =>
   story && { ...story, deliveries: story.deliveries.map((one) => ({ ...one, ...update(one) })) };
@@ -130,7 +133,7 @@ const storyMetric = (id: string, draw: (story: NonNullable<Story>, world: World)
     figure: (story, world) =>
       story
         ? draw(story, world)
-        : { type: "cards", title: "Each try", rows: [{ cards: [NO_ONE] }] },
+        : { type: "cards", title: "Who has the job?", rows: [{ cards: [NO_ONE] }] },
   });
 
 /** Shows each delivery of one job, with a meter for its visibility timeout, and the result for the fan. */
@@ -141,14 +144,14 @@ export const deliveries = storyMetric("deliveries", (story, world) => {
     title: worker,
     tone: "follower",
     emblem: isPoison && work === "busy" ? WORK.failed : WORK[work],
-    meter: { value: Math.min(max, (end?.at ?? world.time) - from), max },
     ...(end
       ? end.isAcked
         ? { severity: "good", stamp: "acked" }
         : { severity: "warning", stamp: "time’s up" }
       : {
           fields: [{ label: "time left", text: seconds(Math.max(0, from + max - world.time)) }],
-          stamp: work !== "busy" ? "no ack" : isPoison ? "stuck" : "working",
+          meter: { value: Math.max(0, from + max - world.time), max },
+          stamp: isPoison && work === "busy" ? "stuck" : WAITS[work],
         }),
   }));
   const fan: Card = {
@@ -160,7 +163,7 @@ export const deliveries = storyMetric("deliveries", (story, world) => {
   };
   return {
     type: "cards",
-    title: `Each try at ${jobName(story.job)}’s job`,
+    title: `Deliveries of ${jobName(story.job)}’s job`,
     rows: [{ cards: [...cards, fan] }],
   };
 });
@@ -190,13 +193,14 @@ export const line = figureMetric("line", (world) => {
   const place = queue.findIndex(({ body }) => !body.poison);
   if (place < 1) return null;
   const { body, receiveCount } = queue[place]!;
-  const tokens = queue
-    .slice(0, place)
-    .map((job) => ({ emblem: "skull", text: plural(job.receiveCount, "{n} try", "{n} tries") }));
+  const tokens = queue.slice(0, place).map((job) => ({
+    emblem: "skull",
+    text: `${jobName(job.body.id)}: ${plural(job.receiveCount, "{n} try", "{n} tries")}`,
+  }));
   const cards: Card[] = [
     {
       title: jobName(body.id),
-      epoch: valueColor(jobName(body.id)),
+      epoch: valueColor(jobInk(body.id)),
       emblem: "crying-face",
       value: plural(receiveCount, "{n} try", "{n} tries"),
       stamp: "waiting",
@@ -223,7 +227,7 @@ export const sale = defineMetric<number>({
         value: String(length),
         meter: { value: length, max: 2 * capacity, threshold: capacity },
         ...(length > capacity
-          ? { emblem: "collision", severity: "bad", stamp: "too many" }
+          ? { emblem: "fire", severity: "bad", stamp: "too many" }
           : { emblem: "hourglass-not-done" }),
       },
       {
@@ -234,5 +238,61 @@ export const sale = defineMetric<number>({
       },
     ];
     return { type: "cards", title: "The rush", rows: [{ cards }] };
+  },
+});
+
+/** The legs of a job's first delivery, and the worker that got it. Each of `times` ends one leg and begins the next. */
+interface Trip {
+  readonly worker: NodeId;
+  readonly times: readonly Micros[];
+}
+
+const LEGS = [
+  { text: "deliver", tone: "follower" },
+  { text: "work", tone: "client" },
+  { text: "ack", tone: "candidate" },
+] as const;
+
+const endLeg = (trip: Trip | null, leg: number, node: NodeId, time: Micros): Trip | null =>
+  trip?.worker === node && trip.times.length === leg + 1
+    ? { ...trip, times: [...trip.times, time] }
+    : trip;
+
+/** Draws the run's first delivery, its work, and its ack below the visibility timeout that has to cover them. */
+export const deadline = defineMetric<Trip | null>({
+  id: "deadline",
+  current: true,
+  start: () => null,
+  on: {
+    log: {
+      "handed-out": (trip, { worker }, { time }) => trip ?? { worker, times: [time] },
+      done: (trip, _, { node, time }) => endLeg(trip, 1, node, time),
+    },
+    deliver: {
+      ReceiveMessageResult: (trip, _, { node, time }) => endLeg(trip, 0, node, time),
+      "basic.ack": (trip, _, { peer, time }) => endLeg(trip, 2, peer, time),
+    },
+  },
+  read: () => [],
+  figure(trip, { settings }) {
+    if (!trip) return null;
+    const { worker, times } = trip;
+    const [from, timeout] = [times[0]!, numberOf(settings.parameters["visibility"])];
+    const spans = LEGS.slice(0, times.length).map((leg, i) => ({
+      ...leg,
+      from: times[i]!,
+      to: times[i + 1] ?? null,
+    }));
+    return {
+      type: "times",
+      title: "Does the ack beat the timeout?",
+      from,
+      to: from + 1.2 * timeout,
+      stopwatch: true,
+      lines: [
+        { label: "broker", spans: [{ from, to: from + timeout, text: "timeout", tone: "leader" }] },
+        { label: worker, spans },
+      ],
+    };
   },
 });

@@ -1,4 +1,5 @@
 /** Names each job after the customer whose ticket it sends. Job IDs stay unique, but the names eventually repeat. */
+import { valueColor } from "#sdk";
 import { producerOf } from "./outcomes.ts";
 
 const CUSTOMERS = [
@@ -11,4 +12,13 @@ export function jobName(id: string): string {
   const producer = producerOf(id);
   const names = CUSTOMERS[producer.endsWith("1") ? 0 : 1]!;
   return names.at((Number(id.slice(producer.length + 1)) - 1) % names.length)!;
+}
+
+/** The value whose color, purple, marks poison messages. */
+export const POISON_INK = "1";
+
+/** Returns the value whose color marks a healthy job. It's never purple. */
+export function jobInk(id: string): string {
+  const name = jobName(id);
+  return valueColor(name) === valueColor(POISON_INK) ? "5" : name;
 }

@@ -14,7 +14,7 @@ import {
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { jobName } from "./job-name.ts";
+import { jobInk, jobName, POISON_INK } from "./job-name.ts";
 import type { Job, QueueMessage } from "./messages.ts";
 import type { ProducerContext } from "./producer.ts";
 import {
@@ -32,7 +32,7 @@ import { BROKER, PRODUCER, WORKER } from "./selectors.ts";
 const labelOf = ({ id, poison }: Job): string => `${jobName(id)}${poison ? "!" : ""}`;
 
 /** Returns the value whose color marks a job. Poison messages are all purple. */
-const inkOf = ({ id, poison }: Job): string => (poison ? "1" : jobName(id));
+const inkOf = ({ id, poison }: Job): string => (poison ? POISON_INK : jobInk(id));
 
 const messageStyles: MessageStyles<QueueMessage> = {
   SendMessage: {
@@ -44,7 +44,12 @@ const messageStyles: MessageStyles<QueueMessage> = {
       fields: [{ name: "job", value: labelOf(body) }],
     }),
   },
-  "basic.ack": { glyph: "circle", tone: "leader", label: ({ job }) => `ack ${jobName(job)}` },
+  "basic.ack": {
+    glyph: "circle",
+    tone: "leader",
+    label: ({ job }) => `ack ${jobName(job)}`,
+    varies: ({ job }) => ({ value: jobInk(job) }),
+  },
   "basic.nack": { glyph: "cross", tone: "candidate", label: ({ job }) => `reject ${jobName(job)}` },
   ConnectionClosed: { glyph: "cross", tone: "crashed", label: "connection closed" },
   ReceiveMessage: { glyph: "ring", tone: "plain", label: "next job?" },
@@ -64,7 +69,7 @@ const messageStyles: MessageStyles<QueueMessage> = {
 const message = createMessageRenderer(messageStyles);
 
 function cellOf(job: Job, more: Pick<Cell, "settled" | "title" | "conflict">): Cell {
-  return { text: labelOf(job), column: job.id, epoch: valueColor(jobName(job.id)), ...more };
+  return { text: labelOf(job), column: job.id, epoch: valueColor(inkOf(job)), ...more };
 }
 
 const pendingRow = (job: Job) => ({ value: inkOf(job), text: labelOf(job), pending: true });
