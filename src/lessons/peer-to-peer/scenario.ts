@@ -20,6 +20,7 @@ export const scenario = lesson({
   childNames: {
     server: "Teacher",
     chunk: "page",
+    Chunks: "Pages",
     file: "book",
     swarm: "class",
     Peers: "Kids",

@@ -91,7 +91,7 @@ export const titForTat = defineMetric<(Choice & Pick<SwarmNode, "givers">) | nul
       if (node.stateName === "idle" || choice?.to !== title) return { ...card, stamp: "choked" };
       return { ...card, ...REASONS[choice.why], state: "current", severity: "good" };
     });
-    return { type: "cards", title: `Who had shared when ${CHOOSER} chose?`, rows: [{ cards }] };
+    return { type: "cards", title: `Chunks that each one gave ${CHOOSER}`, rows: [{ cards }] };
   },
 });
 
@@ -128,22 +128,19 @@ export const flood = figureMetric("flood", (world) => {
 
 /** Compares how many nodes a search asks. The flood's count is for this overlay, and the DHT's is log₂ N. */
 export const searches = figureMetric("searches", (world) => {
-  const way = (title: string, count: number, look: Card): Card => ({
+  const way = (title: string, count: number, emblem: string): Card => ({
     title,
     tone: "follower",
     value: `Asks ${count}`,
     tokens: Array.from({ length: count }, () => ({ tone: "follower" })),
     tokensPerLine: count > 20 ? 9 : 4,
-    ...look,
+    emblem,
   });
   const flooded = floodIn(world).reduce((a, b) => a + b);
   const cards = [
-    way("Central index", 1, { severity: "warning", stamp: "can go down" }),
-    way("Flood", flooded, { severity: "warning", stamp: "can miss" }),
-    way("DHT", (world.nodes.length - 2).toString(2).length, {
-      severity: "warning",
-      stamp: "needs repairs",
-    }),
+    way("Central index", 1, "card-index"),
+    way("Flood", flooded, "megaphone"),
+    way("DHT", (world.nodes.length - 2).toString(2).length, "compass"),
   ];
   return { type: "cards", title: "Three ways to find a file", rows: [{ cards }] };
 });

@@ -86,17 +86,16 @@ export const chunkTable = figureMetric("chunks", (world) => {
     title: "Who has which chunk",
     rows: [
       ...peers.all(world).map((node) => {
-        const { have = "", fetching = [] } = peers.contextOrDisk(node);
+        const { have = "" } = peers.contextOrDisk(node);
         const cellOf = (chunk: number): TableCell => {
           const text = String(chunk);
           if (has(have, chunk))
-            return { text, tone: "follower", ...(node.status === "crashed" && { state: "gone" }) };
-          const isComing = fetching.some((download) => download.chunk === chunk);
-          return { text: isComing ? "↓" : " ", state: "open" };
+            return { text, tone: "client", ...(node.status === "crashed" && { state: "gone" }) };
+          return { text: " ", state: "open" };
         };
         return { label: node.spec.id, cells: chunks.map(cellOf) };
       }),
-      { label: "Total", cells: chunks.map(copiesOf) },
+      { label: "Copies", cells: chunks.map(copiesOf) },
     ],
   };
 });

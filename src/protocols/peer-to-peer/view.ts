@@ -17,7 +17,7 @@ import { FEW_CHUNKS } from "./swarm.ts";
 const styles = {
   server: { role: "source", tone: "leader", shape: "square", legend: "server" },
   peer: { role: "peer", tone: "follower", shape: "circle", legend: "leecher: still downloading" },
-  seed: { role: "seed", tone: "leader", shape: "hexagon", legend: "seed: has the whole file" },
+  seed: { role: "seed", tone: "follower", shape: "hexagon", legend: "seed: has the whole file" },
   "free rider": {
     role: "free rider",
     tone: "candidate",
