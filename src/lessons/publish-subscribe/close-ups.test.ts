@@ -47,3 +47,9 @@ test.each([
     rows: [{ cards: [{ title: "Book" }, { title: "Bike", stamp }] }],
   });
 });
+
+test("a lone order waits 2.3 s for its batch", () => {
+  expect(figureAt("6-one-event", 2.75, "batch")).toMatchObject({
+    below: expect.stringContaining("2.3 s"),
+  });
+});

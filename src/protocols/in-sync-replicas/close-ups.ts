@@ -33,14 +33,15 @@ export const copies = defineChecks().defineMetric<readonly Order[]>({
       const has = (id: string) =>
         logAt(world, id).findLast((entry) => entry.op === op) !== undefined;
       const color = { epoch: valueColor(item) };
+      const isLost = outcome === "ok" && leader !== null && !has(leader);
       const tokens = replicasIn(world).map((id): Token => ({
         emblem: EMBLEMS[item] ?? "wrapped-gift",
-        ...(!has(id) && { state: "open" }),
+        ...(has(id) ? isLost && { state: "gone" } : { state: "open" }),
       }));
       const verdict: Card =
         outcome !== "ok"
           ? { stamp: outcome === null ? "waiting" : outcome === "fail" ? "failed" : "no answer" }
-          : leader !== null && !has(leader)
+          : isLost
             ? { severity: "bad", stamp: "lost" }
             : {
                 severity: replicasIn(world).filter(has).length > 1 ? "good" : "warning",

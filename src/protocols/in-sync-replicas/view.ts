@@ -79,7 +79,8 @@ const shared = { stateStyles, logEvents, message };
 function tapesOf({ log = [], highWatermark = 0 }: Partial<Stored>): NonNullable<NodeView["tapes"]> {
   const first = Math.max(0, log.length - ENTRIES);
   const entries = log.slice(first).map(({ key, epoch }, i) => ({
-    text: key,
+    // Once a log scrolls, only the offsets show that two brokers' last entries are at different places.
+    text: first > 0 ? `${first + i} ${key}` : key,
     ink: key,
     title: `The ${itemOf(key)} order, at offset ${first + i}, from leader epoch ${epoch}`,
     ...(first + i >= highWatermark && { state: "pending" as const }),

@@ -6,8 +6,10 @@ import {
   numberOf,
   plural,
   ruleOn,
+  SECOND,
   valueColor,
   type Card,
+  type Micros,
   type NodeId,
   type Token,
 } from "#sdk";
@@ -149,17 +151,34 @@ export const backlog = figureMetric("backlog", (world) => {
 });
 
 /** Draws a place for each event of a batch, and fills them with the first partition's uncommitted events. */
-export const nextBatch = figureMetric("batch", (world) => {
-  const { logs, groups } = topicIn(world);
-  const length = numberOf(world.settings.parameters["batch"]);
-  const cards = Array.from({ length }, (_, i): Card => {
-    const entry = logs[0]![groups[MAIL]!.committed[0]! + i];
-    return entry
-      ? { title: entry.key, epoch: valueColor(entry.key), emblem: "package" }
-      : { title: "empty", emblem: "zzz", state: "open" };
-  });
-  return { type: "cards", title: `Collecting a batch of ${length}`, rows: [{ cards }] };
-});
+export const nextBatch = defineMetric<{ readonly from: Micros; readonly to: Micros | null } | null>(
+  {
+    id: "batch",
+    current: true,
+    start: () => null,
+    // The state is the wait of the oldest event that hasn't been processed.
+    on: {
+      log: {
+        appended: (wait, _, { time }) => (wait?.to === null ? wait : { from: time, to: null }),
+        processed: (wait, _, { time }) => wait && { ...wait, to: wait.to ?? time },
+      },
+    },
+    read: () => [],
+    figure(wait, world) {
+      const { logs, groups } = topicIn(world);
+      const length = numberOf(world.settings.parameters["batch"]);
+      const cards = Array.from({ length }, (_, i): Card => {
+        const entry = logs[0]![groups[MAIL]!.committed[0]! + i];
+        return entry
+          ? { title: entry.key, epoch: valueColor(entry.key), emblem: "package" }
+          : { title: "empty", emblem: "zzz", state: "open" };
+      });
+      const waited = wait ? ((wait.to ?? world.time) - wait.from) / SECOND : 0;
+      const below = `Time until the coupon: ${waited.toFixed(1)} s`;
+      return { type: "cards", title: `A batch of ${length}`, rows: [{ cards }], below };
+    },
+  },
+);
 
 /** Compares the generation in which two consumers got the first partition with the broker's. Its state is the last consumer that was fenced. */
 export const generations = defineMetric<NodeId | null>({
