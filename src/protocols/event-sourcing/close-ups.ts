@@ -15,7 +15,7 @@ import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts"
 import type { Stored } from "./store.ts";
 import type { logEvents } from "./text.ts";
 
-const { defineMetric } = defineChecks<typeof logEvents>();
+const { defineMetric } = defineChecks<typeof logEvents, Message>();
 
 /** The most cards in the fold, and the most events in a row of tokens. */
 const [MAX_CARDS, MAX_TOKENS] = [4, 6];
@@ -113,36 +113,42 @@ export const twoSums = figureMetric("sums", (world) => {
 });
 
 interface Check {
+  readonly client: string;
   readonly expected: number;
   readonly found: number;
   readonly isAppended: boolean;
 }
 
 /** Shows the store's last two comparisons of an expected version with the log's. */
-export const versionCheck = defineMetric<readonly Check[]>({
+export const versionCheck = defineMetric<{
+  readonly client: string;
+  readonly checks: readonly Check[];
+}>({
   id: "check",
   current: true,
-  start: () => [],
+  start: () => ({ client: "", checks: [] }),
   on: {
+    deliver: { Append: (state, { event }) => ({ ...state, client: event.client }) },
     log: {
-      appended: (checks, { expected, version }) => [
-        ...checks.slice(-1),
-        { expected, found: version - 1, isAppended: true },
-      ],
-      conflict: (checks, { expected, version }) => [
-        ...checks.slice(-1),
-        { expected, found: version, isAppended: false },
-      ],
+      appended: ({ client, checks }, { expected, version }) => ({
+        client,
+        checks: [...checks.slice(-1), { client, expected, found: version - 1, isAppended: true }],
+      }),
+      conflict: ({ client, checks }, { expected, version }) => ({
+        client,
+        checks: [...checks.slice(-1), { client, expected, found: version, isAppended: false }],
+      }),
     },
   },
   read: () => [],
-  figure(checks, world) {
+  figure({ checks }, world) {
     const coming = (world.arriving() as readonly Message[]).filter(
       (sent) => sent.type === "Append",
     );
-    const rows = ["1st", "2nd"].map((label, i): CardRow => {
+    const rows = [0, 1].map((i): CardRow => {
       const check = checks[i];
       const next = coming[i - checks.length]?.event;
+      const label = (check ?? next)?.client ?? "?";
       if (!check)
         return {
           label,
