@@ -36,3 +36,10 @@ test("Cleo's lost message is a red arrow", () => {
     arrows: [{ from: "n3", to: "n15", tone: "traitor" }],
   });
 });
+
+test("in the first round of pull, no arrow points to Ava", () => {
+  const figure = figureOf(play(scenario, "3-ask.txt", 1.9), "round");
+  const targets = figure?.type === "arrows" ? figure.arrows.map(({ to }) => to) : [];
+  expect(targets.length).toBeGreaterThanOrEqual(19);
+  expect(targets).not.toContain("n1");
+});

@@ -61,7 +61,7 @@ interface Round {
 
 /**
  * Draws an arrow for each update that a small cluster sent in its latest round. The arrow turns gray if the receiver
- * already had the update, and red if it was lost.
+ * already had the update, and red if it was lost. A question in pull mode is gray too.
  */
 export const latestRound: VisualMetric<Round> = {
   id: "round",
@@ -78,6 +78,7 @@ export const latestRound: VisualMetric<Round> = {
       if (type === "log" && (data.name === "heard" || data.name === "caught-up"))
         draw((data.data as { readonly from: NodeId }).from, node!, "candidate");
       else if (type === "send" && data.message.type === RUMOR) draw(node!, peer!, "candidate");
+      else if (type === "send" && data.message.type === "Ask") draw(node!, peer!, "plain");
       else if (type === "deliver" && data.message.type === RUMOR) draw(peer!, node!, "plain");
       else if (type === "drop" && data.message.type === RUMOR) draw(node!, peer!, "traitor");
     return state;
