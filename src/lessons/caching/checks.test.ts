@@ -20,7 +20,7 @@ test("a read that misses an acknowledged write is stale with write-back, too", (
 });
 
 test.each([
-  ["3-an-old-value-comes-late.txt", "w3", "stale"],
+  ["3-an-old-value-comes-late.txt", "w2", "stale"],
   ["4-a-lease.txt", "w3", null],
   ["8-write-back.txt", "w2", "stale"],
   ["8-write-through.txt", "w2", null],

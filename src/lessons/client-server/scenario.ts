@@ -65,7 +65,7 @@ export const scenario = lesson({
     s1: "Bear",
     response: "ticket",
     retry: "second notes",
-    "Inside buyTicket()": "There and back",
+    "Behind the Buy button": "There and back",
     App: "Mia",
     Stub: "Airplane",
     Server: "Bear",

@@ -9,7 +9,7 @@ import {
   type Position,
 } from "#sdk";
 import { hashingNodes, MEMBERSHIP_ID } from "../../protocols/consistent-hashing/cluster.ts";
-import { firstValue } from "../../protocols/consistent-hashing/values.ts";
+import { firstValue, isMenu } from "../../protocols/consistent-hashing/values.ts";
 import { keysUpTo } from "../../protocols/consistent-hashing/placement.ts";
 
 /** The choices for the initial number of members. Zero is rejected with an explanation. */
@@ -65,6 +65,7 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
   return {
     names: {
       ...Object.fromEntries(servers.map((id, i) => [id, String.fromCodePoint(65 + i)])),
+      ...(isMenu(keys.length) && Object.fromEntries(keys.map((key) => [key, firstValue(key)]))),
       [MEMBERSHIP_ID]: "Registry",
       c1: "Alice",
       c2: "Bob",

@@ -30,7 +30,7 @@ import { searchesServed } from "../../protocols/scatter-gather/progress.ts";
 import { validateSettings } from "../../protocols/scatter-gather/settings.ts";
 import { ROOT, root, USER } from "../../protocols/scatter-gather/root.ts";
 import { firstReplica, shardsUpTo } from "../../protocols/scatter-gather/shards.ts";
-import { legend, renderers } from "../../protocols/scatter-gather/view.ts";
+import { legend, renderersFor } from "../../protocols/scatter-gather/view.ts";
 
 const WORDS = ["cats", "owls", "ships"];
 
@@ -51,7 +51,7 @@ const config: ClientConfig = {
 
 const HELPERS = ["Max", "Zoe", "Sam", "Ivy"];
 
-/** Creates the nodes and their names, with the leaves in rows below the root. */
+/** Creates the nodes, their renderers, and their names, with the leaves in rows below the root. */
 function withServers(count: number) {
   const ids = shardsUpTo(count).map(firstReplica);
   const [columns, first] = count > 10 ? [count > 40 ? 20 : 10, 0.34] : [count, 0.72];
@@ -68,6 +68,7 @@ function withServers(count: number) {
     ],
     layout: { [USER]: { x: 0.14, y: 0.05 }, [ROOT]: { x: 0.5, y: 0.05 }, ...leaves },
     portrait: { [USER]: { x: 0.02, y: 0.02 }, [ROOT]: { x: 0.8, y: 0.02 }, ...leaves },
+    renderers: renderersFor(count),
     names: {
       [USER]: "Alice",
       [ROOT]: "Root",
@@ -112,7 +113,6 @@ export const scenario = lesson({
   operations: [{ f: "search", label: "search", arguments: ["key"] }],
   keys: WORDS,
   timers: [...clientTimers, "hedgeDelay", "deadline", "stall"],
-  renderers,
   legend,
   presets: definePresets(presetTexts, {
     straggler: (world) => ["pause s2", afterMs(world, 4_000, "resume s2")],

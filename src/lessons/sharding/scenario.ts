@@ -130,7 +130,8 @@ export const scenario = lesson({
   metrics: [...metrics, cachedRanges, panda, scan, heat, pandaLine, hashing, indexes],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
-  keys,
+  // The extra keys let a move split the range scan, or just miss it.
+  keys: [...keys, "423", "426"],
   timers: ["serviceTime", "nextPoll", "pollTimeout", "resend", "nextBatch", ...clientTimers],
   faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,

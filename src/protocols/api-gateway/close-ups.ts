@@ -16,7 +16,7 @@ import {
   type VisualMetric,
 } from "#sdk";
 import { API_KEYS, CANARY, isIssued, ROUTES, STABLE, type ApiRequest } from "./api.ts";
-import { AUTHENTICATE, gateways, RATE_LIMIT, resultsOf } from "./gateway.ts";
+import { AUTHENTICATE, gateways, resultsOf } from "./gateway.ts";
 import { clocksOf } from "./invariants.ts";
 import { limiterOf, minuteOf } from "./limiters.ts";
 import type { logEvents } from "./text.ts";
@@ -44,7 +44,7 @@ const afterChecks =
     return { ...before, passed, intruders: before.intruders + Number(isIntruder) };
   };
 
-/** Follows a person's latest request through the checks. */
+/** Follows a person's latest request through the checks, and compares its key with the valid ones. */
 export const checks = defineMetric<Inspection>({
   id: "checks",
   current: true,
@@ -68,35 +68,24 @@ export const checks = defineMetric<Inspection>({
     }),
   ],
   figure({ request, passed }, { settings }) {
-    const isOn = [ruleOn(settings, AUTHENTICATE), true, ruleOn(settings, RATE_LIMIT)];
-    const choices = (all: string[], own?: string): Token[] =>
-      all.map((text) =>
-        text === own && passed !== null
-          ? { text, severity: "good", state: "current" }
-          : { text, state: "open" },
-      );
-    const verdict = (i: number, error: string): Card =>
-      passed === null || i > passed
-        ? { state: "open" }
-        : { severity: i < passed ? "good" : "bad", stamp: i < passed ? "OK" : error };
-    const paths = Object.keys(ROUTES).map((path) => `“/${path}”`);
-    const path = passed === 0 ? undefined : `“/${request?.path}”`;
-    const fields = Object.entries(API_KEYS).map(([label, key]) => ({
-      label,
-      ...choices([key], request?.apiKey)[0],
-    }));
+    const key = request?.apiKey ?? "";
+    const isChecked = passed !== null && ruleOn(settings, AUTHENTICATE);
+    const isValid = isIssued(key);
     const cards: Card[] = [
-      { title: "Valid key?", emblem: "key", value: request?.apiKey ?? "", fields },
-      { title: "Known path?", tokens: choices(paths, path), tokensPerLine: 1 },
-      ...(isOn[2] ? [{ title: "Within limit?", emblem: "stopwatch" }] : []),
+      {
+        title: request ? `${request.client}’s key` : "Key",
+        emblem: "key",
+        value: key,
+        ...(isChecked && { severity: isValid ? "good" : "bad", stamp: isValid ? "OK" : "401" }),
+      },
+      {
+        title: "Valid keys",
+        tone: "follower",
+        link: { sign: !isChecked ? "vs." : isValid ? "=" : "≠" },
+        fields: Object.entries(API_KEYS).map(([label, text]) => ({ label, text })),
+      },
     ];
-    const row = cards.map((card, i): Card => ({
-      ...card,
-      tone: "follower",
-      ...(isOn[i] ? verdict(i, ["401", "404", "429"][i]!) : { state: "idle", stamp: "off" }),
-      ...(i > 0 && { link: { sign: "to" } }),
-    }));
-    return { type: "cards", title: "What g1 checks", rows: [{ cards: row }] };
+    return { type: "cards", title: "Who’s calling?", rows: [{ cards }] };
   },
 });
 
@@ -180,7 +169,7 @@ export const counts = defineMetric<readonly Count[]>({
       : parts.map(({ title, own }) => ({ title, count: own?.count ?? 0 }));
     const cards = terms.map(({ title, count }, i): Card => ({
       title,
-      epoch: valueColor(String(i + 1)),
+      epoch: valueColor("bot"),
       emblem: isBucket ? "coin" : "robot",
       value: String(count),
       meter: { value: count, max: limit },
@@ -243,6 +232,14 @@ export const windows: VisualMetric<readonly Count[]> = {
     };
   },
 };
+
+/** Counts the requests that were over the rate limit. */
+export const rejected = defineMetric<number>({
+  id: "rejected",
+  start: () => 0,
+  on: { log: { throttled: (count) => count + 1 } },
+  read: (count) => [metricValue("rejected", "requests rejected with 429", count)],
+});
 
 /** The most tokens that are drawn one by one. */
 const MAX_COINS = 6;

@@ -7,6 +7,7 @@ import {
   type Card,
   type Micros,
   type NodeId,
+  type Token,
 } from "#sdk";
 import { LEASE, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -36,7 +37,9 @@ export const waits = defineMetric<Waits>({
     bars: (["miss", "hit"] as const).map((label) => {
       const value = Math.round((latest[label] ?? 0) / MILLISECOND);
       const severity = label === "hit" ? "good" : "warning";
-      return { label, value, text: value > 0 ? `${value} ms` : "?", severity };
+      return value > 0
+        ? { label, value, text: `${value} ms`, severity }
+        : { label: label === "hit" ? "next" : label, value, text: "?", state: "idle" };
     }),
   }),
 });
@@ -57,7 +60,7 @@ interface Story {
   readonly revoked: Lease;
   /** The version of the database's row, once a write has changed it. */
   readonly version: number;
-  /** The sender of the latest write or delete. */
+  /** The web server that sent the latest write or delete. */
   readonly writer: NodeId;
 }
 
@@ -74,10 +77,8 @@ const dish = (title: string, value: unknown): Card => ({
   tokens: [{ text: String(value), epoch: valueColor(String(value)) }],
 });
 
-const withWriter = (story: Story, _: unknown, { peer }: { readonly peer: NodeId }): Story => ({
-  ...story,
-  writer: peer,
-});
+const withWriter = (story: Story, _: unknown, { peer }: { readonly peer: NodeId }): Story =>
+  peer === "cache" ? story : { ...story, writer: peer };
 
 const add = (story: Story, panel: Panel): Story => ({
   ...story,
@@ -102,7 +103,7 @@ export const story = defineMetric<Story>({
       Set(before, { value, version, lease }, { peer: by }) {
         const isStale = version !== null && version < before.version;
         const verdict: Card = isStale ? { severity: "bad", stamp: "stale" } : {};
-        return add(before, { card: { ...dish("Fill", value), ...verdict }, by, lease });
+        return add(before, { card: { ...dish("Set", value), ...verdict }, by, lease });
       },
     },
     log: {
@@ -135,12 +136,20 @@ export const story = defineMetric<Story>({
   figure({ panels, revoked }, { settings }) {
     const cards = Array.from({ length: PANELS }, (_, i): Card => {
       const { card = { value: "?", state: "open" }, by, lease } = panels[i] ?? {};
-      const tokens = [...(card.tokens ?? [])];
-      if (lease && ruleOn(settings, LEASE) && settings.parameters["policy"] === "cache-aside") {
-        const state = lease <= revoked ? "gone" : "current";
-        tokens.push({ emblem: "ticket", text: by!, tone: "candidate", state });
-      } else if (by) tokens.push({ text: by, tone: "plain" });
-      return { ...card, tokens, tokensPerLine: 1, ...(i > 0 && { link: { sign: "to" } }) };
+      const hasLease =
+        !!lease && ruleOn(settings, LEASE) && settings.parameters["policy"] === "cache-aside";
+      const actor: Token[] = by ? [{ text: by, tone: "plain" }] : [];
+      return {
+        ...(hasLease &&
+          card.title === "Query" &&
+          (lease <= revoked
+            ? { severity: "warning", stamp: "revoked" }
+            : { severity: "good", stamp: "lease" })),
+        ...card,
+        tokens: [...(card.tokens ?? []), ...actor],
+        tokensPerLine: 1,
+        ...(i > 0 && { link: { sign: "to" } }),
+      };
     });
     return { type: "cards", title: "What happened, in order", rows: [{ cards }] };
   },

@@ -176,7 +176,8 @@ export const renderersFor = (crowded: boolean) => ({
     stateStyles: { idle: db, busy: db },
     view: ({ row, running }) => ({
       ...contents(row),
-      ...(crowded && { queue: { length: running, items: [valueOf(row)] } }),
+      // A lone query isn't waiting behind anything.
+      ...(crowded && { queue: { length: running > 1 ? running : 0, items: [valueOf(row)] } }),
       ...(running > MANY_QUERIES && { overloaded: true, severity: "bad" }),
       caption: running === 0 ? "idle" : plural(running, "{n} query", "{n} queries"),
       fields: inMemory({ queries: running }),

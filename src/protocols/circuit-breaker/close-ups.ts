@@ -105,7 +105,7 @@ export const backlog = defineMetric<readonly number[]>({
       return {
         label: seconds((i + 1) * COLUMN),
         value,
-        text: value > 0 ? String(value) : "",
+        text: i < lengths.length ? String(value) : "",
         ...(value > inTime ? { severity: "bad" } : { epoch: colorOf(1) }),
       };
     });
@@ -298,7 +298,7 @@ export const herd = defineMetric<{ readonly since: Micros; readonly slots: reado
       const color = value > workers ? { severity: "bad" as const } : { epoch: colorOf(2) };
       return { label: seconds((i + 1) * SLOT), value, text: value > 0 ? `${value}` : "", ...color };
     });
-    const line = { at: workers, text: "workers" };
+    const line = { at: workers, text: `${workers} workers` };
     return {
       type: "bars",
       title: "When the retries arrive",

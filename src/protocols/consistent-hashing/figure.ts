@@ -20,6 +20,7 @@ import {
 import type { Change, HashingMessage, View } from "./messages.ts";
 import type { NodeContext } from "./state.ts";
 import { keysUpTo, PLACEMENT_NAMES, samePlacement, tableOf } from "./placement.ts";
+import { emblemOf, isMenu } from "./values.ts";
 import { colorOf } from "./view.ts";
 import { changeIn, keysIn, nodesIn } from "./selectors.ts";
 
@@ -155,9 +156,11 @@ function keysOf(world: World, { before, now }: Change): readonly RingKey[] {
     const [was, is] = [first[id]!, after[id]!];
     const owned = currentOwner(world, now.epoch, was, is);
     const carrier = carriers.get(id);
+    const emblem = isMenu(count) && emblemOf(id);
     return {
       id,
       label: id,
+      ...(emblem && { emblem }),
       at: ringPosition(fingerprint(id)),
       ...owned,
       ...(owned.node !== was && { moved: true }),

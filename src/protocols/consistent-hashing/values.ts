@@ -1,4 +1,4 @@
-/** The words that are stored as values. */
+/** The words that are stored as values, and their pictures. */
 
 export const FOODS: readonly string[] = [
   "apple",
@@ -22,4 +22,25 @@ export const FOODS: readonly string[] = [
 /** Returns the value that a key such as `k12` starts with. */
 export function firstValue(key: string): string {
   return FOODS[(Number(key.slice(1)) - 1) % FOODS.length]!;
+}
+
+/** The emblems that aren't named after their food. There is no picture of a fig. */
+const EMBLEMS: Readonly<Record<string, string | null>> = {
+  apple: "red-apple",
+  donut: "doughnut",
+  fig: null,
+  grape: "grapes",
+  honey: "honey-pot",
+  jam: "jar",
+  kiwi: "kiwi-fruit",
+  noodles: "steaming-bowl",
+};
+
+/** Returns whether there are few enough keys for each to be named after its first value. */
+export const isMenu = (keys: number): boolean => keys <= FOODS.length;
+
+/** Returns the picture of the food that a key starts with, if there is one. */
+export function emblemOf(key: string): string | null {
+  const food = firstValue(key);
+  return food in EMBLEMS ? EMBLEMS[food]! : food;
 }

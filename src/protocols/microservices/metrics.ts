@@ -282,7 +282,7 @@ export const availability = defineMetric<Downtime>({
     cards.push(
       { ...availabilityCard("bus", "bus", up("bus")), link: { sign: "×" } },
       {
-        ...availabilityCard("Both", "shopping-cart", up("either")),
+        ...availabilityCard("A call", "shopping-cart", up("either")),
         link: { sign: isCorrelated ? "≠" : "=" },
       },
     );

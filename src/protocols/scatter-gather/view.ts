@@ -1,7 +1,6 @@
 /** Describes how the client, the root, the leaves, and their messages are drawn. Each shard has its own color. */
 import {
   clientRenderer,
-  clientStyle,
   inMemory,
   createLegend,
   createMessageRenderer,
@@ -16,7 +15,7 @@ import { help, logEvents } from "./text.ts";
 import { LEAF, type Leaf } from "./leaf.ts";
 import type { Coverage, SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
-import { bestScores, scoresOf, shardsUpTo, type Hit } from "./shards.ts";
+import { bestScores, scoresOf, shardsOn, shardsUpTo, type Hit } from "./shards.ts";
 
 const hedge = { glyph: "star", tone: "leader", label: "hedge", legend: "hedged query" } as const;
 const messages: MessageStyles<SearchMessage> = {
@@ -50,7 +49,7 @@ const result = {
 const styles = { ...messages, ClientReply: result };
 const message = createMessageRenderer<SearchMessage>(styles);
 
-const rootStyle = { role: "idle", tone: "leader", shape: "hexagon", legend: "root" } as const;
+const rootStyle = { role: "idle", tone: "leader", shape: "hexagon" } as const;
 const rootStyles = { idle: rootStyle, gathering: { ...rootStyle, role: "waiting" } };
 const leafStyles = {
   ready: { role: "leaf", tone: "follower", shape: "circle", legend: "leaf" },
@@ -71,13 +70,15 @@ const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value
   const coverage = data as Coverage;
   const [text, note] = [`Top: ${String(value)}`, describeCoverage(coverage)];
   if (coverage.searched === 0) return { service: "failed", text: "No results", note };
-  if (coverage.searched < coverage.shards) return { service: "degraded", text, note };
+  if (coverage.searched < coverage.shards) return { service: "degraded", text, note, glad: true };
   return value === bestScores(shardsUpTo(coverage.shards), operation.key!)
     ? { text, note }
     : { service: "failed", text, note: "wrong results" };
 };
 
-export const renderers = {
+const shardRow = (shard: number) => ({ value: String(shard), text: `Shard ${shard}` });
+
+const renderers = {
   client: { ...clientRenderer(message, ({ key }) => `Show me ${key}!`), answer },
   [ROOT]: createRenderer<Root>({
     body: "server",
@@ -116,7 +117,7 @@ export const renderers = {
     help,
     message,
     view: ({ shards, last, stalls }, stateName) => ({
-      rows: shards.map((shard) => ({ value: String(shard), text: `Shard ${shard}` })),
+      rows: shards.map(shardRow),
       ...(stateName === "slow" && { caption: "slow", severity: "warning" }),
       cells: cellsOf(last?.hits),
       fields: inMemory({ stalls }),
@@ -124,7 +125,19 @@ export const renderers = {
   }),
 };
 
-export const legend = createLegend([{ client: clientStyle }, rootStyles, leafStyles], {
+/** Returns the renderers for this many leaves. A crashed leaf still shows which shards it stores. */
+export const renderersFor = (servers: number): Record<string, NodeRenderer> => ({
+  ...renderers,
+  [LEAF]: {
+    ...renderers[LEAF],
+    down: (disk, node) => ({
+      ...renderers[LEAF].down(disk),
+      ...(node && { rows: shardsOn(node.id, servers).map(shardRow) }),
+    }),
+  },
+});
+
+export const legend = createLegend([leafStyles], {
   ...styles,
   hedge,
 });

@@ -204,7 +204,7 @@ function heatMap(loads: Loads, world: World): Bars | null {
       return {
         label: TICKS.has(from) ? String(from) : "",
         value,
-        text: i === 0 ? owner : "",
+        text: i === 0 || value > MAX_HEAT / 2 ? owner : "",
         epoch: colorOf(owner),
       };
     });

@@ -358,6 +358,8 @@ export interface RingPoint {
 export interface RingKey extends RingOwnership {
   readonly id: string;
   readonly label: string;
+  /** The name of a picture in `public/emblems/`, which is drawn in place of the label. */
+  readonly emblem?: string;
   readonly at: number;
   /** Whether the key used to belong to another node. */
   readonly moved?: boolean;

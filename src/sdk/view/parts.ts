@@ -276,4 +276,6 @@ export interface Answer {
   readonly text: string;
   /** A second line, such as `stale`. A renderer's `answer` can set it to undefined to remove the default. */
   readonly note?: string | undefined;
+  /** Makes the user smile at a degraded answer that is good enough, such as a partial result. */
+  readonly glad?: boolean;
 }

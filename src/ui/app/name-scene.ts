@@ -15,6 +15,7 @@ const TEXT = new Set([
   "lie",
   "claim",
   "annotation",
+  "why",
 ]);
 /** The properties that have nothing for the canvas to rename. */
 const SKIPPED = new Set(["fields", "timers", "clock"]);

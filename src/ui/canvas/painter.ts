@@ -89,7 +89,7 @@ export class Painter {
       before?.manifest !== scene.manifest ||
       before.faceOf !== scene.faceOf ||
       before.trails !== scene.trails ||
-      !before.hashRing !== !scene.hashRing
+      before.hashRing?.keys.length !== scene.hashRing?.keys.length
     )
       for (const part of loadMissingParts(scene)) void this.awaitPart(part);
     if (before) this.addPulses(before, scene);

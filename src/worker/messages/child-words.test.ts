@@ -24,6 +24,12 @@ test.each([
   expect(namesAt(manifest, "student")!.reword(text)).toBe(text);
 });
 
+test("a key can have a display name, which a child sees too", () => {
+  const menu = { ...manifest, keys: ["k1", "k2"], names: { n1: "A", k1: "apple" } };
+  expect(namesAt(menu, "student")!.rename("n1 has k1 and k2")).toBe("A has apple and k2");
+  expect(namesAt(menu, "five")!.rename("n1 has k1")).toBe("Owl has apple");
+});
+
 test("only a child sees faces, which come from the cast or from an animal’s name", () => {
   const story = {
     ...manifest,

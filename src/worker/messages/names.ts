@@ -40,7 +40,7 @@ export function namesAt(manifest: Manifest | null, level: Level): Names | null {
 }
 
 function createNames(
-  { nodes, names = {}, childFaces = {} }: Manifest,
+  { nodes, keys = [], names = {}, childFaces = {} }: Manifest,
   childNames?: Manifest["childNames"],
 ): Names {
   const ids = new Set(nodes.map(({ id }) => id));
@@ -58,7 +58,9 @@ function createNames(
     ...(childNames && { faceOf }),
     byId,
     nameOf: (id) => byId.get(id) ?? id,
-    rename: createRename(byId),
+    rename: createRename(
+      new Map([...byId, ...Object.entries(names).filter(([key]) => keys.includes(key))]),
+    ),
     reword: childNames ? createReword(words) : (text) => text,
   };
 }

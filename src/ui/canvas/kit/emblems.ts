@@ -9,6 +9,9 @@ const RESOLUTION = 128;
 const requested = new Map<string, Promise<void>>();
 const bitmaps = new Map<string, HTMLCanvasElement>();
 
+/** Returns an emblem's bitmap, once it has loaded. */
+export const bitmapOf = (name: string): HTMLCanvasElement | undefined => bitmaps.get(name);
+
 /** Returns whether an emblem can be drawn. */
 export function hasEmblem(name: string): boolean {
   return bitmaps.has(name);

@@ -33,7 +33,8 @@ export function loadMissingParts(scene: Scene): Promise<void>[] {
   const parts = missingParts()
     .filter((name) => PARTS[name].isUsed(scene))
     .map(loadPart);
-  const emblems = new Set(scene.manifest.nodes.flatMap(({ emblem }) => emblem ?? []));
+  const pictured = [...scene.manifest.nodes, ...(scene.hashRing?.keys ?? [])];
+  const emblems = new Set(pictured.flatMap(({ emblem }) => emblem ?? []));
   return [
     ...parts,
     ...[...emblems].flatMap((name) =>

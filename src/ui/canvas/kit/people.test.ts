@@ -24,6 +24,12 @@ test("a user who makes no requests has the mood of their status line", () => {
   expect(peers.map((peer) => moodOf(peer, false))).toEqual(["neutral", "happy", "sad"]);
 });
 
+test("a user smiles at a degraded answer only if it's good enough", () => {
+  const after = (glad: boolean) =>
+    moodOf(servedNode(0, { outcomes: { latest: { service: "degraded", glad } } }), false);
+  expect([after(true), after(false)]).toEqual(["happy", "sad"]);
+});
+
 test("a crowd worries once more than a tenth of it has waited too long", () => {
   expect([4, 5].map((overdue) => moodOf(servedNode(40, { overdue }), true))).toEqual([
     "happy",

@@ -39,8 +39,8 @@ export function moodOf({ outcomes, status, view, overdue = 0 }: NodeFrame, crowd
 }
 
 function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean): Mood {
-  if (!crowd) return outcomes.latest.service === "served" ? "happy" : "sad";
-  const { recent } = outcomes;
+  const { latest, recent } = outcomes;
+  if (!crowd) return latest.service === "served" || latest.glad ? "happy" : "sad";
   if (recent.slice(-RECOVERY).every((one) => one === "served")) return "happy";
   const share = (service: Service) =>
     recent.filter((one) => one === service).length / recent.length;

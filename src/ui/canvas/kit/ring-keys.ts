@@ -12,6 +12,7 @@ import {
   type Point,
 } from "../geometry.ts";
 import type { Mark } from "../messages.ts";
+import { bitmapOf } from "./emblems.ts";
 import { DASHED, type Pen } from "./pen.ts";
 
 type Key = Ring["keys"][number];
@@ -26,6 +27,10 @@ const DOT = { width: 11, height: 11 };
 /** Returns the size of a chip, including the gap around it, or null if the keys are dots. */
 function chipSize({ keys }: Ring, { r }: Circle) {
   if (keys.length > MAX_NAMED || r < 5 * keys.length) return null;
+  if (keys.some(({ emblem }) => emblem)) {
+    const side = r < 125 ? 24 : r < 190 ? 31 : 42;
+    return { width: side, height: side };
+  }
   // A chip has room for three characters, and widens for the longest label.
   const extra = Math.max(0, ...keys.map(({ label }) => label.length - 3));
   return r < Math.max(190, 10 * keys.length)
@@ -46,9 +51,24 @@ function drawKey(pen: Pen, ring: Ring, key: Key, cell: Box, named: boolean, pale
   pen.sign(box, key.why);
   if (!named) return;
   const { x, y } = centerOf(box);
-  const size = cell.height > 24 ? 15 : 13;
-  pen.text(key.label, x, y, { size, color: key.open || pale ? palette.ink : color.ink });
+  const size = cell.height > 24 && cell.width > 31 ? 15 : 13;
+  if (key.emblem) drawPicture(pen, key.emblem, box, pale || key.open === true);
+  else pen.text(key.label, x, y, { size, color: key.open || pale ? palette.ink : color.ink });
   pen.plates.push(grow(cell, -0.1));
+}
+
+/** Draws a key's picture inside its chip, which becomes a frame in the owner's color. */
+function drawPicture(pen: Pen, emblem: string, chip: Box, faded: boolean): void {
+  const { ctx, palette } = pen;
+  const bitmap = bitmapOf(emblem);
+  if (!faded) pen.rect(grow(chip, -chip.width / 11), 4, { fill: palette.surface });
+  if (!bitmap) return;
+  const { x, y, width, height } = grow(chip, -chip.width / 8);
+  ctx.save();
+  ctx.globalAlpha = faded ? 0.4 : 1;
+  ctx.imageSmoothingQuality = "high";
+  ctx.drawImage(bitmap, x, y, width, height);
+  ctx.restore();
 }
 
 /** Returns a function that tells whether a key stayed where it was while others moved. */
@@ -66,7 +86,10 @@ export function drawKeysAround(pen: Pen, ring: Ring, circle: Circle, isFree: IsF
   const cells = new Map<Key, Box>();
   for (const key of ring.keys.toSorted((a, b) => a.at - b.at)) {
     if (!size && key.id !== ring.lookup?.key) continue;
-    const { width, height } = size ?? { width: 14 + 7 * key.label.length, height: 21 };
+    const { width, height } = size ?? {
+      width: key.emblem ? 21 : 14 + 7 * key.label.length,
+      height: 21,
+    };
     const unit = pointOnCircle({ x: 0, y: 0, r: 1 }, key.at);
     const depth = Math.abs(unit.x) * width + Math.abs(unit.y) * height;
     const inset = (size ? 10 : 34) + depth / 2;
