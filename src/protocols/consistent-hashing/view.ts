@@ -235,7 +235,10 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
         : {
             text: `Got ${formatValue(value)}!`,
             // The value already identifies a key that is named after it.
-            note: operation.key === `k${FOODS.indexOf(formatValue(value)) + 1}` ? undefined : operation.key,
+            note:
+              operation.key === `k${FOODS.indexOf(formatValue(value)) + 1}`
+                ? undefined
+                : operation.key,
           },
   stateStyles: { idle: { ...clientStyle, tone: "plain" }, busy: clientStyle },
   logEvents,
