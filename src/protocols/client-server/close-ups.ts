@@ -99,7 +99,11 @@ export const layers = following("layers", ({ latest: { c1: call } }) => {
     card(4, "envelope", "unpacks"),
     card(3, "envelope", "replies"),
   ];
-  return { type: "cards", title: "Behind the Buy button", rows: [{ cards: there }, { cards: back }] };
+  return {
+    type: "cards",
+    title: "Behind the Buy button",
+    rows: [{ cards: there }, { cards: back }],
+  };
 });
 
 /** The price of a ticket, in dollars. */
