@@ -40,10 +40,11 @@ export function namesAt(manifest: Manifest | null, level: Level): Names | null {
 }
 
 function createNames(
-  { nodes, keys = [], names = {}, childFaces = {} }: Manifest,
+  { nodes, keys, names = {}, childFaces = {} }: Manifest,
   childNames?: Manifest["childNames"],
 ): Names {
   const ids = new Set(nodes.map(({ id }) => id));
+  const keySet = new Set(keys);
   const entries = Object.entries({ ...names, ...childNames });
   const byId = new Map(entries.filter(([key]) => ids.has(key)));
   const words = new Map(entries.filter(([key]) => !ids.has(key) && !Object.hasOwn(names, key)));
@@ -59,7 +60,7 @@ function createNames(
     byId,
     nameOf: (id) => byId.get(id) ?? id,
     rename: createRename(
-      new Map([...byId, ...Object.entries(names).filter(([key]) => keys.includes(key))]),
+      new Map([...byId, ...Object.entries(names).filter(([key]) => keySet.has(key))]),
     ),
     reword: childNames ? createReword(words) : (text) => text,
   };
