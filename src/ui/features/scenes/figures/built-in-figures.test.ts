@@ -44,6 +44,15 @@ test("the request timeline doesn't show a partial, useless, or wrong answer as a
   expect(spansOf([CALL, ANSWER], { metricValues: [lost] })).toEqual(["read Park (lost): traitor"]);
 });
 
+test("the request timeline names an operation as its message does", () => {
+  const call = { ...CALL, label: "requests read x" };
+  const sent = { type: "send", messageType: "ClientRequest", label: "read day" } as const;
+  expect(spansOf([call, sent, { ...ANSWER, label: "read x = Sun" }, call, sent])).toEqual([
+    "read day = Sun: client",
+    "read day: client",
+  ]);
+});
+
 test("a timeline grows when the run goes past the end of its scene", () => {
   const endAt = (time: number) =>
     (getFigure("operations", { ...emptyRun(), time }, manifest, view) as Timelines).to;

@@ -123,6 +123,10 @@ function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines
         ({ node, type }) =>
           node === id && (type === "call" || type === "return" || type === "remark"),
       );
+      const requests = rows.filter(
+        ({ node, type, messageType }) =>
+          node === id && type === "send" && messageType === "ClientRequest",
+      );
       return {
         label: id,
         spans: own.flatMap((call, i) => {
@@ -130,12 +134,17 @@ function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines
           const at = own.findIndex(({ type }, k) => k > i && type === "return");
           const end = own[at];
           if ((end?.time ?? run.time) <= from || call.time >= to) return [];
-          if (!end) return [pendingSpan(call)];
+          // The request's message has the renderer's words for the operation, such as “write Sun” for “write x Sun.”
+          const operation = call.label.replace(/^requests /, "");
+          const sent = requests.find((row) => row.id > call.id && row.id < (end?.id ?? Infinity));
+          const words = sent?.label ?? operation;
+          if (!end) return [pendingSpan(call, words)];
           // A remark, such as “stale,” is about the node's latest answer.
           const next = own.slice(at + 1).find(({ type }) => type !== "call");
           const remark = next?.type === "remark" ? next.label : undefined;
           const exposed = wrong.find(({ client, op }) => client === id && op === end.op)?.note;
-          return [answeredSpan(call, end, remark, exposed)];
+          const label = end.label.replace(operation, () => words);
+          return [answeredSpan(call, { ...end, label }, remark, exposed)];
         }),
       };
     }),
@@ -144,14 +153,8 @@ function operations(run: Run, manifest: Manifest, staged: FigureView): Timelines
 
 type Span = Timelines["lines"][number]["spans"][number];
 
-function pendingSpan({ time, label }: TraceRow): Span {
-  return {
-    from: time,
-    to: null,
-    text: label.replace(/^requests /, ""),
-    tone: "client",
-    state: "open",
-  };
+function pendingSpan({ time }: TraceRow, text: string): Span {
+  return { from: time, to: null, text, tone: "client", state: "open" };
 }
 
 /**
