@@ -243,8 +243,8 @@ describe("AP", () => {
     });
     const caption = (id: string) =>
       scenario.renderers["replica"]!.view(run.world.node(id).state, { id }).caption;
-    expect(caption("n1")).toBe("not yet at n3 n4 n5");
-    expect(caption("n5")).toBe("not yet at n1 n2");
+    expect(caption("n1")).toBe("no reply: n3 n4 n5");
+    expect(caption("n5")).toBe("no reply: n1 n2");
   });
 
   test("a read of what the other side has overwritten is stale, and not linearizable", () => {

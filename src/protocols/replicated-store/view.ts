@@ -174,7 +174,7 @@ function phaseStyle(
     case "comparing":
       return { caption: "comparing copies" };
     case "handingOff":
-      return { caption: `not yet at ${owed(context).join(" ")}`, ring: "hintInterval" };
+      return { caption: `no reply: ${owed(context).join(" ")}`, ring: "hintInterval" };
     case "refusing":
       return {
         caption: context.mode === "CA" ? `can’t hear ${context.silent.join(" ")}` : "no majority",
