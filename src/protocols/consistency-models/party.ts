@@ -58,9 +58,9 @@ export function questionOf({ f, key, value }: Operation): string {
   return f === "read" ? `Checking ${topicOf(key)}…` : `Saving ${formatValue(value)}…`;
 }
 
-/** Returns what a client says after a successful request. */
+/** Returns what a client says after a request. */
 export const answerOf: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value }) => {
-  if (outcome !== "ok") return {};
+  if (outcome !== "ok") return { note: requestOf(operation) };
   const isRead = operation.f === "read";
   const text = formatValue(isRead ? value : operation.value);
   if (isRead && isClaim(text))
