@@ -25,7 +25,7 @@ test("a write stays in a Sent list until the ack comes back", () => {
     rows: [
       {
         cards: [
-          { value: "48", stamp: "in Sent list" },
+          { value: "43", stamp: "in Sent list" },
           { stamp: "committed" },
           { stamp: "committed" },
         ],

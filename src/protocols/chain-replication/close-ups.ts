@@ -64,7 +64,7 @@ export const tradeOff = figureMetric("trade-off", (world) => {
   });
   return {
     type: "cards",
-    title: `One write, ${replicas} replicas`,
+    title: `One write, calculated for ${replicas} replicas`,
     rows: [row("Primary", replicas - 1, 4), row("Head", 1, replicas + 1)],
   };
 });

@@ -223,13 +223,17 @@ const readsByServer: typeof throughput = {
       tone: "client" as const,
     }));
     const max = SECOND / READ_TIME;
+    const answered = bars.reduce((sum, { value }) => sum + value, 0);
+    const unanswered = Math.max(0, loadIn(world) - answered);
     return {
       type: "bars",
       title: `${numeral(loadIn(world))} reads per second: who answers?`,
       direction: "columns",
       max,
       bars,
-      line: { at: max, text: "limit" },
+      line: { at: max, text: numeral(max) },
+      below: `${numeral(unanswered)} per second are left waiting.`,
+      severity: unanswered > answered ? "bad" : "warning",
     };
   },
 };
