@@ -21,3 +21,12 @@ test("two valid sales merge to a negative stock", () => {
     rows: [{ cards: [{ value: "0 left" }, { value: "0 left" }, { value: "−1 left" }] }],
   });
 });
+
+test.each([
+  ["3-duplicates-op.txt", "add one", 2],
+  ["3-duplicates-state.txt", "n1 = 1", 1],
+])("%s delivers “%s” twice, and B shows %i", (run, value, likes) => {
+  expect(figureOf(play(scenario, run, 2.4), "inbox")).toMatchObject({
+    rows: [{ cards: [{ value }, { value, stamp: `n2 shows ${likes} ♥` }] }],
+  });
+});

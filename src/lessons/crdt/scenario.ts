@@ -33,7 +33,7 @@ import type { ReplicaConfig } from "../../protocols/crdt/state.ts";
 import { crdtLegend, crdtRenderers } from "../../protocols/crdt/view.ts";
 import { REPLICA, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { mergeable, merges } from "../../protocols/crdt/close-ups.ts";
+import { inbox, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
 
@@ -153,6 +153,7 @@ export const scenario = lesson({
     decrement: "take from",
     assign: "pick",
     "Sold a $40 cake": "Gave out a cake",
+    sold: "gave",
     partition: "snow",
     Saved: "Picked",
     Saving: "Picking",
@@ -222,7 +223,7 @@ export const scenario = lesson({
         groupFault(world, [id, id.replace("c", "n")], { maxDelay: 0.45 * TIMEOUT }),
     }),
   ],
-  metrics: [agreement, lostWrites, load, copies, ...merges, mergeable],
+  metrics: [agreement, lostWrites, load, copies, ...merges, mergeable, inbox],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),

@@ -1,4 +1,4 @@
-/** A close-up of a state-based merge: one replica's copy, the copy that it receives, and the result. */
+/** Close-ups of a state-based merge, of a duplicate message, and of which updates can be merged. */
 import {
   defineChecks,
   figureMetric,
@@ -175,6 +175,41 @@ export const merges = [
   mergeOf("b-into-c", "n2", "n3"),
   mergeOf("a-into-c", "n1", "n3"),
 ];
+
+/** Shows the first two messages that carry likes from n1 to n2, each with n2's count after it arrived. */
+export const inbox = defineChecks<typeof logEvents, ReplicaMessage>().defineMetric<readonly Card[]>(
+  {
+    id: "inbox",
+    start: () => [],
+    step(cards, { events }, world) {
+      const event = events.find(({ type }) => type === "deliver");
+      if (cards.length === 2 || event?.type !== "deliver") return cards;
+      const message = event.data.message as ReplicaMessage;
+      if (event.node !== "n2" || event.peer !== "n1" || message.type === "Acknowledge")
+        return cards;
+      const schema = schemaOf(world.node("n2"));
+      const likesIn = (payloads: Payloads) => valueOf(schema, payloads, "likes");
+      const [likes, actual] = ["n2", "n1"].map((id) => likesIn(payloadsAt(world, id)));
+      const card: Card = {
+        emblem: "envelope",
+        value: message.type === "State" ? `n1 = ${likesIn(message.payloads)}` : "add one",
+        tone: "follower",
+        severity: likes === actual ? "good" : "bad",
+        stamp: `n2 shows ${likes} ♥`,
+      };
+      return [...cards, card];
+    },
+    read: () => [],
+    figure(arrived) {
+      const cards = ["The message", "Its duplicate"].map((title, i): Card => ({
+        title,
+        ...(arrived[i] ?? { value: "?", state: "open" }),
+        ...(i > 0 && { link: { sign: "to", text: "then" } }),
+      }));
+      return { type: "cards", title: "What n2 receives from n1", rows: [{ cards }] };
+    },
+  },
+);
 
 /** Sorts examples by whether two updates that are valid alone are always valid together. */
 export const mergeable = figureMetric("mergeable", () => {
