@@ -25,3 +25,10 @@ test("the union brings back the nuts", () => {
     rows: [{ cards: [{}, {}, { tokens: [{ text: "jam" }, { text: "nuts" }, { text: "tea" }] }] }],
   });
 });
+
+test("the conflict rate comes with the latest pair of concurrent writes", () => {
+  expect(figureOf(play(scenario, "8-toy.txt", 10), "conflicts")).toMatchObject({
+    title: "10 leaders, 1 s apart",
+    rows: [{ cards: [{ title: expect.stringMatching(/^Trip \d+$/), fields: [{}, {}] }, {}] }],
+  });
+});

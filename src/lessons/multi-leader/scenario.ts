@@ -114,6 +114,7 @@ function namesOf(ids: readonly string[]) {
       "paid $400": "all packed",
       "Last write wins": "Later card wins",
       concurrent: "crossed",
+      "Each has a write that the other lacks": "The postcards crossed in the mail",
       dropped: "erased",
       Merged: "Together",
     },
@@ -156,6 +157,7 @@ function cluster({
     renderers: createRenderers({
       // Background rows aren't drawn, so a large cluster under load needs no room for rows.
       ...(load === "off" || size <= 3 ? contents : { status: 0 }),
+      ...(size === 2 && resolution === "merge" && { status: 0 }),
       ...(resolution === "lww" && { clock: true }),
     }),
     links: (from, to) =>

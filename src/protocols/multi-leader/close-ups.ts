@@ -173,7 +173,7 @@ export const union: typeof versions = {
 };
 
 /** Creates a diagram of four leaders. Each route is two digits, as in `12`, and it's red if a crash of L1 blocks it. */
-function topology(id: string, title: string, routes: readonly string[]) {
+function topology(title: string, routes: readonly string[]) {
   const vertices = ["1", "2", "3", "4"].map((digit) => ({
     id: digit,
     label: `L${digit}`,
@@ -185,14 +185,12 @@ function topology(id: string, title: string, routes: readonly string[]) {
     label: "",
     conflict: route.includes("1"),
   }));
-  return figureMetric(id, () => ({
-    type: "graphs",
-    title,
-    graphs: [{ vertices, edges, verdict: "L4 can’t reach L2" }],
-  }));
+  return { title, vertices, edges, verdict: "No way around L1" };
 }
 
-export const topologies = [
-  topology("ring", "A ring", ["12", "23", "34", "41"]),
-  topology("star", "A star, with L1 as its hub", ["41", "12", "13"]),
-];
+/** A fixed diagram. The simulated leaders are always connected all-to-all. */
+export const topologies = figureMetric("topologies", () => ({
+  type: "graphs",
+  title: "Two other layouts (not simulated)",
+  graphs: [topology("Ring", ["12", "23", "34", "41"]), topology("Star", ["41", "12", "13"])],
+}));

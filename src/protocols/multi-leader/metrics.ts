@@ -10,7 +10,9 @@ import {
   anyFault,
   formulaNote,
   isDisturbance,
+  formatValue,
   numeral,
+  valueColor,
   type Card,
   type Micros,
   type World,
@@ -21,7 +23,7 @@ import { leaderIndex, writeRateOf } from "./machine.ts";
 import { orders, topologies, union, versions } from "./close-ups.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
-import { EMPTY, rowAt, withRow, type Table } from "./rows.ts";
+import { EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
 
 /** The number of writes to remember per row. Conflicts with older writes aren't counted. */
 const RECENT = 1_000;
@@ -30,6 +32,8 @@ export interface Conflicts {
   readonly recent: Table;
   /** The number of pairs of concurrent writes to the same row. */
   readonly pairs: number;
+  /** The most recent of those pairs. */
+  readonly latest?: { readonly key: string; readonly writes: readonly Write[] };
   /** The measurement window. It starts one network delay after the last intervention and ends at the last write. */
   readonly from: Micros;
   readonly to: Micros;
@@ -107,6 +111,18 @@ function computed(world: World, n: number): number {
 
 const noteOn = (fault: string | null) => (fault === null ? {} : { note: formulaNote(fault) });
 
+/** Shows the two writes of the latest conflict, each with the leader that accepted it. */
+function conflictCard({ latest }: Conflicts): Card {
+  if (!latest) return { title: "No conflict yet", value: "?", state: "open" };
+  const fields = latest.writes.map(({ tag, value }) => {
+    // A long run adds a number to each place, to keep the values distinct.
+    const text = formatValue(value).replace(/(?<=\D)\d+$/, "");
+    return { label: tag.by, text, epoch: valueColor(text) };
+  });
+  const title = `Trip ${latest.key.replace(/^\D+(?=\d)/, "")}`;
+  return { title, tone: "leader", fields, severity: "warning", stamp: "latest conflict" };
+}
+
 export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts>({
   id: "conflicts",
   start: (world) => ({ recent: EMPTY, pairs: 0, ...resetWindow(world, 0) }),
@@ -128,6 +144,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
           ...state,
           recent: withRow(state.recent, key, [...earlier, write].slice(-RECENT)),
           pairs,
+          ...(missed.length > 0 && { latest: { key, writes: [missed.at(-1)!, write] } }),
           to: time,
           pairsBefore: time < state.from ? pairs : state.pairsBefore,
         };
@@ -140,21 +157,14 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
     if (rate === null) return null;
     const fault = formulaFault(world);
     const format = (value: number) => value.toFixed(value < 1 ? 2 : 1);
-    const pairs = numeral((n * (n - 1)) / 2);
+    const delay = numeral(Math.round((10 * delaysIn(world).mean) / SECOND) / 10);
     const cards: Card[] = [
-      {
-        title: "Leaders",
-        tone: "leader",
-        emblem: "crown",
-        value: String(n),
-        stamp: `${pairs} pairs`,
-      },
+      conflictCard(state),
       {
         title: "Conflicts",
         tone: "candidate",
         emblem: "collision",
         value: format(rate),
-        link: { sign: "to" },
         ...(fault === null && {
           fields: [{ label: "predicted", text: format(computed(world, n)) }],
         }),
@@ -162,7 +172,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
       },
     ];
     const note = fault !== null && { below: formulaNote(fault) };
-    return { type: "cards", title: "How often do writes collide?", rows: [{ cards }], ...note };
+    return { type: "cards", title: `${n} leaders, ${delay} s apart`, rows: [{ cards }], ...note };
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
@@ -183,4 +193,4 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-export const metrics = [conflicts, orders, versions, union, undoneRemovals, ...topologies];
+export const metrics = [conflicts, orders, versions, union, undoneRemovals, topologies];

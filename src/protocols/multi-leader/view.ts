@@ -131,6 +131,8 @@ const client: NodeRenderer = {
     const text = formatValue(operation.f === "read" ? value : operation.value);
     if (operation.f === "write" && operation.key === "x" && SCENERY.has(text))
       return { text: `${text}, paid $400` };
+    if (data?.["siblings"] && operation.key === "x" && !text.includes("+"))
+      return { text, note: "which one?" };
     // A set or a list of siblings needs the whole line.
     if (data?.["siblings"] || text.includes("+"))
       return {
