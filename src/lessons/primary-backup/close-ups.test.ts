@@ -31,3 +31,9 @@ test("only an asynchronous write is acknowledged with one copy", () => {
   expect(atRisk("3-toy-semi.txt")).toHaveProperty("bars.1.value", 0);
   expect(atRisk("3-toy-async.txt")).not.toHaveProperty("bars.1.value", 0);
 });
+
+test("the plug is out before a backup is promoted", () => {
+  expect(figureOf(play(scenario, "4-failover.txt", 3.03), "plug")).toMatchObject({
+    rows: [{ cards: [{ value: "off" }, { value: "?" }] }],
+  });
+});

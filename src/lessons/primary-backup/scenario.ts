@@ -38,7 +38,7 @@ import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { costs, risk, uploads } from "../../protocols/primary-backup/close-ups.ts";
-import { pings, steps } from "../../protocols/primary-backup/operator-close-ups.ts";
+import { pings, plug, steps } from "../../protocols/primary-backup/operator-close-ups.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
 
@@ -133,6 +133,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       steps,
       pings,
       risk,
+      plug,
     ],
   };
 }

@@ -120,3 +120,31 @@ export const pings: typeof steps = {
     return { type: "cards", title: "What the operator knows", rows: [{ cards }] };
   },
 };
+
+/** Shows whether the first primary still has power, and which server the operator has promoted in its place. */
+export const plug: typeof steps = {
+  ...steps,
+  id: "plug",
+  figure({ chosen }, world) {
+    const { first } = configOf(world);
+    const isOff = world.node(first).status === "crashed";
+    const cards: Card[] = [
+      {
+        title: `1. Unplug ${first}`,
+        tone: "candidate",
+        emblem: "electric-plug",
+        value: isOff ? "off" : "still on",
+        severity: isOff ? "good" : chosen ? "bad" : "plain",
+      },
+      {
+        title: "2. Promote",
+        tone: "candidate",
+        emblem: "crown",
+        value: chosen ?? "?",
+        link: { sign: "to", text: "then" },
+        ...(!chosen && { state: "open" }),
+      },
+    ];
+    return { type: "cards", title: "Power first, crown second", rows: [{ cards }] };
+  },
+};

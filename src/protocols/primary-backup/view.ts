@@ -275,7 +275,8 @@ const operatorRenderer = createRenderer<OperatorContext, OperatorContext>({
       ([id, { synced, length }]) => `${id}: ${length}, epoch ${synced}`,
     );
     return {
-      ...(stateName === "alarmed" ? { tone: busy.tone } : {}),
+      // The status line says what the operator is doing, so its color never changes.
+      tone: "plain",
       badge,
       rows,
       caption: operatorCaption(operator, stateName),
