@@ -34,16 +34,16 @@ export const overlap: typeof quorums = {
       ),
     });
     const cards: Card[] = [
-      { title: "W: stored it", value: String(w), ...seats(stored, w, "leader") },
+      { title: "Write needs", value: `W = ${w}`, ...seats(stored, w, "leader") },
       {
-        title: "R: answered",
-        value: String(r),
+        title: "Read needs",
+        value: `R = ${r}`,
         link: { sign: "+" },
         ...seats(answered, r, "follower"),
       },
       {
-        title: "N: replicas",
-        value: String(n),
+        title: "Replicas",
+        value: `N = ${n}`,
         link: { sign: r + w > n ? ">" : r + w === n ? "=" : "<" },
         tokens: homeIn(world, "x").map((text) =>
           both.includes(text)
