@@ -103,6 +103,13 @@ export const scenario = lesson({
     c2: "Ben",
     c3: "Zoe",
     Booked: "Picked",
+    // A ticket has no room for a board's name.
+    ...Object.fromEntries(
+      ["Bakery", "Library", "Diner"].flatMap((board) => [
+        [`my ${board}`, "note"],
+        [`saw ${board}`, "saw"],
+      ]),
+    ),
     "read day": "Which day?",
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",
