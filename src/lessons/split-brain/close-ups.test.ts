@@ -19,3 +19,14 @@ test("without tokens, the late write overwrites Bob's", () => {
     rows: [{ cards: [{ stamp: "overwrote" }, {}, { stamp: "erased" }] }],
   });
 });
+
+test("a crash of the primary starts an outage, which ends when a standby takes over", () => {
+  expect(figureOf(play(scenario, "8-toy-crash.txt", 9), "reigns")).toMatchObject({
+    lines: [
+      { spans: [{ to: 1_500_000 }] },
+      { spans: [] },
+      { spans: [{ to: null }] },
+      { spans: [{ from: 1_500_000, to: expect.any(Number) }] },
+    ],
+  });
+});

@@ -36,7 +36,7 @@ import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
-import { ballots, checkpoint } from "../../protocols/fenced-failover/close-ups.ts";
+import { ballots, checkpoint, reigns } from "../../protocols/fenced-failover/close-ups.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -114,6 +114,7 @@ function clusterOf({ servers }: Choices) {
       failovers,
       ballots,
       checkpoint,
+      reigns,
     ],
   };
 }

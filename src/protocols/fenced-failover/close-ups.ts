@@ -1,17 +1,19 @@
-/** Close-ups of the latest election, and of the disk's epoch check. */
+/** Close-ups of the latest election, of the disk's epoch check, and of who was the primary when. */
 import {
   defineChecks,
   formatValue,
   majority,
   nodeSelectors,
   ruleOn,
+  SECOND,
   valueColor,
   type Card,
+  type Micros,
   type NodeId,
 } from "#sdk";
 import { FENCING, type DiskContext } from "./disk.ts";
 import type { Epoch, FailoverMessage } from "./messages.ts";
-import { DISK, SERVER } from "./selectors.ts";
+import { actingPrimaries, DISK, SERVER } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, FailoverMessage>();
@@ -138,5 +140,55 @@ export const checkpoint = defineMetric<readonly Write[]>({
       { ...(second ?? nothing), link: { sign: "from" } },
     ];
     return { type: "cards", title: "Which photo gets in?", rows: [{ cards }] };
+  },
+});
+
+/** A period with the same acting primaries. It ends when the next one begins. */
+interface Reign {
+  readonly from: Micros;
+  readonly primaries: readonly NodeId[];
+}
+
+/** The timeline covers at least this much of a run, and at most this many periods. */
+const [MIN_SPAN, MAX_REIGNS] = [9 * SECOND, 20];
+
+/** Shows when each server acted as the primary, and when none did. */
+export const reigns = defineMetric<readonly Reign[]>({
+  id: "reigns",
+  current: true,
+  start: () => [],
+  step(all, step, world) {
+    if (step.node?.spec.kind !== SERVER) return all;
+    const primaries = actingPrimaries(world).map(({ id }) => id);
+    if (primaries.join() === (all.at(-1)?.primaries ?? []).join()) return all;
+    return [...all, { from: world.time, primaries }].slice(-MAX_REIGNS);
+  },
+  read: () => [],
+  figure(all, world) {
+    /** Returns the longest periods in which the acting primaries pass a test. */
+    const periods = (test: (primaries: readonly NodeId[]) => boolean) =>
+      all.flatMap(({ from, primaries }, i) =>
+        test(primaries) && (i === 0 || !test(all[i - 1]!.primaries))
+          ? [{ from, to: all.slice(i).find((later) => !test(later.primaries))?.from ?? null }]
+          : [],
+      );
+    const lines = nodeSelectors(SERVER)
+      .names(world)
+      .map((label) => ({
+        label,
+        spans: periods((primaries) => primaries.includes(label)).map(
+          (period) => ({ ...period, tone: "leader", text: "primary" }) as const,
+        ),
+      }));
+    const outages = periods(({ length }) => length === 0).map(
+      (period) => ({ ...period, tone: "traitor", text: "outage" }) as const,
+    );
+    return {
+      type: "times",
+      title: "Who is the primary?",
+      from: all[0]?.from ?? 0,
+      to: Math.max(MIN_SPAN, world.time),
+      lines: [...lines, { label: "No one", spans: outages }],
+    };
   },
 });

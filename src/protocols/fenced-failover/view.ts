@@ -245,7 +245,7 @@ const diskRenderer = createRenderer<DiskContext, DiskContext>({
     return {
       tone: "plain",
       ...(highest > 0 && rules[FENCING] !== false ? { badge: epochBadge(highest) } : {}),
-      caption: rules[FENCING] === false ? "accepts any write" : `accepts e${highest} and up`,
+      caption: rules[FENCING] === false ? "accepts any write" : `has seen e${highest}`,
       cells,
       photos,
       severity: rules[FENCING] === false ? "warning" : "plain",
