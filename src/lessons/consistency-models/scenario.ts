@@ -248,7 +248,7 @@ export const scenario = lesson({
     "One order that explains it": "One at a time, in order",
     "An order that ignores real time": "The same story, a little late",
     "read day =": "hears",
-    "(stale)": "(old news)",
+    stale: "old news",
     "Request timeline": "Who waited, and when",
     write: "picks",
     read: "hears",
