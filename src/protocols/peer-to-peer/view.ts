@@ -74,7 +74,7 @@ const MAX_IN_STRIP = 8;
 const stripOf = (have: string) =>
   Array.from(have, (_, i) => ({
     name: String(i + 1),
-    severity: has(have, i + 1) ? ("good" as const) : ("warning" as const),
+    severity: has(have, i + 1) ? ("good" as const) : ("plain" as const),
   }));
 
 /** Shows the chunks on a node's disk, whether the node is up or down. With `hasStrip`, it shows each one. */

@@ -23,11 +23,24 @@ const messages = (run: Run, since: number) =>
   droppedSince(run, since).map(({ packet, at }) => [packet.id, at]);
 
 test("returns only the messages dropped between the start of the beat and the playhead", () => {
-  const rows = [row(1, {}), row(2, { at: 0.3 }), row(3, { type: "deliver" }), row(4, {})];
+  const rows = [
+    row(1, {}),
+    row(2, { at: 0.3 }),
+    row(3, { type: "deliver" }),
+    row(4, { peer: "c" }),
+  ];
   expect(messages(runOf(rows, 3), 100)).toEqual([[2, 0.3]]);
   expect(messages(runOf(rows), 100)).toEqual([
     [2, 0.3],
     [4, 0.5],
+  ]);
+});
+
+test("the first message lost on a link direction stands for the later ones", () => {
+  const rows = ["b", "b", "c", "b"].map((peer, i) => row(i + 1, { peer, messageLabel: `#${i}` }));
+  expect(droppedSince(runOf(rows), 0).map(({ packet }) => packet.view.label)).toEqual([
+    "Lost: #0 and 2 more",
+    "Lost: #2",
   ]);
 });
 

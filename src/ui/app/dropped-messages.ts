@@ -11,7 +11,6 @@ import type { Run } from "../store/run.ts";
  */
 const MAX_DROPPED = 6;
 
-const NONE: readonly DroppedMessage[] = [];
 const known = new WeakMap<
   Run["rows"],
   { readonly key: string; readonly lost: readonly DroppedMessage[] }
@@ -19,7 +18,8 @@ const known = new WeakMap<
 
 /**
  * Returns the messages that were dropped between `since` (in simulated µs) and the playhead. It omits messages to a
- * crashed node, because the canvas already shows that the node is down.
+ * crashed node, because the canvas already shows that the node is down. The first message lost on a link direction
+ * stands for the later ones, and its label counts them.
  */
 export function droppedSince(
   { rows, revision, event }: Run,
@@ -28,41 +28,22 @@ export function droppedSince(
   const key = `${revision} ${since} ${event}`;
   const before = known.get(rows);
   if (before?.key === key) return before.lost;
-  const lost = rows.all.flatMap(
-    ({
-      id,
-      type,
-      time,
-      message,
-      node,
-      peer,
-      glyph,
-      tone,
-      messageLabel,
-      carries,
-      at,
-    }): DroppedMessage[] =>
-      type === "drop" && id <= event && time > since && at! < 1
-        ? [
-            {
-              packet: {
-                id: message,
-                from: node!,
-                to: peer!,
-                view: {
-                  glyph: glyph!,
-                  tone: tone!,
-                  label: `Lost: ${messageLabel}`,
-                  ...(carries !== undefined && { value: carries }),
-                },
-              },
-              reason: null,
-              at: at!,
-              time,
-            },
-          ]
-        : [],
+  const drops = rows.all.filter(
+    ({ id, type, time, at }) => type === "drop" && id <= event && time > since && at! < 1,
   );
-  known.set(rows, { key, lost: lost.length > MAX_DROPPED ? NONE : lost });
-  return known.get(rows)!.lost;
+  const lost = (drops.length > MAX_DROPPED ? [] : drops).flatMap((row): DroppedMessage[] => {
+    const { time, message, node, peer, glyph, tone, messageLabel, carries, at } = row;
+    const same = drops.filter((other) => other.node === node && other.peer === peer);
+    if (same[0] !== row) return [];
+    const more = same.length > 1 ? ` and ${same.length - 1} more` : "";
+    const view = {
+      glyph: glyph!,
+      tone: tone!,
+      label: `Lost: ${messageLabel}${more}`,
+      ...(carries !== undefined && { value: carries }),
+    };
+    return [{ packet: { id: message, from: node!, to: peer!, view }, reason: null, at: at!, time }];
+  });
+  known.set(rows, { key, lost });
+  return lost;
 }

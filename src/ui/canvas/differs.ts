@@ -17,6 +17,7 @@ export function differs(a: Scene, b: Scene): boolean {
     a.network !== b.network ||
     !sameList(a.dropped, b.dropped) ||
     a.trails !== b.trails ||
+    a.busy !== b.busy ||
     a.showsAllLinks !== b.showsAllLinks ||
     a.tool !== b.tool ||
     a.overTcp !== b.overTcp ||

@@ -98,6 +98,26 @@ describe("a lesson's scene", () => {
   });
 });
 
+describe("a column of logs in a lesson", () => {
+  const nodes = ["n1", "n2", "n3", "c1", "c2"].map((id, i) => ({
+    id,
+    kind: i < 3 ? "server" : "client",
+    ...(i < 3 && { body: "database" as const, room: { tapes: { count: 1, entries: 4 } } }),
+    place: { x: 0.5, y: i / 5 },
+  }));
+  const positionsAt = (height: number) =>
+    layOut(nodes, 990, height, true, { exact: true, insets: { top: 44, bottom: 0 } }).positions;
+
+  it("is enlarged on the low canvas of one of two runs", () => {
+    expect(positionsAt(350).get("n1")!.scale).toBeGreaterThan(1);
+  });
+
+  it("keeps the users out of its aisle", () => {
+    const positions = positionsAt(470);
+    expect(positions.get("c2")!.x).toBe(positions.get("c1")!.x);
+  });
+});
+
 describe("links", () => {
   it.each([620, 1040])("stay in the aisle beside a column of logs, %d px wide", (width) => {
     const nodes = ids.map((id, i) => ({

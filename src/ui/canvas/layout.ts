@@ -97,6 +97,8 @@ interface Attempt {
 /** A lesson's scene with at most this many nodes is drawn larger, if they can stay far enough apart for labeled messages. */
 const FEW_NODES = 7;
 
+const TIGHT_SCALES = [1.3, 1.2, 1.1];
+
 function attemptsFor(count: number, width: number, height: number, presenter: boolean): Attempt[] {
   const largest = presenter
     ? Math.min(width / 780, height / 400)
@@ -114,6 +116,10 @@ function attemptsFor(count: number, width: number, height: number, presenter: bo
     ...enlarged,
     { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20, free: width < NARROW },
     ...(width < NARROW ? [] : [{ detail: "full", scale: 1, gap: 4 } as const]),
+    // A wide but low canvas, such as one of two runs, has room to enlarge the narrow parts.
+    ...(presenter && width >= NARROW ? TIGHT_SCALES : []).map(
+      (scale) => ({ detail: "tight", scale, gap: 20 }) as const,
+    ),
     { detail: "tight", scale: 1, gap: 20 },
     { detail: "tight", scale: 1, gap: 1, free: width < NARROW },
     ...(width < NARROW
@@ -291,11 +297,18 @@ function stackTapes(
   if (taped.length < 2) return items;
   const right = Math.max(...taped.map(({ extent }) => extent.x + extent.width));
   // The column moves away from the right edge only if that leaves a wide aisle for the links on its left.
-  const x = area.x + area.width - right - Math.max(0, (area.width - right - 440) * 0.3);
+  const spare = Math.max(0, area.width - right - 440);
+  const x = area.x + area.width - right - spare * 0.3;
   // On a phone, the other nodes get a row above the column.
   const others = items.filter((item) => !taped.includes(item)).toSorted(downward);
   const top = narrow ? Math.max(0, ...others.map(({ extent }) => extent.height + 2)) : 0;
   const step = (area.height - top) / taped.length;
+  // If they can fit above one another, the other nodes are pinned too, or one would be pushed into the aisle.
+  const pinned =
+    spare > 0 &&
+    others.every(
+      (item) => anatomies[items.indexOf(item)]!.footprint.height * others.length <= area.height,
+    );
   return items.map((item) => {
     const row = taped.indexOf(item);
     const { extent } = item;
@@ -306,8 +319,11 @@ function stackTapes(
     const share = (others.indexOf(item) + 0.5) / others.length;
     const hint = narrow
       ? { x: area.x + share * area.width - extent.x - extent.width / 2, y: area.y - extent.y }
-      : { x: area.x - extent.x, y: area.y + share * area.height };
-    return { extent, hint };
+      : {
+          x: area.x - extent.x + (pinned ? spare * 0.15 : 0),
+          y: area.y + share * area.height - extent.y - extent.height / 2,
+        };
+    return { extent, hint, pinned };
   });
 }
 

@@ -268,7 +268,8 @@ function queuePathOf(pair: Pair, a: NodePosition, b: NodePosition): LinkPath | n
   return { pair, from, control, to, bent: true, length: distance(from, to), anchor: 0.5 };
 }
 
-function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
+/** Returns a link whose middle is `bulge` pixels to the right of the line from `a` to `b`. */
+export function pathOf(pair: Pair, a: NodePosition, b: NodePosition, bulge: number): LinkPath {
   const queued = bulge === 0 && queuePathOf(pair, a, b);
   if (queued) return queued;
   const control = controlOf(a, b, bulge);

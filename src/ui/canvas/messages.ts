@@ -470,6 +470,8 @@ export interface Tag extends Point {
   readonly centered?: true;
   /** The direction of the arrow that the label names, as a unit vector. The label then stays on the arrow's right. */
   readonly along?: Point;
+  /** Whether the label may go on its arrow if there is no room beside it. */
+  readonly mayCover?: boolean;
   /** The label's position in a sequence of messages, such as `2nd`. */
   readonly ordinal?: string;
   /** The color of the label's border, which ties it to an arrow. */
@@ -493,6 +495,9 @@ function besideArrow({ x, y }: Point, width: number, height: number): [number, n
 
 /** One label serves for identical messages that are within this many body radii of each other. */
 const SHARED_TAG_RANGE = 2.5;
+
+/** How many of the places that a label tries touch its point. A lost message's label tries only those. */
+const NEAR_POINTS = 6;
 
 /** Draws labels next to messages. They're numbered only if every number fits, because a gap would be confusing. */
 export function drawTags(
@@ -538,7 +543,10 @@ function placeTags(
   const placed = new Map<Tag, Box>();
   for (const tag of ordered) {
     const repeats = (other: Tag): boolean =>
-      other.text === tag.text && distance(other, tag) < SHARED_TAG_RANGE * bounds.r;
+      // One label explains all the crosses of a broadcast, and any label explains a cross that has no room for its own.
+      tag.lost
+        ? other.text.startsWith(tag.text)
+        : other.text === tag.text && distance(other, tag) < SHARED_TAG_RANGE * bounds.r;
     if (!tag.required && [...placed.keys()].some(repeats)) continue;
     const width = Math.ceil(ctx.measureText(tag.text).width + fontSize);
     const height = Math.ceil(fontSize * 1.75);
@@ -561,8 +569,11 @@ function placeTags(
     ] as const;
     const boxes = (
       tag.along
-        ? besideArrow(tag.along, width, height)
-        : [...(tag.centered ? centered : []), ...points]
+        ? [
+            ...besideArrow(tag.along, width, height),
+            ...(tag.mayCover ? [[-width / 2, -height / 2] as const] : []),
+          ]
+        : [...(tag.centered ? centered : []), ...(tag.lost ? points.slice(0, NEAR_POINTS) : points)]
     ).map(([dx, dy]) => ({
       x: Math.round(tag.x + dx),
       y: Math.round(tag.y + dy),

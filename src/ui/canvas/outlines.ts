@@ -20,7 +20,7 @@ export function drawOutlines(
     const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
     if (positions.length === 0) return;
     const color = colorOf(palette, outline);
-    const edge = hull(positions, grownBy(i));
+    const edge = hull(positions, grownBy(i), layout);
     ctx.beginPath();
     edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
     ctx.closePath();
@@ -35,6 +35,14 @@ export function drawOutlines(
     ctx.stroke();
     ctx.setLineDash([]);
   });
+}
+
+export function drawOutlineLabels(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  outlines: readonly Outline[],
+): void {
   for (const { x, y, width, height, outline } of placeOutlineLabels(
     ctx,
     palette,
@@ -74,14 +82,14 @@ export function placeOutlineLabels(
   const names: OutlineLabel[] = [];
   outlines.forEach((outline, i) => {
     const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
-    if (positions.length === 0) return;
+    if (positions.length === 0 || outline.label === "") return;
     const others = [...layout.positions.values()].filter(
       (position) => !positions.includes(position),
     );
     const taken = [...names, ...others.map(({ footprint }) => footprint)];
     const position = labelAnchor(positions, outline, outlines);
     const width = ctx.measureText(outline.label).width + 12;
-    const edge = hull(positions, grownBy(i));
+    const edge = hull(positions, grownBy(i), layout);
     names.push({ outline, ...placeLabel(edge, position, layout, width, taken) });
   });
   return names;
@@ -91,18 +99,24 @@ const sizeOf = ({ r }: Layout): number => Math.max(14, r * 0.4);
 /** Each outline is a little larger than the previous one, so outlines around the same nodes don't coincide. */
 const grownBy = (index: number): number => index * 6;
 
-function hull(
+/** Returns the corners of an outline around the nodes. It stays on the canvas, even if a node is near the edge. */
+export function hull(
   positions: readonly NodePosition[],
   grown: number,
+  canvas: Pick<Layout, "width" | "height">,
 ): readonly (readonly [number, number])[] {
+  const radius = ROUND + grown;
+  // The first outline keeps a wider margin, so that it doesn't coincide with the second.
+  const margin = radius + (grown > 0 ? 2 : 6);
+  const within = (value: number, size: number) => Math.max(margin, Math.min(size - margin, value));
   const points = positions.flatMap(({ footprint, anatomy }) => {
     const { x, y, width, height } = grow(footprint, anatomy ? 8 - ROUND : -footprint.width / 2);
     return Array.from({ length: CORNERS }, (_, i): [number, number] => {
       const angle = ((i + 0.5) / CORNERS) * 2 * Math.PI;
       const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
       return [
-        x + (cos > 0 ? width : 0) + (ROUND + grown) * cos,
-        y + (sin > 0 ? height : 0) + (ROUND + grown) * sin,
+        within(x + (cos > 0 ? width : 0), canvas.width) + radius * cos,
+        within(y + (sin > 0 ? height : 0), canvas.height) + radius * sin,
       ];
     });
   });

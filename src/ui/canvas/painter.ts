@@ -89,6 +89,7 @@ export class Painter {
       before?.manifest !== scene.manifest ||
       before.faceOf !== scene.faceOf ||
       before.trails !== scene.trails ||
+      before.outlines.length !== scene.outlines.length ||
       before.hashRing?.keys.length !== scene.hashRing?.keys.length
     )
       for (const part of loadMissingParts(scene)) void this.awaitPart(part);

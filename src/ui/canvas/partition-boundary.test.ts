@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Manifest } from "../../worker/messages/manifest.ts";
-import { boundaryLines } from "./partition-boundary.ts";
-import { crossings, type Point } from "./geometry.ts";
+import { boundaryLines, findLabelPoint } from "./partition-boundary.ts";
+import { boxAround, boxesOverlap, crossings, type Point } from "./geometry.ts";
 import { layOut, type Layout } from "./layout.ts";
 
 function byIds(points: Readonly<Record<string, readonly [number, number]>>): Manifest["nodes"] {
@@ -130,4 +130,12 @@ describe("the partition boundary", () => {
       { numRuns: 40 },
     );
   }, 30_000);
+});
+
+it("keeps a boundary's label off a box that is taken, such as a circuit breaker's", () => {
+  const layout = layOut(byIds({ n1: [0.2, 0.5], n2: [0.8, 0.5] }), 1000, 600, false);
+  const lines = boundaryLines([["n1"], ["n2"]], layout);
+  const breaker = boxAround(findLabelPoint(lines, layout, [])!, 48, 48);
+  const label = boxAround(findLabelPoint(lines, layout, [breaker])!, 84, 26);
+  expect(boxesOverlap(label, breaker)).toBe(false);
 });

@@ -206,8 +206,12 @@ function smoothed(line: readonly Point[]): Point[] {
   return points;
 }
 
-/** Returns the point on the boundary with the most room for a label, away from the edges of the canvas. */
-export function findLabelPoint(lines: readonly (readonly Point[])[], layout: Layout): Point | null {
+/** Returns the point on the boundary with the most room for a label, away from the edges, the nodes, and the `taken` boxes. */
+export function findLabelPoint(
+  lines: readonly (readonly Point[])[],
+  layout: Layout,
+  taken: readonly Box[],
+): Point | null {
   const { top, bottom } = layout.insets;
   const height = layout.height - top - bottom;
   const inner: Box = {
@@ -216,7 +220,7 @@ export function findLabelPoint(lines: readonly (readonly Point[])[], layout: Lay
     width: layout.width * 0.8,
     height: height * 0.8,
   };
-  const positions = [...layout.positions.values()];
+  const boxes = [...taken, ...[...layout.positions.values()].map(({ footprint }) => footprint)];
   let best: Point | null = null;
   let max = -Infinity;
   for (const line of lines) {
@@ -224,9 +228,9 @@ export function findLabelPoint(lines: readonly (readonly Point[])[], layout: Lay
       if (p.x < inner.x || p.x > inner.x + inner.width) continue;
       if (p.y < inner.y || p.y > inner.y + inner.height) continue;
       let room = layout.r * 3;
-      for (const position of positions) room = Math.min(room, distanceToBox(p, position.footprint));
+      for (const box of boxes) room = Math.min(room, distanceToBox(p, box));
       const label = boxAround(p, 84 * layout.scale, 26 * layout.scale);
-      if (positions.some(({ footprint }) => boxesOverlap(label, footprint))) continue;
+      if (boxes.some((box) => boxesOverlap(label, box))) continue;
       // Among points with enough room, prefer those just below the middle of the canvas.
       const score = room - Math.abs(p.y / layout.height - 0.58) * layout.r * 1.5;
       if (score > max) [best, max] = [p, score];

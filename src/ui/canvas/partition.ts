@@ -15,16 +15,18 @@ export interface Boundary {
 
 /**
  * Computes the lines that separate a partition's groups, and where to label them. Returns null if there are no lines.
+ * The label stays clear of the nodes and of the `taken` boxes.
  */
 export function computeBoundary(
   partition: NetworkFrame["partition"],
   layout: Layout,
+  taken: readonly Box[] = [],
 ): Boundary | null {
   if (!partition) return null;
   const lines = boundaryLines(partition, layout);
   return lines.length === 0
     ? null
-    : { lines, label: layout.dots ? null : findLabelPoint(lines, layout) };
+    : { lines, label: layout.dots ? null : findLabelPoint(lines, layout, taken) };
 }
 
 /** Returns a box that contains the boundary's label. */

@@ -4,6 +4,8 @@
  */
 import type { Manifest } from "../../worker/messages/manifest.ts";
 import type { Decor } from "./extension.ts";
+import { withoutIdleLinks } from "./idle-links.ts";
+import { breakerBox } from "./kit/breaker.ts";
 import { ringSeats } from "./kit/ring-facts.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
@@ -45,6 +47,7 @@ interface PlanInputs {
   readonly network: Scene["network"];
   readonly partition: string;
   readonly focus: string | null;
+  readonly busy: Scene["busy"];
 }
 
 /** Computes the geometry of each new scene, reusing every part whose inputs haven't changed. */
@@ -53,7 +56,7 @@ export class Planner {
   private plan: Plan | null = null;
 
   of(scene: Scene, width: number, height: number): Plan {
-    const { manifest, presenter, network, nameOf, exact } = scene;
+    const { manifest, presenter, network, nameOf, exact, busy } = scene;
     const seats = scene.hashRing && ringSeats(scene.hashRing, (id) => scene.nodes.has(id));
     const partition = JSON.stringify(network.partition);
     const focus = scene.selected?.type === "node" ? scene.selected.id : null;
@@ -69,8 +72,21 @@ export class Planner {
       before.presenter === presenter &&
       before.nameOf === nameOf &&
       before.insets === insets;
-    this.inputs = { manifest, width, height, presenter, insets, nameOf, network, partition, focus };
-    if (sameShape && before.network === network && before.focus === focus) return old;
+    this.inputs = {
+      manifest,
+      width,
+      height,
+      presenter,
+      insets,
+      nameOf,
+      network,
+      partition,
+      focus,
+      busy,
+    };
+    const sameNetwork = sameShape && before.network === network;
+    const sameLinks = sameNetwork && before.busy === busy;
+    if (sameLinks && before.focus === focus) return old;
 
     const layout = sameShape
       ? old.layout
@@ -81,7 +97,6 @@ export class Planner {
           seats,
         });
     const largeCluster = manifest.links === "all";
-    const sameNetwork = sameShape && before.network === network;
     const pairs =
       sameShape && (!largeCluster || sameNetwork)
         ? old.pairs
@@ -95,15 +110,19 @@ export class Planner {
     const boundary =
       sameShape && before.partition === partition
         ? old.boundary
-        : computeBoundary(network.partition, layout);
-    const shown =
-      sameNetwork && (largeCluster || pairs.length <= MANY_LINKS || before.focus === focus)
-        ? old.shown
-        : visibleLinks(
-            largeCluster ? pairs.flatMap(({ key }) => paths.get(key) ?? []) : paths.listed,
-            states,
-            focus,
+        : computeBoundary(
+            network.partition,
+            layout,
+            breakersOf(scene, { layout, paths }).map(({ box }) => box),
           );
+    const isFew = largeCluster || pairs.length <= MANY_LINKS;
+    const linksToShow = (): readonly LinkPath[] => {
+      const all = largeCluster ? pairs.flatMap(({ key }) => paths.get(key) ?? []) : paths.listed;
+      const visible = visibleLinks(all, states, focus);
+      // Among dots, the links are what shows the network's shape.
+      return busy && !layout.dots ? withoutIdleLinks(visible, states, busy, layout) : visible;
+    };
+    const shown = sameLinks && isFew ? old.shown : linksToShow();
     this.plan = { layout, pairs, paths, states, boundary, shown };
     return this.plan;
   }
@@ -135,6 +154,18 @@ export function pathOfTarget(plan: Plan, target: Target | null): LinkPath | unde
   return pathBetween(plan, target.from, target.to);
 }
 
-export function pathBetween(plan: Plan, a: string, b: string): LinkPath | undefined {
+/** Returns the circuit breakers that the scene's nodes have on their links. */
+export function breakersOf(scene: Scene, plan: Pick<Plan, "layout" | "paths">) {
+  return [...(plan.layout.dots ? [] : scene.nodes.values())].flatMap(
+    ({ id, view: { breaker } }) => {
+      const path = breaker && pathBetween(plan, id, breaker.to);
+      return path
+        ? [{ path, box: breakerBox(path, id, plan.layout.scale), state: breaker.state }]
+        : [];
+    },
+  );
+}
+
+export function pathBetween(plan: Pick<Plan, "paths">, a: string, b: string): LinkPath | undefined {
   return plan.paths.get(`${a}-${b}`) ?? plan.paths.get(`${b}-${a}`);
 }

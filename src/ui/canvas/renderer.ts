@@ -31,7 +31,7 @@ import {
   type Tag,
 } from "./messages.ts";
 import { compactNodeLabel } from "./compact-nodes.ts";
-import { breakerBox, drawBreaker } from "./kit/breaker.ts";
+import { drawBreaker } from "./kit/breaker.ts";
 import { lazyParts } from "./kit/lazy-parts.ts";
 import { Pen } from "./kit/pen.ts";
 import { carriersOf } from "./kit/ring-facts.ts";
@@ -50,7 +50,6 @@ import {
   spotlitNodes,
 } from "./highlight.ts";
 import { drawArrows } from "./arrows.ts";
-import { drawOutlines, placeOutlineLabels } from "./outlines.ts";
 import { cutOrHeal } from "./gesture-lines.ts";
 import { DUPLICATE_RADIUS } from "./message-drag.ts";
 import {
@@ -60,7 +59,7 @@ import {
   drawDragPreview,
   type DragPreview,
 } from "./drag-preview.ts";
-import { pathBetween, pathOfTarget, type Plan } from "./plan.ts";
+import { breakersOf, pathBetween, pathOfTarget, type Plan } from "./plan.ts";
 import { drawPulses, traceHalo, type Pulse } from "./rings.ts";
 import { hasMap, nameOf, type Scene, type Target } from "./scene.ts";
 import { isStalled, queueTags } from "./stalled.ts";
@@ -301,11 +300,13 @@ export class Renderer {
     if (map) map.drawGround(pen);
     else drawDots(ctx, palette, this.width, this.height);
     plan.decor?.drawGround(pen);
-    for (const node of spotlitNodes(scene.highlight, plan.layout)) drawSpotlight(pen, node);
+    const { highlight, outlines } = scene;
+    // An outline's tint would muddy a spotlight under it.
+    lazyParts.outlines?.drawOutlines(ctx, palette, plan.layout, outlines);
+    for (const node of spotlitNodes(highlight, plan.layout)) drawSpotlight(pen, node);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
       drawBoundary(ctx, palette, plan.layout, { ...plan.boundary, label: null }, stalled);
-    const { highlight, outlines } = scene;
     plan.decor?.drawLinks(pen);
     const highlighted = plan.shown.filter(({ pair }) =>
       plan.decor ? plan.states.has(pair.key) : isPairHighlighted(highlight, pair.a, pair.b),
@@ -321,7 +322,7 @@ export class Renderer {
     plan.decor?.drawLabels(pen);
     map?.drawLabels(pen, plan, labelBoxes(ctx, renderFrame));
     this.figures = pen;
-    drawOutlines(ctx, palette, plan.layout, outlines);
+    lazyParts.outlines?.drawOutlineLabels(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
       drawBoundary(
         ctx,
@@ -502,17 +503,6 @@ function drawDynamicLayer(
   return movingAreas(renderFrame, dials);
 }
 
-function breakersOf(scene: Scene, plan: Plan) {
-  return [...(plan.layout.dots ? [] : scene.nodes.values())].flatMap(
-    ({ id, view: { breaker } }) => {
-      const path = breaker && pathBetween(plan, id, breaker.to);
-      return path
-        ? [{ path, box: breakerBox(path, id, plan.layout.scale), state: breaker.state }]
-        : [];
-    },
-  );
-}
-
 /** Returns the boxes of the labels in the backdrop. */
 function labelBoxes(ctx: DrawContext, { scene, plan, palette }: RenderFrame): Box[] {
   const { layout, boundary } = plan;
@@ -524,7 +514,7 @@ function labelBoxes(ctx: DrawContext, { scene, plan, palette }: RenderFrame): Bo
     ...(altered.length <= MAX_ALTERED_LABELS ? altered : []).map(
       ({ path, text }) => alteredLabel(ctx, palette, layout.r, path, text).box,
     ),
-    ...placeOutlineLabels(ctx, palette, layout, scene.outlines),
+    ...(lazyParts.outlines?.placeOutlineLabels(ctx, palette, layout, scene.outlines) ?? []),
     ...(boundary?.label ? [boundaryLabelBox(boundary.label, layout)] : []),
   ];
 }
@@ -589,11 +579,20 @@ function drawWokenLinks(
       : plan.paths.listed.filter(
           ({ pair }) => !pair.spare && (showsAll || pair.a === id || pair.b === id),
         );
-  const used = (hidden || scene.lagging || marks.length > MAX_WAKING ? [] : marks)
+  const used = (
+    hidden || plan.paths.listed.length === 0 || scene.lagging || marks.length > MAX_WAKING
+      ? []
+      : marks
+  )
     .filter((mark) => isMessageHighlighted(scene.highlight, mark))
     .flatMap(({ from, to }) => pathBetween(plan, from, to) ?? []);
   const woken = [...new Set([...hovered, ...used])].filter(
-    ({ faint, pair }) => hidden || (faint === true && !plan.states.has(pair.key)),
+    ({ pair }) =>
+      hidden ||
+      !(
+        plan.states.has(pair.key) ||
+        plan.shown.some((path) => path.pair.key === pair.key && !path.faint)
+      ),
   );
   if (woken.length === 0) return false;
   ctx.beginPath();

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { isSequence } from "./trails.ts";
+import type { Manifest } from "../../worker/messages/manifest.ts";
+import { layOut } from "./layout.ts";
+import { pairsOf, pathsOf } from "./link-paths.ts";
+import type { RenderFrame } from "./renderer.ts";
+import { isSequence, visibleTrails } from "./trails.ts";
 
 /** Parses trails such as `ask 0 10`, which has a label and the times of sending and arrival. */
 const parse = (texts: readonly string[]) =>
@@ -16,4 +20,21 @@ test.each([
   ["a message that overtakes another", ["question 0 30", "answer 10 20"], false],
 ])("numbers %s only if they happened in turn", (_, trails, expected) => {
   expect(isSequence(parse(trails))).toBe(expected);
+});
+
+test.each([
+  ["Friday?", ["Where?"]],
+  ["Where?", []],
+])("while “%s” is in flight, its link has the trails %j", (label, expected) => {
+  const way = { from: "a", to: "b" };
+  const nodes = ["a", "b"].map((id, x) => ({ id, kind: "server", place: { x, y: 0.5 } }));
+  const layout = layOut(nodes, 800, 400, false);
+  const paths = pathsOf(pairsOf({ nodes, links: [way] } as unknown as Manifest), layout);
+  const frame = {
+    scene: { trails: [{ ...way, label: "Where?" }], highlight: null, arrows: [] },
+    plan: { layout, paths, states: new Map() },
+    marks: [{ ...way, label }],
+    ghosts: [],
+  } as unknown as RenderFrame;
+  expect(visibleTrails(frame).map((trail) => trail.label)).toEqual(expected);
 });

@@ -1,7 +1,7 @@
 /** Plays one step (beat) of a scene on the canvas. */
 import type { LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
 import { wait, type LessonSession } from "./lesson-session.ts";
-import type { OpenRun, SceneRuns } from "./scene-runs.ts";
+import { waysBetween, type OpenRun, type SceneRuns } from "./scene-runs.ts";
 
 /** How long playback pauses when a lesson step contains a `halt` instruction, in wall ms. */
 const HALT_DURATION = 900;
@@ -33,6 +33,7 @@ export class BeatPlayer {
       0,
       run,
       run.segment.opens,
+      Infinity,
     );
   }
 
@@ -48,7 +49,7 @@ export class BeatPlayer {
     const own = stops[offset]!;
     const played = stops.findLastIndex((ends, i) => i <= offset && ends.length > 0);
     const since = stops.slice(0, Math.max(0, played)).flat().at(-1) ?? segment.opens;
-    this.#show(scene, index, run, since);
+    this.#show(scene, index, run, since, own.at(-1) ?? before);
     const plays =
       how !== "end" && own.length > 0 && !this.session.lab.page.getState().reducedMotion;
     // The previous step may still be playing if the learner skipped the rest of it.
@@ -84,9 +85,12 @@ export class BeatPlayer {
     part: number,
     run: OpenRun,
     since: number,
+    until: number,
   ): void {
     const { opens } = run.segment;
     const beat = parts.slice(0, part + 1).findLast((entry) => entry.type === "beat");
+    const busy = waysBetween(run.traces, since, until);
+    for (const way of beat?.light?.ways ?? []) busy.add(way);
     this.session.lab.page.setState({
       staged: {
         places: stage,
@@ -94,6 +98,8 @@ export class BeatPlayer {
         ways: run.ways,
         span: { from: opens, to: run.stops.flat().at(-1) ?? opens + 1 },
         since,
+        // A toy's sliders change the run, so any link may be needed.
+        busy: beat?.sliders ? undefined : busy,
         rings,
         light: beat?.light ?? null,
         figures: beat?.figures ?? figures,

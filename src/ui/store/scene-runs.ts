@@ -18,6 +18,21 @@ export interface OpenRun {
   /** One list per lesson step in `segment`. Each holds the end times of that step's instructions, in simulated µs. */
   readonly stops: readonly (readonly number[])[];
   readonly ways: ReadonlySet<string>;
+  /** The events of the run and of the second run, which has none if the scene shows only one. */
+  readonly traces: readonly Run["rows"]["all"][];
+}
+
+/** Returns the link directions, such as `n1>n2`, that have a message on them between two times, in simulated µs. */
+export function waysBetween(traces: OpenRun["traces"], since: number, until: number): Set<string> {
+  return new Set(
+    traces.flatMap((rows) => {
+      const ways = new Map<number, string>();
+      for (const { type, time, node, peer, message } of rows)
+        if (type === "send" && time <= until) ways.set(message, `${node}>${peer}`);
+        else if ((type === "deliver" || type === "drop") && time <= since) ways.delete(message);
+      return [...ways.values()];
+    }),
+  );
 }
 
 export class SceneRuns {
@@ -81,12 +96,14 @@ export class SceneRuns {
     }
     const otherRows = await this.#openSecond(segment, stops.flat().at(-1) ?? segment.opens);
     if (!isCurrent()) return null;
-    const sent = [...rows, ...otherRows].filter(({ type }) => type === "send");
+    // The lab changes its lists of events in place.
+    const traces = [[...rows], [...otherRows]];
     return (this.#open = {
       scene,
       segment,
       stops,
-      ways: new Set(sent.map(({ node, peer }) => `${node}>${peer}`)),
+      ways: waysBetween(traces, -1, Infinity),
+      traces,
     });
   }
 

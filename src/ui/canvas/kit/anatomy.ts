@@ -2,7 +2,7 @@
  * Computes where each part of a node goes. The result depends on the node's body, room, and name, but never on its
  * contents, so the layout holds still while a run plays. Coordinates are relative to the body's center, before scaling.
  */
-import type { Body, Room } from "../../../worker/messages/frame.ts";
+import type { Body, NodeFrame, Room } from "../../../worker/messages/frame.ts";
 import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 import { boxAround, grow, union, type Box } from "../geometry.ts";
 
@@ -165,6 +165,30 @@ export function anatomyOf(info: NodeInfo, name: string, detail: Detail): Anatomy
     solid,
     footprint: union([own, ...Object.values(slots)]),
   };
+}
+
+/** Returns the anatomy with the parts under the body moved up into the room that the parts above them don't use. */
+export function closeGaps(anatomy: Anatomy, view: NodeFrame["view"]): Anatomy {
+  const { kind, room, body } = anatomy;
+  const slots = { ...anatomy.slots };
+  // The share of each slot that is in use, from top to bottom. Only a user's empty rows and photos have no placeholder.
+  const shares = {
+    rows: kind === "user" ? (view.rows?.length ?? 0) / room.rows! : 1,
+    outcomes: 1,
+    photos: kind === "user" ? view.photos?.length : 1,
+    ranges: view.ranges?.length,
+    certificate: view.certificate && 1,
+    tickets: view.tickets?.length,
+    status: 1,
+  };
+  let lift = 0;
+  for (const [slot, share = 0] of Object.entries(shares) as [Slot, number?][]) {
+    const box = slots[slot];
+    if (!box || box.y < body.y + body.height) continue;
+    slots[slot] = { ...box, y: box.y - lift };
+    lift += box.height * Math.max(0, 1 - share);
+  }
+  return { ...anatomy, slots };
 }
 
 /** Returns where an emblem goes: in a person's hand, or on a container's top left corner. It stays inside the margin for marks. */

@@ -4,7 +4,7 @@ import { roleOf, toneOf, type Palette, type Tone } from "../colors.ts";
 import type { DrawContext } from "../draw-context.ts";
 import { centerOf, placeBox, type Box } from "../geometry.ts";
 import type { NodePosition } from "../layout.ts";
-import { figureScale, LINE_HEIGHT, nameSize, type Anatomy } from "./anatomy.ts";
+import { closeGaps, figureScale, LINE_HEIGHT, nameSize, type Anatomy } from "./anatomy.ts";
 import {
   drawBalancer,
   drawBroker,
@@ -24,7 +24,15 @@ import { drawLockedRows } from "./locked-rows.ts";
 import { lookOf } from "./looks.ts";
 import { drawBackMarks, drawMarks } from "./marks.ts";
 import { Pen, type Dial, type Sign } from "./pen.ts";
-import { drawBubble, drawCrowd, drawOutcomes, drawUser, moodOf, speechOf } from "./people.ts";
+import {
+  drawBubble,
+  drawCrowd,
+  drawOutcomes,
+  drawUser,
+  hasHistory,
+  moodOf,
+  speechOf,
+} from "./people.ts";
 import { drawPhotos } from "./photos.ts";
 import { drawPods } from "./pods.ts";
 import {
@@ -72,7 +80,7 @@ export function drawNode(
   options: NodeOptions,
 ): DrawnNode {
   const pen = new Pen(ctx, palette);
-  const anatomy = position.anatomy!;
+  const anatomy = closeGaps(position.anatomy!, frame.view);
   const finish = finishOf(palette, anatomy, frame, options.color);
   pen.at(position, position.scale, () => {
     if (anatomy.slots.region)
@@ -92,7 +100,7 @@ export function drawNode(
         frame.status === "crashed",
       );
     drawMarks(pen, anatomy, frame, { ...options, color: finish.color });
-    drawWords(pen, position, frame, options);
+    drawWords(pen, anatomy, frame, options);
     for (const { x, y, r, shows } of pen.dials)
       if (shows !== "clock") pen.disc(x, y, r, { stroke: palette.line, width: 3 });
   });
@@ -303,7 +311,8 @@ function drawInsides(
     width: slots.outcomes.width - taken,
   };
   if (kind === "user" && hasCells && !slots.cells) drawCells(pen, free, view.cells, down);
-  else drawOutcomes(pen, free, frame);
+  else if (!slots.bubble) drawOutcomes(pen, free, frame);
+  else if (hasHistory(frame)) drawOutcomes(pen, free, frame, quiet ? "" : "requests");
 }
 
 /** Returns what a Byzantine node claims, or null if it isn't known to lie. */
@@ -315,11 +324,10 @@ export function lieOf({ view, lies, status }: NodeFrame): string | null {
 /** Draws a user's speech bubble, or any other node's status line. A lie or a metric's remark comes first. */
 function drawWords(
   pen: Pen,
-  position: NodePosition,
+  { slots, detail, room }: Anatomy,
   frame: NodeFrame,
   { quiet }: NodeOptions,
 ): void {
-  const { slots, detail, kind, room } = position.anatomy!;
   const { view, annotation } = frame;
   const lie = lieOf(frame);
   if (slots.bubble) {
@@ -334,9 +342,6 @@ function drawWords(
   const max = slots.status.width - 4;
   let lines = Math.floor(slots.status.height / LINE_HEIGHT);
   let y = slots.status.y + 10;
-  // A user has no container, so its status line moves up to meet its last row.
-  if (kind === "user" && slots.rows && slots.status.y === slots.rows.y + slots.rows.height)
-    y -= slots.rows.height * Math.max(0, 1 - (view.rows?.length ?? 0) / room.rows!);
   // A lie that would be cut off does without its verb.
   const verb = lie !== null && pen.measure(`says ${lie}`) > max - 4 ? "" : "says ";
   const alert = lie === null ? annotation : verb + lie;

@@ -117,7 +117,9 @@ export function drawCells(
   });
 }
 
-/** Draws a strip of initials. A member with a warning is pale, and a bad one is replaced by a cross. */
+const ROSTER_TINTS = { plain: 0.08, good: 0.36, warning: 1, bad: 1 };
+
+/** Draws a strip of initials. Healthy members are pale, so that a warning or the cross of a bad one stands out. */
 function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): void {
   const { surface, ink } = pen.palette;
   // The strip reaches into the body's padding, so that each initial has room.
@@ -125,7 +127,7 @@ function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): voi
   const cells = roster.map((member, i) => ({ ...member, x: box.x - 3 + (i + 0.5) * step }));
   for (const { severity, x } of cells) {
     const color = pen.colorOf(severity);
-    const fill = severity === "warning" ? pen.tint(color, 0.3) : color;
+    const fill = pen.tint(color, ROSTER_TINTS[severity]);
     pen.rect({ ...box, x: x - step / 2 + 0.3, width: step - 0.6 }, 2, { fill });
   }
   const y = box.y + box.height / 2;
@@ -134,7 +136,7 @@ function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): voi
     else
       pen.text(name.charAt(0), x, y, {
         weight: 600,
-        color: severity === "warning" ? ink : surface,
+        color: severity === "warning" ? surface : ink,
       });
 }
 

@@ -17,6 +17,10 @@ const PARTS = {
     isUsed: ({ trails = [] }: Scene) => trails.length > 0,
     load: () => import("../trails.ts"),
   },
+  outlines: {
+    isUsed: ({ outlines }: Scene) => outlines.length > 0,
+    load: () => import("../outlines.ts"),
+  },
   characters: {
     isUsed: ({ faceOf }: Scene) => faceOf !== undefined,
     load: () => import("./characters.ts"),

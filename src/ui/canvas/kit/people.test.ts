@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { NodeFrame } from "../../../worker/messages/frame.ts";
 import { lightOf } from "./draw-node.ts";
-import { moodOf, outcomeMarks, speechOf } from "./people.ts";
+import { hasHistory, moodOf, outcomeMarks, speechOf } from "./people.ts";
 
 function servedNode(times: number, more: object = {}): NodeFrame {
   const recent = Array.from({ length: times }, () => "served");
@@ -15,6 +15,11 @@ test("a user who has waited too long looks it, whatever the last answer was", ()
   expect(moodOf(waiting, false)).toBe("worried");
   expect(speechOf(waiting)).toEqual({ text: "Still waiting…", severity: "warning" });
   expect(outcomeMarks(waiting)).toEqual(["served", "overdue"]);
+});
+
+test("a user gets marks only if they say more than the speech bubble", () => {
+  const users = [servedNode(1), servedNode(2), servedNode(0, { overdue: 1 })];
+  expect(users.map(hasHistory)).toEqual([false, true, true]);
 });
 
 test("a user who makes no requests has the mood of their status line", () => {

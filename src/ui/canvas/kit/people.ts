@@ -99,6 +99,8 @@ export function drawCrowd(pen: Pen, mood: Mood): void {
   pen.at({ x: 0, y: 5 }, 0.84, () => drawBust(pen, 2, mood));
 }
 
+const LABEL = { weight: 500, align: "left", plate: true } as const;
+
 /** The most hourglasses that a node shows, so that they don't crowd out its outcomes. */
 const MAX_HOURGLASSES = 3;
 
@@ -111,17 +113,25 @@ export function outcomeMarks({ outcomes, overdue = 0 }: NodeFrame): (Service | "
   return [...(outcomes?.recent ?? []), ...waiting];
 }
 
+/** Returns whether a user's marks say more than the speech bubble, which has only the latest outcome. */
+export function hasHistory({ outcomes, overdue = 0 }: NodeFrame): boolean {
+  return overdue > 0 || (outcomes?.recent.length ?? 0) > 1;
+}
+
 /**
  * Fills a box with a node's latest requests, oldest first: a dot if served, a ring if degraded, a cross if failed, and
- * an hourglass if overdue.
+ * an hourglass if overdue. The `label` comes first, for as long as it fits on their line.
  */
-export function drawOutcomes(pen: Pen, box: Box, frame: NodeFrame): void {
+export function drawOutcomes(pen: Pen, box: Box, frame: NodeFrame, label = ""): void {
   const step = box.width >= 140 || box.height < 24 ? 14 : 11;
   const columns = Math.floor(box.width / step);
   const shown = outcomeMarks(frame).slice(-columns * Math.floor(box.height / step));
   if (shown.length === 0) return;
   const width = Math.min(columns, shown.length) * step;
-  const left = box.x + (box.width - width) / 2;
+  const needed = label ? pen.measure(label, LABEL) + 4 : 0;
+  const indent = shown.length > 1 && width + needed <= box.width ? needed : 0;
+  const left = box.x + (box.width - width + indent) / 2;
+  if (indent > 0) pen.text(label, left - indent, box.y + 8, { ...LABEL, color: pen.palette.ink2 });
   pen.plate({ x: left, y: box.y + 1, width, height: Math.ceil(shown.length / columns) * step });
   const { ctx, palette } = pen;
   const r = step * 0.29;

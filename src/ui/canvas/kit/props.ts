@@ -63,7 +63,7 @@ export function describeLock(
   { holder, label, token }: Part<"lock">,
   nameOf: (id: string) => string,
 ): string {
-  if (holder === null) return "lock free";
+  if (holder === null) return "unlocked";
   return `lock${label === undefined ? "" : ` on ${label}`} held by ${nameOf(holder)}${token === undefined ? "" : ` with token ${token}`}`;
 }
 

@@ -160,7 +160,10 @@ export function readerText(
   return `${name}${failed ? ` ${down}` : ""}${lag > 1 ? ` · ${behind}` : ""}`;
 }
 
-/** Draws a flag under each reader's offset. Flags that would overlap move apart, and their pointers stay in place. */
+/**
+ * Draws a flag under each reader's offset. Flags that would overlap move apart, and their pointers stay in place.
+ * The flag of a reader whose entry has scrolled off the tape points to the left.
+ */
 function drawReaders(
   pen: Pen,
   tape: Tape,
@@ -185,7 +188,14 @@ function drawReaders(
       ? { fill: palette.broken, ink: palette.surface }
       : palette.terms[i % 2 === 0 ? 7 : 5]!;
     const base = Math.max(x + 10, Math.min(x + width - 10, tip));
-    pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, { fill });
+    if (xOf(reader.offset) > line.x)
+      pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, {
+        fill,
+      });
+    else if (i === 0)
+      pen.path(`M${x - 11} ${line.y + 16.5} L${x + 4} ${line.y + 7} L${x + 4} ${line.y + 26} Z`, {
+        fill,
+      });
     pen.rect({ x, y: line.y + 7, width, height: 19 }, 6, { fill });
     pen.text(readerText(tape, reader, plain), x + width / 2, line.y + 16.5, {
       color: ink,
