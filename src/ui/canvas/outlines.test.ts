@@ -16,7 +16,12 @@ test.each([0, 6, 12])("an outline that is grown by %i px stays on the canvas", (
 
 test("an outline without a label reserves no box", () => {
   const ctx = { measureText: () => ({ width: 40 }) } as unknown as DrawContext;
-  const outlines = ["", "read"].map((label): Outline => ({ label, nodes: ["n1"], tone: "read" }));
+  const outlines = ["", "read"].map((label): Outline => ({
+    label,
+    nodes: ["n1"],
+    tone: "read",
+    incomplete: false,
+  }));
   const boxes = placeOutlineLabels(ctx, {} as Palette, layout, outlines);
   expect(boxes.map(({ outline }) => outline.label)).toEqual(["read"]);
 });
