@@ -10,39 +10,54 @@ import type { Layout, NodePosition } from "./layout.ts";
 const ROUND = 22;
 const CORNERS = 40;
 
+/** Calls `paint` for each outline, with its shape as the current path. */
+function traceEach(
+  ctx: DrawContext,
+  layout: Layout,
+  outlines: readonly Outline[],
+  paint: (outline: Outline) => void,
+): void {
+  outlines.forEach((outline, i) => {
+    const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
+    if (positions.length === 0) return;
+    const edge = hull(positions, grownBy(i), layout);
+    ctx.beginPath();
+    edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
+    ctx.closePath();
+    paint(outline);
+  });
+}
+
+/** Tints the inside of each outline. */
+export function fillOutlines(
+  ctx: DrawContext,
+  palette: Palette,
+  layout: Layout,
+  outlines: readonly Outline[],
+): void {
+  traceEach(ctx, layout, outlines, (outline) => {
+    ctx.globalAlpha = 0.11;
+    ctx.fillStyle = colorOf(palette, outline);
+    ctx.fill();
+    ctx.globalAlpha = 1;
+  });
+}
+
+/** Draws the edge and the label of each outline. */
 export function drawOutlines(
   ctx: DrawContext,
   palette: Palette,
   layout: Layout,
   outlines: readonly Outline[],
 ): void {
-  outlines.forEach((outline, i) => {
-    const positions = outline.nodes.flatMap((id) => layout.positions.get(id) ?? []);
-    if (positions.length === 0) return;
-    const color = colorOf(palette, outline);
-    const edge = hull(positions, grownBy(i), layout);
-    ctx.beginPath();
-    edge.forEach(([x, y], at) => (at === 0 ? ctx.moveTo(x, y) : ctx.lineTo(x, y)));
-    ctx.closePath();
-    ctx.globalAlpha = 0.11;
-    ctx.fillStyle = color;
-    ctx.fill();
-    ctx.globalAlpha = 1;
-    ctx.strokeStyle = color;
+  traceEach(ctx, layout, outlines, (outline) => {
+    ctx.strokeStyle = colorOf(palette, outline);
     ctx.lineWidth = Math.max(2, layout.r * 0.07);
     ctx.lineJoin = "round";
     if (outline.incomplete) ctx.setLineDash([layout.r * 0.26, layout.r * 0.2]);
     ctx.stroke();
     ctx.setLineDash([]);
   });
-}
-
-export function drawOutlineLabels(
-  ctx: DrawContext,
-  palette: Palette,
-  layout: Layout,
-  outlines: readonly Outline[],
-): void {
   for (const { x, y, width, height, outline } of placeOutlineLabels(
     ctx,
     palette,

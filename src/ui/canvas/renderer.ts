@@ -302,7 +302,7 @@ export class Renderer {
     plan.decor?.drawGround(pen);
     const { highlight, outlines } = scene;
     // An outline's tint would muddy a spotlight under it.
-    lazyParts.outlines?.drawOutlines(ctx, palette, plan.layout, outlines);
+    lazyParts.outlines?.fillOutlines(ctx, palette, plan.layout, outlines);
     for (const node of spotlitNodes(highlight, plan.layout)) drawSpotlight(pen, node);
     const stalled = scene.network.stalls?.partition ?? false;
     if (plan.boundary)
@@ -322,7 +322,7 @@ export class Renderer {
     plan.decor?.drawLabels(pen);
     map?.drawLabels(pen, plan, labelBoxes(ctx, renderFrame));
     this.figures = pen;
-    lazyParts.outlines?.drawOutlineLabels(ctx, palette, plan.layout, outlines);
+    lazyParts.outlines?.drawOutlines(ctx, palette, plan.layout, outlines);
     if (plan.boundary)
       drawBoundary(
         ctx,

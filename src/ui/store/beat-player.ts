@@ -89,8 +89,9 @@ export class BeatPlayer {
   ): void {
     const { opens } = run.segment;
     const beat = parts.slice(0, part + 1).findLast((entry) => entry.type === "beat");
-    const busy = waysBetween(run.traces, since, until);
-    for (const way of beat?.light?.ways ?? []) busy.add(way);
+    const busy = run.traces.map(
+      (trace) => new Set([...waysBetween(trace, since, until), ...(beat?.light?.ways ?? [])]),
+    );
     this.session.lab.page.setState({
       staged: {
         places: stage,

@@ -12,7 +12,7 @@ const traceOf = (...messages: string[]) =>
     ] as TraceRow[];
   });
 
-test("a beat's links are those with a message in flight during it, in either run", () => {
-  const traces = [traceOf("a>b 0 10", "b>c 5 30", "c>d 21 25"), traceOf("d>a 12 15")];
-  expect([...waysBetween(traces, 10, 20)]).toEqual(["b>c", "d>a"]);
+test("a beat's links are those with a message in flight during it", () => {
+  const trace = traceOf("a>b 0 10", "b>c 5 30", "c>d 21 25", "d>a 12 15");
+  expect(waysBetween(trace, 10, 20)).toEqual(["b>c", "d>a"]);
 });

@@ -22,17 +22,13 @@ export interface OpenRun {
   readonly traces: readonly Run["rows"]["all"][];
 }
 
-/** Returns the link directions, such as `n1>n2`, that have a message on them between two times, in simulated µs. */
-export function waysBetween(traces: OpenRun["traces"], since: number, until: number): Set<string> {
-  return new Set(
-    traces.flatMap((rows) => {
-      const ways = new Map<number, string>();
-      for (const { type, time, node, peer, message } of rows)
-        if (type === "send" && time <= until) ways.set(message, `${node}>${peer}`);
-        else if ((type === "deliver" || type === "drop") && time <= since) ways.delete(message);
-      return [...ways.values()];
-    }),
-  );
+/** Returns the direction, such as `n1>n2`, of each message that is in flight between two times, in simulated µs. */
+export function waysBetween(rows: Run["rows"]["all"], since: number, until: number): string[] {
+  const ways = new Map<number, string>();
+  for (const { type, time, node, peer, message } of rows)
+    if (type === "send" && time <= until) ways.set(message, `${node}>${peer}`);
+    else if ((type === "deliver" || type === "drop") && time <= since) ways.delete(message);
+  return [...ways.values()];
 }
 
 export class SceneRuns {
@@ -102,7 +98,7 @@ export class SceneRuns {
       scene,
       segment,
       stops,
-      ways: waysBetween(traces, -1, Infinity),
+      ways: new Set(traces.flatMap((trace) => waysBetween(trace, -1, Infinity))),
       traces,
     });
   }

@@ -13,8 +13,8 @@ export interface SceneView {
   readonly span: { readonly from: number; readonly to: number };
   /** The time at which the current lesson step starts, in simulated µs, or null during an exercise. */
   readonly since: number | null;
-  /** The link directions that carry a message during the current step, or that the step highlights. */
-  readonly busy?: ReadonlySet<string> | undefined;
+  /** For each run, the link directions that carry a message during the current step, or that the step highlights. */
+  readonly busy?: readonly ReadonlySet<string>[] | undefined;
   /** Set during an exercise in which the learner clicks links. */
   readonly picksLinks?: boolean;
   /** The names of the figures beside the text. */
