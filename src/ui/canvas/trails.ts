@@ -22,7 +22,7 @@ const ORDINALS = ["1st", "2nd", "3rd", "4th"];
 const STEP = 6;
 
 /** How far an arrow is from its link, in px, if it's alone, if the link has traffic the other way, and if a message is on its side. */
-const LANES = { alone: 0, oncoming: 8, passing: 23 };
+const OFFSETS = { alone: 0, oncoming: 8, passing: 23 };
 
 /** An arrow of this length, in px, has room for a message beside it or a label on it. */
 const LONG = 220;
@@ -85,10 +85,10 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
     const color = value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
     const isPassing = frame.marks.some(goes(from, to));
     const isShared = others.some(goes(to, from));
-    const lane = LANES[isPassing ? "passing" : isShared ? "oncoming" : "alone"];
+    const offset = OFFSETS[isPassing ? "passing" : isShared ? "oncoming" : "alone"];
     const count = Math.ceil(path.length / STEP);
     const points = Array.from({ length: count + 1 }, (_, i) => {
-      const point = alongLink(path, from, i / count, lane * scale);
+      const point = alongLink(path, from, i / count, offset * scale);
       const around = boxAround(point.at, 18 * scale, 18 * scale);
       return occupied.some((box) => boxesOverlap(box, around)) ? null : point;
     });
