@@ -32,6 +32,7 @@ const LESSON_PARTS = [
   "ui/features/inspect/LieForm.tsx",
   "ui/components/position-popover.ts",
   "ui/canvas/trails.ts",
+  "ui/canvas/outlines.ts",
   "ui/canvas/kit/characters.ts",
   "ui/canvas/kit/world-map.ts",
   "ui/canvas/kit/hash-ring.ts",
