@@ -4,16 +4,18 @@ import type { Command, RaftMessage } from "./messages.ts";
 import type { RaftContext, RaftDisk } from "./state.ts";
 import { cellsOf, nameOf, SHOWN, storyMessage, storyStyle } from "./view.ts";
 
+const viewWithMismatch: typeof storyMessage = (sent, isBrief) => {
+  const [view, reply] = [storyMessage(sent, isBrief), sent as RaftMessage];
+  // Only a failed consistency check suggests an index to try next.
+  return reply.type === "AppendEntriesReply" && !reply.success && reply.index > 0
+    ? { ...view, label: "no match", tone: "traitor" }
+    : view;
+};
+
 /** Draws a server with its log beside it, so that all the logs line up. */
 export const logRenderer = createRenderer<RaftContext, RaftDisk>({
   ...storyStyle,
-  message(sent, isBrief) {
-    const [view, reply] = [storyMessage(sent, isBrief), sent as RaftMessage];
-    // Only a failed consistency check suggests an index to try next.
-    return reply.type === "AppendEntriesReply" && !reply.success && reply.index > 0
-      ? { ...view, label: "no match", tone: "traitor" }
-      : view;
-  },
+  message: viewWithMismatch,
   room: { tapes: { count: 1, entries: 7 }, status: 0 },
   view(server, stateName) {
     const tape = tapeOf(server.log, server.commitIndex);
