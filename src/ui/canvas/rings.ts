@@ -1,5 +1,4 @@
 /** Draws the pulse around a node whose status, role, or term has changed. */
-import { easeCubicOut } from "d3";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
 import { circle, type DrawContext } from "./draw-context.ts";
 import type { Palette, Tone } from "./colors.ts";
@@ -35,7 +34,8 @@ export function drawPulses(
     const position = layout.positions.get(pulse.node);
     const fraction = (now - pulse.began) / PULSE;
     if (!position || fraction < 0 || fraction >= 1) continue;
-    traceHalo(ctx, position, layout.r * 0.36 * easeCubicOut(fraction));
+    // The ring slows down as it spreads. D3's easing functions would add half a kilobyte to every lesson.
+    traceHalo(ctx, position, layout.r * 0.36 * (1 - (1 - fraction) ** 3));
     ctx.globalAlpha = (1 - fraction) * 0.7;
     ctx.strokeStyle = palette.tone[pulse.tone];
     ctx.lineWidth = Math.max(1.5, layout.r * 0.09 * (1 - fraction));
