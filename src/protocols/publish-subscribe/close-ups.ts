@@ -174,7 +174,7 @@ export const nextBatch = defineMetric<{ readonly from: Micros; readonly to: Micr
           : { title: "empty", emblem: "zzz", state: "open" };
       });
       const waited = wait ? ((wait.to ?? world.time) - wait.from) / SECOND : 0;
-      const below = `Time until the coupon: ${waited.toFixed(1)} s`;
+      const below = `Wait for the coupon: ${waited.toFixed(1)} s`;
       return { type: "cards", title: `A batch of ${length}`, rows: [{ cards }], below };
     },
   },
