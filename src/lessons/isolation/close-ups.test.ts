@@ -22,6 +22,11 @@ test("Bob aborts because his snapshot no longer matches", () => {
   expect(figureAt("5-first-committer", 1.65, "snapshots")).toMatchObject({ rows: [{ cards }] });
 });
 
+test("the schedule colors a step by its kind, whatever its value", () => {
+  const cells = [{ text: "read\nKim", epoch: 1 }, null, { text: "insert\nLee", epoch: 4 }];
+  expect(figureAt("4-snapshot", 1.2, "schedule")).toMatchObject({ rows: [{ cells }, {}] });
+});
+
 test("aborting Bob breaks the cycle", () => {
   expect(figureAt("8-pivot", 1.58, "precedence")).toMatchObject({
     graphs: [{ verdict: "a cycle" }],

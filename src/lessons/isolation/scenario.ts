@@ -47,12 +47,12 @@ function variantOf({ clients, delay = "100ms" }: Choices) {
   const spread = Math.round(mean / 5);
   const latency = isTested ? uniformMs(8, 8) : uniformMs(mean - spread, mean + spread);
   const wide = { ann: { x: 0.1, y: 0.6 }, bob: { x: 0.9, y: 0.6 } };
-  const narrow = { ann: { x: 0.1, y: 0.1 }, bob: { x: 0.1, y: 0.9 } };
+  const narrow = { ann: { x: 0.9, y: 0.1 }, bob: { x: 0.9, y: 0.9 } };
   return {
     nodes: [STORE, ...(isTested ? [test] : doctors)],
     links: (from: NodeSpec, to: NodeSpec) => (from.kind === to.kind ? null : { latency }),
     layout: { db: { x: 0.5, y: 0.4 }, ...(isTested ? { tester: wide.ann } : wide) },
-    portrait: { db: { x: 0.9, y: 0.5 }, ...(isTested ? { tester: narrow.ann } : narrow) },
+    portrait: { db: { x: 0.1, y: 0.5 }, ...(isTested ? { tester: narrow.ann } : narrow) },
     board: { figure: isTested ? "orders" : "schedule", side: "below" as const },
   };
 }

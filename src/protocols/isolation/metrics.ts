@@ -4,14 +4,12 @@ import {
   errorCount,
   metricValue,
   nodeSelectors,
-  valueColor,
   type NodeId,
   type TableCell,
 } from "#sdk";
 import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
 import { followHistory, NO_HISTORY, type History } from "./history.ts";
 import { DOCTORS, hasDocuments } from "./settings.ts";
-import { inkOf, type Values } from "./store.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -51,7 +49,7 @@ export const orders = defineMetric<Orders>({
   figure({ results, aborted }) {
     if (!results) return null;
     const cells = ORDERS.map((order, i): TableCell => {
-      const text = order.map((step) => (step === "a" ? "●" : "○")).join("");
+      const text = order.map((step) => (step === "a" ? "▲" : "○")).join("");
       if (i >= results.length) return { text, state: "open" };
       if (results[i]) return { text: `${text} ✗`, tone: "traitor" };
       return { text: `${text} ${aborted.includes(i) ? "↻" : "✓"}`, tone: "client" };
@@ -62,7 +60,7 @@ export const orders = defineMetric<Orders>({
     const rows = [0, 3, 6, 9, 12, 15, 18].map(row);
     return {
       type: "table",
-      title: "Every schedule (● Ann, ○ Bob)",
+      title: "Every schedule (▲ Ann, ○ Bob)",
       rows,
       ...(results.length > 0 && { below }),
     };
@@ -105,10 +103,13 @@ function append(state: Schedule, by: NodeId, cell: TableCell): Schedule {
   return { ...state, steps: steps.slice(-SHOWN), isCut: steps.length > SHOWN };
 }
 
-/** Returns a narrow cell with the verb on its own line, in the color of the first value. */
-const cellOf = (text: string, values: Values): TableCell => ({
+/** The colors of reads (blue) and writes (purple), which differ from those of aborts and anomalies. */
+const [READ, WRITE] = [1, 4];
+
+/** Returns a narrow cell with the verb on its own line. */
+const cellOf = (text: string, epoch: number): TableCell => ({
   text: text.replace(" ", "\n").replace(", ", "\n"),
-  epoch: valueColor(inkOf(Object.values(values)[0])),
+  epoch,
 });
 
 function fails(text: string) {
@@ -121,13 +122,13 @@ export const schedule = defineMetric<Schedule>({
   start: () => ({ steps: [], isCut: false, history: NO_HISTORY }),
   on: {
     log: {
-      read: (state, { by, rows }) => append(state, by, cellOf(describeRead(rows), rows)),
-      wrote: (state, { by, writes }) => append(state, by, cellOf(describeWrite(writes), writes)),
+      read: (state, { by, rows }) => append(state, by, cellOf(describeRead(rows), READ)),
+      wrote: (state, { by, writes }) => append(state, by, cellOf(describeWrite(writes), WRITE)),
       committed: (state, { by, writes }, _, { settings }) =>
         append(
           state,
           by,
-          hasDocuments(settings) ? cellOf(describeWrite(writes), writes) : { text: "commit" },
+          hasDocuments(settings) ? cellOf(describeWrite(writes), WRITE) : { text: "commit" },
         ),
       late: fails("abort"),
       invalid: fails("abort"),
