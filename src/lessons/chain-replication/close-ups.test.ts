@@ -20,6 +20,12 @@ test("the lease ends while the master is still waiting", () => {
   });
 });
 
+test("no arrow of the chain crosses a partition", () => {
+  expect(figureOf(play(scenario, "5-cut-off.txt", 1.6), "chain")).toMatchObject({
+    arrows: [{ from: "n1", to: "n2" }],
+  });
+});
+
 test("a write stays in a Sent list until the ack comes back", () => {
   expect(figureOf(play(scenario, "1-write.txt", 1.42), "departures")).toMatchObject({
     rows: [

@@ -52,9 +52,13 @@ function cluster({ replicas = "3", load }: Choices) {
     c2: { x: 0.8, y: 0.92 },
     ...(hasLoad && { web: { x: 0.5, y: 0.94 } }),
   };
+  const skipsTwo = (a: string, b: string) =>
+    ids.includes(a) && ids.includes(b) && Math.abs(ids.indexOf(a) - ids.indexOf(b)) > 2;
   return {
     nodes,
     layout,
+    // In a long chain, the links between distant servers would hide the chain itself.
+    ...(ids.length > 5 && { isSpareLink: skipsTwo }),
     renderers: createRenderers(ids.length),
     portrait: { ...layout, [MASTER]: { x: 0.5, y: 0 }, c1: { x: 0, y: 1 }, c2: { x: 1, y: 1 } },
     timers: ["heartbeat", "check", ...clientTimers, "lease"].concat(

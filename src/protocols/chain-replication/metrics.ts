@@ -202,11 +202,15 @@ export const throughput = defineMetric<Served>({
   },
 });
 
+/** Draws an arrow from each server to its successor, unless that link is cut. */
 const chain = figureMetric("chain", (world) => ({
   type: "arrows",
   arrows: chainIn(world)
     .slice(1)
-    .map((to, i) => ({ from: chainIn(world)[i]!, to, tone: "plain" })),
+    .map((to, i) => ({ from: chainIn(world)[i]!, to, tone: "plain" as const }))
+    .filter(
+      ({ from, to }) => !world.network.link(world.node(from).index, world.node(to).index)!.cut,
+    ),
 }));
 
 /** Shows each server's read rate as a bar, against the most that one server can answer. */
