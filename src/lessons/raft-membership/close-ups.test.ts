@@ -29,3 +29,15 @@ test("a dead voter still counts toward the total", () => {
     { value: "2", stamp: "needs 3" },
   ]);
 });
+
+test("a leader’s outline keeps its color when another leader comes or goes", () => {
+  const outlinesAt = (seconds: number) =>
+    figureOf(play(scenario, "7-two-changes-of-one-list.txt", seconds), "majorities");
+  const c = { label: expect.stringContaining("n3"), tone: "write" };
+  const a = { label: expect.stringContaining("n1"), tone: "read" };
+  expect([5.045, 5.88, 7.41].map(outlinesAt)).toMatchObject([
+    { outlines: [c, a] },
+    { outlines: [a] },
+    { outlines: [a, c] },
+  ]);
+});

@@ -76,12 +76,13 @@ export const majorities = figureMetric("majorities", (world) => ({
     .flatMap((server) => (server.stateName === "leader" ? (raftOf(server) ?? []) : []))
     .toSorted((a, b) => a.currentTerm - b.currentTerm)
     .flatMap((leader) => listsIn(leader.members.configuration).map((list) => ({ leader, ...list })))
-    .map(({ leader, name, voters }, i): Outline => {
+    .map(({ leader, name, voters }, i, all): Outline => {
       const nodes = voters.filter((peer) => supports(peer, leader));
       return {
         nodes,
         label: `${name ?? leader.id}: ${nodes.length} of ${voters.length}`,
-        tone: i === 0 ? "write" : "read",
+        // The colors alternate from the oldest leader’s term, so its successor keeps its color when it steps down.
+        tone: (all[0]!.leader.currentTerm + i) % 2 === 1 ? "write" : "read",
         incomplete: nodes.length < majority(voters.length),
       };
     }),
