@@ -88,16 +88,6 @@ function stored({ balance = CAPITAL, parts = [], channels = {} }: Partial<BankDi
   };
 }
 
-const PHOTOS = 2;
-
-/** Returns a dashed picture if a payment has arrived out of order and is waiting for its turn. */
-function waitingAt({ channels }: Bank): NonNullable<NodeView["photos"]> {
-  const held = Object.values(channels).flatMap(({ waiting }) => waiting);
-  return held.some(({ type }) => type === "Payment")
-    ? [{ value: "money", label: "waiting", subject: "envelope", pending: true }]
-    : [];
-}
-
 function statusOf(bank: Bank) {
   const held = Object.values(bank.channels).flatMap(({ waiting }) => waiting).length;
   if (held > 0)
@@ -112,7 +102,7 @@ function statusOf(bank: Bank) {
 
 export const renderer = createRenderer<Bank, BankDisk>({
   body: "database",
-  room: { rows: 1, photos: PHOTOS },
+  room: { rows: 1, photos: 2 },
   stateStyles,
   logEvents,
   help,
@@ -120,8 +110,7 @@ export const renderer = createRenderer<Bank, BankDisk>({
   view(bank) {
     const { fields, ...shown } = stored(bank);
     const next = onDisk({ "pays next": payeeOf(bank) });
-    const photos = [...shown.photos, ...waitingAt(bank)].slice(0, PHOTOS);
-    return { ...shown, photos, ...statusOf(bank), fields: [...fields, ...next] };
+    return { ...shown, ...statusOf(bank), fields: [...fields, ...next] };
   },
   down: stored,
 });
