@@ -89,13 +89,11 @@ function salesOf({
     const isDuplicate = recent.find(({ id }) => id === job.id) !== job;
     return { text: job.from, severity: isDuplicate ? "bad" : "plain" } as const;
   });
-  if (tickets.some(({ severity }) => severity === "bad"))
-    return { tickets, caption: "sold twice", severity: "bad" };
-  return {
-    tickets,
-    caption:
-      start > 1 ? `${count} sold since boot` : plural(count, "{n} ticket sold", "{n} tickets sold"),
-  };
+  const duplicate = tickets.findLast(({ severity }) => severity === "bad");
+  if (duplicate) return { tickets, caption: `${duplicate.text} paid twice`, severity: "bad" };
+  if (start > 1) return { tickets, caption: `${count} sold since boot` };
+  if (count > tickets.length) return { tickets, caption: `last 2 of ${count} sold` };
+  return { tickets, caption: plural(count, "{n} ticket sold", "{n} tickets sold") };
 }
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
