@@ -21,6 +21,12 @@ test("a slow clock shows time left on an expired lease", () => {
   });
 });
 
+test("a newer token raises the fence", () => {
+  expect(figureOf(play(scenario, "5-fencing-token.txt", 5.45), "fence")).toMatchObject({
+    rows: [{ cards: [{ value: "#34" }, { title: "Old fence", value: "#33", stamp: "now #34" }] }],
+  });
+});
+
 test("the storage rejects the older token", () => {
   expect(figureOf(play(scenario, "5-fencing-token.txt", 7.55), "fence")).toMatchObject({
     rows: [{ cards: [{ value: "#33", stamp: "rejected" }, { value: "#34" }] }],

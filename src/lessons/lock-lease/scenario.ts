@@ -142,6 +142,7 @@ export const scenario = lesson({
     rejected: "too late",
     "The fence is the highest token seen before": "Is this number too old?",
     "The fence": "Biggest so far",
+    "Old fence": "Biggest before",
     crashed: "went home",
     Lease: "Turn",
     lease: "turn",

@@ -90,6 +90,7 @@ export const fence = defineChecks<typeof logEvents>().defineMetric<Check | null>
   figure(check) {
     if (!check) return null;
     const { client, token, newest, value, isAccepted } = check;
+    const isRaised = token > newest;
     const cards: Card[] = [
       {
         title: `${client}’s ${value === undefined ? "read" : "write"}`,
@@ -100,7 +101,8 @@ export const fence = defineChecks<typeof logEvents>().defineMetric<Check | null>
         stamp: isAccepted ? "accepted" : "rejected",
       },
       {
-        title: "The fence",
+        title: isRaised ? "Old fence" : "The fence",
+        ...(isRaised && { stamp: `now #${token}` }),
         emblem: "construction",
         value: newest > 0 ? `#${newest}` : "none",
         epoch: valueColor(String(newest)),

@@ -299,6 +299,12 @@ export const holderRenderer = createRenderer<HolderContext, Pick<HolderContext, 
   down: ({ op = 0 }) => ({ fields: turnField(op) }),
 });
 
+function withBlankPadlock<View extends Pick<NodeView, "lock">>(view: View): View {
+  if (!view.lock) return view;
+  const { token: _, ...lock } = view.lock;
+  return { ...view, lock };
+}
+
 /** Returns a renderer that leaves tokens out of a node's padlock, rows, and messages. */
 export function withoutTokens(renderer: NodeRenderer): NodeRenderer {
   const { rows: _, ...room } = renderer.room;
@@ -309,12 +315,8 @@ export function withoutTokens(renderer: NodeRenderer): NodeRenderer {
       const view = renderer.message(sent);
       return { ...view, label: view.label.replace(/ #\d+$/, "") };
     },
-    view(...args) {
-      const view = renderer.view(...args);
-      if (!view.lock) return view;
-      const { token: __, ...lock } = view.lock;
-      return { ...view, lock };
-    },
+    view: (...args) => withBlankPadlock(renderer.view(...args)),
+    down: (...args) => withBlankPadlock(renderer.down(...args)),
   };
 }
 
