@@ -36,13 +36,13 @@ function treeOf(name: string): (seconds: number) => readonly string[] {
 
 const ALL = "← m1 m2 m3 m4 m5 shop mallory";
 
-test("a secret branch has no followers until it replaces the public one", () => {
+test("only the attacker follows a secret branch until it replaces the public one", () => {
   const at = treeOf("5-one-coin-twice");
   expect(at(6.15)).toEqual([
     "0",
     "1 m5 on 0",
-    `2 pays shop m4 on 1 m5 ${ALL}`,
-    "2 pays self mallory on 1 m5 open",
+    "2 pays shop m4 on 1 m5 ← m1 m2 m3 m4 m5 shop",
+    "2 pays self mallory on 1 m5 open ← mallory",
   ]);
   expect(at(6.82)).toEqual([
     "0",

@@ -74,8 +74,11 @@ export const blockTree = defineMetric<Found>({
           to === shop?.id &&
           shop.sales.some((sale) => sale.coin === coin && sale.state === "reversed"),
       );
+    // An attacker with secret blocks builds on them instead of on its public chain.
+    const hidden = secret.at(-1);
+    const tips = { ...found.tips, ...(hidden && { [hidden.miner]: hidden.id }) };
     const followers = (id: BlockId): readonly NodeId[] =>
-      world.nodes.flatMap(({ spec }) => (found.tips[spec.id] === id ? [spec.id] : []));
+      world.nodes.flatMap(({ spec }) => (tips[spec.id] === id ? [spec.id] : []));
     const first: TreeBlock = {
       id: GENESIS,
       parent: null,

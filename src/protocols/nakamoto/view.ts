@@ -169,7 +169,7 @@ function viewChain({ chain = EMPTY }: Partial<PeerDisk>) {
 const poolRow = ({ pool }: PeerContext): Row => ["payments seen", formatPayments(pool) || "none"];
 
 function percent(share: number): string {
-  return `${Math.round(1_000 * share) / 10}%`;
+  return `${Math.round(10_000 * share) / 100}%`;
 }
 
 const minerStyles = {
@@ -189,10 +189,7 @@ const minerRenderer = createRenderer<PeerContext, PeerDisk>({
     const share = percent(honestShare(miner));
     return {
       ...chain,
-      caption:
-        stateName === "joining"
-          ? "catching up"
-          : `${Math.round(100 * honestShare(miner))}% hash power`,
+      caption: stateName === "joining" ? "catching up" : `${share} hash power`,
       fields: [...fields, ...inMemory(["hash power", share, rowHelp.hashPower], poolRow(miner))],
     };
   },
@@ -306,12 +303,12 @@ const attackerRenderer = createRenderer<AttackerContext, PeerDisk>({
     const { fields, cells } = viewChain(attacker);
     const share = shareIn(settings);
     // Between attacks, she still has the last bike, whether she stole it or paid for it.
-    const hasBike =
-      delivered !== null ||
-      (secret.length === 0 && (tookBackLastCoin(attacker) || paidWithLastCoin(attacker)));
+    const gotLastBike = tookBackLastCoin(attacker) || paidWithLastCoin(attacker);
+    const hasBike = delivered !== null || (secret.length === 0 && gotLastBike);
+    const awaited = gotLastBike ? "next bike" : "not yet";
     return {
       tone: share > 0 ? "traitor" : "plain",
-      photos: [hasBike ? BIKE : { ...BIKE, label: "not yet", pending: true }],
+      photos: [hasBike ? BIKE : { ...BIKE, label: awaited, pending: true }],
       ...attackStatus(attacker),
       cells: [
         ...cells.slice(secret.length > 0 ? -2 : -SHOWN),

@@ -165,18 +165,19 @@ export function Branches({ figure }: { readonly figure: Tree }) {
 
 /**
  * Returns the visible nodes whose copy of the blockchain ends at this block. If that is every visible node and there
- * are at least two, returns `["all"]`.
+ * are at least two, returns `["all"]`. If the only exceptions are on a secret branch, returns `["the rest"]`.
  */
 function followersOf(
-  { followers }: TreeBlock,
+  { id: own, followers }: TreeBlock,
   { blocks }: Tree,
   members: readonly { readonly id: string }[] | null,
 ): readonly string[] {
   const seen = (id: string): boolean =>
     members === null || members.some((member) => member.id === id);
   const here = followers.filter(seen);
-  const everybody = blocks.flatMap((block) => block.followers.filter(seen));
-  return here.length > 1 && here.length === everybody.length ? ["all"] : here;
+  const others = blocks.filter((block) => block.id !== own && block.followers.some(seen));
+  if (here.length < 2 || others.some(({ state }) => state !== "open")) return here;
+  return [others.length > 0 ? "the rest" : "all"];
 }
 
 /** Moves the center of a label that is `width` wide so that the label stays between 0 and `limit`. */
