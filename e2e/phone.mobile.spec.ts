@@ -85,7 +85,7 @@ test("a tapped control is painted pressed before its action runs", async ({ page
       const seen = { pressed: false, acted: true };
       const look = (): void => {
         seen.pressed = element.hasAttribute("data-press-layer")
-          ? getComputedStyle(element, "::after").opacity === "1"
+          ? getComputedStyle(element, "::before").opacity === "1"
           : getComputedStyle(element).boxShadow.includes("inset");
         const { playing } = window.netsplit.state();
         seen.acted = playing || element.querySelector("input")?.checked === true;
