@@ -115,14 +115,20 @@ test("a touched node stays highlighted until the finger lifts, and then it crash
   await page.goto("./#/cap/lab");
   const node = page.locator('[data-node="n2"]');
   const first = await node.evaluateHandle((button) => {
-    const seen = { color: "" };
-    const recordColor = (): string => (seen.color = getComputedStyle(button).backgroundColor);
-    addEventListener("pointerup", recordColor, { once: true });
+    const seen = { opacity: "", color: "" };
+    const look = (): void => {
+      const { opacity, backgroundColor } = getComputedStyle(button, "::before");
+      Object.assign(seen, { opacity, color: backgroundColor });
+    };
+    addEventListener("pointerup", look, { once: true });
     return seen;
   });
   await node.tap();
   await expect(node).toHaveAccessibleName(/down/);
-  const clear = "rgba(0, 0, 0, 0)";
-  await expect(node).toHaveCSS("background-color", clear);
-  expect(["", clear]).not.toContain((await first.jsonValue()).color);
+  const opacity = () => node.evaluate((button) => getComputedStyle(button, "::before").opacity);
+  await expect.poll(opacity).toBe("0");
+  expect(await first.jsonValue()).toEqual({
+    opacity: "1",
+    color: expect.not.stringContaining("rgba(0, 0, 0, 0)"),
+  });
 });
