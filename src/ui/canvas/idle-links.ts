@@ -30,7 +30,7 @@ export function withoutIdleLinks(
       [a, b].every((end) => (costs.get(`${end}-${via}`) ?? cost) < cost),
     );
   });
-  // A link that faded to thin out a mesh may now be a node's only one.
+  // A faint link may now be a node's only link, so it's drawn at full strength.
   return kept.length > positions.size || circle
     ? kept
     : kept.map((path) => ({ ...path, faint: false }));

@@ -116,7 +116,7 @@ function attemptsFor(count: number, width: number, height: number, presenter: bo
     ...enlarged,
     { detail: "full", scale: 1, gap: width < NARROW ? 48 : 20, free: width < NARROW },
     ...(width < NARROW ? [] : [{ detail: "full", scale: 1, gap: 4 } as const]),
-    // A wide but low canvas, such as one of two runs, has room to enlarge the narrow parts.
+    // A wide, short canvas, such as one of two runs, has room to enlarge the narrow parts.
     ...(presenter && width >= NARROW ? TIGHT_SCALES : []).map(
       (scale) => ({ detail: "tight", scale, gap: 20 }) as const,
     ),

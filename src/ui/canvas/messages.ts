@@ -496,7 +496,7 @@ function besideArrow({ x, y }: Point, width: number, height: number): [number, n
 /** One label serves for identical messages that are within this many body radii of each other. */
 const SHARED_TAG_RANGE = 2.5;
 
-/** How many of the places that a label tries touch its point. A lost message's label tries only those. */
+/** The number of label positions that touch the labeled point. A lost message's label uses only these. */
 const NEAR_POINTS = 6;
 
 /** Draws labels next to messages. They're numbered only if every number fits, because a gap would be confusing. */

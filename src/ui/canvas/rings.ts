@@ -34,7 +34,7 @@ export function drawPulses(
     const position = layout.positions.get(pulse.node);
     const fraction = (now - pulse.began) / PULSE;
     if (!position || fraction < 0 || fraction >= 1) continue;
-    // The ring slows down as it spreads. D3's easing functions would add half a kilobyte to every lesson.
+    // The ring slows down as it spreads. D3's easing functions would add about 350 bytes to every lesson.
     traceHalo(ctx, position, layout.r * 0.36 * (1 - (1 - fraction) ** 3));
     ctx.globalAlpha = (1 - fraction) * 0.7;
     ctx.strokeStyle = palette.tone[pulse.tone];

@@ -342,7 +342,7 @@ function drawWords(
   const max = slots.status.width - 4;
   let lines = Math.floor(slots.status.height / LINE_HEIGHT);
   let y = slots.status.y + 10;
-  // A lie that would be cut off does without its verb.
+  // The word “says” is left out if the label would be cut off.
   const verb = lie !== null && pen.measure(`says ${lie}`) > max - 4 ? "" : "says ";
   const alert = lie === null ? annotation : verb + lie;
   if (alert !== null) {
