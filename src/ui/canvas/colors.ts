@@ -119,7 +119,7 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     good: read("--holds"),
     warning: read("--leader"),
     skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644", "#a8704a", "#f6d3b6", "#f0cfae", "#cf9566"],
-    hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d", "#26201f", "#d9a441", "#e3bb5e", "#4a3226"],
+    hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d", "#26201f", "#a8482a", "#e3bb5e", "#4a3226"],
     face: "#222222",
     coats: {
       brown: "#a9744f",

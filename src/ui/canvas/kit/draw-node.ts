@@ -311,8 +311,9 @@ function drawInsides(
     width: slots.outcomes.width - taken,
   };
   if (kind === "user" && hasCells && !slots.cells) drawCells(pen, free, view.cells, down);
-  else if (!slots.bubble) drawOutcomes(pen, free, frame);
-  else if (hasHistory(frame)) drawOutcomes(pen, free, frame, quiet ? "" : "requests");
+  else if (kind === "crowd" || room.crowd) drawOutcomes(pen, free, frame);
+  else if (hasHistory(frame, !!slots.bubble))
+    drawOutcomes(pen, free, frame, quiet ? "" : "requests");
 }
 
 /** Returns what a Byzantine node claims, or null if it isn't known to lie. */

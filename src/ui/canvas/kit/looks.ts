@@ -31,8 +31,14 @@ export const LOOKS: readonly Look[] = [
   { front: CURLY, shirt: 1, names: ["Dave", "Carl", "Dev", "Sam"] },
   { back: PUFFS, front: PARTED, shirt: 3, names: ["Eve", "Eva", "Fay", "Jo", "Nova", "Priya"] },
   { front: SPIKY, shirt: 2, names: ["Adam", "Cy", "Finn"] },
-  { back: BOB, front: BANGS, glasses: true, shirt: 6, names: ["Mallory", "Ana", "Gia", "Zoe"] },
-  { front: SHORT, glasses: true, shirt: 4, names: ["Hal"] },
+  {
+    back: BOB,
+    front: BANGS,
+    glasses: true,
+    shirt: 6,
+    names: ["Mallory", "Ana", "Dana", "Gia", "Zoe"],
+  },
+  { front: SHORT, glasses: true, shirt: 4, names: ["Eli", "Hal"] },
 ];
 
 /**

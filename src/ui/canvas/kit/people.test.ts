@@ -18,8 +18,17 @@ test("a user who has waited too long looks it, whatever the last answer was", ()
 });
 
 test("a user gets marks only if they say more than the speech bubble", () => {
-  const users = [servedNode(1), servedNode(2), servedNode(0, { overdue: 1 })];
-  expect(users.map(hasHistory)).toEqual([false, true, true]);
+  const users = [servedNode(3), servedNode(4), servedNode(0, { overdue: 1 })];
+  expect(users.map((user) => hasHistory(user, true))).toEqual([false, true, true]);
+  expect(hasHistory(servedNode(0, { outcomes: { recent: ["failed", "served"] } }), true)).toBe(
+    true,
+  );
+});
+
+test("a single failure gets a mark only if there is no speech bubble to report it", () => {
+  const failed = servedNode(0, { outcomes: { recent: ["failed"] } });
+  expect([hasHistory(failed, true), hasHistory(failed, false)]).toEqual([false, true]);
+  expect(hasHistory(servedNode(1), false)).toBe(false);
 });
 
 test("a user who makes no requests has the mood of their status line", () => {

@@ -113,9 +113,14 @@ export function outcomeMarks({ outcomes, overdue = 0 }: NodeFrame): (Service | "
   return [...(outcomes?.recent ?? []), ...waiting];
 }
 
-/** Returns whether a user's marks say more than the speech bubble, which has only the latest outcome. */
-export function hasHistory({ outcomes, overdue = 0 }: NodeFrame): boolean {
-  return overdue > 0 || (outcomes?.recent.length ?? 0) > 1;
+/** With fewer requests than this, a node shows its marks only if they add something. */
+const MANY_REQUESTS = 4;
+
+/** Returns whether a node's marks say more than its speech bubble, which has the latest outcome, or than its silence. */
+export function hasHistory(frame: NodeFrame, hasBubble: boolean): boolean {
+  const marks = outcomeMarks(frame);
+  const known = hasBubble ? frame.outcomes?.recent.at(-1) : "served";
+  return marks.length >= MANY_REQUESTS || marks.some((mark) => mark !== known);
 }
 
 /**
@@ -129,7 +134,7 @@ export function drawOutcomes(pen: Pen, box: Box, frame: NodeFrame, label = ""): 
   if (shown.length === 0) return;
   const width = Math.min(columns, shown.length) * step;
   const needed = label ? pen.measure(label, LABEL) + 4 : 0;
-  const indent = shown.length > 1 && width + needed <= box.width ? needed : 0;
+  const indent = width + needed <= box.width ? needed : 0;
   const left = box.x + (box.width - width + indent) / 2;
   if (indent > 0) pen.text(label, left - indent, box.y + 8, { ...LABEL, color: pen.palette.ink2 });
   pen.plate({ x: left, y: box.y + 1, width, height: Math.ceil(shown.length / columns) * step });
