@@ -44,8 +44,13 @@ test("the first message lost on a link direction stands for the later ones", () 
   ]);
 });
 
-test("omits messages that reached a crashed node, and shows none if there are too many", () => {
-  expect(messages(runOf([row(1, { at: 1 }), row(2, {})]), 0)).toEqual([[2, 0.5]]);
+test("a message to a crashed node stops short of it, unless it's one of many", () => {
+  expect(messages(runOf([row(1, { at: 1 })]), 0)).toEqual([[1, 0.72]]);
+  const heartbeats = [row(1, { at: 1 }), row(2, { at: 1 }), row(3, { peer: "c" })];
+  expect(messages(runOf(heartbeats), 0)).toEqual([[3, 0.5]]);
+});
+
+test("shows no messages if there are too many", () => {
   const many = Array.from({ length: 7 }, (_, i) => row(i + 1, {}));
   expect(messages(runOf(many), 0)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /**
- * Finds the messages that were dropped during one step (beat) of a lesson, so that they stay visible when the step
+ * Finds the messages that were dropped during one step (beat) or exercise, so that they stay visible when it
  * ends.
  */
 import type { DroppedMessage } from "../canvas/scene.ts";
@@ -11,15 +11,20 @@ import type { Run } from "../store/run.ts";
  */
 const MAX_DROPPED = 6;
 
+/** Messages that reached a crashed node are shown only if the step lost at most this many messages in all. */
+const MAX_WITH_CRASHED = 2;
+/** How far along its link such a message is drawn, so that the node doesn't hide it. */
+const BEFORE_CRASHED = 0.72;
+
 const known = new WeakMap<
   Run["rows"],
   { readonly key: string; readonly lost: readonly DroppedMessage[] }
 >();
 
 /**
- * Returns the messages that were dropped between `since` (in simulated µs) and the playhead. It omits messages to a
- * crashed node, because the canvas already shows that the node is down. The first message lost on a link direction
- * stands for the later ones, and its label counts them.
+ * Returns the messages that were dropped between `since` (in simulated µs) and the playhead. The first message lost on
+ * a link direction stands for the later ones, and its label counts them. Messages to crashed nodes are included only if
+ * there are very few, because more are routine traffic, such as heartbeats.
  */
 export function droppedSince(
   { rows, revision, event }: Run,
@@ -28,9 +33,10 @@ export function droppedSince(
   const key = `${revision} ${since} ${event}`;
   const before = known.get(rows);
   if (before?.key === key) return before.lost;
-  const drops = rows.all.filter(
-    ({ id, type, time, at }) => type === "drop" && id <= event && time > since && at! < 1,
+  const all = rows.all.filter(
+    ({ id, type, time }) => type === "drop" && id <= event && time > since,
   );
+  const drops = all.filter(({ at }) => at! < 1 || all.length <= MAX_WITH_CRASHED);
   const lost = (drops.length > MAX_DROPPED ? [] : drops).flatMap((row): DroppedMessage[] => {
     const { time, message, node, peer, glyph, tone, messageLabel, carries, at } = row;
     const same = drops.filter((other) => other.node === node && other.peer === peer);
@@ -42,7 +48,14 @@ export function droppedSince(
       label: `Lost: ${messageLabel}${more}`,
       ...(carries !== undefined && { value: carries }),
     };
-    return [{ packet: { id: message, from: node!, to: peer!, view }, reason: null, at: at!, time }];
+    return [
+      {
+        packet: { id: message, from: node!, to: peer!, view },
+        reason: null,
+        at: at! < 1 ? at! : BEFORE_CRASHED,
+        time,
+      },
+    ];
   });
   known.set(rows, { key, lost });
   return lost;

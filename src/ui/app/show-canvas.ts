@@ -181,7 +181,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     dropped:
       playing || (staged ? since : cast) === null ? run.dropped : droppedSince(run, since ?? -1),
     ...(!playing && since !== null && { trails: trailsSince(run, since) }),
-    busy: since === null ? undefined : staged?.busy?.[shown.live === lab.live ? 0 : 1],
+    busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
     showsAllLinks: staged?.picksLinks,
     caption: run.caption,
     selected: page.selected,

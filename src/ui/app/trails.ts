@@ -1,4 +1,4 @@
-/** Finds the messages that arrived during one step (beat) of a lesson, so that the canvas can show their paths. */
+/** Finds the messages that arrived during one step (beat) or exercise, so that the canvas can show their paths. */
 import type { TraceRow } from "../../worker/messages/frame.ts";
 import type { Trail } from "../canvas/scene.ts";
 import type { Run } from "../store/run.ts";

@@ -73,6 +73,11 @@ export function alongLink(
   return { at: { x: p.x - heading.y * lane, y: p.y + heading.x * lane }, heading };
 }
 
+/** Returns how far to the right of its link a message travels, in px, between bodies of radius `r`. */
+export function laneWidth(r: number): number {
+  return Math.max(2, r * 0.1);
+}
+
 export function glyphSize(r: number, count: number): number {
   // Messages between very small nodes are just dots.
   if (r < 9) return DOT_SIZE;
@@ -169,7 +174,7 @@ export function positionMessages(
 ): Mark[] {
   const marks: Mark[] = [];
   const all = [...packets];
-  const usual = Math.max(2, r * 0.1);
+  const usual = laneWidth(r);
   const queues = queuePositions(all, paths, usual, r, size);
   const kept = positionsAtSenders(all, (packet) => pathOf(packet, paths)?.length ?? 0, size);
   for (const packet of all) {
@@ -516,7 +521,8 @@ export function drawTags(
     tag.ordinal === undefined ? tag : { ...tag, text: `${tag.ordinal}: ${tag.text}` },
   );
   const placed = place(numbered);
-  const hasGap = numbered.some((tag) => tag.ordinal !== undefined && !placed.has(tag));
+  const shown = [...placed.keys()].map(({ ordinal }) => ordinal);
+  const hasGap = tags.some(({ ordinal }) => ordinal && !shown.includes(ordinal));
   for (const [tag, box] of hasGap ? place(tags) : placed)
     drawLabel(ctx, palette, box, tag.text, {
       font,

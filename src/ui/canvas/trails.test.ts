@@ -3,7 +3,7 @@ import type { Manifest } from "../../worker/messages/manifest.ts";
 import { layOut } from "./layout.ts";
 import { pairsOf, pathsOf } from "./link-paths.ts";
 import type { RenderFrame } from "./renderer.ts";
-import { isSequence, visibleTrails } from "./trails.ts";
+import { isSequence, messagesUnderWay, visibleTrails } from "./trails.ts";
 
 /** Parses trails such as `ask 0 10`, which has a label and the times of sending and arrival. */
 const parse = (texts: readonly string[]) =>
@@ -22,19 +22,35 @@ test.each([
   expect(isSequence(parse(trails))).toBe(expected);
 });
 
+/** Returns a paused frame of two servers, with the trails and the messages given as `a>b label`. */
+function frameOf(trails: readonly string[], messages: readonly string[]): RenderFrame {
+  const way = (text: string, i: number) => {
+    const [from, to, label] = text.split(/[> ]/);
+    return { from, to, label, pill: {}, waits: null, progress: 0.1 * (i + 1) };
+  };
+  const nodes = ["a", "b"].map((id, x) => ({ id, kind: "server", place: { x, y: 0.5 } }));
+  const layout = layOut(nodes, 800, 400, false);
+  const links = [{ from: "a", to: "b" }];
+  const paths = pathsOf(pairsOf({ nodes, links } as unknown as Manifest), layout);
+  return {
+    scene: { trails: trails.map(way), highlight: null, arrows: [] },
+    plan: { layout, paths, states: new Map() },
+    marks: messages.map(way),
+    ghosts: [],
+  } as unknown as RenderFrame;
+}
+
 test.each([
   ["Friday?", ["Where?"]],
   ["Where?", []],
 ])("while “%s” is in flight, its link has the trails %j", (label, expected) => {
-  const way = { from: "a", to: "b" };
-  const nodes = ["a", "b"].map((id, x) => ({ id, kind: "server", place: { x, y: 0.5 } }));
-  const layout = layOut(nodes, 800, 400, false);
-  const paths = pathsOf(pairsOf({ nodes, links: [way] } as unknown as Manifest), layout);
-  const frame = {
-    scene: { trails: [{ ...way, label: "Where?" }], highlight: null, arrows: [] },
-    plan: { layout, paths, states: new Map() },
-    marks: [{ ...way, label }],
-    ghosts: [],
-  } as unknown as RenderFrame;
+  const frame = frameOf(["a>b Where?"], [`a>b ${label}`]);
   expect(visibleTrails(frame).map((trail) => trail.label)).toEqual(expected);
+});
+
+test("the message in front shows the rest of its way in each direction, but not during playback", () => {
+  const frame = frameOf([], ["a>b second", "a>b first", "b>a reply"]);
+  expect(messagesUnderWay(frame).map(({ label }) => label)).toEqual(["first", "reply"]);
+  const { trails: _, ...playing } = frame.scene;
+  expect(messagesUnderWay({ ...frame, scene: playing })).toEqual([]);
 });

@@ -1,28 +1,30 @@
 /**
- * Draws the paths that messages took during one step (beat) of a lesson. They stay on the canvas when the step ends, so
- * that the paused picture shows how its state came about.
+ * Draws the paths that messages took during one step (beat) of a lesson, or during an exercise. They stay on the
+ * canvas when it ends, so that the paused picture shows how its state came about.
  */
-import { inkColor } from "./colors.ts";
 import { boxAround, boxesOverlap, type Box } from "./geometry.ts";
 import { isDirectionHighlighted } from "./highlight.ts";
 import type { Pen } from "./kit/pen.ts";
+import { messageColor } from "./kit/pills.ts";
 import { detailOf } from "./layout.ts";
 import { bend, MANY_LINKS, pathOf, type LinkPath } from "./link-paths.ts";
 import { drawArrowhead } from "./links.ts";
-import { alongLink, type Tag } from "./messages.ts";
+import { alongLink, laneWidth, type Mark, type Tag } from "./messages.ts";
 import { pathBetween, type Plan } from "./plan.ts";
 import type { RenderFrame } from "./renderer.ts";
 import type { Trail } from "./scene.ts";
 
 /** With more arrows than this, none are drawn, because they would be a tangle. */
 const MAX_TRAILS = { roomy: 8, crowded: 4 };
-/** With more different labels than there are ordinals, the arrows have none. */
+/** With more different labels than there are ordinals, only the latest ones are shown. */
 const ORDINALS = ["1st", "2nd", "3rd", "4th"];
 /** The distance between the points of an arrow, in px. */
 const STEP = 6;
 
-/** How far an arrow is from its link, in px, if it's alone, if the link has traffic the other way, and if a message is on its side. */
-const OFFSETS = { alone: 0, oncoming: 8, passing: 23 };
+/** How far an arrow is from its link, in px, if it's alone, beside another arrow, across from a message in flight, or on that message's side. */
+const OFFSETS = { alone: 0, paired: 8, oncoming: 15, passing: 23 };
+/** With more labeled messages in flight than this, none of them shows the rest of its way. */
+const MAX_AHEAD = 4;
 
 /** An arrow of this length, in px, has room for a message beside it or a label on it. */
 const LONG = 220;
@@ -72,62 +74,126 @@ function routeOf(plan: Plan, from: string, to: string): LinkPath {
   return pathOf(path.pair, a, b, bend(a, b, plan.layout));
 }
 
-/** Draws an arrow along the link of each trail, around the `occupied` boxes. Returns a tag for each different label. */
+type Stop = ReturnType<typeof alongLink>;
+
+/** Returns evenly spaced points along a link, from `start` (0 to 1) to its end. A point is null where something is in the way. */
+function stopsAlong(
+  path: LinkPath,
+  { from, start, offset }: { from: string; start: number; offset: number },
+  scale: number,
+  occupied: readonly Box[],
+): (Stop | null)[] {
+  const count = Math.ceil((path.length * (1 - start)) / STEP) || 1;
+  return Array.from({ length: count + 1 }, (_, i) => {
+    const stop = alongLink(path, from, start + ((1 - start) * i) / count, offset);
+    const around = boxAround(stop.at, 18 * scale, 18 * scale);
+    return occupied.some((box) => boxesOverlap(box, around)) ? null : stop;
+  });
+}
+
+/** Draws an arrow through the stops, unless there are too few. Returns the stops that it used. */
+function drawArrow(
+  pen: Pen,
+  stops: readonly (Stop | null)[],
+  { color, scale, isAhead }: { color: string; scale: number; isAhead: boolean },
+): Stop[] {
+  const { ctx } = pen;
+  const free = stops.filter((stop) => stop !== null);
+  if (free.length < 5) return [];
+  const { at, heading } = free.at(-1)!;
+  ctx.beginPath();
+  // The line stops one point early, inside the arrowhead, which keeps the tip sharp.
+  stops.forEach((stop, i) => {
+    if (stop && stop.at !== at) ctx[stops[i - 1] ? "lineTo" : "moveTo"](stop.at.x, stop.at.y);
+  });
+  ctx.setLineDash(isAhead ? [3 * scale, 6 * scale] : []);
+  pen.paint({ stroke: color, width: (isAhead ? 2.4 : 3.2) * scale });
+  ctx.setLineDash([]);
+  if (!isAhead) pen.disc(free[0]!.at.x, free[0]!.at.y, 3.6 * scale, { fill: color });
+  const tip = { x: at.x + heading.x * 5 * scale, y: at.y + heading.y * 5 * scale };
+  drawArrowhead(ctx, tip, heading, (isAhead ? 10 : 14) * scale, color, !isAhead);
+  return free;
+}
+
+/**
+ * Returns the messages in flight that show the rest of their way, because a paused message has no other sign of its
+ * direction. The one in front stands for any others that follow it.
+ */
+export function messagesUnderWay({
+  scene: { trails, arrows, highlight, hashRing },
+  plan,
+  marks,
+}: Pick<RenderFrame, "scene" | "plan" | "marks">): readonly Mark[] {
+  if (!trails || arrows.length > 0 || plan.decor || hashRing) return [];
+  const leading = marks.filter(
+    (mark) =>
+      mark.pill &&
+      mark.waits === null &&
+      !plan.states.has(pathBetween(plan, mark.from, mark.to)!.pair.key) &&
+      isDirectionHighlighted(highlight, mark.from, mark.to) &&
+      !marks.some((other) => goes(mark.from, mark.to)(other) && other.progress > mark.progress),
+  );
+  return leading.length > MAX_AHEAD ? [] : leading;
+}
+
+/**
+ * Draws a solid arrow along the link of each trail, and a dotted one ahead of each message in flight. They go around
+ * the `occupied` boxes. Returns the tags that label the trails.
+ */
 export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[]): Tag[] {
-  const { ctx, palette } = pen;
-  const { scale } = frame.plan.layout;
-  const labeled = new Map<string, Omit<Tag, "text" | "required">>();
-  const lengths = new Map<string, number>();
+  const { palette } = pen;
+  const { plan, marks, ghosts } = frame;
+  const { scale, r } = plan.layout;
+  for (const mark of messagesUnderWay(frame)) {
+    const route = { from: mark.from, start: mark.progress, offset: laneWidth(r) };
+    const path = pathBetween(plan, mark.from, mark.to)!;
+    const stops = stopsAlong(path, route, scale, [...occupied, mark.pill!]);
+    drawArrow(pen, stops, { color: messageColor(palette, mark), scale, isAhead: true });
+  }
   const trails = visibleTrails(frame);
-  const others = [...trails, ...frame.marks, ...frame.ghosts.map(({ mark }) => mark)];
-  for (const { from, to, label, tone, value } of trails) {
-    const path = routeOf(frame.plan, from, to);
-    const color = value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
-    const isPassing = frame.marks.some(goes(from, to));
-    const isShared = others.some(goes(to, from));
-    const offset = OFFSETS[isPassing ? "passing" : isShared ? "oncoming" : "alone"];
-    const count = Math.ceil(path.length / STEP);
-    const points = Array.from({ length: count + 1 }, (_, i) => {
-      const point = alongLink(path, from, i / count, offset * scale);
-      const around = boxAround(point.at, 18 * scale, 18 * scale);
-      return occupied.some((box) => boxesOverlap(box, around)) ? null : point;
-    });
-    const free = points.filter((point) => point !== null);
-    if (free.length < 5) continue;
-    const { at, heading } = free.at(-1)!;
-    ctx.beginPath();
-    // The line stops one point early, inside the arrowhead, which keeps the tip sharp.
-    points.forEach((point, i) => {
-      if (point && point.at !== at)
-        ctx[points[i - 1] ? "lineTo" : "moveTo"](point.at.x, point.at.y);
-    });
-    pen.paint({ stroke: color, width: 3.2 * scale });
-    pen.disc(free[0]!.at.x, free[0]!.at.y, 3.6 * scale, { fill: color });
-    const tip = { x: at.x + heading.x * 5 * scale, y: at.y + heading.y * 5 * scale };
-    drawArrowhead(ctx, tip, heading, 14 * scale, color, true);
-    const middle = free[free.length >> 1]!;
+  const inFlight = [...marks, ...ghosts.map(({ mark }) => mark)];
+  const drawn = trails.flatMap((trail) => {
+    const { from, to } = trail;
+    const color = messageColor(palette, trail);
+    const side = marks.some(goes(from, to))
+      ? "passing"
+      : inFlight.some(goes(to, from))
+        ? "oncoming"
+        : trails.some(goes(to, from))
+          ? "paired"
+          : "alone";
+    const route = { from, start: 0, offset: OFFSETS[side] * scale };
+    const stops = stopsAlong(routeOf(plan, from, to), route, scale, occupied);
+    const free = drawArrow(pen, stops, { color, scale, isAhead: false });
+    const middle = free[free.length >> 1];
+    if (!middle) return [];
+    const mayCover = side === "alone" && free.length * STEP > 1.5 * LONG;
     // The longest arrow has the most room for a label that several of them share. An arrow beside a message needs it
     // most, or it would seem to be that message's.
-    const claim = isPassing ? Infinity : free.length;
-    if (claim > (lengths.get(label) ?? 0)) {
-      labeled.set(label, {
-        ...middle.at,
-        along: middle.heading,
-        color,
-        mayCover: !isPassing && !isShared && free.length * STEP > 1.5 * LONG,
-      });
-      lengths.set(label, claim);
-    }
-  }
-  if (frame.scene.quiet || labeled.size > ORDINALS.length) return [];
+    const claim = free.length + (side === "passing" ? 1e4 : 0);
+    return { trail, claim, place: { ...middle.at, along: middle.heading, color, mayCover } };
+  });
+  const labels = [...new Set(drawn.map(({ trail }) => trail.label))];
+  if (frame.scene.quiet) return [];
   const isNumbered =
-    labeled.size > 1 && isSequence(trails.filter(({ label }) => labeled.has(label)));
-  return [...labeled].map(([label, place], i) => ({
-    ...place,
-    text: label,
-    ...(isNumbered && { ordinal: ORDINALS[i]! }),
-    required: false,
-  }));
+    labels.length > 1 &&
+    labels.length <= ORDINALS.length &&
+    isSequence(drawn.map(({ trail }) => trail));
+  const tags = labels.slice(-ORDINALS.length).map((label, i) => {
+    const own = drawn.filter(({ trail }) => trail.label === label);
+    // Two arrows get a label each, but one label is enough for a broadcast.
+    return own
+      .toSorted((a, b) => b.claim - a.claim)
+      .slice(0, own.length === 2 ? 2 : 1)
+      .map(({ place }) => ({
+        ...place,
+        text: label,
+        ...(isNumbered && { ordinal: ORDINALS[i]! }),
+        required: false,
+      }));
+  });
+  // Every label gets a place before any of them is repeated.
+  return [0, 1].flatMap((rank) => tags.flatMap((own) => own[rank] ?? []));
 }
 
 /**

@@ -112,12 +112,14 @@ export class ExercisePlayer {
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
+    const began = lab.live.getState().time;
     lab.page.setState({
       staged: {
         ...staged,
         ...(task.stage && { places: task.stage, phonePlaces: undefined }),
         span: { ...staged.span, from: Math.min(staged.span.from, task.opens) },
-        since: null,
+        since: began,
+        busy: undefined,
         picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
         light: null,
         shows: beside ? null : shows,
@@ -132,7 +134,6 @@ export class ExercisePlayer {
       overTcp: task.tools.includes("stall |"),
     });
     const attempt = (this.session.state.getState().exercise?.attempt ?? 0) + 1;
-    const began = lab.live.getState().time;
     this.session.state.setState({ exercise: { status: null, attempt, began }, moving: false });
     this.#armStarter();
   }

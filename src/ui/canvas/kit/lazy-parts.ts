@@ -14,7 +14,8 @@ const PARTS = {
     load: () => import("./photo-subjects.ts"),
   },
   trails: {
-    isUsed: ({ trails = [] }: Scene) => trails.length > 0,
+    isUsed: ({ trails, packets }: Scene) =>
+      trails !== undefined && trails.length + packets.size > 0,
     load: () => import("../trails.ts"),
   },
   outlines: {

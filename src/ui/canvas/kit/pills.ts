@@ -20,7 +20,10 @@ const MAX_PILLS = 16;
 /** When at least this many messages travel the same way on one link, they become a stream. */
 export const MIN_STREAM = 6;
 
-export function messageColor(palette: Palette, { value, tone }: Mark): string {
+export function messageColor(
+  palette: Palette,
+  { value, tone }: Pick<Mark, "value" | "tone">,
+): string {
   return value === undefined ? palette.tone[tone] : inkColor(palette, value).edge;
 }
 

@@ -129,9 +129,11 @@ function ExerciseControls() {
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;
   const failed = !met && (late || status?.rejected === true);
+  // A solved exercise stops at its deadline too, so that the picture shows why it worked.
+  const isOver = failed || late;
   useEffect(() => {
-    if (failed) lab.playbackControls.pause();
-  }, [failed, lab]);
+    if (isOver) lab.playbackControls.pause();
+  }, [isOver, lab]);
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
   const message = met
@@ -147,7 +149,7 @@ function ExerciseControls() {
             ? "Here we go!"
             : "Running. You can act at any time."
           : !startsItself
-            ? `Make your move, then ${clickWord().toLowerCase()} Play.`
+            ? `Act now, or ${clickWord().toLowerCase()} Play and pick your moment.`
             : child
               ? "Go ahead and try!"
               : "Make your move. The run starts by itself.";

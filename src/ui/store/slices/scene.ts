@@ -11,7 +11,7 @@ export interface SceneView {
   readonly rings: LessonScene["rings"];
   /** The scene's start and end, in simulated µs. */
   readonly span: { readonly from: number; readonly to: number };
-  /** The time at which the current lesson step starts, in simulated µs, or null during an exercise. */
+  /** The time at which the current step or exercise starts, in simulated µs, or null if messages leave no trails. */
   readonly since: number | null;
   /** For each run, the link directions that carry a message during the current step, or that the step highlights. */
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
