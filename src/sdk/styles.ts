@@ -228,11 +228,10 @@ export function createLegend(
   messages: Readonly<Record<string, MessageStyle<never>>>,
 ): readonly LegendEntry[] {
   const lines = new Map<string, LegendEntry>();
-  for (const { legend, tone, shape = DEFAULT_SHAPE, isLeader } of stateStyles.flatMap((table) =>
+  for (const { legend, tone, shape = DEFAULT_SHAPE } of stateStyles.flatMap((table) =>
     Object.values(table),
   ))
-    if (legend !== undefined)
-      lines.set(legend, { label: legend, tone, shape, ...(isLeader ? { isLeader } : {}) });
+    if (legend !== undefined) lines.set(legend, { label: legend, tone, shape });
   lines.set("down", { label: "down", tone: "crashed", shape: "circle" });
   for (const { legend, tone, glyph } of Object.values(messages))
     if (legend !== undefined) lines.set(legend, { label: legend, tone, glyph });

@@ -125,7 +125,7 @@ export function renderersFor(
 }
 
 export const legend: readonly LegendEntry[] = [
-  { label: "primary", tone: "leader", shape: "circle", isLeader: true },
+  { label: "primary", tone: "leader", shape: "circle" },
   { label: "replica", tone: "follower", shape: "circle" },
   { label: "down", tone: "crashed", shape: "circle" },
 ];

@@ -124,7 +124,6 @@ export interface LegendEntry {
   readonly glyph?: Glyph;
   /** Makes the entry explain this value's color. */
   readonly value?: string;
-  readonly isLeader?: boolean;
 }
 
 interface ViewedNode {

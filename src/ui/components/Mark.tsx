@@ -12,7 +12,6 @@ interface MarkProps {
   readonly shape?: Shape | undefined;
   readonly glyph?: Glyph | undefined;
   readonly value?: string | undefined;
-  readonly isLeader?: boolean | undefined;
 }
 
 const GLYPHS: Readonly<Record<Glyph, string>> = {
@@ -26,46 +25,44 @@ const GLYPHS: Readonly<Record<Glyph, string>> = {
   bar: "M2 6h12v4H2Z",
 };
 
+/** The outline of each node shape, as the canvas draws it in a large cluster. */
+const SHAPES: Readonly<Record<Shape, string>> = {
+  hexagon: "M4.700 1.800h6.600L14.800 8l-3.500 6.200H4.700L1.200 8Z",
+  dashed: GLYPHS.triangle,
+  square: GLYPHS.square,
+  rounded: GLYPHS.square,
+  diamond: GLYPHS.diamond,
+  circle: GLYPHS.circle,
+};
+const CRASHED = "M4 4l8 8M12 4l-8 8";
+
 /** An inline icon that shows how the canvas draws a node's role or a type of message. */
 export function Mark({
   tone,
-  shape,
+  shape = "circle",
   value,
   glyph = value === undefined ? undefined : "square",
-  isLeader,
 }: MarkProps) {
   const token = value === undefined ? tone : `term-${valueColor(value)}`;
   const color = `var(--${token === "plain" ? "ink-3" : token})`;
   return (
-    <svg className={styles.mark} viewBox="0 0 16 16" style={{ color }} aria-hidden="true">
-      {glyph ? <path d={GLYPHS[glyph]} fill="currentColor" /> : outline(shape ?? "circle", tone)}
-      {isLeader && (
-        <path d="M4.500 10V6.200L6.300 8 8 5.400 9.700 8l1.800-1.800V10Z" fill="currentColor" />
+    <svg
+      className={styles.mark}
+      viewBox="0 0 16 16"
+      fill="currentColor"
+      style={{ color }}
+      aria-hidden="true"
+    >
+      {glyph ? (
+        <path d={GLYPHS[glyph]} />
+      ) : (
+        <path
+          d={tone === "crashed" ? CRASHED : SHAPES[shape]}
+          fillOpacity={tone === "plain" ? 0.16 : 1}
+          stroke="currentColor"
+          strokeWidth={1.8}
+        />
       )}
     </svg>
   );
-}
-
-function outline(shape: Shape, tone: Tone) {
-  const stroke = {
-    fill: "currentColor",
-    fillOpacity: 0.16,
-    stroke: "currentColor",
-    strokeWidth: 1.8,
-    ...(tone === "crashed" ? { strokeDasharray: "2 1.4" } : {}),
-  };
-  switch (shape) {
-    case "hexagon":
-      return <path d="M4.700 1.800h6.600L14.800 8l-3.500 6.200H4.700L1.200 8Z" {...stroke} />;
-    case "dashed":
-      return <circle cx="8" cy="8" r="6" {...stroke} strokeDasharray="3.200 2.200" />;
-    case "square":
-      return <path d="M2 2h12v12H2Z" {...stroke} />;
-    case "diamond":
-      return <path d="M8 1.500 14.500 8 8 14.500 1.500 8Z" {...stroke} />;
-    case "rounded":
-      return <rect x="1.500" y="3" width="13" height="10" rx="3" {...stroke} />;
-    case "circle":
-      return <circle cx="8" cy="8" r="6" {...stroke} />;
-  }
 }

@@ -30,11 +30,7 @@ export function NodeInspector({ id, showsActions = true }: NodeInspectorProps) {
   return (
     <>
       <header className={styles.head}>
-        <Mark
-          tone={status === "crashed" ? "crashed" : view.tone}
-          shape={view.shape}
-          isLeader={view.isLeader}
-        />
+        <Mark tone={status === "crashed" ? "crashed" : view.tone} shape={view.shape} />
         <h2>{id}</h2>
         <span>{status === "crashed" ? "down" : view.role}</span>
         {view.badge && (

@@ -119,7 +119,6 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   return (
     <>
       {(exercise || here.type === "beat") && notes}
-      <SceneLegend />
       {exercise ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
@@ -137,6 +136,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           </div>
         </>
       )}
+      {!exercise && <SceneLegend />}
       {!exercise && <Figures />}
       {!exercise && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
       {turn && (exercise || (player.atEndOfScene && !brief)) && (
@@ -144,6 +144,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           <ExerciseCard key={scene} exercise={turn} />
         </LazyBoundary>
       )}
+      {exercise && <SceneLegend />}
       {exercise && <NodePeek acts={false} />}
       {exercise && <Figures />}
       {level === "expert" && !brief && !isEmbedded && id !== null && !isCustomLesson(id) && (
