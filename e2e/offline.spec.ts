@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import type { StaticHost } from "../tools/scripts/static-host.mjs";
 import { holdFirstMinute } from "./pages/first-minute.ts";
@@ -9,11 +9,14 @@ import { Workshop } from "./pages/workshop.ts";
 
 /** Simulates a release, which renames every hashed file and removes the old ones. */
 function release(host: StaticHost): void {
-  const rename = (text: string): string =>
-    text.replace(
-      /(?<=-)[\w-]{8}(?=\.(js|css|woff2|lzma)\b)/g,
-      (hash) => hash.slice(4) + hash.slice(0, 4),
-    );
+  const swap = (hash: string): string => hash.slice(4) + hash.slice(0, 4);
+  // The lessons' lists of files share one hash, which the page also has by itself.
+  const [, lists] = /start-cap-(\w+)\.json/.exec(readdirSync(`${host.folder}/assets`).join())!;
+  const hashes = new RegExp(
+    String.raw`(?<=-)[\w-]{8}(?=\.(js|css|woff2|lzma)\b)|${lists}|${swap(lists!)}`,
+    "g",
+  );
+  const rename = (text: string): string => text.replace(hashes, swap);
   const { version } = JSON.parse(readFileSync(`${host.folder}/files.json`, "utf8")) as {
     version: string;
   };
@@ -197,15 +200,35 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   await page.getByRole("button", { name: "Go back" }).click();
   await expect(page.getByRole("heading", { name: "Before you start" })).toBeVisible();
 
+  const context = page.context();
+  const nextWorker = context.waitForEvent("serviceworker");
   release(host);
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   await expect
     .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null))
     .toBe(true);
   expect(host.sent.map(({ path }) => path)).toContain("files.json");
+  // The browser switches to the new service worker at some point after the site's last tab closes. Another tab decides
+  // when, so that the lesson is opened once under each worker.
+  const otherTab = await context.newPage();
+  await otherTab.goto(`${site}files.json`);
   await goOffline(page, host);
-  await page.goto(`${site}multi-leader/`);
-  await expect(lab.node("n1")).toBeAttached();
+  const lost = new Set<string>();
+  page.on("requestfailed", (request) => lost.add(request.url()));
+  const reopen = async (): Promise<void> => {
+    await page.goto(`${site}multi-leader/`);
+    await expect
+      .poll(async () =>
+        (await lab.node("n1").count()) > 0 ? "drawn" : `lost: ${[...lost].join()}`,
+      )
+      .toBe("drawn");
+    await page.goto("about:blank");
+  };
+  await test.step("under the old service worker", reopen);
+  await otherTab.close();
+  const worker = await nextWorker;
+  await expect.poll(() => worker.evaluate("serviceWorker.state")).toBe("activated");
+  await test.step("under the new service worker", reopen);
 });
 
 test("the Workshop runs and tests a program offline once it has been opened", async ({
