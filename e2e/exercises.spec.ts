@@ -1,6 +1,7 @@
 /** Tests the “Your turn” exercises in lessons. */
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
+import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -96,6 +97,22 @@ test("Rewind takes back a wrong move, even if the exercise's script acted after 
   // The move doesn't happen again when the run plays on.
   await lab.goTo(60);
   await expect(reader.caption).toContainText("Make your move before time runs out.");
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a solved exercise stops at its deadline and shows the messages that decided it", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/caching?scene=1.exercise");
+  await lab.node("cache").click();
+  await reader.button("Play").click();
+  await expect(reader.caption).toHaveText("Solved!");
+  await expect
+    .poll(async () => (await measureDrawing(page)).texts.join())
+    .toMatch(/^(?=.*Lost: get menu)(?=.*query menu)/);
   expect(lab.consoleErrors).toEqual([]);
 });
 

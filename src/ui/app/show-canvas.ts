@@ -157,19 +157,18 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ? sceneFilter.of(cast, manifest, run)
     : { manifest, nodes: run.nodes, network: run.network };
   const { playing } = lab.playbackControls;
+  const flagged = flaggedVerdicts(run, staged?.flags)[0]?.result;
+  const nodes = withWrongAnswers(
+    visible.nodes,
+    wrongAnswersIn(run, staged ? (staged.flags ?? []) : null),
+    // A design's error rate doesn't count wrong answers, so its crosses must not either.
+    manifest.design ? "degraded" : "failed",
+  );
   const scene: Scene = {
     ...visible,
     // Only a lesson hides link conditions. In a failing run, they can be the cause.
-    ...(!staged && { network: run.network }),
-    nodes: withFlaggedEntries(
-      withWrongAnswers(
-        visible.nodes,
-        wrongAnswersIn(run, staged ? (staged.flags ?? []) : null),
-        // A design's error rate doesn't count wrong answers, so its crosses must not either.
-        manifest.design ? "degraded" : "failed",
-      ),
-      flaggedVerdicts(run, staged?.flags)[0]?.result.entries,
-    ),
+    ...((!staged || staged.showsConditions) && { network: run.network }),
+    nodes: withFlaggedEntries(nodes, flagged?.entries),
     highlight: toHighlight(
       (staged ?? (shown.live === lab.live ? page.traced : null))?.light ?? null,
     ),
@@ -186,7 +185,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,
-    highlighted: staged ? flaggedNodes(run, staged.flags) : highlightedNodes(run),
+    highlighted: staged ? flaggedNodes(nodes, flagged?.nodes) : highlightedNodes(run),
     tool: page.tool === "point" && actsDirectly ? "direct" : page.tool,
     embedded: page.embed !== null,
     selectsMessages: isWorkshop(page.route),

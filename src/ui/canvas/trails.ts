@@ -39,7 +39,7 @@ const goes = (from: string, to: string) => (other: Direction) =>
  * flight needs a long link and a different label, and it's the first to go if there are too many.
  */
 export function visibleTrails({
-  scene: { trails = [], highlight, hashRing, arrows },
+  scene: { trails = [], highlight, hashRing, arrows, busy },
   plan,
   marks,
   ghosts,
@@ -62,7 +62,10 @@ export function visibleTrails({
   const fits = (some: readonly Trail[]): boolean =>
     some.length <= max &&
     (some === clear || new Set(some.map(({ label }) => label)).size <= ORDINALS.length);
-  return [visible, clear].find(fits) ?? [];
+  // An exercise has no highlights to pick the links that matter, so it falls back on what the clients sent and heard.
+  const isClient = (id: string) => plan.layout.positions.get(id)!.client;
+  const clients = busy ? [] : clear.filter(({ from, to }) => isClient(from) || isClient(to));
+  return [visible, clear].find(fits) ?? clients.slice(-ORDINALS.length);
 }
 
 /** Returns the path of a trail. Links that are too many to draw are straight, so a trail finds its own way around the nodes. */

@@ -121,6 +121,7 @@ export class ExercisePlayer {
         since: began,
         busy: undefined,
         picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
+        showsConditions: task.tools.includes("latency"),
         light: null,
         shows: beside ? null : shows,
         board: task.board === undefined ? board : task.board,

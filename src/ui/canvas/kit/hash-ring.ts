@@ -21,6 +21,8 @@ export { drawCarriedKeys } from "./ring-keys.ts";
 
 /** With more positions than this, the boundaries between arcs aren't marked. */
 const MAX_TICKS = 200;
+/** With up to this many positions, each virtual node gets a pin. */
+const MAX_PINS = 20;
 
 /** Draws the ring, keeping its text away from the nodes and from `labels`. The pen records the text and the tooltips. */
 export function drawHashRing(pen: Pen, ring: Ring, layout: Layout, labels: readonly Box[]): void {
@@ -58,6 +60,14 @@ function drawArcs(pen: Pen, ring: Ring, circle: Circle): void {
     const stroke = ringColor(palette, ring, arc.node) ?? palette.ink3;
     pen.paint({ stroke, width: circle.r < 120 ? 7 : 11, dash: arc.open ? [4, 4] : undefined });
   });
+  if (points.length > MAX_PINS) return;
+  for (const { at, arc } of points) {
+    // A node with a single position has a stem instead.
+    if (ring.nodes.some((node) => node.at === at)) continue;
+    const { x, y } = pointOnCircle(circle, at);
+    const fill = ringColor(palette, ring, arc.node) ?? palette.ink3;
+    pen.disc(x, y, circle.r < 120 ? 7 : 10, { fill, stroke: palette.paper, width: 2.5 });
+  }
 }
 
 /** Draws an arrow outside the ring, from the requested key clockwise to each position that stores it. */

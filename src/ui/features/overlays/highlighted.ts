@@ -31,9 +31,14 @@ export function flaggedVerdicts(run: Run, flags: readonly string[] = []): readon
   return run.verdicts.filter(({ id, result }) => flags.includes(id) && isFalse(result));
 }
 
-/** Returns the nodes involved in the first violation that a lesson flags. */
-export function flaggedNodes(run: Run, flags: readonly string[] | undefined): readonly string[] {
-  return flaggedVerdicts(run, flags)[0]?.result.nodes ?? NO_NODES;
+/**
+ * Returns the nodes to mark for a violation that involves `ids`. If one of the clients got a wrong answer, those that
+ * were served correctly are left out, because a mark on them would look like blame.
+ */
+export function flaggedNodes(nodes: Run["nodes"], ids = NO_NODES): readonly string[] {
+  const latest = (id: string) => nodes.get(id)?.outcomes?.latest;
+  const others = ids.filter((id) => latest(id)?.service !== "served");
+  return others.some((id) => latest(id)?.note) ? others : ids;
 }
 
 const NO_NODES: readonly string[] = [];

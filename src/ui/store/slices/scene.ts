@@ -17,6 +17,8 @@ export interface SceneView {
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
   /** Set during an exercise in which the learner clicks links. */
   readonly picksLinks?: boolean;
+  /** Set during an exercise in which the learner changes the links' latencies. */
+  readonly showsConditions?: boolean;
   /** The names of the figures beside the text. */
   readonly figures: readonly string[];
   /** The name of the figure that replaces the canvas, if there is one. */
