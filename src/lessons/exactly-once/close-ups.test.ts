@@ -17,7 +17,7 @@ test("three different fates all sound like silence", () => {
 });
 
 test.each([
-  ["4-no-id", "looks new", "20"],
+  ["4-toy-no-id", "looks new", "20"],
   ["4-a-number", "seen it", "10"],
 ])("in %s, the retry is stamped “%s”", (run, stamp, value) => {
   expect(figureAt(run, 2.3, "copies")).toMatchObject({
@@ -39,5 +39,11 @@ test("sending once fails Alice, and retrying fails Bob", () => {
       { cards: [{ value: "× 0" }, { value: "× 1" }] },
       { cards: [{ value: "× 1" }, { value: "× 2" }] },
     ],
+  });
+});
+
+test("a debit without its credit shows up as missing coins", () => {
+  expect(figureAt("5-challenge", 1.28, "audit")).toMatchObject({
+    rows: [{ cards: [{ value: "0" }, { value: "−10" }, { value: "0" }, { value: "10" }] }],
   });
 });

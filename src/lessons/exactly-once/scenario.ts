@@ -14,6 +14,7 @@ import {
 import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
 import {
+  audit,
   dilemma,
   diskWrites,
   duplicateCheck,
@@ -104,6 +105,7 @@ export const scenario = lesson({
     dilemma,
     shelves,
     tries,
+    audit,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],

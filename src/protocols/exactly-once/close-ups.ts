@@ -1,4 +1,4 @@
-/** Close-ups of what the clients can't see, of their choice to retry, and of the bank's duplicate check, writes, and memory. */
+/** Close-ups of what the clients can't see, of their choice to retry, and of the bank's duplicate check, writes, memory, and books. */
 import {
   defineChecks,
   figureMetric,
@@ -11,7 +11,7 @@ import {
 } from "#sdk";
 import { isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
 import type { BankMessage } from "./messages.ts";
-import { accountsOf, bankOf } from "./selectors.ts";
+import { accountsOf, bankOf, openingOf } from "./selectors.ts";
 import { ONE_TRANSACTION, type Job, type Request } from "./state.ts";
 import type { bankLogEvents } from "./text.ts";
 
@@ -246,4 +246,29 @@ export const shelves = figureMetric("shelves", (world) => {
     },
   ];
   return { type: "cards", title: "What survives a restart?", rows: [{ cards }] };
+});
+
+/** Adds up how each balance has changed, to show any coins that left one account and never reached another. */
+export const audit = figureMetric("audit", (world) => {
+  const opening = openingOf(world);
+  const changes = Object.entries(accountsOf(world)).map(
+    ([client, coins]) => [client, coins - opening[client]!] as const,
+  );
+  const missing = changes.reduce((sum, [, change]) => sum - change, 0);
+  const cards: Card[] = [
+    ...changes.map(([title, change]): Card => ({
+      title,
+      epoch: valueColor(title),
+      value: change > 0 ? `+${change}` : String(change).replace("-", "−"),
+      ...(change === 0 && { state: "idle" }),
+    })),
+    {
+      title: "Missing",
+      emblem: missing > 0 ? "money-with-wings" : "coin",
+      value: String(missing),
+      link: { sign: "to" },
+      severity: missing > 0 ? "bad" : "good",
+    },
+  ];
+  return { type: "cards", title: "Do the books balance?", rows: [{ cards }] };
 });
