@@ -5,8 +5,8 @@ import { scenario } from "./scenario.ts";
 test("phi accrual waits longer for the uneven link", () => {
   expect(figureOf(play(scenario, "6-uneven.txt", 300), "gaps")).toMatchObject({
     bars: expect.arrayContaining([
-      expect.objectContaining({ label: "wait", text: "1.3" }),
-      expect.objectContaining({ label: "wait", text: "3.0" }),
+      expect.objectContaining({ label: "n2: timeout", text: "1.3 s" }),
+      expect.objectContaining({ label: "n3: timeout", text: "3.0 s" }),
     ]),
   });
 });
@@ -17,13 +17,21 @@ test("phi accrual calls one helicopter where a fixed timeout calls six", () => {
   });
 });
 
-test("a tenfold drop in false alarms draws a tenth as many helicopters", () => {
+test("each extra second cuts the false alarms tenfold", () => {
   expect(figureOf(play(scenario, "3-ten.txt", 200.035), "alarms")).toMatchObject({
-    rows: [
-      { cards: [{}, { tokens: { length: 16 } }] },
-      { cards: [{}, { tokens: { length: 2 } }] },
-      { cards: [{}, { tokens: [{ state: "open" }] }] },
-    ],
+    rows: [1_598, 155, 15].map((value) => ({ cards: [{}, { meter: { value } }] })),
+  });
+});
+
+test("the club’s cards hold its 15 helicopters", () => {
+  const figure = figureOf(play(scenario, "3-ten.txt", 200.035), "club");
+  const cards = figure?.type === "cards" ? figure.rows.flatMap((row) => row.cards) : [];
+  expect(cards.flatMap((card) => card?.tokens ?? [])).toHaveLength(15);
+});
+
+test("the timeline marks a lost heartbeat", () => {
+  expect(figureOf(play(scenario, "7-one-loss.txt", 31.95), "timeline")).toMatchObject({
+    lines: [{}, { marks: expect.arrayContaining([expect.objectContaining({ text: "✗" })]) }, {}],
   });
 });
 

@@ -1,7 +1,7 @@
 /** A cluster in which every node monitors all the others with heartbeats. */
 import { circleLayout, lesson, MILLISECOND, SECOND, numberOf } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
-import { gaps, odds, suspicion } from "../../protocols/failure-detection/close-ups.ts";
+import { club, gaps, odds, suspicion } from "../../protocols/failure-detection/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
 import { presets } from "./presets.ts";
@@ -79,7 +79,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  metrics: [alarms, timeline, forecast, odds, gaps, suspicion],
+  metrics: [alarms, timeline, forecast, odds, gaps, suspicion, club],
   presets,
   board: { figure: "timeline", side: "below" },
   legend,

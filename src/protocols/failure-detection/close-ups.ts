@@ -16,29 +16,51 @@ import {
 import { lossIn } from "./assumptions.ts";
 import { phi } from "./detectors.ts";
 import { members, timeoutOf, watchOf } from "./machine.ts";
-import { BILL } from "./view.ts";
+import { BILL, mistakesOf } from "./view.ts";
 
 const seconds = (span: Micros): string => (span / SECOND).toFixed(1);
 
 /** The most helicopters that a card has room for on a phone. */
 const MAX_HELICOPTERS = 16;
 
-/** Rounds to whole helicopters. Less than half of one is dashed, so that it doesn't look like none. */
-function helicopters(amount: number): Token[] {
-  if (amount > 0 && amount < 0.5)
-    return [{ emblem: "helicopter", text: "too few to draw", state: "open" }];
-  return Array.from({ length: Math.round(amount) }, () => ({ emblem: "helicopter" }));
-}
+const helicopters = (length: number): Token[] =>
+  Array.from({ length }, () => ({ emblem: "helicopter" }));
 
-/** Draws both costs of each detector: `wait`, its mean timeout, and its false alarms as helicopters with a bill. */
+/** The most climbers in one row, and the most helicopters on one's card. */
+const CLIMBERS_PER_ROW = 5;
+const MAX_PER_CLIMBER = 6;
+
+/** Shows what each of the first ten climbers has paid for false alarms. */
+export const club = figureMetric("club", (world) => {
+  const cards = world.nodes.slice(0, 2 * CLIMBERS_PER_ROW).map((node): Card => {
+    const member = members.getContext(node);
+    const count = member ? mistakesOf(member) : 0;
+    return {
+      title: node.spec.id,
+      emblem: ["grinning-face", "flushed-face"][count] ?? "loudly-crying-face",
+      tokens: helicopters(Math.min(count, MAX_PER_CLIMBER)),
+      tokensPerLine: 2,
+      stamp: count > 0 ? `$${BILL * count}k` : "$0",
+      severity: count > 0 ? "bad" : "good",
+    };
+  });
+  const rows = [cards.slice(0, CLIMBERS_PER_ROW), cards.slice(CLIMBERS_PER_ROW)];
+  return {
+    type: "cards",
+    title: "Helicopters that no one needed",
+    rows: rows.filter((row) => row.length > 0).map((row) => ({ cards: row })),
+  };
+});
+
+/** Draws both costs of each detector: `wait`, its mean timeout, and its false alarms with a bill. A few alarms are helicopters, and many are a meter. */
 export function drawBills(
   detectors: readonly { readonly name: string; readonly wait: Micros; readonly count: number }[],
 ): Cards {
-  const scale = Math.max(1, ...detectors.map(({ count }) => Math.ceil(count / MAX_HELICOPTERS)));
+  const most = Math.max(...detectors.map(({ count }) => count));
   const longest = Math.max(...detectors.map(({ wait }) => wait));
   return {
     type: "cards",
-    title: `One helicopter per ${scale === 1 ? "false alarm" : `${scale} alarms, rounded`}`,
+    title: "The wait for help, and the bill for false alarms",
     rows: detectors.map(({ name, wait, count }) => ({
       cards: [
         {
@@ -49,8 +71,9 @@ export function drawBills(
         },
         {
           title: plural(count, "{n} false alarm", "{n} false alarms"),
-          tokens: helicopters(count / scale),
-          tokensPerLine: 8,
+          ...(most > MAX_HELICOPTERS
+            ? { emblem: "helicopter", meter: { value: count, max: most } }
+            : { tokens: helicopters(count), tokensPerLine: 8 }),
           ...(count === 0 && { emblem: "slightly-smiling-face" }),
           stamp: `$${numeral(1_000 * BILL * count)}`,
           severity: count > 0 ? "bad" : "good",
@@ -86,36 +109,44 @@ export const odds = figureMetric("odds", (world) => {
   };
 });
 
-const SHOWN_GAPS = 5;
 const MAX_PEERS = 2;
 
-/** Compares the latest gaps between each peer's heartbeats with the timeout that the first node uses for that peer. */
-export const gaps = defineChecks().defineMetric<Readonly<Record<NodeId, readonly Micros[]>>>({
+/** When a peer's latest heartbeat arrived, and its longest gap so far. */
+type Heard = Readonly<Record<NodeId, { readonly last: Micros; readonly longest: Micros }>>;
+
+/** Compares the gaps between each peer's heartbeats with the timeout that the first node uses for that peer. */
+export const gaps = defineChecks().defineMetric<Heard>({
   id: "gaps",
   current: true,
   start: () => ({}),
   on: {
-    deliver: (arrivals, { node, peer, time }, { nodes }) =>
-      node === "n1" && nodes.length <= MAX_PEERS + 1
-        ? { ...arrivals, [peer]: [...(arrivals[peer] ?? []).slice(-SHOWN_GAPS), time] }
-        : arrivals,
+    deliver(heard, { node, peer, time }, { nodes }) {
+      if (node !== "n1" || nodes.length > MAX_PEERS + 1) return heard;
+      const { last = time, longest = 0 } = heard[peer] ?? {};
+      return { ...heard, [peer]: { last: time, longest: Math.max(longest, time - last) } };
+    },
   },
   read: () => [],
-  figure(arrivals, world) {
+  figure(heard, world) {
     const watcher = members.getContext(world.node("n1"));
     if (!watcher || watcher.peers.length > MAX_PEERS) return null;
-    const barOf = (label: string, value: Micros) => ({ label, value, text: seconds(value) });
     return {
       type: "bars",
-      title: "Seconds between heartbeats, and n1’s timeout",
-      direction: "columns",
+      title: "Gaps between heartbeats, and n1’s timeout",
+      direction: "rows",
       max: 3.2 * SECOND,
       bars: watcher.peers.flatMap((peer, i): Bar[] => {
-        const times = arrivals[peer] ?? [];
-        const timeout = timeoutOf(watcher, watchOf(watcher, peer));
+        const watch = watchOf(watcher, peer);
+        const barOf = (name: string, value: Micros): Bar => ({
+          label: `${peer}: ${name}`,
+          value,
+          text: `${seconds(value)} s`,
+          epoch: i + 1,
+        });
         return [
-          ...times.slice(1).map((time, k) => ({ ...barOf(peer, time - times[k]!), epoch: i + 1 })),
-          { ...barOf("wait", timeout), epoch: i + 1, state: "open" },
+          barOf("average gap", watch.sample.mean),
+          barOf("longest gap", heard[peer]?.longest ?? 0),
+          { ...barOf("timeout", timeoutOf(watcher, watch)), state: "open" },
         ];
       }),
     };

@@ -91,7 +91,7 @@ export const accuracy = defineInvariant<null>({
           : violated({
               eli5: `${node} said that ${peer} was asleep, but ${peer} was awake.`,
               expert: `${node} suspected ${peer} while ${peer} was alive.`,
-              nodes: [node, peer],
+              nodes: [node],
               events: [id],
             }),
     },

@@ -1,4 +1,4 @@
-/** A timeline of what n2 is really doing, when its heartbeats reach n1, and what n1 concludes. */
+/** A timeline of what n2 is really doing, which of its heartbeats reach n1, and what n1 concludes. */
 import { defineChecks, SECOND, type Micros, type Timeline } from "#sdk";
 import { members } from "./machine.ts";
 
@@ -7,11 +7,11 @@ const SHOWN = 10 * SECOND;
 const MARGIN = SECOND;
 const KEPT = 30;
 const TONES = {
-  running: "client",
-  paused: "leader",
+  running: "follower",
+  paused: "candidate",
   crashed: "crashed",
-  "he’s fine": "follower",
-  suspects: "candidate",
+  "he’s fine": "client",
+  suspects: "leader",
   "false alarm": "traitor",
 } as const;
 
@@ -19,7 +19,7 @@ type Spans = Timeline["spans"];
 interface Lines {
   readonly truth: Spans;
   readonly opinion: Spans;
-  readonly arrivals: readonly Micros[];
+  readonly marks: NonNullable<Timeline["marks"]>;
 }
 
 function continued(spans: Spans, text: keyof typeof TONES, time: Micros): Spans {
@@ -28,13 +28,20 @@ function continued(spans: Spans, text: keyof typeof TONES, time: Micros): Spans 
   return [...ended, { from: time, to: null, text, tone: TONES[text] }];
 }
 
+const marked = (lines: Lines, mark: Lines["marks"][number]): Lines => ({
+  ...lines,
+  marks: [...lines.marks.slice(-KEPT), mark],
+});
+
 export const timeline = defineChecks().defineMetric<Lines>({
   id: "timeline",
-  start: () => ({ truth: [], opinion: [], arrivals: [] }),
+  start: () => ({ truth: [], opinion: [], marks: [] }),
   on: {
     deliver: (lines, { node, peer, time }) =>
-      node === "n1" && peer === "n2"
-        ? { ...lines, arrivals: [...lines.arrivals.slice(-KEPT), time] }
+      node === "n1" && peer === "n2" ? marked(lines, { at: time, text: "♥" }) : lines,
+    drop: (lines, { node, peer, time }) =>
+      node === "n2" && peer === "n1"
+        ? marked(lines, { at: time, text: "✗", tone: "traitor" })
         : lines,
   },
   step(lines, _, { nodes: [n1, n2], time }) {
@@ -48,10 +55,10 @@ export const timeline = defineChecks().defineMetric<Lines>({
       : { ...lines, truth, opinion };
   },
   read: () => [],
-  figure({ truth, opinion, arrivals }, { time }) {
+  figure({ truth, opinion, marks }, { time }) {
     const from = Math.max(0, time + MARGIN - SHOWN);
     const visible = (spans: Spans): Spans => spans.filter(({ to }) => (to ?? time) > from);
-    const marks = arrivals.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
+
     return {
       type: "times",
       title: "What n2 is doing, and what n1 thinks",
@@ -59,7 +66,7 @@ export const timeline = defineChecks().defineMetric<Lines>({
       to: from + SHOWN,
       lines: [
         { label: "n2 is", spans: visible(truth) },
-        { label: "n1 hears", spans: [], marks },
+        { label: "n1 hears", spans: [], marks: marks.filter(({ at }) => at >= from) },
         { label: "n1 thinks", spans: visible(opinion) },
       ],
     };

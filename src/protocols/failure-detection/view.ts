@@ -53,13 +53,17 @@ function rowsOf(node: Member): StoredRow[] {
   return node.watches.map(rowOf);
 }
 
+/** Counts the suspicions that the node withdrew. */
+export const mistakesOf = ({ watches }: Member): number =>
+  watches.reduce((sum, watch) => sum + watch.mistakes, 0);
+
 /** Returns the bill for the suspicions that the node withdrew, and a rescue if it still holds one. */
-function photosOf({ watches }: Member): NonNullable<NodeView["photos"]> {
-  const mistakes = watches.reduce((sum, watch) => sum + watch.mistakes, 0);
+function photosOf(node: Member): NonNullable<NodeView["photos"]> {
+  const mistakes = mistakesOf(node);
   const helicopter = { subject: "helicopter", childSubject: "house" } as const;
   const photos = [
     ...(mistakes > 0 ? [{ ...helicopter, value: "cost", label: `−$${BILL * mistakes}k` }] : []),
-    ...(watches.some(({ suspected }) => suspected)
+    ...(node.watches.some(({ suspected }) => suspected)
       ? [{ ...helicopter, value: "maybe", label: "Rescue!" }]
       : []),
   ];
@@ -109,8 +113,8 @@ const renderer = createRenderer<Member>({
   },
 });
 
-/** Returns the renderer for a cluster of this size. Only a small one has room for a row per peer. */
+/** Returns the renderer for a cluster of this size. Only a small one has room for rows and pictures. */
 export function rendererFor(size: number) {
   if (size === 2) return { ...renderer, room: { ...renderer.room, rows: 1, photos: 2 } };
-  return size > FEW + 1 ? { ...renderer, room: { photos: 1 } } : renderer;
+  return size > FEW + 1 ? { ...renderer, room: { status: 1 as const } } : renderer;
 }
