@@ -12,6 +12,20 @@ test("no one is counted out while anti-entropy can still reach them", () => {
   expect(figureOf(play(scenario, "5-cut-off.txt", 7.05), "cities")).toMatchObject({ below: "" });
 });
 
+test("the later update is marked, and its meter counts the fans who have it", () => {
+  expect(figureOf(play(scenario, "7-two-updates.txt", 3.95), "announcements")).toMatchObject({
+    rows: [
+      { cards: [{ value: "1.0 s" }, { value: "2.9 s", stamp: "latest", meter: { value: 4 } }] },
+    ],
+  });
+});
+
+test("the cost cards count the rounds that it took to reach Quinn", () => {
+  expect(figureOf(play(scenario, "1-one-tells-one.txt", 6), "spread")).toMatchObject({
+    rows: [{ cards: [{ value: "20 of 20" }, { value: "8" }, {}] }],
+  });
+});
+
 test("Oslo leads while Rome is new", () => {
   expect(figureOf(play(scenario, "7-two-updates.txt", 3.95), "cities")).toMatchObject({
     rows: [
@@ -22,6 +36,7 @@ test("Oslo leads while Rome is new", () => {
         ],
       },
     ],
+    below: "No news yet: 4",
   });
 });
 

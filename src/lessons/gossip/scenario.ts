@@ -1,6 +1,6 @@
 /** A fully connected cluster of up to 1,000 nodes that spread an update by gossip. */
 import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { AVATARS, cities, states } from "../../protocols/epidemic/close-ups.ts";
+import { announcements, AVATARS, cities, states } from "../../protocols/epidemic/close-ups.ts";
 import { groups, infections, latestRound } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
 import { spreading } from "../../protocols/epidemic/metrics.ts";
@@ -42,7 +42,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [everyoneHears, nothingForgotten],
-  metrics: [spreading, groups, infections, states, cities, latestRound],
+  metrics: [spreading, groups, infections, states, cities, latestRound, announcements],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,

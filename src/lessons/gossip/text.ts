@@ -145,6 +145,7 @@ export const childWords = {
   Rome: "School",
   "Wrong city": "Hasn’t heard",
   "Where is everyone going?": "Who knows what?",
+  "When was it written, and how far has it spread?": "Which news is newer?",
   "The life of a rumor": "What is everyone doing?",
   "fans miss the show": "kids never find out",
   "fan misses the show": "kid never finds out",

@@ -1,18 +1,19 @@
 /** Close-ups that sort the members of a small cluster by their state, or by the update that they have. */
 import {
+  defineChecks,
   figureMetric,
   plural,
   ruleOn,
   SECOND,
   valueColor,
   type Card,
-  type Cards,
   type NodeState,
   type World,
 } from "#sdk";
+import { isSame, type News } from "./messages.ts";
 import { isInfective, newsOf } from "./selectors.ts";
 import { ANTI_ENTROPY, limitIn } from "./state.ts";
-import { valueOf } from "./text.ts";
+import { valueOf, type logEvents } from "./text.ts";
 
 /** Each member's profile picture, in the order of the IDs. */
 export const AVATARS = [
@@ -58,7 +59,7 @@ function groupCard(title: string, group: readonly NodeState[]): Card {
 const runningIn = ({ nodes }: World) => nodes.filter(({ status }) => status !== "crashed");
 
 /** Returns the conclusion if some members lack the update and nothing will bring it to them. */
-function missed(world: World): Pick<Cards, "below" | "severity"> {
+function missed(world: World): { below: string; severity?: "bad" } {
   const running = runningIn(world);
   const lacking = running.filter(({ state }) => !newsOf(state)).length;
   const isDead = lacking < running.length && !running.some(({ state }) => isInfective(state));
@@ -114,5 +115,46 @@ export const cities = figureMetric("cities", (world) => {
   };
   // Two updates take up all of the room.
   const cards = updates.length > 1 ? updates : [lost, ...updates];
+  if (updates.length > 1 && lacking.length > 0)
+    conclusion.below ||= `No news yet: ${lacking.length}`;
   return { type: "cards", title: "Where is everyone going?", rows: [{ cards }], ...conclusion };
+});
+
+/** The most updates that fit side by side on a phone. */
+const MAX_UPDATES = 3;
+
+/** Shows the latest updates in the order of their timestamps, with how many members have each one. */
+export const announcements = defineChecks<typeof logEvents>().defineMetric<readonly News[]>({
+  id: "announcements",
+  current: true,
+  start: () => [],
+  on: {
+    log: {
+      news: (all, _, { node }, world) =>
+        [...all, newsOf(world.node(node).state)!].slice(-MAX_UPDATES),
+    },
+  },
+  read: () => [],
+  figure(all, world) {
+    if (all.length === 0 || world.nodes.length > AVATARS.length) return null;
+    const cards = all
+      .toSorted((a, b) => a.at - b.at)
+      .map((news, i): Card => ({
+        title: valueOf(news),
+        epoch: valueColor(valueOf(news)),
+        emblem: AVATARS[world.node(news.origin).index]!,
+        value: `${(news.at / SECOND).toFixed(1)} s`,
+        meter: {
+          value: runningIn(world).filter(({ state }) => isSame(newsOf(state), news)).length,
+          max: world.nodes.length,
+        },
+        ...(i > 0 && { link: { sign: "<" } }),
+        ...(i === all.length - 1 && { severity: "good", stamp: "latest" }),
+      }));
+    return {
+      type: "cards",
+      title: "When was it written, and how far has it spread?",
+      rows: [{ cards }],
+    };
+  },
 });

@@ -61,7 +61,7 @@ interface Round {
 
 /**
  * Draws an arrow for each update that a small cluster sent in its latest round. The arrow turns gray if the receiver
- * already had the update, and red if it was lost. A question in pull mode is gray too.
+ * already had the update, and red if it was lost. A question in pull mode is orange.
  */
 export const latestRound: VisualMetric<Round> = {
   id: "round",
@@ -78,7 +78,7 @@ export const latestRound: VisualMetric<Round> = {
       if (type === "log" && (data.name === "heard" || data.name === "caught-up"))
         draw((data.data as { readonly from: NodeId }).from, node!, "candidate");
       else if (type === "send" && data.message.type === RUMOR) draw(node!, peer!, "candidate");
-      else if (type === "send" && data.message.type === "Ask") draw(node!, peer!, "plain");
+      else if (type === "send" && data.message.type === "Ask") draw(node!, peer!, "leader");
       else if (type === "deliver" && data.message.type === RUMOR) draw(peer!, node!, "plain");
       else if (type === "drop" && data.message.type === RUMOR) draw(node!, peer!, "traitor");
     return state;
@@ -180,7 +180,9 @@ export const groups: VisualMetric<Groups> = {
         // Among many bars, only the latest has room for a long number.
         const hasRoom = value < 100 || i === informed.length - 1;
         const text = hasRoom ? { text: String(value) } : {};
-        return { label: String(i), value, ...text, tone: value === all ? "client" : "candidate" };
+        // Doubling has to stop once half of the members know, so the color changes there.
+        const tone = value === all ? "client" : 2 * value > all ? "leader" : "candidate";
+        return { label: String(i), value, ...text, tone };
       }),
     };
   },

@@ -6,6 +6,7 @@ import {
   publishedSeries,
   computedValue,
   formulaNote,
+  type Card,
   type Micros,
   type Plot,
   type VisualMetric,
@@ -208,6 +209,22 @@ export const spreading: VisualMetric<Spread> = {
         },
       ),
     ];
+  },
+  figure(state, world) {
+    const { known, sent } = state.census;
+    const all = world.nodes.length;
+    const rounds = state.census.newest ? (state.rounds ?? roundsBegun(state, world)) : 0;
+    const cards: Card[] = [
+      {
+        title: "Heard",
+        value: `${known} of ${all}`,
+        meter: { value: known, max: all },
+        severity: known === all ? "good" : "warning",
+      },
+      { title: "Rounds", emblem: "stopwatch", value: String(rounds) },
+      { title: "Messages", emblem: "envelope", value: String(sent) },
+    ];
+    return { type: "cards", title: "What did the news cost?", rows: [{ cards }] };
   },
   plots: (state, world) => [spreadOf(state, world), residuesBy(state.residues, world)],
 };
