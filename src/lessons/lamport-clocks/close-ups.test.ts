@@ -16,6 +16,14 @@ test("an old message still advances the counter", () => {
 
 test("Quinn waits for the crashed Rosa", () => {
   expect(figureOf(play(scenario, "7-wait.txt", 2), "safe")).toMatchObject({
-    rows: [{ cards: [{ stamp: "all clear" }, { stamp: "need higher" }, { title: "Waiting" }] }],
+    rows: [
+      {
+        cards: [
+          { stamp: "all clear" },
+          { stamp: "too early", tokens: [{ text: "3, r" }] },
+          { title: "Waiting" },
+        ],
+      },
+    ],
   });
 });

@@ -26,15 +26,17 @@ export const updateLists = figureMetric("lists", (world) => {
     }));
     return {
       title: node.spec.id,
-      emblem: "pig-face",
       value: isWhole ? formatDollars(balance) : `#${applied}`,
       fields: fields.slice(-MAX_SHOWN),
       ...(isWhole && balance !== valueAfter(log.toSorted(compare)) && { severity: "bad" }),
     };
   });
+  const isWaiting = processesOf(world).some((node) => contextOrDisk(node).queue?.length);
   return {
     type: "cards",
-    title: isSorted ? "Updates in order (dashed: not applied yet)" : "Updates as they arrive",
+    title: isSorted
+      ? `Updates in order${isWaiting ? " (dashed: not applied yet)" : ""}`
+      : "Updates as they arrive",
     rows: Array.from({ length: Math.ceil(cards.length / PER_ROW) }, (_, i) => ({
       cards: cards.slice(i * PER_ROW, (i + 1) * PER_ROW),
     })),
@@ -94,16 +96,16 @@ export const safeToApplyAt = (id: NodeId) =>
         return {
           title: `From ${origin}`,
           emblem: isClear ? "envelope" : "hourglass-not-done",
-          fields: [{ label: "stamp", text: String(ts) }],
+          tokens: [{ text: `${ts}, ${origin}` }],
           severity: isClear ? "good" : "warning",
-          stamp: isClear ? "all clear" : "need higher",
+          stamp: isClear ? "all clear" : "too early",
         };
       });
     const next: Card = {
       title: queue[0] ? "Waiting" : "Done",
       value: operationOf(update),
       epoch: valueColor(inkOf(update)),
-      fields: [{ label: "stamp", text: String(update.ts) }],
+      tokens: [{ text: `${update.ts}, ${update.origin}` }],
       link: { sign: queue[0] ? "vs." : "to" },
       ...(queue[0] && { state: "open" }),
     };
