@@ -21,7 +21,6 @@ import {
   sent,
   support,
   takeovers,
-  total,
   track,
 } from "../../protocols/leader-election/close-ups.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
@@ -44,7 +43,7 @@ function seatsOf(count: number, order: string, seed: Seed): readonly NodeId[] {
   });
 }
 
-/** The child's names for six nodes, from shortest to tallest. */
+/** The mascots of six nodes, which are also their names for a child, from shortest to tallest. */
 const ANIMALS = { n1: "Ant", n2: "Frog", n3: "Cat", n4: "Pig", n5: "Cow", n6: "Camel" };
 
 function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
@@ -83,7 +82,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       discarded: "tossed",
       candidate: "trying",
       leader: "captain",
-      "Who pays the rent?": "Who brings the ball?",
+      "If the rent were due now": "Who brings the ball?",
       "acting leaders": "captains",
       Algorithm: "How to pick",
       Bully: "Ask someone taller",
@@ -101,7 +100,9 @@ const START = { algorithm: "bully", nodes: "6", seats: "mixed" };
 
 export const scenario = lesson({
   id: "leader-election",
-  emblems: Object.fromEntries(Object.keys(ANIMALS).map((id, i) => [id, `keycap-${i + 1}`])),
+  emblems: Object.fromEntries(
+    Object.entries(ANIMALS).map(([id, name]) => [id, name.toLowerCase()]),
+  ),
   ...variantOf(START, 1),
   variant: variantOf,
   variantUsesSeed: true,
@@ -112,7 +113,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, sent, takeovers, leaders, rent, comparison, support, total, track],
+  metrics: [cost, sent, takeovers, leaders, rent, comparison, support, track],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

@@ -15,8 +15,9 @@ import type { ElectionMessage } from "./messages.ts";
 import { counting, leadersIn } from "./metrics.ts";
 import { ELECTOR, rankOf, type Elector } from "./state.ts";
 import { RENT, type logEvents } from "./text.ts";
+import { inkOf } from "./view.ts";
 
-const colorOf = (id: NodeId) => ({ epoch: valueColor(String(rankOf(id))) });
+const colorOf = (id: NodeId) => ({ epoch: valueColor(inkOf(id)) });
 
 /** The most crowns that a close-up has room for. */
 const MAX_CROWNS = 12;
@@ -40,7 +41,7 @@ export const rent = figureMetric("rent", (world) => {
     severity,
     link: { sign: "to" },
   };
-  return { type: "cards", title: "Who pays the rent?", rows: [{ cards: [leaders, bill] }] };
+  return { type: "cards", title: "If the rent were due now", rows: [{ cards: [leaders, bill] }] };
 });
 
 const electors = nodeSelectors<Elector>(ELECTOR);
@@ -106,29 +107,9 @@ export const sent = counting({
       }),
       below:
         isRing(world) || others.length === 0
-          ? `${inAll} in all`
+          ? `${inAll} ${isRing(world) ? "before the announcement" : "in all"}`
           : `${[elections, ...others].join(" + ")} = ${messages}`,
     };
-  },
-});
-
-/** Shows the number of messages in the current election, and its winner. */
-export const total = counting({
-  id: "total",
-  read: () => [],
-  figure({ messages }, world) {
-    const [leader] = leadersIn(world);
-    const cards: Card[] = [
-      { title: "Messages", emblem: "envelope", value: numeral(messages) },
-      {
-        title: "Leader",
-        link: { sign: "to" },
-        ...(leader
-          ? { emblem: "crown", value: leader, tone: "leader" }
-          : { value: "?", state: "open" }),
-      },
-    ];
-    return { type: "cards", title: "This election", rows: [{ cards }] };
   },
 });
 

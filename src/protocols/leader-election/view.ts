@@ -12,8 +12,11 @@ import type { ElectionMessage } from "./messages.ts";
 import { rankOf, type Elector } from "./state.ts";
 import { logEvents, RENT } from "./text.ts";
 
-/** Returns the value that gives a candidate the same color in messages and in other nodes. */
-const colorOf = (id: NodeId): string => String(rankOf(id));
+/** Swaps two colors, because n5 and n6, the usual rivals, would both be green. */
+const SWAPPED: Readonly<Record<string, string>> = { n2: "5", n5: "2" };
+
+/** Returns the value that gives a candidate the same color in messages, nodes, and close-ups. */
+export const inkOf = (id: NodeId): string => SWAPPED[id] ?? String(rankOf(id));
 
 const candidate: StateStyle = {
   role: "candidate",
@@ -43,7 +46,7 @@ const messages: MessageStyles<ElectionMessage> = {
     glyph: "triangle",
     tone: "candidate",
     label: ({ candidate }) => `election ${candidate}`,
-    varies: ({ candidate }) => ({ value: colorOf(candidate) }),
+    varies: ({ candidate }) => ({ value: inkOf(candidate) }),
     legend: "election, with its candidate",
   },
   OK: { glyph: "circle", tone: "follower", label: "OK", legend: "OK, from a higher ID" },
@@ -51,7 +54,7 @@ const messages: MessageStyles<ElectionMessage> = {
     glyph: "star",
     tone: "leader",
     label: ({ leader }) => `${leader} leads`,
-    varies: ({ leader }) => ({ value: colorOf(leader) }),
+    varies: ({ leader }) => ({ value: inkOf(leader) }),
     legend: "announces the leader",
   },
   Alive: { glyph: "bar", tone: "leader", label: "alive", legend: "heartbeat" },
@@ -77,7 +80,7 @@ export const renderer = createRenderer<Elector>({
     rows: [
       leader === null
         ? { value: "none", text: WITHOUT_LEADER[stateName] ?? "no leader", pending: true }
-        : { value: colorOf(leader), text: `${leader} leads` },
+        : { value: inkOf(leader), text: `${leader} leads` },
     ],
     tickets: stateName === "leader" ? [{ text: `$${RENT}`, severity: "good" }] : [],
     fields: inMemory({ leader: leader ?? "unknown" }),
