@@ -35,6 +35,27 @@ test("a job that was deleted before the crash is lost", () => {
   });
 });
 
+test("a job that was deleted on delivery has no timeout to count down", () => {
+  expect(figureAt("3-ack-first", 5.4, "deliveries")).toMatchObject({
+    rows: [{ cards: [{ emblem: "collision", stamp: "only copy" }, { stamp: "no ticket" }] }],
+  });
+});
+
+test("the first two of three deliveries share a card", () => {
+  expect(figureAt("6-poison", 10.15, "deliveries")).toMatchObject({
+    rows: [{ cards: [{ tokens: [{}, {}] }, { stamp: "time’s up" }, { stamp: "DLQ" }] }],
+  });
+});
+
+test.each([
+  [4.15, { state: "open" }, { state: "open" }],
+  [4.97, { stamp: "let in too" }, { stamp: "turned away" }],
+])("at %d s, the door checks only the tickets that were sent", (seconds, byEmail, byOrder) => {
+  expect(figureAt("4-ack-lost", seconds, "door")).toMatchObject({
+    rows: [{ cards: [{}, byEmail] }, { cards: [{}, byOrder] }],
+  });
+});
+
 test("backpressure at least doubles the tickets that are sent", () => {
   const sent = (run: string) =>
     Number.parseInt((figureAt(run, 12, "sale") as Cards).rows[0]!.cards[1]!.title!);

@@ -1,4 +1,4 @@
-/** Close-ups of the waiting fans, of one job's deliveries, of the line of jobs, and of a whole sale. */
+/** Close-ups of the waiting fans, of one job's deliveries and tickets, of the line of jobs, and of a whole sale. */
 import {
   defineChecks,
   figureMetric,
@@ -21,8 +21,8 @@ import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, QueueMessage>();
 
-/** The most fans or deliveries, and the most tickets, that a close-up has room for. */
-const [SHOWN, MAX_TICKETS] = [3, 40];
+/** The most fans, deliveries, and tickets that a close-up has room for. */
+const [MAX_FANS, MAX_DELIVERIES, MAX_TICKETS] = [4, 3, 40];
 
 /** Shows how a job ended for its fan. That includes a lost job, of which no node has a trace. */
 function fanCard(job: string, outcome: Pick<JobOutcome, "done" | "dead">, world: World): Card {
@@ -49,7 +49,9 @@ export const fans = defineMetric<Outcomes>({
   on: { log: after, crash: (outcomes) => new Map(outcomes) },
   read: () => [],
   figure(outcomes, world) {
-    const cards = [...outcomes].slice(-SHOWN).map(([job, outcome]) => fanCard(job, outcome, world));
+    const cards = [...outcomes]
+      .slice(-MAX_FANS)
+      .map(([job, outcome]) => fanCard(job, outcome, world));
     return {
       type: "cards",
       title: "Who gets a ticket?",
@@ -77,9 +79,21 @@ type Story =
     })
   | null;
 
-const WORK = { busy: "gear", sent: "ticket", crashed: "collision", failed: "skull" };
+const WORK = {
+  unseen: "envelope",
+  busy: "gear",
+  sent: "ticket",
+  crashed: "collision",
+  failed: "nauseated-face",
+};
 
-const WAITS = { busy: "working", sent: "no ack yet", crashed: "no ack", failed: "no ack" };
+const WAITS = {
+  unseen: "sent",
+  busy: "working",
+  sent: "no ack yet",
+  crashed: "no ack",
+  failed: "no ack",
+};
 
 const change = (story: Story, update: (delivery: Delivery) => Partial<Delivery> | false): Story =>
   story && { ...story, deliveries: story.deliveries.map((one) => ({ ...one, ...update(one) })) };
@@ -98,6 +112,15 @@ const storyMetric = (id: string, draw: (story: NonNullable<Story>, world: World)
     start: () => null,
     on: {
       crash: (story, { node }) => stopWork(story, node, "crashed"),
+      deliver: {
+        ReceiveMessageResult: (story, { messages }, { node }) =>
+          messages.some(({ body }) => body.id === story?.job)
+            ? change(
+                story,
+                (one) => one.worker === node && one.work === "unseen" && { work: "busy" },
+              )
+            : story,
+      },
       log: {
         "handed-out"(old, { jobs, worker }, { time }, world) {
           const ids = jobs.split(", ");
@@ -106,9 +129,9 @@ const storyMetric = (id: string, draw: (story: NonNullable<Story>, world: World)
             old && isQueued
               ? old
               : { job: ids[0]!, done: 0, dead: false, deliveries: [], from: time, doneAt: null };
-          const next: Delivery = { worker, from: time, work: "busy", end: null };
+          const next: Delivery = { worker, from: time, work: "unseen", end: null };
           return ids.includes(story.job)
-            ? { ...story, deliveries: [...story.deliveries, next].slice(-SHOWN) }
+            ? { ...story, deliveries: [...story.deliveries, next].slice(-MAX_DELIVERIES) }
             : story;
         },
         done: (story, { job }, { node, time }) =>
@@ -138,22 +161,42 @@ const storyMetric = (id: string, draw: (story: NonNullable<Story>, world: World)
 
 /** Shows each delivery of one job, with a meter for its visibility timeout, and the result for the fan. */
 export const deliveries = storyMetric("deliveries", (story, world) => {
-  const isPoison = queueOf(world).some(({ body }) => body.id === story.job && body.poison);
+  const stored = queueOf(world).find(({ body }) => body.id === story.job);
   const max = numberOf(world.settings.parameters["visibility"]);
-  const cards = story.deliveries.map(({ worker, from, work, end }): Card => ({
-    title: worker,
+  const isStuck = ({ work }: Delivery) => stored?.body.poison === true && work === "busy";
+  function emblemOf(delivery: Delivery): string {
+    if (delivery.work === "unseen" && delivery.end) return "cross-mark";
+    return WORK[isStuck(delivery) ? "failed" : delivery.work];
+  }
+  function statusOf(delivery: Delivery): Card {
+    const { from, work, end } = delivery;
+    if (end?.isAcked) return { severity: "good", stamp: "acked" };
+    if (end)
+      return { severity: "warning", stamp: work === "unseen" ? "never got it" : "time’s up" };
+    if (!stored) return { stamp: "only copy" };
+    const value = Math.max(0, from + max - world.time);
+    return {
+      fields: [{ label: "time left", text: seconds(value) }],
+      meter: { value, max },
+      stamp: isStuck(delivery) ? "stuck" : WAITS[work],
+    };
+  }
+  const cards = story.deliveries.map((one): Card => ({
+    title: one.worker,
     tone: "follower",
-    emblem: isPoison && work === "busy" ? WORK.failed : WORK[work],
-    ...(end
-      ? end.isAcked
-        ? { severity: "good", stamp: "acked" }
-        : { severity: "warning", stamp: "time’s up" }
-      : {
-          fields: [{ label: "time left", text: seconds(Math.max(0, from + max - world.time)) }],
-          meter: { value: Math.max(0, from + max - world.time), max },
-          stamp: isPoison && work === "busy" ? "stuck" : WAITS[work],
-        }),
+    emblem: emblemOf(one),
+    ...statusOf(one),
   }));
+  // Three deliveries don't fit side by side, so the first two share a card.
+  if (cards.length === MAX_DELIVERIES)
+    cards.splice(0, 2, {
+      title: "Earlier",
+      tone: "follower",
+      tokens: story.deliveries.slice(0, 2).map((one) => ({ emblem: emblemOf(one) })),
+      tokensPerLine: 1,
+      severity: "warning",
+      stamp: "2 tries",
+    });
   const fan: Card = {
     ...fanCard(story.job, story, world),
     ...(story.doneAt !== null && {
@@ -168,7 +211,34 @@ export const deliveries = storyMetric("deliveries", (story, world) => {
   };
 });
 
-const TRUTHS = { busy: "working", sent: "ticket sent", crashed: "crashed", failed: "gave up" };
+/** Shows what the door would do with the tickets that were sent for one job, under two ways of numbering them. */
+export const door = storyMetric("door", ({ job, done }) => {
+  const row = (label: string, isIdempotent: boolean) => ({
+    label,
+    cards: [jobName(job), "Her friend"].map((title, i): Card => {
+      if (i >= done) return { title, value: "no ticket", state: "open" };
+      const value = `#${isIdempotent ? 101 : 101 + i}`;
+      const ticket = { title, emblem: "ticket", value, epoch: valueColor(value) };
+      if (i === 0) return { ...ticket, stamp: "let in" };
+      return isIdempotent
+        ? { ...ticket, link: { sign: "=" }, severity: "good", stamp: "turned away" }
+        : { ...ticket, link: { sign: "≠" }, severity: "bad", stamp: "let in too" };
+    }),
+  });
+  return {
+    type: "cards",
+    title: "Two ways to number a ticket",
+    rows: [row("By email", false), row("By order", true)],
+  };
+});
+
+const TRUTHS = {
+  unseen: "no job yet",
+  busy: "working",
+  sent: "ticket sent",
+  crashed: "crashed",
+  failed: "gave up",
+};
 
 /** Compares what became of a job's first delivery with what the broker knows about it. */
 export const blindSpot = storyMetric("blind-spot", ({ deliveries: [first] }, world) => {
@@ -194,20 +264,25 @@ export const line = figureMetric("line", (world) => {
   if (place < 1) return null;
   const { body, receiveCount } = queue[place]!;
   const tokens = queue.slice(0, place).map((job) => ({
-    emblem: "skull",
-    text: `${jobName(job.body.id)}: ${plural(job.receiveCount, "{n} try", "{n} tries")}`,
+    text: `${jobName(job.body.id)}: ${job.receiveCount}`,
   }));
   const cards: Card[] = [
     {
       title: jobName(body.id),
       epoch: valueColor(jobInk(body.id)),
       emblem: "crying-face",
-      value: plural(receiveCount, "{n} try", "{n} tries"),
+      value: String(receiveCount),
       stamp: "waiting",
     },
-    { title: "Ahead in line", tone: "candidate", tokens, tokensPerLine: 1, link: { sign: "to" } },
+    {
+      title: "Poison messages",
+      tone: "candidate",
+      tokens,
+      tokensPerLine: 2,
+      link: { sign: "vs." },
+    },
   ];
-  return { type: "cards", title: "Who gets the workers?", rows: [{ cards }] };
+  return { type: "cards", title: "Tries so far", rows: [{ cards }] };
 });
 
 /** Counts the tickets that were sent, next to the length of the queue. */

@@ -100,7 +100,7 @@ function contentsOf(queue: readonly StoredMessage[], dead: readonly StoredMessag
   const entries = queue.slice(0, 2 * ROW).map(entryOf);
   if (queue.length > entries.length) {
     const more = queue.length - entries.length + 1;
-    entries[entries.length - 1] = { text: `+${more}`, ink: "more", title: `${more} more jobs` };
+    entries[entries.length - 1] = { text: `${more} more`, ink: "more", title: `${more} more jobs` };
   }
   const deadEntries = dead.slice(-ROW).map((stored) => ({
     ...entryOf(stored),
@@ -109,8 +109,8 @@ function contentsOf(queue: readonly StoredMessage[], dead: readonly StoredMessag
   }));
   return {
     tapes: [
-      { label: "next", first: 0, entries: entries.slice(0, ROW) },
-      { label: "later", first: 0, entries: entries.slice(ROW) },
+      { label: "1–4", first: 0, entries: entries.slice(0, ROW) },
+      { label: "5–8", first: 0, entries: entries.slice(ROW) },
       ...(dead.length > 0 ? [{ label: "DLQ", first: 0, entries: deadEntries }] : []),
     ],
     cells: [
@@ -202,7 +202,10 @@ const workerRenderer = createRenderer<WorkerContext>({
   message,
   view: (worker) => ({
     ...workerStatus(worker),
-    tickets: worker.lastDone === null ? [] : [{ text: jobName(worker.lastDone) }],
+    tickets:
+      worker.lastDone === null || worker.tasks.length > 0
+        ? []
+        : [{ text: jobName(worker.lastDone) }],
     cells: worker.tasks.map(({ body, receiveCount }) =>
       cellOf(body, { settled: false, title: `${labelOf(body)}: delivery ${receiveCount}` }),
     ),
