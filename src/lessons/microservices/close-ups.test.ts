@@ -8,7 +8,7 @@ test.each([
   ["3-cascade", 5.06, "threads", "rows.0.cards.0", { emblem: "sleeping-face" }],
   ["3-cascade", 5.06, "littles-law", "rows.0.cards.2", { value: "30", severity: "bad" }],
   ["5-oldest-first", 220, "line", "rows.0.cards.2", { stamp: "already left" }],
-  ["6-newest-first", 220, "line", "rows.0.cards.0", { stamp: "in time" }],
+  ["6-newest-first", 220, "line", "rows.0.cards.2", { stamp: "in time" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
   const figure = figureOf(play(scenario, `${run}.txt`, time), id);
   expect(figure).toHaveProperty(path, expect.objectContaining(part));

@@ -135,12 +135,12 @@ export const littlesLaw = figureMetric("littles-law", ({ settings }) => {
 });
 
 /** Each picture in the payment queue stands for this many customers. */
-const PER_PICTURE = 20;
+const PER_PICTURE = 25;
 const MAX_PICTURES = 12;
 
 /**
- * Splits the payment queue into the customers who are still waiting and those whose call has timed out. The newest are
- * on the left, and the customer being served is at the end that the service takes from.
+ * Splits the payment queue into the customers who are still waiting and those whose call has timed out. The group that
+ * the service takes from is next to the customer being served.
  */
 function drawLine(world: World): Cards | null {
   const node = world.node("pay");
@@ -173,11 +173,10 @@ function drawLine(world: World): Cards | null {
         stamp: isLate ? "already left" : "in time",
       }
     : { emblem: "credit-card", state: "open" };
-  const serving: Card = { title: "Now serving", ...served };
-  const cards: Card[] = newestFirst
-    ? [serving, { ...fresh, link: { sign: "from" } }, old]
-    : [fresh, old, { ...serving, link: { sign: "to" } }];
-  return { type: "cards", title: "The line, from newest to oldest", rows: [{ cards }] };
+  const serving: Card = { title: "Now serving", ...served, link: { sign: "to" } };
+  const cards = newestFirst ? [old, fresh, serving] : [fresh, old, serving];
+  const title = `The line, with the ${newestFirst ? "newest" : "oldest"} in front`;
+  return { type: "cards", title, rows: [{ cards }] };
 }
 
 /** Counts and draws the payment queue. */
@@ -192,23 +191,22 @@ export const paymentLine = defineMetric<null>({
   figure: (_, world) => drawLine(world),
 });
 
-/** Compares the store with the same store built as one program. */
-export const monolith = figureMetric("monolith", ({ nodes }) => {
-  const card = (title: string, emblem: string, programs: number, calls: string): Card => ({
-    title,
-    emblem,
-    fields: [
-      { label: "programs", text: String(programs) },
-      { label: "calls", text: calls, severity: programs > 1 ? "warning" : "good" },
-    ],
-  });
+const PARTS = ["convenience-store", "package", "credit-card", "sparkles"];
+
+/** Compares the store's four parts in one program with the same parts as services that each own their data. */
+export const monolith = figureMetric("monolith", () => {
   const cards: Card[] = [
-    card("Monolith", "classical-building", 1, "local"),
     {
-      ...card("Microservices", "puzzle-piece", nodes.length, "network"),
-      link: { sign: "to" },
-      state: "current",
+      title: "Monolith",
+      tokens: [...PARTS.map((emblem) => ({ emblem })), { text: "data" }],
+      tokensPerLine: 2,
     },
+    ...PARTS.map((emblem, i): Card => ({
+      emblem,
+      tokens: [{ text: "data" }],
+      tone: "follower",
+      ...(i === 0 && { link: { sign: "to" } }),
+    })),
   ];
-  return { type: "cards", title: "Two ways to build it", rows: [{ cards }] };
+  return { type: "cards", title: "One program becomes four", rows: [{ cards }] };
 });

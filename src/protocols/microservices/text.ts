@@ -196,7 +196,7 @@ export const parameters: readonly Parameter[] = [
     id: "limit",
     label: "Queue limit",
     help: "How many requests can wait at a service while load shedding is on.",
-    values: listedValues("50", "5", "20", "200"),
+    values: listedValues("50", "5", "20", "150", "200"),
     range: integerRange(0, 1000),
   },
   {

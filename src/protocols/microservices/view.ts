@@ -196,7 +196,7 @@ export const renderers = {
     logEvents,
     message,
     view: ({ inside }) => ({
-      caption: inside.length === 0 ? "idle" : `routing ${inside.length}`,
+      caption: inside.length === 0 ? "forwards calls" : `routing ${inside.length}`,
       fields: inMemory(["inside", inside.length, "The messages that haven’t been forwarded yet."]),
     }),
   }),
