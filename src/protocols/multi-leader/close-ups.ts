@@ -191,6 +191,9 @@ function topology(title: string, routes: readonly string[]) {
 /** A fixed diagram. The simulated leaders are always connected all-to-all. */
 export const topologies = figureMetric("topologies", () => ({
   type: "graphs",
-  title: "Two other layouts (not simulated)",
-  graphs: [topology("Ring", ["12", "23", "34", "41"]), topology("Star", ["41", "12", "13"])],
+  title: "Two other ways to connect leaders",
+  graphs: [
+    topology("Ring", ["12", "23", "34", "41"]),
+    topology("Star (hub: L1)", ["41", "12", "13"]),
+  ],
 }));

@@ -20,8 +20,8 @@ import {
   type StoredRow,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { LEADER, type Leader, type LeaderMessage, type Stored } from "./machine.ts";
-import { byTimestamp, EMPTY, rowAt, VECTORS, type Rows } from "./rows.ts";
+import { LEADER, leaderIndex, type Leader, type LeaderMessage, type Stored } from "./machine.ts";
+import { byTimestamp, EMPTY, rowAt, VECTORS, type Row, type Rows } from "./rows.ts";
 
 /** Names a write. The key x is the subject of the lesson’s story, so it goes without saying. */
 const labelOf = (key: string, value: string) => (key === "x" ? value : `${key} ${value}`);
@@ -33,11 +33,20 @@ const SCENERY = new Map<string, NonNullable<NodeView["photos"]>[number]["subject
   ["Paris", "tower"],
 ]);
 
+/** Sorts siblings by the leader that accepted them, which is the order of a vector's counters. */
+const byLeader = (row: Row) =>
+  row.toSorted((a, b) => leaderIndex(a.tag.by) - leaderIndex(b.tag.by));
+
 const writesIn = (rows: Rows) =>
   Object.entries(rows)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([key, row]) =>
-      row.map((write) => ({ key, text: `${key} ${formatValue(write.value)}`, write, row })),
+      byLeader(row).map((write) => ({
+        key,
+        text: `${key} ${formatValue(write.value)}`,
+        write,
+        row,
+      })),
     );
 
 const messages: MessageStyles<LeaderMessage> = {
@@ -90,11 +99,10 @@ function viewTable({ table = EMPTY, count = 0 }: Partial<Stored>) {
   const vectors = writes.map(
     ({ text, write }) => [text, formatVector(causalContext([write])), help.vector] as const,
   );
-  const rows = writes.map(({ key, write, row }): StoredRow => {
+  const rows = writes.map(({ key, write }): StoredRow => {
     const value = formatValue(write.value);
     return {
       ...(key === "x" ? { value } : { key, value }),
-      conflict: row.length > 1,
       title: `${key} = ${value}, written at ${write.tag.by}`,
     };
   });
@@ -114,7 +122,7 @@ function describeVersions(leader: Leader): string | null {
   if (!ruleOn(leader, VECTORS)) return null;
   if (row.length > 2 || leader.received.length > 3)
     return row.length > 1 ? `${row.length} siblings` : null;
-  const vectors = row.map((write) => {
+  const vectors = byLeader(row).map((write) => {
     const counters = causalContext([write]);
     return `(${leader.received.map((_, i) => counters[`n${i + 1}`] ?? 0).join(", ")})`;
   });
