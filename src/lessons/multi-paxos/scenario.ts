@@ -168,7 +168,7 @@ export const scenario = lesson({
     blocked: "waiting",
     accepted: "written",
     "two values": "mix-up",
-    "Each server’s log": "Each helper’s list",
+    "Each server’s promise and log": "Each helper’s list",
     "no-op": "skip",
     gap: "blank",
     read: "peek",

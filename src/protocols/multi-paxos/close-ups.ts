@@ -60,10 +60,11 @@ function promisesCard(disks: Disks, world: World): Card {
   };
 }
 
+/** Returns a log entry. It has a question mark until its server knows that it's chosen. */
 function entryToken(entry: Entry | null): Token {
   if (!entry) return { text: "–", state: "open" };
   const text = shortName(entry.command);
-  return { text, epoch: valueColor(text), ...(!entry.chosen && { state: "open" }) };
+  return { text: entry.chosen ? text : `${text}?`, epoch: valueColor(text) };
 }
 
 function slotCard(slot: number, disks: Disks, quorum: number): Card {
@@ -95,7 +96,7 @@ export const logs = figureMetric("logs", (world) => {
   );
   return {
     type: "cards",
-    title: "Each server’s log",
+    title: "Each server’s promise and log",
     rows: [{ cards: [promisesCard(disks, world), ...slots] }],
   };
 });
@@ -120,7 +121,7 @@ export const jam = figureMetric("jam", (world) => {
       link: { sign: "from" },
       ...(blocked > 0
         ? { emblem: "construction", severity: "bad", stamp: "gap" }
-        : { emblem: "admission-tickets", stamp: "next" }),
+        : { emblem: "inbox-tray", stamp: "next" }),
     },
     {
       title: `${blocked} blocked`,
@@ -131,7 +132,7 @@ export const jam = figureMetric("jam", (world) => {
   ];
   return {
     type: "cards",
-    title: `Each picture is ${PER_PICTURE} tickets`,
+    title: `Each seat or ticket is ${PER_PICTURE} sales`,
     rows: [{ cards }],
   };
 });
@@ -151,7 +152,7 @@ export const overlap = figureMetric("overlap", (world) => {
   const outlines: Outline[] = [
     {
       nodes: accepted.map(({ id }) => id),
-      label: `${accepted.length} accepted`,
+      label: `${accepted.length} accepted ${shortName(first.command)}`,
       tone: "write",
       incomplete: accepted.length < phase2Quorum(world.settings),
     },

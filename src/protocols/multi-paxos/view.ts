@@ -76,7 +76,7 @@ const messages: MessageStyles<MultiPaxosMessage> = {
     legend: "chosen",
   },
   Heartbeat: { glyph: "ring", tone: "leader", label: "heartbeat", legend: "heartbeat" },
-  Progress: { ...answer, label: ({ applied }) => `applied ${applied}` },
+  Progress: { ...answer, label: "heartbeat reply" },
 };
 
 const ring = "electionTimeout";
