@@ -119,7 +119,7 @@ export const selfTimes = panel("self-time", (ops) => {
     type: "times",
     title: "Working or waiting?",
     from: 0,
-    to: Math.max(MILLISECOND, ...rows.map(({ end }) => end)),
+    to: busiest ? Math.max(MILLISECOND, ...rows.map(({ end }) => end)) : SECOND,
     stopwatch: true,
     lines,
     below: busiest
@@ -146,10 +146,11 @@ export const lastTraces = panel("traces", ({ traces }, world) => {
   const finished = traces.filter(([first]) => !unfinished.has(first!.trace));
   const cards = finished.slice(-5).map((trace): Card => {
     const title = formatId(trace[0]!.trace);
-    const tokens = SERVICES.map((id): Token => ({
-      emblem: EMBLEMS[id]!,
-      ...(trace.some(({ service }) => service === id) ? { severity: "good" } : { state: "open" }),
-    }));
+    const tokens = SERVICES.map((id): Token =>
+      trace.some(({ service }) => service === id)
+        ? { emblem: EMBLEMS[id]!, severity: "good" }
+        : { emblem: "white-question-mark", state: "open" },
+    );
     const found = tokens.filter(({ state }) => state !== "open").length;
     return {
       title,
@@ -175,7 +176,8 @@ export const orderTimes = panel("order-times", (ops) => {
           .slice(-calls);
   const mean = total(ops, FRONT, "time") / (calls || 1);
   const format = (time: number) => `${(time / SECOND).toFixed(1)} s`;
-  const slowest = Math.max(0, ...orders.map(({ duration }) => duration));
+  const times = orders.map(({ duration }) => duration).toSorted((a, b) => a - b);
+  const p99 = times[Math.ceil(0.99 * times.length) - 1] ?? 0;
   const bars = orders.map((order): Bar => ({
     label: "",
     value: order.duration,
@@ -188,6 +190,6 @@ export const orderTimes = panel("order-times", (ops) => {
     max: 1.6 * SLO.within,
     bars,
     line: { at: mean, text: "average" },
-    below: `Average: ${format(mean)}. Slowest: ${format(slowest)}.`,
+    below: `The average is ${format(mean)}, but the p99 is ${format(p99)}.`,
   };
 });

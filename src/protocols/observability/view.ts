@@ -71,7 +71,14 @@ function spanRows({ jobs, ended }: Service): NonNullable<NodeView["rows"]> {
   if (!span) return [];
   const [id, value] = [formatId(span.trace), traceInk(span.trace)];
   if (!span.sampled)
-    return [{ value, text: "not kept", pending: true, title: `Span dropped from trace ${id}` }];
+    return [
+      {
+        value: "not kept",
+        text: "not kept",
+        pending: true,
+        title: `Span dropped from trace ${id}`,
+      },
+    ];
   // Unlike a value, a row’s text gets the child’s names.
   return [{ value, text: id, pending: jobs.length > 0, title: `Span in trace ${id}` }];
 }
