@@ -25,6 +25,17 @@ test("a proposer adopts the highest report, unless that rule is off", () => {
   expect(stamps(closeUp("reports", "5-no-adoption", 2))[3]).toBe("ignored it");
 });
 
+test("promises close ballot 1 before fig has a majority", () => {
+  expect(stamps(closeUp("history", "6-highest-ballot", 1.6)).slice(0, 6)).toEqual([
+    undefined,
+    "promised 2",
+    "promised 2",
+    "promised 3",
+    "chosen",
+    "chosen",
+  ]);
+});
+
 test("the majority that chose fig shares an acceptor with the one that answered Bob", () => {
   const { outlines } = figureOf(play(scenario, "5-nobody-knows.txt", 2.2), "overlap") as Outlines;
   expect(outlines.map(({ nodes }) => nodes.toSorted().join(" "))).toEqual(["a1 a2", "a2 a3"]);

@@ -4,7 +4,7 @@
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { jars, reports } from "../../protocols/paxos/close-ups.ts";
-import { ballots, overlap } from "../../protocols/paxos/figure.ts";
+import { ballots, history, overlap } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost, decided } from "../../protocols/paxos/metrics.ts";
 import { paxosLegend, paxosRenderers, valueRenderers } from "../../protocols/paxos/view.ts";
@@ -62,7 +62,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...consensus, p2c],
-  metrics: [acceptances, cost, decided, ballots, jars, reports, overlap],
+  metrics: [acceptances, cost, decided, ballots, jars, reports, overlap, history],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

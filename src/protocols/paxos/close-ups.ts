@@ -17,10 +17,12 @@ export const jars = figureMetric("jars", (world) => {
   if (!printer || !filler) return null;
   const card = (title: string, emblem: string, value: string | undefined): Card => ({
     title,
-    tokens: Array.from({ length: JARS }, () => ({ emblem, ...(!value && { state: "open" }) })),
+    tokens: Array.from({ length: JARS }, () => ({
+      emblem,
+      ...(!value && { state: "open" }),
+    })),
     tokensPerLine: JARS / 2,
     ...(value ? { value, epoch: valueColor(value) } : { value: "?", state: "open" }),
-    ...(value === "kiwi" && { emblem: "kiwi-fruit" }),
   });
   const [ready, match] = [Boolean(printer.value && filler.value), printer.value === filler.value];
   const cards: Card[] = [

@@ -3,6 +3,7 @@ import {
   defineChecks,
   majority,
   valueColor,
+  type Card,
   type NodeId,
   type TableCell,
   type TableRow,
@@ -101,6 +102,43 @@ export const overlap: typeof ballots = {
         ),
         outline([...rows.get(last)!.keys()], `promised ${last}`, "read"),
       ],
+    };
+  },
+};
+
+/** Draws the last three ballots as cards. An acceptor that left a ballot behind shows the promise that closed it. */
+export const history: typeof ballots = {
+  ...ballots,
+  id: "history",
+  figure({ rows }, world) {
+    const numbers = [...rows.keys()].toSorted((a, b) => a - b).slice(-3);
+    if (numbers.length === 0) return null;
+    const names = acceptors.names(world);
+    function cardOf(number: Ballot, title: NodeId): Card {
+      const row = rows.get(number)!;
+      const value = row.get(title);
+      if (typeof value === "string") {
+        const isChosen =
+          [...row.values()].filter((it) => it === value).length >= majority(names.length);
+        return {
+          title,
+          value,
+          epoch: valueColor(value),
+          ...(isChosen && { severity: "good", stamp: "chosen" }),
+        };
+      }
+      const later = numbers.find((other) => other > number && rows.get(other)!.has(title));
+      return later === undefined
+        ? { title, value: "–", state: "open" }
+        : { title, emblem: "no-entry", state: "idle", stamp: `promised ${later}` };
+    }
+    return {
+      type: "cards",
+      title: "Who accepted what?",
+      rows: numbers.map((number) => ({
+        label: `Ballot ${number}`,
+        cards: names.map((id) => cardOf(number, id)),
+      })),
     };
   },
 };
