@@ -35,6 +35,19 @@ test("the readout shows the fast clock jumping back", () => {
 
 test("the memory runs ahead of an accurate clock", () => {
   expect(figureOf(play(scenario, "3-go-on-from-there.txt", 1.25), "memory")).toMatchObject({
-    rows: [{ cards: [{ value: "1.2 s", stamp: "right" }, { value: "4.1 s #3" }] }],
+    rows: [
+      {
+        cards: [
+          { value: "1.2 s", stamp: "right" },
+          { value: "4.1 s #3" },
+          {
+            fields: [
+              { label: "from n1", text: "#2" },
+              { label: "to n1", text: "#3" },
+            ],
+          },
+        ],
+      },
+    ],
   });
 });

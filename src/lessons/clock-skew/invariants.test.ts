@@ -150,7 +150,7 @@ test("a wrong time spreads and beats a newer write, and the remark names the clo
   );
 });
 
-test("the response to a discarded write says “done” and doesn't name the value", () => {
+test("the response to a discarded write says “saved” and doesn't name the value", () => {
   const lines = ["rule hybrid-clock off", "set workload off", "at 0s clock n1 +3s"];
   const writes = ["at 1s client c1 write x Park", "at 1.7s client c2 write x Zoo"];
   const run = played(scenario, ["seed 1", ...lines, ...writes], 3);
@@ -161,7 +161,7 @@ test("the response to a discarded write says “done” and doesn't name the val
         ? [scenario.renderers[REPLICA]!.message(event.data.message).label]
         : [],
     );
-  expect(replies).toEqual(["done"]);
+  expect(replies).toEqual(["saved"]);
 });
 
 test("wall clock timestamps don't break the hybrid clock when it's turned on later", () => {

@@ -132,7 +132,7 @@ const CHILD_PLACES = Object.fromEntries(
 
 export const scenario = lesson({
   id: "clock-skew",
-  emblems: { replica: "television" },
+  emblems: { replica: "convenience-store" },
   version: 2,
   names: { c1: "Alice", c2: "Bob", c3: "Carol", ...replicaNames("A B C D E F G H I") },
   childNames: {
@@ -149,11 +149,14 @@ export const scenario = lesson({
     timestamp: "note says",
     "The later timestamp wins": "The bigger number wins",
     write: "plan",
-    "emblem television": "world-map",
+    "emblem label": "world-map",
+    "emblem convenience-store": "world-map",
     "Wall clock": "Clock",
     Request: "Note",
-    "Receiving adds 1, and replying adds 1": "One note in and one note out make 2 more",
-    "The count restarts, and replying adds 1": "The counting starts over",
+    "Receiving makes": "A note in makes",
+    "sending makes": "a note out makes",
+    Messages: "Notes",
+    "Every message counts": "Every note counts",
     "Hybrid clock": "Count up from notes",
   },
   ...variantOf({}),

@@ -11,6 +11,7 @@ import {
   type NodeState,
 } from "#sdk";
 import { compare, describeHLC, unpack, type HLC } from "./clock.ts";
+import type { StoreMessage } from "./messages.ts";
 import { contextOrDisk } from "./selectors.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
@@ -44,7 +45,7 @@ export const storedStamp = figureMetric("stored", ({ nodes: [replica], time }) =
   const stored: Card = version
     ? {
         title: `Stamp on ${version.value}`,
-        emblem: "television",
+        emblem: "label",
         value: describeHLC(unpack(version.stamp.counter)),
         epoch: valueColor(version.value),
       }
@@ -53,16 +54,51 @@ export const storedStamp = figureMetric("stored", ({ nodes: [replica], time }) =
   return { type: "cards", title: `The true time is ${readout(time)}`, rows: [{ cards }] };
 });
 
-/** Compares the second replica's wall clock with its hybrid clock. */
-export const memory = figureMetric("memory", ({ nodes: [, replica], time }) => {
-  const { clock } = contextOrDisk(replica!);
-  if (!clock) return null;
-  const title = `${replica!.spec.id}’s memory`;
-  const cards: Card[] = [
-    clockCard(replica!, time),
-    { title, emblem: "brain", value: describeHLC(clock), link: VERSUS },
-  ];
-  return { type: "cards", title: "What it sees, and what it remembers", rows: [{ cards }] };
+/** The replica whose memory the close-up shows, and the number of its events that fit. */
+const [OWNER, MAX_TICKS] = ["n2", 4];
+
+type Ticks = readonly { readonly label: string; readonly clock: HLC }[];
+
+/** Adds an event. Messages that are sent together share a timestamp, so they count once. */
+function addTick(ticks: Ticks, label: string, clock: HLC): Ticks {
+  const last = ticks.at(-1);
+  return last && compare(last.clock, clock) === 0
+    ? ticks
+    : [...ticks.slice(1 - MAX_TICKS), { label, clock }];
+}
+
+/** Compares one replica's wall clock with its hybrid clock, and lists the messages that last advanced the counter. */
+export const memory = defineChecks<typeof logEvents, StoreMessage>().defineMetric<Ticks>({
+  id: "memory",
+  current: true,
+  start: () => [],
+  on: {
+    send(ticks, { node, peer, data }) {
+      const { at } = data.message as StoreMessage;
+      return node === OWNER && at ? addTick(ticks, `to ${peer}`, at) : ticks;
+    },
+    log: {
+      received: (ticks, { from, l, c }, { node }) =>
+        node === OWNER ? addTick(ticks, `from ${from}`, { l, c }) : ticks,
+    },
+  },
+  read: () => [],
+  figure(ticks, world) {
+    const replica = world.node(OWNER);
+    const { clock } = contextOrDisk(replica);
+    if (!clock) return null;
+    const fields = ticks.map(({ label, clock: { c } }) => ({ label, text: `#${c}` }));
+    const cards: Card[] = [
+      clockCard(replica, world.time),
+      { title: `${OWNER}’s memory`, emblem: "brain", value: describeHLC(clock) },
+      {
+        title: "Messages",
+        link: { sign: "from" },
+        ...(fields.length > 0 ? { fields } : { value: "?", state: "open" }),
+      },
+    ];
+    return { type: "cards", title: "Every message counts", rows: [{ cards }] };
+  },
 });
 
 type Write = Compared & { readonly at: Micros };
@@ -158,16 +194,13 @@ export const threeTimes = defineMetric<Stamping>({
       cardOf("Request", "envelope", receipt.at),
       {
         title: write.value,
-        emblem: "television",
+        emblem: "label",
         epoch: valueColor(write.value),
         tokens: [{ text: describeHLC(write.stamp), epoch: valueColor(write.value) }],
         link: { sign: "to" },
       },
     ];
-    const below =
-      receipt.c === 0
-        ? "The count restarts, and replying adds 1."
-        : "Receiving adds 1, and replying adds 1.";
+    const below = `Receiving makes #${receipt.c}, and sending makes #${write.stamp.c}.`;
     return {
       type: "cards",
       title: `${write.by} counts up from the latest`,

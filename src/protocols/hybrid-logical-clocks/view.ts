@@ -1,6 +1,6 @@
 /**
- * How nodes and messages look. A replica shows its value, that value's timestamp, its wall clock, and its hybrid
- * clock.
+ * How nodes and messages look. A replica shows its value, that value's timestamp, its wall clock, and the time that
+ * its hybrid clock remembers, if that was ahead.
  */
 import {
   describeOperation,
@@ -45,7 +45,7 @@ const messages: MessageStyles<StoreMessage> = {
   Reply: {
     glyph: "circle",
     tone: "client",
-    label: ({ f, version }) => (f === "write" ? "done" : (version?.value ?? "nothing")),
+    label: ({ f, version }) => (f === "write" ? "saved" : (version?.value ?? "nothing")),
   },
   Replicate: {
     glyph: "square",
@@ -100,7 +100,7 @@ function partsOf({ registers = {} }: Partial<ReplicaDisk>): Pick<NodeView, "rows
     rows: versions.map((version) => ({
       value: version.value,
       title: describeVersion(version),
-      text: describeHLC(timestampOf(version)),
+      text: `at ${describeHLC(timestampOf(version))}`,
     })),
     photos: versions.map(({ value }) => ({
       value,
@@ -156,7 +156,10 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaDisk>({
     const open = unconfirmed(replica).map(([peer, key]) => `${peer} ${key}`);
     return {
       tone: replicaStyle.tone,
-      ...(hybrid && { caption: `memory ${describeHLC(replica.clock)}` }),
+      ...(hybrid &&
+        replica.clock.l > replica.pt && {
+          caption: `remembers ${describeHLC({ ...replica.clock, c: 0 })}`,
+        }),
       ...partsOf(replica),
       cells: cellsOf(replica),
       fields: [
