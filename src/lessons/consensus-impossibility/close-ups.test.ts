@@ -12,7 +12,7 @@ test("the scheduler restores the votes by delaying three messages", () => {
   const trick = closeUp("trick", "3-hostile", 1.26);
   expect(trick.rows[0]!.cards[1]).toMatchObject({
     stamp: "delays n1",
-    tokens: [{ text: "vote→n2" }, { text: "vote→n3" }, { text: "proposal→n3" }],
+    tokens: [{ text: "vote to n2" }, { text: "vote to n3" }, { text: "proposal to n3" }],
   });
   expect(trick.below).toBe("Right back where they started.");
 });
@@ -33,16 +33,16 @@ test("Bob’s phone looks the same whether Alice is down or slow", () => {
   expect(closeUp("phone", "2-slow", 1.61)).toEqual(phone);
 });
 
-test("the bivalent inputs are those on which the scheduler wins", () => {
-  const outcomes = (script: string) =>
-    closeUp("starts", script, 2).rows[1]!.cards.map((card) => card!.title);
-  expect(outcomes("3-hostile")).toEqual(["Bridge", "Bridge", "Either", "Cabin"]);
-  expect(outcomes("4-mirrored")).toEqual(["Bridge", "Either", "Cabin", "Cabin"]);
+test("a round is bivalent only while the scheduler is winning", () => {
+  const valences = (script: string) =>
+    closeUp("endless", script, 1.55).rows[1]!.cards.map((card) => card!.stamp);
+  expect(valences("4-mirrored")).toEqual(["bivalent", "bivalent", "bivalent"]);
+  expect(valences("4-fallback-1")).toEqual([undefined]);
 });
 
 test("the hikers outwait the scheduler only if its delays are limited", () => {
   expect(stamps(closeUp("standoff", "5-patient", 2))).toEqual([undefined, "wins"]);
-  expect(stamps(closeUp("standoff", "5-limited", 2))).toEqual(["win", undefined]);
+  expect(stamps(closeUp("standoff", "5-limited", 2))).toEqual(["long enough", undefined]);
 });
 
 test("the coins match in the round that decides", () => {

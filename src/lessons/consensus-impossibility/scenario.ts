@@ -20,7 +20,7 @@ import {
   standoff,
   trick,
 } from "../../protocols/consensus-impossibility/close-ups.ts";
-import { flip, fork, masked, starts } from "../../protocols/consensus-impossibility/valence.ts";
+import { endless, flip, fork, masked } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -71,7 +71,7 @@ export const scenario = lesson({
     standoff,
     coins,
     phone,
-    starts,
+    endless,
     fork,
     flip,
     masked,

@@ -61,11 +61,10 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   const scheduler: Card = {
     ...SCHEDULER,
     ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
-    link: { sign: "+" },
     stamp: isOneSender ? `delays ${sender}` : `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
       tokens: delayed.map(({ from, to, type }) => ({
-        text: isOneSender ? `${type.toLowerCase()}→${to}` : `${from}→${to}`,
+        text: isOneSender ? `${type.toLowerCase()} to ${to}` : `${from} to ${to}`,
         tone: "candidate",
       })),
       tokensPerLine: 1,
@@ -119,7 +118,7 @@ export const standoff = figureMetric("standoff", ({ settings }) => {
       emblem: "hourglass-not-done",
       tone: "follower",
       ...amount(wait),
-      ...(wait > delay && { severity: "good", stamp: "win" }),
+      ...(wait > delay && { severity: "good", stamp: "long enough" }),
     },
     {
       ...SCHEDULER,
@@ -164,7 +163,7 @@ export const coins = roundsFigure("coins", (rounds, world) => {
 /** The node whose phone the close-up shows, and the number of messages that it has room for. */
 const [OWNER, MAX_TEXTS] = ["n2", 8];
 
-type Texts = readonly { readonly from: NodeId; readonly value: Proposed }[];
+type Texts = readonly { readonly from: NodeId; readonly type: string; readonly value: Proposed }[];
 
 /** Shows the votes and proposals that one node has received from each peer, and what it decided. */
 export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric<Texts>({
@@ -174,7 +173,7 @@ export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric
     deliver: (texts, { node, peer, data }) => {
       const { type, value } = data.message as BenOrMessage;
       return node === OWNER && type !== "Decided"
-        ? [...texts.slice(1 - MAX_TEXTS), { from: peer!, value }]
+        ? [...texts.slice(1 - MAX_TEXTS), { from: peer!, type, value }]
         : texts;
     },
   },
@@ -183,11 +182,15 @@ export const phone = defineChecks<typeof logEvents, BenOrMessage>().defineMetric
     const owner = peers.getContext(world.node(OWNER));
     if (!owner) return null;
     const cards = owner.peers.map((id): Card => {
-      const tokens = texts
+      const fields = texts
         .filter(({ from }) => from === id)
-        .map(({ value }) => ({ epoch: lookOf(value).epoch, text: formatValue(value) }));
-      return tokens.length > 0
-        ? { title: `From ${id}`, tokens, tokensPerLine: 1 }
+        .map(({ type, value }) => ({
+          label: type.toLowerCase(),
+          epoch: lookOf(value).epoch,
+          text: formatValue(value),
+        }));
+      return fields.length > 0
+        ? { title: `From ${id}`, fields }
         : {
             title: `From ${id}`,
             emblem: "mobile-phone",

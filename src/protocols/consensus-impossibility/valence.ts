@@ -1,5 +1,7 @@
 /** Close-ups for the FLP proof: which decisions are still reachable from a set of votes. */
 import { figureMetric, type Card, type NodeId, type World } from "#sdk";
+import { roundCard } from "./close-ups.ts";
+import { roundsFigure } from "./recent-rounds.ts";
 import type { Bit, Group } from "./round.ts";
 import { peers } from "./scheduler.ts";
 import { formatValue } from "./text.ts";
@@ -37,7 +39,7 @@ function inputsOf(ids: readonly NodeId[]) {
 
 const decisionCard = (value: Bit): Card => ({ title: formatValue(value), ...lookOf(value) });
 
-/** Shows the claim that the proof refutes, which is that the inputs fix the decision. The majority is the example. */
+/** Shows the claim that the proof refutes, which is that the inputs determine the decision. The majority is the example. */
 export const flip = figureMetric("flip", (world) => {
   const ids = peers.names(world);
   const { top } = inputsOf(ids);
@@ -49,7 +51,7 @@ export const flip = figureMetric("flip", (world) => {
   }));
   return {
     type: "cards",
-    title: "Suppose the inputs fix the decision",
+    title: "Suppose that only the inputs matter",
     rows: [{ cards: top }, { cards: bottom }],
     below: `Only ${ids[middle]}’s input changed at the flip.`,
   };
@@ -62,14 +64,14 @@ export const masked = figureMetric("masked", (world) => {
   const seen: Card = {
     tokens: inputsOf(ids).top[middle + 1]!.tokens!.with(middle, {
       text: ids[middle]!,
-      emblem: "skull",
+      emblem: "mobile-phone",
       state: "gone",
     }),
     tokensPerLine: 1,
   };
   return {
     type: "cards",
-    title: `Now ${ids[middle]}’s phone dies`,
+    title: `What if ${ids[middle]}’s phone had died?`,
     rows: [
       { cards: [seen, { ...seen, link: { sign: "=" } }] },
       { cards: [decisionCard(0), { ...decisionCard(1), link: { sign: "≠" } }] },
@@ -79,20 +81,27 @@ export const masked = figureMetric("masked", (world) => {
   };
 });
 
-/** Shows the inputs from all Bridge to all Cabin, with the decisions that each can lead to. */
-export const starts = figureMetric("starts", (world) => {
-  const { inputs, top } = inputsOf(peers.names(world));
-  const bottom = inputs.map((votes): Card => {
-    const values = BITS.filter((value) => canDecide(value, votes, world));
-    const tokens = values.map(lookOf);
-    return values.length > 1
-      ? { title: "Either", tokens, state: "current", severity: "warning", stamp: "bivalent" }
-      : { title: formatValue(values[0]!), tokens, epoch: tokens[0]!.epoch };
+/** The number of rounds that `endless` has room for. */
+const SHOWN = 3;
+
+/** Shows the latest rounds, with the decisions that each one's votes can still lead to. */
+export const endless = roundsFigure("endless", (rounds, world) => {
+  const { length } = peers.names(world);
+  const shown = rounds.filter(({ votes }) => Object.keys(votes).length === length).slice(-SHOWN);
+  const next: Card = { value: "…", state: "open", link: { sign: "to" } };
+  const top = shown.map((round, i): Card => ({
+    ...roundCard(round, world),
+    ...(i > 0 && { link: { sign: "to" } }),
+  }));
+  const bottom = shown.map(({ votes }): Card => {
+    const values = BITS.filter((value) => canDecide(value, Object.values(votes), world));
+    const card = { title: "Could pick", tokens: values.map(lookOf) };
+    return values.length > 1 ? { ...card, severity: "warning", stamp: "bivalent" } : card;
   });
   return {
     type: "cards",
-    title: "How each set of inputs can really end",
-    rows: [{ cards: top }, { cards: bottom }],
+    title: "Each trick buys one more round",
+    rows: [{ cards: [...top, next] }, { cards: bottom }],
   };
 });
 
@@ -102,27 +111,28 @@ export const fork = figureMetric("fork", (world) => {
   const rows = BITS.map((value) => {
     const cards: Card[] = [
       {
-        title: `${receiver} hears`,
-        value: `${value === 1 ? first : last} first`,
-        epoch: lookOf(value).epoch,
-        stamp: `so ${formatValue(value)}?`,
+        title: `${receiver} gets`,
+        tokens: (value === 1 ? [first, last] : [last, first]).map((id, i) => ({
+          emblem: `keycap-${i + 1}`,
+          text: `${id}’s text`,
+        })),
+        tokensPerLine: 1,
       },
-      { title: receiver!, emblem: "skull", state: "idle", stamp: "silent", link: { sign: "to" } },
       {
-        title: "The others",
-        emblem: "person-shrugging",
-        severity: "warning",
-        stamp: "can’t tell",
+        title: "The others see",
+        emblem: "hourglass-not-done",
+        tokens: [{ text: `no word from ${receiver}`, state: "open" }],
         link: { sign: "to" },
       },
+      { ...decisionCard(value), title: `${formatValue(value)}?`, link: { sign: "to" } },
     ];
     return { cards };
   });
   return {
     type: "cards",
-    title: "Could one text settle it?",
+    title: "Could the order of two texts settle it?",
     rows,
-    below: "Both rows must end the same way.",
+    below: "No: both rows look the same to the others.",
     severity: "bad",
   };
 });

@@ -105,23 +105,21 @@ function rescueAt(value: Proposed): Picture {
   return { ...place, subject: "helicopter", childSubject: place.subject };
 }
 
-/** Returns a picture of each value received in the current step. */
+/** Returns a picture of each value received in the current step. Votes are dashed, and proposals are solid. */
 function tallyOf(peer: Peer): Picture[] {
   const values = Object.values(heard(peer));
   return ([1, 0, null] as const).flatMap((value) => {
     const { length } = values.filter((other) => other === value);
-    // “Unsure” has no count, because it never adds up to a decision.
-    const label = value === null ? formatValue(value) : `${length} ${formatValue(value)}`;
-    return length === 0 ? [] : [{ ...pictureOf(value), label, pending: true }];
+    const label = `${length} ${formatValue(value)}`;
+    return length === 0 ? [] : [{ ...pictureOf(value), label, pending: peer.step === "voting" }];
   });
 }
 
 function statusOf(peer: Peer, stateName: string): Pick<NodeView, "caption" | "severity"> {
-  const { step, round, value, proposal, parameters, peers } = peer;
+  const { step, round, parameters, peers } = peer;
   if (round >= STUCK_ROUND && parameters["fallback"] !== "coin")
     return { caption: "still undecided", severity: "bad" };
-  if (step === "proposing")
-    return { caption: proposal === null ? "saw no majority" : `proposes ${formatValue(proposal)}` };
+  if (step === "proposing") return { caption: "proposals so far" };
   const votes = heard(peer);
   const missing = peers.filter((id) => !(id in votes));
   return stateName === "voting.waiting" && missing.length > 0
@@ -129,7 +127,7 @@ function statusOf(peer: Peer, stateName: string): Pick<NodeView, "caption" | "se
         caption: missing.length === 1 ? `missing ${missing[0]}` : `missing ${missing.length} votes`,
         severity: "warning",
       }
-    : { caption: `votes ${formatValue(value)}` };
+    : { caption: "votes so far" };
 }
 
 function viewOf(peer: Peer, stateName: string): Partial<NodeView> {
