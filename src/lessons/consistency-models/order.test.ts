@@ -33,11 +33,11 @@ test("a stale read comes earlier in the order than in real time", () => {
   });
 });
 
-test("if no order explains the results, the figure lists each client's operations", () => {
+test("if no order explains the results, the figure shows the loop", () => {
   expect(orderAt("3-one-van-causal", 1.91)).toMatchObject({
     rows: [
-      { label: "c2", cards: [{ title: "write Bob Yes" }, { title: "read Carol = No" }] },
-      { label: "c3", cards: [{ title: "write Carol Yes" }, { title: "read Bob = No" }] },
+      { cards: [{ title: "c2 writes" }, { title: "c2 reads" }, { title: "c3 writes" }] },
+      { cards: [{ title: "c3 writes" }, { title: "c3 reads" }, { title: "c2 writes" }] },
     ],
     title: "No single order explains this",
   });

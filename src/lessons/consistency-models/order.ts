@@ -116,15 +116,25 @@ function ordered(operations: readonly HistoryOperation[]): Cards {
   };
 }
 
-/** Lists each client's last operations in program order. */
+/** Lists each client's last operations in program order. A read of No is followed by the claim that it must precede. */
 function contradiction(operations: readonly HistoryOperation[]): Cards {
-  const rows = clientsOf(operations).map((label) => {
-    const own = operations.filter(({ process }) => process === label).slice(-2);
-    const cards = own.map(({ f, key, input, output }): Card => {
-      const { text, ...color } = describe(f, key, f === "write" ? input : output);
-      return { title: text, ...color, ...(f === "read" && { severity: "bad" }) };
-    });
-    return { label, cards: chained(cards) };
+  const rows = clientsOf(operations).map((client) => {
+    const own = operations.filter(({ process }) => process === client).slice(-2);
+    const last = own.at(-1)!;
+    const missed = operations.find(
+      ({ key, input }) => last.output === "No" && key === last.key && input === "Yes",
+    );
+    const cards = [...own, ...(missed ? [missed] : [])].map(
+      ({ process, f, key, input, output }): Card => {
+        const value = formatValue((f === "write" ? input : output) ?? null);
+        return {
+          title: `${process} ${f}s`,
+          tokens: [{ text: labelOf({ key: String(key), value }) }],
+          epoch: valueColor(value),
+        };
+      },
+    );
+    return { cards: chained(cards) };
   });
   return { type: "cards", title: "No single order explains this", rows };
 }
@@ -159,16 +169,5 @@ function cardOf({ f, key, input, output, returned }: HistoryOperation): Card {
     epoch: valueColor(value),
     tokens: [action],
     ...(returned === null && { state: "open" }),
-  };
-}
-
-function describe(f: string, key: unknown, value: unknown) {
-  const text = formatValue(value ?? null);
-  return {
-    text:
-      f === "write"
-        ? `write ${labelOf({ key: String(key), value: text })}`
-        : `${requestOf({ f, key: String(key) })} = ${text}`,
-    epoch: valueColor(text),
   };
 }

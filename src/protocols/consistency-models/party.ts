@@ -65,8 +65,7 @@ export const answerOf: NonNullable<NodeRenderer["answer"]> = ({ operation, outco
   const text = formatValue(isRead ? value : operation.value);
   if (isRead && isClaim(text))
     return { text: text === "No" ? "It’s free. I’ll drive!" : "It’s taken. I’ll stay." };
-  if (!isRead && text === "Yes") return { text: "I want the van" };
-  if (isClaim(text)) return {};
+  if (isClaim(text)) return { text: text === "No" ? "No plans yet" : "I want the van" };
   if (!isRead) return { text: `Saved ${text}` };
   return { text: isDay(text) ? `Party on ${text}!` : `I see ${text}` };
 };
