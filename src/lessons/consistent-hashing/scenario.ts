@@ -9,7 +9,12 @@ import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metric
 import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts";
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
-import { remainder, replicas, shares } from "../../protocols/consistent-hashing/close-ups.ts";
+import {
+  positions,
+  remainder,
+  replicas,
+  shares,
+} from "../../protocols/consistent-hashing/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
@@ -19,7 +24,7 @@ import { parameters, rules } from "./text.ts";
 export const scenario = lesson({
   id: "consistent-hashing",
   emblems: { membership: "clipboard" },
-  version: 2,
+  version: 3,
   ...createTopology(Number(MEMBERS[0]), Number(KEYS[0])),
   variant: ({ nodes, keys }) => createTopology(numberOf(nodes), numberOf(keys)),
   links,
@@ -34,7 +39,7 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, copies, remainder, shares, replicas],
+  metrics: [keysMoved, loadSpread, ring, copies, remainder, shares, replicas, positions],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

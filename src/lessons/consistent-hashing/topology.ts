@@ -90,6 +90,7 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       "÷ 4": "4",
       "Keys per server": "Books for each friend",
       "Where’s the pizza?": "Who has the pizza book?",
+      "Where each name lands": "Where the name cards go",
       offline: "stuck",
       "is overloaded": "has too many",
       partition: "wall",

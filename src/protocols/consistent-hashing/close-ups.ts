@@ -8,6 +8,7 @@ import {
   type Card,
   type CardRow,
 } from "#sdk";
+import { toPercent } from "./figure.ts";
 import type { View } from "./messages.ts";
 import { tableOf } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
@@ -26,13 +27,13 @@ export const remainder = figureMetric("remainder", (world) => {
   const moves = !!before && ownerIn(before) !== ownerIn(now);
   const division = (view: View): CardRow => ({
     cards: [
-      { value: `÷ ${view.members.length}`, title: "servers", tone: "plain" },
+      { value: `÷ ${view.members.length}`, title: numeral(hash), tone: "plain" },
       {
         title: `remainder ${hash % view.members.length}`,
         value: ownerIn(view),
         epoch: colorOf(ownerIn(view)),
         link: { sign: "to" },
-        ...(view === now ? { state: "current", emblem: "pizza" } : { state: "idle" }),
+        ...(view === now ? { emblem: "pizza" } : { state: "idle" }),
         ...(view === now && moves && { severity: "bad", stamp: "moves" }),
       },
     ],
@@ -64,6 +65,25 @@ export const replicas = figureMetric("replicas", (world) => {
   return { type: "cards", title: "If there were three copies", rows: [{ cards }] };
 });
 
+/** The most virtual nodes that a card has room for. */
+const MAX_LISTED = 3;
+
+/** Lists the names that each server hashes, and the position from 0 to 99 that each one gets. */
+export const positions = figureMetric("positions", (world) => {
+  const view = changeIn(world)?.now;
+  if (view?.placement !== "ring" || view.virtual > MAX_LISTED) return null;
+  const cards = view.members.map((id): Card => ({
+    fields: Array.from({ length: view.virtual }, (_, i) => ({
+      label: `${id} #${i}`,
+      text: String(toPercent(fingerprint(`${id}#${i}`))),
+      epoch: colorOf(id),
+    })),
+  }));
+  const half = Math.ceil(cards.length / 2);
+  const rows = [{ cards: cards.slice(0, half) }, { cards: cards.slice(half) }];
+  return { type: "cards", title: "Where each name lands", rows };
+});
+
 /** A server is overloaded if it has more than this many times its fair share of the keys. */
 const OVERLOAD = 1.25;
 
@@ -76,7 +96,7 @@ export const shares = figureMetric("shares", (world) => {
     const { id } = node.spec;
     const value = Object.keys(storeOf(node)).length;
     if (value === 0 && !members.includes(id)) return [];
-    return { label: id, value, text: String(value), epoch: colorOf(id) };
+    return { label: id, value, epoch: colorOf(id) };
   });
   const busiest = bars
     .filter(({ value }) => value > Math.ceil(OVERLOAD * fair))
@@ -86,7 +106,8 @@ export const shares = figureMetric("shares", (world) => {
     title: "Keys per server",
     direction: "columns",
     max: 0.7 * keysIn(world),
-    bars,
+    // A count on top of a bar would be struck through by the line.
+    bars: bars.map((bar) => ({ ...bar, label: `${bar.label}: ${bar.value}` })),
     line: { at: fair, text: "fair" },
     below: busiest ? `${busiest.label} is overloaded.` : "No one is overloaded.",
     severity: busiest ? "bad" : "good",

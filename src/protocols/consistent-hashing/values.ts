@@ -6,12 +6,12 @@ export const FOODS: readonly string[] = [
   "carrot",
   "donut",
   "egg",
-  "fig",
-  "grape",
+  "fries",
+  "grapes",
   "honey",
   "jam",
   "kiwi",
-  "lemon",
+  "lobster",
   "mango",
   "noodles",
   "olive",
@@ -24,12 +24,11 @@ export function firstValue(key: string): string {
   return FOODS[(Number(key.slice(1)) - 1) % FOODS.length]!;
 }
 
-/** The emblems that aren't named after their food. There is no picture of a fig. */
-const EMBLEMS: Readonly<Record<string, string | null>> = {
+/** The emblems that aren't named after their food. */
+const EMBLEMS: Readonly<Record<string, string>> = {
   apple: "red-apple",
   donut: "doughnut",
-  fig: null,
-  grape: "grapes",
+  fries: "french-fries",
   honey: "honey-pot",
   jam: "jar",
   kiwi: "kiwi-fruit",
@@ -39,8 +38,8 @@ const EMBLEMS: Readonly<Record<string, string | null>> = {
 /** Returns whether there are few enough keys for each to be named after its first value. */
 export const isMenu = (keys: number): boolean => keys <= FOODS.length;
 
-/** Returns the picture of the food that a key starts with, if there is one. */
-export function emblemOf(key: string): string | null {
+/** Returns the picture of the food that a key starts with. */
+export function emblemOf(key: string): string {
   const food = firstValue(key);
-  return food in EMBLEMS ? EMBLEMS[food]! : food;
+  return EMBLEMS[food] ?? food;
 }
