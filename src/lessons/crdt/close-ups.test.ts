@@ -12,7 +12,13 @@ test("concurrent letters stay after the letters that they followed", () => {
   const tokens = ["c", "h", "a", "t", "s"].map((text) => ({ text }));
   expect(figureOf(play(scenario, "6-concurrent-edits.txt", 3.88), "b-into-a")).toMatchObject({
     rows: [{ cards: [{ title: "n1 before" }, { value: "chat" }, { value: "chats", tokens }] }],
-    below: "h follows c (ID n1:1); s follows t (ID n1:3)",
+    below: "h (n2:4) follows c (n1:1); s (n1:4) follows t (n1:3)",
+  });
+});
+
+test("the invitations differ until the copies merge", () => {
+  expect(figureOf(play(scenario, "6-concurrent-edits.txt", 3.2), "invitations")).toMatchObject({
+    rows: [{ cards: [{ value: "cats!" }, { value: "chat!" }] }],
   });
 });
 

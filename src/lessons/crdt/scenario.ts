@@ -33,7 +33,7 @@ import type { ReplicaConfig } from "../../protocols/crdt/state.ts";
 import { crdtLegend, crdtRenderers } from "../../protocols/crdt/view.ts";
 import { REPLICA, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { inbox, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
+import { inbox, invitations, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
 
@@ -154,6 +154,7 @@ export const scenario = lesson({
     assign: "pick",
     "Sold a $40 cake": "Gave out a cake",
     sold: "gave",
+    "sell a cake": "give a cake",
     partition: "snow",
     Saved: "Picked",
     Saving: "Picking",
@@ -163,7 +164,7 @@ export const scenario = lesson({
     "(1, Fox)": "from Fox",
     // The story calls a tag a sticker.
     "milk Owl:1": "milk ★",
-    "† milk Owl:1": "milk ★ done",
+    "✕ milk Owl:1": "milk ★ done",
     "tea Fox:1": "tea ♥",
     "Latest acknowledged writes": "Party names",
     Replication: "They mail",
@@ -175,7 +176,6 @@ export const scenario = lesson({
     "Keep every cake baked and every sale": "Count every cake that’s given away",
     "Keep the higher timestamp": "Only one name can stay",
     "Keep every tag, unless it has a tombstone": "Keep every sticker that isn’t all done",
-    "emblem headstone": "cross-mark",
   },
   dashboard: ["copies"],
   // Operation-based is the default, because its messages are easy to follow and both rules apply.
@@ -223,7 +223,7 @@ export const scenario = lesson({
         groupFault(world, [id, id.replace("c", "n")], { maxDelay: 0.45 * TIMEOUT }),
     }),
   ],
-  metrics: [agreement, lostWrites, load, copies, ...merges, mergeable, inbox],
+  metrics: [agreement, lostWrites, load, copies, ...merges, mergeable, inbox, invitations],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),

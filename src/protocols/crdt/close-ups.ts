@@ -72,7 +72,7 @@ function cardOf(
     case "or-set": {
       const tokens = (payload as ORSet).flatMap(({ element, tags, removed }) => [
         ...removed.map((tag) => ({
-          emblem: "headstone",
+          emblem: "cross-mark",
           text: `${element} ${formatTag(tag)}`,
           state: "gone" as const,
         })),
@@ -95,12 +95,12 @@ function cardOf(
   }
 }
 
-/** Describes the letters of `copy` that `other` lacks, as in `h follows c (ID n1:1)`. */
+/** Describes the letters of `copy` that `other` lacks, as in `h (n2:4) follows c (n1:1)`. */
 function newLetters(copy: RGA, other: RGA): readonly string[] {
   return copy.flatMap(({ text, id }, i) =>
     i === 0 || other.some((letter) => formatTag(letter.id) === formatTag(id))
       ? []
-      : [`${text} follows ${copy[i - 1]!.text} (ID ${formatTag(copy[i - 1]!.id)})`],
+      : [`${text} (${formatTag(id)}) follows ${copy[i - 1]!.text} (${formatTag(copy[i - 1]!.id)})`],
   );
 }
 
@@ -210,6 +210,23 @@ export const inbox = defineChecks<typeof logEvents, ReplicaMessage>().defineMetr
     },
   },
 );
+
+/** The picture on an invitation, by its last word without a plural s. */
+const ATTRACTIONS = new Map([
+  ["cat", "cat-face"],
+  ["chat", "speech-balloon"],
+  ["chart", "bar-chart"],
+]);
+
+/** Shows the invitation as the first two replicas would print it. */
+export const invitations = figureMetric("invitations", (world) => {
+  const cards = ["n1", "n2"].map((id): Card => {
+    const value = valueOf(schemaOf(world.node(id)), payloadsAt(world, id), "story");
+    const emblem = ATTRACTIONS.get(value.replace(/s$/, "")) ?? "red-question-mark";
+    return { title: `${id}’s invitation`, tone: "follower", emblem, value: `${value}!` };
+  });
+  return { type: "cards", title: "Come for the…", rows: [{ cards }] };
+});
 
 /** Sorts examples by whether two updates that are valid alone are always valid together. */
 export const mergeable = figureMetric("mergeable", () => {

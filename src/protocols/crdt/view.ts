@@ -13,12 +13,14 @@ import {
   createRenderer,
   orSetElements,
   type Cell,
+  type ClientRequest,
   type GCounter,
   type LWWRegister,
   type MessageStyles,
   type NodeId,
   type NodeRenderer,
   type NodeView,
+  type Operation,
   type ORSet,
   type PNCounter,
   type RGA,
@@ -62,7 +64,7 @@ const stateStyles = {
 const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
   State: {
     glyph: "square",
-    tone: "leader",
+    tone: "follower",
     label: ({ payloads }) => contentsOf(schema, payloads),
     legend: "State: a replica’s whole state",
     varies: ({ seen, payloads }) => ({
@@ -103,7 +105,11 @@ export const crdtLegend = createLegend([stateStyles, { client: clientStyle }], m
 /** Creates the renderers for replicas and clients. */
 export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeRenderer>> {
   const { schema } = config;
-  const message = createMessageRenderer(messagesOf(schema));
+  const styled = createMessageRenderer(messagesOf(schema));
+  const message: NodeRenderer["message"] = (sent, isBrief) => {
+    const label = sent.type === "ClientRequest" && requestOf((sent as ClientRequest).operation);
+    return { ...styled(sent, isBrief), ...(label && { label }) };
+  };
   const replica = createRenderer<ReplicaContext, ReplicaDisk>({
     body: "database",
     room: { rows: ROWS, photos: 2, status: 0 },
@@ -149,9 +155,25 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
   return { [REPLICA]: replica, client: { ...clientRenderer(message, ask), answer } };
 }
 
-/** Words a new title while it's being saved. */
-const ask: Parameters<typeof clientRenderer>[1] = ({ f, value }) =>
-  f === "assign" ? `Saving ${formatValue(value)}…` : undefined;
+/** Words a request in the story's terms, or returns undefined if its usual label is clear. */
+function requestOf({ f, key, value }: Operation): string | undefined {
+  const text = formatValue(value);
+  const texts: Readonly<Record<string, string>> = {
+    increment: key === "stock" ? "bake a cake" : "like",
+    decrement: "sell a cake",
+    add: `add ${text}`,
+    remove: `remove ${text}`,
+    insert: `type ${text.replace(/@\d+$/, "")}`,
+  };
+  return texts[f];
+}
+
+/** Words a request while the client waits. */
+function ask(operation: Operation): string | undefined {
+  if (operation.f === "assign") return `Saving ${formatValue(operation.value)}…`;
+  const request = requestOf(operation);
+  return request && `${request}…`;
+}
 
 /** Words a result briefly enough for a phone. Removing something that isn't there is a valid answer, not a failure. */
 const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
@@ -190,7 +212,7 @@ function setRows(set: ORSet): readonly StoredRow[] {
   const byTag = set.flatMap(({ element: value, tags, removed }): StoredRow[] => [
     ...removed.map((tag) => ({
       value,
-      text: `† ${value} ${formatTag(tag)}`,
+      text: `✕ ${value} ${formatTag(tag)}`,
       pending: true,
       title: "A tombstone: this tag was removed.",
     })),
@@ -203,16 +225,21 @@ function setRows(set: ORSet): readonly StoredRow[] {
 function rowsOf(schema: Schema, payloads: Payloads, key: string): readonly StoredRow[] {
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
+    // An entry's color comes from its replica's number, which is the same in every copy.
     case "g-counter":
-    case "pn-counter":
-      // An entry's color comes from its replica's number, which is the same in every copy.
-      return cellsOf({ schema, replicas: [] }, payloads, key).map(({ text, column = "" }) => ({
-        value: column.replaceAll(/\D/g, ""),
-        text:
-          schema[key] === "g-counter"
-            ? `${text.replace("=", " = ")} ♥`
-            : text.replaceAll(/(?<=\d)−/g, " −"),
+      return Object.entries(payload as GCounter).map(([id, count]) => ({
+        value: id.slice(1),
+        text: `${id} = ${count} ♥`,
       }));
+    case "pn-counter": {
+      const { up, down } = payload as PNCounter;
+      return Object.entries({ baked: up, sold: down }).flatMap(([verb, counts]) =>
+        Object.entries(counts).map(([id, count]) => ({
+          value: id.slice(1),
+          text: `${id} ${verb} ${count}`,
+        })),
+      );
+    }
     case "or-set":
       return setRows(payload as ORSet);
     case "lww-register": {
@@ -369,8 +396,11 @@ function contentsOf(schema: Schema, payloads: Payloads): string {
   if (key === undefined || more.length > 0 || !Object.hasOwn(schema, key)) return "full state";
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
-    case "g-counter":
     case "pn-counter":
+      return rowsOf(schema, payloads, key)
+        .map(({ text }) => text)
+        .join(", ");
+    case "g-counter":
       return cellsOf({ schema, replicas: [] }, payloads, key)
         .map(({ text }) => text)
         .join(", ");
@@ -390,7 +420,7 @@ export function formatTag({ counter, by }: Tag): string {
   return by === "" ? String(counter) : `${by}:${counter}`;
 }
 
-/** Formats an object's full state, marking tombstones with †. */
+/** Formats an object's full state, marking tombstones with ✕. */
 function formatPayload(schema: Schema, payloads: Payloads, key: string): string {
   const payload = payloadOf(schema, payloads, key);
   switch (schema[key]!) {
@@ -407,14 +437,14 @@ function formatPayload(schema: Schema, payloads: Payloads, key: string): string 
     case "or-set":
       return (payload as ORSet)
         .map(({ element, tags, removed }) =>
-          [element, ...tags.map(formatTag), ...removed.map((tag) => `†${formatTag(tag)}`)].join(
+          [element, ...tags.map(formatTag), ...removed.map((tag) => `✕${formatTag(tag)}`)].join(
             " ",
           ),
         )
         .join(" · ");
     case "rga":
       return (payload as RGA)
-        .map(({ text, id, deleted }) => `${deleted ? "†" : ""}${text} ${formatTag(id)}`)
+        .map(({ text, id, deleted }) => `${deleted ? "✕" : ""}${text} ${formatTag(id)}`)
         .join(" · ");
   }
 }
