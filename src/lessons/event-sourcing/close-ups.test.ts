@@ -25,7 +25,7 @@ test("the second append expects v3 and finds v4", () => {
 
 test("a dual write leaves a hole in the projection's sum", () => {
   const tokens = [{}, {}, {}, { state: "open" }, { text: "+20" }];
-  expect(figureAt("4-save-first", 3, "sums")).toMatchObject({
+  expect(figureAt("4-save-first", 4.6, "sums")).toMatchObject({
     rows: [
       { cards: [{}, { value: "40" }] },
       { cards: [{ tokens }, { value: "100", stamp: "wrong" }] },

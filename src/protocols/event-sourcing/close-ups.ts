@@ -207,7 +207,7 @@ export const spending = defineMetric<
         title: it.client,
         value: formatAmount(it.amount),
         ...colorOf(it),
-        ...(it.isPaid ? { stamp: "paid" } : { stamp: "refused", state: "gone" }),
+        ...(it.isPaid ? { stamp: "paid", severity: "good" } : { stamp: "refused", state: "gone" }),
       };
     });
     const opening = log.filter(({ client }) => client === "bank");
