@@ -171,7 +171,6 @@ const RULES = {
 
 export const merges = [
   mergeOf("b-into-a", "n2", "n1"),
-  mergeOf("a-into-b", "n1", "n2"),
   mergeOf("b-into-c", "n2", "n3"),
   mergeOf("a-into-c", "n1", "n3"),
 ];
