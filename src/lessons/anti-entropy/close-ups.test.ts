@@ -31,7 +31,8 @@ test("a tombstone beats an old row", () => {
 
 test("with a long interval, every repair comes after the purge", () => {
   const figure = figureOf(play(scenario, "6-toy.txt", 22), "race");
-  const repairs = figure?.type === "times" ? figure.lines[1]!.spans : [];
+  const repairs =
+    figure?.type === "times" ? figure.lines.slice(1).flatMap(({ spans }) => spans) : [];
   expect(new Set(repairs.map(({ tone }) => tone))).toEqual(new Set(["traitor"]));
 });
 
@@ -39,4 +40,8 @@ test("the search reveals only the seven hashes that the replicas compared", () =
   const figure = figureOf(play(scenario, "1-missed.txt", 3.46), "asked");
   const boxes = figure?.type === "hashes" ? figure.levels.flat() : [];
   expect(boxes.filter(({ hashes }) => hashes.length > 0)).toHaveLength(7);
+});
+
+test("the tree counts the rows that a repair sent", () => {
+  expect(figureOf(play(scenario, "1-missed.txt", 3.6), "tree")?.title).toMatch(/2 rows sent$/);
 });

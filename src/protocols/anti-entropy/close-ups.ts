@@ -180,8 +180,8 @@ export const hashing = figureMetric("hashing", (world) => {
 
 interface Race {
   readonly deleted: Micros;
-  /** When repairs began after the delete. */
-  readonly repairs: readonly Micros[];
+  /** When repairs began after the delete, and which replica began each one. */
+  readonly repairs: readonly { readonly from: Micros; readonly by: NodeId }[];
 }
 
 /** Draws the grace period of Fay's latest tombstone, and the repairs that followed her delete. */
@@ -195,9 +195,9 @@ export const race = defineMetric<Race | null>({
         key === "f" && value === null ? { deleted: time, repairs: [] } : state,
     },
     deliver: {
-      Hashes: (state, { level }, { time }) =>
+      Hashes: (state, { level }, { time, peer }) =>
         state && level === 0 && time < state.deleted + 2 * GRACE
-          ? { ...state, repairs: [...state.repairs, time] }
+          ? { ...state, repairs: [...state.repairs, { from: time, by: peer }] }
           : state,
     },
   },
@@ -205,11 +205,14 @@ export const race = defineMetric<Race | null>({
   figure(state, { time }) {
     const { deleted = time, repairs = [] } = state ?? {};
     const purge = deleted + GRACE;
-    const spans = repairs.map((from) => ({
-      from,
-      to: from + SECOND / 2,
-      tone: from < purge ? ("client" as const) : ("traitor" as const),
-    }));
+    const spansOf = (id: NodeId) =>
+      repairs
+        .filter(({ by }) => by === id)
+        .map(({ from }) => ({
+          from,
+          to: from + SECOND / 2,
+          tone: from < purge ? ("client" as const) : ("traitor" as const),
+        }));
     return {
       type: "times",
       title: "Does a repair come in time?",
@@ -221,7 +224,7 @@ export const race = defineMetric<Race | null>({
           label: "Tombstone",
           spans: state ? [{ from: deleted, to: purge, text: "grace period", tone: "leader" }] : [],
         },
-        { label: "Repairs", spans },
+        ...PAIR.map((id) => ({ label: `${id}’s repairs`, spans: spansOf(id) })),
       ],
     };
   },

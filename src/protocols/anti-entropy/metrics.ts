@@ -7,6 +7,7 @@ import {
   publishedSeries,
   formulaNote,
   numeral,
+  plural,
   type Card,
   type EventId,
   type World,
@@ -18,7 +19,8 @@ import { hashAt, shortHash } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
 import { wrongReads } from "./wrong-reads.ts";
-import { isNumbered, LARGE, leafOf, LETTERS, MISSED, shapeOf } from "./table.ts";
+import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
+import { customerOf } from "./view.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
 
@@ -92,26 +94,19 @@ export const traffic = defineMetric<Traffic>({
   figure(sent, world) {
     const { hashes, most, sample } = sent;
     const fault = formulaFault(sent, world);
-    const shape = shapeOf(world.settings);
-    const { large, perLeaf } = shape;
+    const { large, perLeaf } = shapeOf(world.settings);
     if (!large) return null;
-    const changed = Object.keys(rowsAt(world, "n1")).filter(
-      (key) => isNumbered(key) && leafOf(key, shape) === sample[0],
-    ).length;
-    const example =
-      changed > 0
-        ? `First amber leaf: ${numeral(perLeaf)} rows sent to fix ${numeral(changed)}`
-        : null;
-    const below = fault === null ? example : formulaNote(fault);
+    const cost = most > 0 ? `The whole search took ${numeral(hashes)} hashes.` : null;
+    const below = fault === null ? cost : formulaNote(fault);
     const percent = (100 * most) / LARGE;
     const leaves: Card = {
       title: `The first ${SAMPLE} leaves`,
       tone: "candidate",
       tokens: Array.from({ length: SAMPLE }, (_, i) =>
-        most === 0 ? { state: "open" } : { severity: sample.includes(i) ? "warning" : "good" },
+        most === 0 ? { state: "open" } : { severity: sample.includes(i) ? "bad" : "good" },
       ),
       tokensPerLine: 10,
-      stamp: most === 0 ? "?" : `${sample.length} sent`,
+      stamp: most === 0 ? "?" : `${sample.length} differ`,
     };
     const total: Card = {
       title: "Rows sent",
@@ -119,9 +114,7 @@ export const traffic = defineMetric<Traffic>({
       value: most === 0 ? "?" : `${percent.toFixed(1)}%`,
       meter: { value: percent, max: 100 },
       link: { sign: "to" },
-      ...(most === 0
-        ? { state: "open" }
-        : { severity: "warning", stamp: `${numeral(hashes)} hashes` }),
+      ...(most === 0 ? { state: "open" } : { severity: "warning" }),
     };
     return {
       type: "cards",
@@ -159,19 +152,27 @@ const inPair = (id: string) => PAIR.some((member) => member === id);
  */
 interface Walk {
   readonly compared: readonly string[];
+  /** The rows that the pair has sent since the last change to the table. */
+  readonly shipped: number;
   readonly event: EventId;
 }
 
-const forget = (walk: Walk): Walk => ({ ...walk, compared: [] });
+const forget = (walk: Walk): Walk => ({ ...walk, compared: [], shipped: 0 });
 
 /** Creates a figure of the owners' trees. If `isBlind`, it shows only the hashes that the repair has compared. */
 const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlind = false) =>
   defineMetric<Walk>({
     id,
     current: true,
-    start: () => ({ compared: [], event: 0 }),
+    start: () => ({ compared: [], shipped: 0, event: 0 }),
     on: {
-      log: { written: forget, rotted: forget, purged: forget },
+      log: {
+        written: forget,
+        rotted: forget,
+        purged: forget,
+        shipped: (walk, { to, rows }, { node }) =>
+          inPair(node) && inPair(to) ? { ...walk, shipped: walk.shipped + rows } : walk,
+      },
       deliver: {
         Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
           if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
@@ -182,7 +183,7 @@ const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlin
     },
     step: (walk, _, { lastEvent }) => ({ ...walk, event: lastEvent }),
     read: () => [],
-    figure({ compared }, world) {
+    figure({ compared, shipped }, world) {
       const shape = shapeOf(world.settings);
       if (shape.large) return null;
       const levels = [0, 1, 2, 3].map((level) =>
@@ -197,10 +198,14 @@ const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlin
           };
         }),
       );
-      const leaves = levels[3]!.map((_, i) => LETTERS.slice(2 * i, 2 * i + 2).join(" "));
+      const leaves = levels[3]!.map((_, i) =>
+        LETTERS.slice(2 * i, 2 * i + 2)
+          .map(customerOf)
+          .join(" "),
+      );
       return {
         type: "hashes",
-        title,
+        title: shipped > 0 ? `${title} · ${plural(shipped, "{n} row", "{n} rows")} sent` : title,
         owners,
         levels,
         leaves,
@@ -208,7 +213,7 @@ const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlin
     },
   });
 
-const tree = treeMetric("tree", "Merkle trees: n1’s hash, then n2’s", PAIR);
+const tree = treeMetric("tree", "Merkle trees of n1 and n2", PAIR);
 const oneTree = treeMetric("one-tree", "n1’s tree of hashes", ["n1"]);
 const asked = treeMetric("asked", "What n1 and n2 have compared", PAIR, true);
 

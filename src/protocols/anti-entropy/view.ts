@@ -31,7 +31,8 @@ const CUSTOMERS = new Map([
   ["m", "Max"],
 ]);
 
-const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
+/** Returns the name of a row's customer, or its key if it isn't in the story. */
+export const customerOf = (key: string) => CUSTOMERS.get(key) ?? key;
 
 /** Describes a row for the canvas, such as `Fay: Oslo`. */
 const labelOf = ([key, { value }]: Entry) => `${customerOf(key)}: ${value ?? "deleted"}`;
@@ -79,6 +80,7 @@ const styled = createMessageRenderer(messages);
 /** Styles a message, and words a client's request for a customer's row as the customer would. */
 const message: NodeRenderer["message"] = (sent, isBrief) => {
   const view = styled(sent, isBrief);
+  if (view.glyph === "cross") return { ...view, tone: "traitor" };
   if (sent.type !== "ClientRequest")
     return { ...view, label: view.label.replace(/^f = /, "Fay: ") };
   const { f, key = "", value } = (sent as ClientRequest).operation;
@@ -90,7 +92,7 @@ const message: NodeRenderer["message"] = (sent, isBrief) => {
 
 const stateStyles = {
   idle: { role: "replica", tone: "follower", shape: "circle", legend: "replica" },
-  comparing: { role: "repair", tone: "leader", shape: "circle", legend: "comparing trees" },
+  comparing: { role: "repair", tone: "follower", shape: "circle" },
 } satisfies Record<string, StateStyle>;
 
 type Entry = readonly [key: string, row: Row];
@@ -154,7 +156,10 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasChecksum
     .toSorted()
     .map((key): Entry => [key, rows[key]!]);
   const tombstones = named.filter(([, { value }]) => value === null).length;
-  const featured = named.filter(([key, { at }]) => keys.includes(key) || at > 0);
+  const featured = [
+    ...named.filter(([key]) => keys.includes(key)),
+    ...named.filter(([key, { at }]) => !keys.includes(key) && at > 0),
+  ];
   const updated = numeral(all.length - named.length);
   const contents = hasTable
     ? {

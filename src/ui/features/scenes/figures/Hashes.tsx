@@ -2,24 +2,22 @@ import type { HashTree } from "../../../../worker/messages/frame.ts";
 import styles from "./Hashes.module.css";
 
 /** The horizontal space for each leaf. All dimensions are in view box units, which are about a pixel on a phone. */
-const COLUMN = 40;
-/** The room on the left for the replicas' names. */
-const MARGIN = 34;
+const COLUMN = 44;
 const LINE = 14;
 const LEVEL = 29;
-const LEAF_WIDTH = 34;
-const PARENT_WIDTH = 76;
+const LEAF_WIDTH = 36;
+const PARENT_WIDTH = 70;
 
 /**
- * Draws two replicas' Merkle trees as one tree, in which each box has both hashes: side by side in a parent, and
- * stacked in a leaf. Paths that differ are highlighted, and the boxes that the replicas have compared are filled.
- * A box without hashes has a question mark.
+ * Draws two replicas' Merkle trees as one tree. A box has one hash if they match. Otherwise, it's highlighted and has
+ * both: side by side in a parent, and stacked in a leaf. The boxes that the replicas have compared are filled, and a box
+ * without hashes has a question mark.
  */
 export function Hashes({ figure }: { readonly figure: HashTree }) {
   const { owners, levels, leaves } = figure;
   const depth = levels.length - 1;
   const center = (level: number, index: number) =>
-    MARGIN + ((index + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
+    ((index + 0.5) * leaves.length * COLUMN) / levels[level]!.length;
   const nodes = levels.flatMap((row, level) =>
     row.map(({ hashes, differs, compared }, index) => ({
       differs,
@@ -27,20 +25,14 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
       level,
       index,
       unknown: hashes.length === 0,
-      lines:
-        hashes.length === 0
-          ? ["?"]
-          : level === depth
-            ? hashes
-            : [hashes.join(differs ? " ≠ " : " = ")],
+      lines: !differs ? [hashes[0] ?? "?"] : level === depth ? hashes : [hashes.join("≠")],
       width: level === depth ? LEAF_WIDTH : PARENT_WIDTH,
       x: center(level, index),
       y: 2 + level * LEVEL,
     })),
   );
   const heightOf = (lines: number) => lines * LINE + 5;
-  const bottom = 2 + depth * LEVEL;
-  const labelsAt = bottom + heightOf(owners.length) + LINE;
+  const labelsAt = 2 + depth * LEVEL + heightOf(owners.length) + LINE;
   const differing = leaves.filter((_, index) => levels.at(-1)![index]!.differs);
   const root = nodes[0]!;
   const verdict = root.differs
@@ -51,7 +43,7 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
 
   return (
     <div className={styles.tree}>
-      <svg viewBox={`0 0 ${MARGIN + leaves.length * COLUMN} ${labelsAt + 4}`} aria-hidden="true">
+      <svg viewBox={`0 0 ${leaves.length * COLUMN} ${labelsAt + 4}`} aria-hidden="true">
         {nodes.slice(1).map(({ level, index, x, y, differs, unknown }) => (
           <path
             key={`${level} ${index}`}
@@ -74,18 +66,7 @@ export function Hashes({ figure }: { readonly figure: HashTree }) {
                 {line}
               </text>
             ))}
-            {level === depth && (differs || compared) && (
-              <g className={styles.sign} transform={`translate(${x + width / 2 - 1} ${y - 1})`}>
-                <circle r={5.5} />
-                <path d={differs ? "M-3-1.3h6M-3 1.3h6M1.5-3.5l-3 7" : "M-3-1.3h6M-3 1.3h6"} />
-              </g>
-            )}
           </g>
-        ))}
-        {owners.map((owner, i) => (
-          <text key={owner} className={styles.name} x={MARGIN / 2} y={bottom + (i + 1) * LINE}>
-            {owner}
-          </text>
         ))}
         {leaves.map((leaf, index) => (
           <text key={leaf} x={center(levels.length - 1, index)} y={labelsAt}>
