@@ -13,7 +13,8 @@ test.each([
   ["5-bucket", 41.4, "bucket", "rows.0.cards.1", { value: "2 of 3" }],
   ["1-routes", 1.4, "routes", "rows.0.cards.1", { value: "films", state: "current" }],
   ["4-boundary", 60.5, "windows", "lines.1.spans.1", { text: "100" }],
-  ["6-log", 119.4, "windows", "lines.0.spans.0", { from: 59_400_000, to: 119_400_000 }],
+  ["6-log", 119.4, "sliding-log", "rows.0.cards.1", { value: "100 of 100" }],
+  ["4-challenge", 61, "ambush", "lines.2.marks.0", { text: "0 in line" }],
   ["8-canary", 30.45, "versions", "rows.0.cards.1", { stamp: "rolled back" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
   const figure = figureOf(play(scenario, `${run}.txt`, time), id);

@@ -13,11 +13,13 @@ import {
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
 import {
+  ambush,
   bucket,
   checks,
   counts,
   rejected,
   routes,
+  slidingLog,
   versions,
   windows,
 } from "../../protocols/api-gateway/close-ups.ts";
@@ -91,7 +93,6 @@ const withGateways = (ids: readonly string[]) => ({
     "401": "Stop!",
     Unauthorized: "Fake card",
     "429": "Wait!",
-    "Over the limit": "Too many",
     "504": "Sorry!",
     "Gateway Timeout": "Too slow",
     authenticate: "card check",
@@ -144,7 +145,19 @@ export const scenario = lesson({
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [worst, allowance, checks, counts, bucket, versions, routes, windows, rejected],
+  metrics: [
+    worst,
+    allowance,
+    checks,
+    counts,
+    bucket,
+    versions,
+    routes,
+    windows,
+    rejected,
+    ambush,
+    slidingLog,
+  ],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

@@ -1,5 +1,6 @@
 /** Close-ups of a gateway's checks, its counts of the bot's requests, Alice's token bucket, and the canary's results. */
 import {
+  contextOf,
   defineChecks,
   figureMetric,
   metricValue,
@@ -11,9 +12,11 @@ import {
   type Card,
   type Micros,
   type NodeId,
+  type QueueContext,
   type Timeline,
   type Token,
   type VisualMetric,
+  type World,
 } from "#sdk";
 import { API_KEYS, CANARY, isIssued, ROUTES, STABLE, type ApiRequest } from "./api.ts";
 import { AUTHENTICATE, gateways, resultsOf } from "./gateway.ts";
@@ -127,6 +130,15 @@ interface Count {
   readonly last: Micros;
 }
 
+function withRequest(all: readonly Count[], gateway: NodeId, world: World): readonly Count[] {
+  const { time } = world;
+  const minute = minuteOf(clocksOf(world.node(gateway), world));
+  const i = all.findIndex((old) => old.gateway === gateway && old.minute === minute);
+  if (i >= 0) return all.with(i, { ...all[i]!, count: all[i]!.count + 1, last: time });
+  const recent = all.filter(({ last }) => time - last < 2 * MINUTE);
+  return [...recent, { gateway, minute, count: 1, first: time, last: time }];
+}
+
 /**
  * Adds up the bot's admitted requests: across gateways if there are several, or else across the last two minutes. A token
  * bucket has no windows, so its total is split into one full bucket and the tokens earned on top of that.
@@ -137,14 +149,8 @@ export const counts = defineMetric<readonly Count[]>({
   start: () => [],
   on: {
     log: {
-      forwarded(all, { client }, { node: gateway, time }, world) {
-        if (client !== "bot") return all;
-        const minute = minuteOf(clocksOf(world.node(gateway), world));
-        const i = all.findIndex((old) => old.gateway === gateway && old.minute === minute);
-        if (i >= 0) return all.with(i, { ...all[i]!, count: all[i]!.count + 1, last: time });
-        const recent = all.filter(({ last }) => time - last < 2 * MINUTE);
-        return [...recent, { gateway, minute, count: 1, first: time, last: time }];
-      },
+      forwarded: (all, { client }, { node }, world) =>
+        client === "bot" ? withRequest(all, node, world) : all,
     },
   },
   read: () => [],
@@ -193,45 +199,95 @@ export const counts = defineMetric<readonly Count[]>({
 });
 
 /**
- * Draws the bot's admitted requests on a time axis, under the limiter's windows: the two minutes that meet at the nearest
- * boundary, or the last 60 seconds for a sliding log. It assumes that the gateway's clock is right.
+ * Draws the bot's admitted requests on a time axis, under the two minutes that meet at the nearest boundary. It assumes
+ * that the gateway's clock is right.
  */
+function boundaryFigure(all: readonly Count[], time: Micros, extra: readonly Timeline[] = []) {
+  const minute = Math.max(1, Math.round(time / MINUTE));
+  const boundary = minute * MINUTE;
+  const [from, to] = [boundary - SECOND, boundary + SECOND];
+  const shown = all.filter(({ first, last }) => last >= from && first <= to);
+  const spans = shown.map(({ first, last, count }) => ({
+    from: Math.max(from, first),
+    to: Math.min(to, last),
+    text: String(count),
+    epoch: valueColor("bot"),
+  }));
+  const lines: Timeline[] = [
+    {
+      label: "Window",
+      spans: [
+        { from, to: boundary, text: `Minute ${minute}`, tone: "follower" },
+        { from: boundary, to, text: `Minute ${minute + 1}`, tone: "client" },
+      ],
+    },
+    { label: "Let in", spans },
+    ...extra,
+  ];
+  const title = `Requests let in for bot: ${shown.reduce((sum, { count }) => sum + count, 0)}`;
+  return { type: "times", title, from, to, lines } as const;
+}
+
 export const windows: VisualMetric<readonly Count[]> = {
   ...counts,
   id: "windows",
-  figure(all, { time, settings }) {
-    const isSliding = settings.parameters["limiter"] === "log";
-    const boundary = Math.max(1, Math.round(time / MINUTE)) * MINUTE;
-    const start = all[0]?.first ?? time;
-    const [from, to] = isSliding
-      ? [Math.max(0, start - 10 * SECOND), start + MINUTE + 10 * SECOND]
-      : [boundary - SECOND, boundary + SECOND];
-    const minute = boundary / MINUTE;
-    const limits: Timeline["spans"] = isSliding
-      ? [{ from: Math.max(from, time - MINUTE), to: time, text: "the last 60 s", tone: "follower" }]
-      : [
-          { from, to: boundary, text: `Minute ${minute}`, tone: "follower" },
-          { from: boundary, to, text: `Minute ${minute + 1}`, tone: "client" },
-        ];
-    const shown = all.filter(({ first, last }) => last >= from && first <= to);
-    const spans = shown.map(({ first, last, count }) => ({
-      from: Math.max(from, first),
-      to: Math.min(to, last),
-      text: String(count),
-      epoch: valueColor("bot"),
-    }));
-    return {
-      type: "times",
-      title: `Requests let in for bot: ${shown.reduce((sum, { count }) => sum + count, 0)}`,
-      from,
-      to,
-      lines: [
-        { label: "Window", spans: limits },
-        { label: "Let in", spans },
-      ],
-    };
-  },
+  figure: (all, { time }) => boundaryFigure(all, time),
 };
+
+interface Ambush {
+  readonly all: readonly Count[];
+  /** When a gateway last let Alice in, and the length of her service's queue at that moment. */
+  readonly alice: { readonly at: Micros; readonly waiting: number } | null;
+}
+
+/** Adds Alice's request to the time axis, with the queue that she found. */
+export const ambush = defineMetric<Ambush>({
+  id: "ambush",
+  current: true,
+  start: () => ({ all: [], alice: null }),
+  on: {
+    log: {
+      forwarded(before, { client, service }, { node, time }, world) {
+        if (client === "bot") return { ...before, all: withRequest(before.all, node, world) };
+        const waiting = contextOf<QueueContext>(world.node(service))?.queue.length ?? 0;
+        const isShown = client === "alice" && time >= MINUTE - SECOND;
+        return isShown ? { ...before, alice: { at: time, waiting } } : before;
+      },
+    },
+  },
+  read: () => [],
+  figure({ all, alice }, { time }) {
+    const marks = alice
+      ? [{ at: alice.at, text: `${alice.waiting} in line`, epoch: valueColor("alice") }]
+      : [];
+    return boundaryFigure(all, time, [{ label: "alice", spans: [], marks }]);
+  },
+});
+
+/** Shows the oldest and newest entries in the bot's sliding log, and whether there's room for another. */
+export const slidingLog = figureMetric("sliding-log", (world) => {
+  const gateway = gateways.getContext(gateways.one(world));
+  if (gateway?.parameters["limiter"] !== "log") return null;
+  const { monotonic } = clocksOf(gateways.one(world), world);
+  const ages = (gateway.counters[API_KEYS.bot] ?? [])
+    .map((time) => monotonic - time)
+    .filter((age) => age <= MINUTE);
+  const limit = numberOf(gateway.parameters["limit"]);
+  const fields = ages
+    .map((age, i) => ({ label: `#${i + 1}`, text: `${(age / SECOND).toFixed(1)} s ago` }))
+    .filter((_, i) => i === 0 || i === ages.length - 1);
+  const cards: Card[] = [
+    { title: "Let in", epoch: valueColor("bot"), fields },
+    {
+      title: "In the last 60 s",
+      emblem: "robot",
+      value: `${ages.length} of ${limit}`,
+      link: { sign: "to" },
+      ...(ages.length >= limit && { severity: "warning", stamp: "no more yet" }),
+    },
+  ];
+  return { type: "cards", title: "bot’s sliding log", rows: [{ cards }] };
+});
 
 /** Counts the requests that were over the rate limit. */
 export const rejected = defineMetric<number>({

@@ -33,7 +33,7 @@ const byClient = (request: Pick<Request, "id">) => ({ value: inkOf(clientOf(requ
 const error = { glyph: "cross", tone: "traitor", label: "error", legend: "Error status" } as const;
 const styles = {
   Request: { ...requestStyles.Request, label: "request", varies: byClient },
-  Response: { ...requestStyles.Response, label: "200 OK", varies: byClient },
+  Response: { ...requestStyles.Response, label: "200 OK", tone: "client" as const },
   ClientRequest: {
     ...requestStyles.Request,
     label: ({ operation, apiKey }: ApiRequest) =>
@@ -97,7 +97,7 @@ export const renderers = {
           note: "200 OK",
         };
       // The full name of status 429 doesn't fit in a bubble on a phone.
-      return { text: code, note: code === "429" ? "Over the limit" : name };
+      return { text: code, note: code === "429" ? "Too Many" : name };
     },
     stateStyles: { idle: clientStyle, busy: clientStyle },
     logEvents,
