@@ -14,7 +14,23 @@ test("Adam’s notes are the same whichever general lies", () => {
 });
 
 test("every loyal lieutenant counts the same vote for Fay", () => {
-  expect(stamps(closeUp("retold", "5-seven", 4.5))).toEqual(Array(5).fill("attack"));
+  expect(figureOf(play(scenario, "5-seven.txt", 4.5), "retold")).toMatchObject({
+    rows: Array.from({ length: 5 }, () => ({ note: "attack" })),
+  });
+});
+
+test("the army wins together, and Adam loses alone", () => {
+  expect(stamps(closeUp("battle", "1-two-orders", 3))).toEqual(["victory", undefined]);
+  expect(stamps(closeUp("battle", "1-two-orders", 7))).toEqual(["crushed", undefined]);
+});
+
+test("a lying commander forces the lieutenants to different decisions", () => {
+  expect(stamps(closeUp("worlds", "2-commander-lies", 2.5))).toEqual([
+    "must attack",
+    "attacks too",
+    "must retreat",
+    "retreats too",
+  ]);
 });
 
 test("Adam rejects the order that Beth forged", () => {

@@ -1,6 +1,7 @@
 /** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import {
+  battle,
   cockpit,
   cost,
   notes,
@@ -68,6 +69,7 @@ export const scenario = lesson({
     cost,
     threeWorlds,
     cockpit,
+    battle,
   ],
   byzantineBehaviors,
   topics,
@@ -95,6 +97,11 @@ export const scenario = lesson({
     "the order": "the plan",
     "The order": "The plan",
     "emblem crossed-swords": "snowflake",
+    "emblem skull": "snowflake",
+    "The city": "The fort",
+    "The battle": "The snowball fight",
+    crushed: "splat!",
+    victory: "hooray!",
     "signed orders": "signed notes",
   },
   board: { figure: "told", side: "right" },

@@ -1,7 +1,7 @@
-/** Close-ups of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
-import { figureMetric, plural, numeral, type Card, type Token } from "#sdk";
+/** Close-ups of the battle, of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
+import { figureMetric, plural, numeral, type Card, type TableCell, type Token } from "#sdk";
 import { messagesOf } from "./counts.ts";
-import { loyalIn, namesOf, without } from "./figures.ts";
+import { cellsFor, loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import type { Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
@@ -39,32 +39,60 @@ export const notes = figureMetric("notes", (world) => {
   };
 });
 
+/** Shows how the battle ends. The city falls only if every loyal lieutenant attacks. */
+export const battle = figureMetric("battle", (world) => {
+  const loyal = loyalIn(world);
+  const attackers = loyal.filter(({ obeys }) => obeys === "attack");
+  const isDecided = loyal.every(({ obeys }) => obeys !== null);
+  const isWon = isDecided && attackers.length === loyal.length;
+  const tokens = attackers.map(({ id }) => ({ text: id, epoch: colorOf("attack") }));
+  const troops: Card = !isDecided
+    ? { value: "?", state: "open" }
+    : attackers.length === 0
+      ? { value: "no one", severity: "good", stamp: "all safe" }
+      : isWon
+        ? { emblem: "trophy", tokens, severity: "good", stamp: "victory" }
+        : { emblem: "skull", tokens, severity: "bad", stamp: "crushed" };
+  const city: Card = { title: "The city", emblem: "castle", link: { sign: "vs." } };
+  const cards = [
+    { title: "Attacking", ...troops },
+    { ...city, ...(isWon && { state: "gone" as const }) },
+  ];
+  return { type: "cards", title: "The battle", rows: [{ cards }] };
+});
+
 /**
- * Shows the proof that three generals can't tolerate a traitor. Each column is a world with a different traitor, and
- * each loyal lieutenant can't tell the middle one from a world in which it must obey the order.
+ * Shows the proof that three generals can't tolerate a traitor, in a run where the commander lies. Each lieutenant
+ * would have the same votes if the other one were lying, and would then have to obey the order.
  */
-export const threeWorlds = figureMetric("worlds", ({ nodes }) => {
-  const [commander, first, second] = nodes.map(({ spec }) => spec.id);
-  const must = (plan: Plan): Card => ({ ...lookOf(plan), stamp: plan });
-  const traitor: Card = { emblem: "smiling-face-with-horns", state: "open" };
-  const [split, same] = [{ severity: "bad", state: "current" }, { link: { sign: "=" } }] as const;
-  const titled = (cards: readonly Card[]) =>
-    cards.map((card, i) => ({ ...card, title: `${[second, commander, first][i]} lies` }));
+export const threeWorlds = figureMetric("worlds", (world) => {
+  const loyal = loyalIn(world);
+  const rows = loyal.flatMap(({ id, commander, others: [peer], tree }) => {
+    const [order, report] = [tree.heard, tree.reports[peer!]?.heard];
+    if (!order || !report) return [];
+    const fields = [
+      { label: "Order", text: order, epoch: colorOf(order) },
+      { label: "Report", text: report, epoch: colorOf(report) },
+    ];
+    const cards: Card[] = [
+      { title: `If ${peer} lies`, fields, stamp: `must ${order}` },
+      {
+        title: `If ${commander} lies`,
+        fields,
+        link: { sign: "=" },
+        severity: "bad",
+        stamp: `${order}s too`,
+      },
+    ];
+    return { label: id, cards };
+  });
+  if (rows.length === 0) return null;
+  const isSplit = new Set(loyal.map(({ tree }) => tree.heard)).size > 1;
   return {
     type: "cards",
-    title: "What each lieutenant must do",
-    rows: [
-      {
-        label: first!,
-        cards: titled([must("attack"), { ...must("attack"), ...split, ...same }, traitor]),
-      },
-      {
-        label: second!,
-        cards: [traitor, { ...must("retreat"), ...split }, { ...must("retreat"), ...same }],
-      },
-    ],
-    below: "In the middle, the army is split.",
-    severity: "bad",
+    title: "What each lieutenant hears",
+    rows,
+    ...(isSplit && { below: "On the right, the army is split.", severity: "bad" }),
   };
 });
 
@@ -129,30 +157,19 @@ export const relayedReports = figureMetric("retold", (world) => {
   if (!all[0] || all[0].depth < 2) return null;
   const reporter = namesOf(all[0]).at(-1)!;
   const witnesses = without(namesOf(all[0]), reporter);
-  const cards = all
+  const cellOf = cellsFor(witnesses.length);
+  const rows = all
     .filter(({ id }) => id !== reporter)
-    .map(({ id, tree, others, depth, obeys }): Card => {
+    .map(({ id, tree, others, depth, obeys }) => {
       const branch = tree.reports[reporter];
-      const tokens = witnesses.map((name): Token => {
+      const cells = witnesses.map((name): TableCell => {
         const plan = name === id ? branch?.heard : branch?.reports[name]?.heard;
-        return plan ? lookOf(plan) : { text: "?", state: "open" };
+        return cellOf(plan ?? null) ?? { text: "?", state: "open" };
       });
-      if (obeys === null) return { title: `${id}’s notes`, tokens, tokensPerLine: 3 };
-      const plan = valueOf(branch, without(others, reporter), depth - 1);
-      return {
-        title: `${id}’s notes`,
-        tokens,
-        tokensPerLine: 3,
-        epoch: colorOf(plan),
-        stamp: plan,
-      };
+      const vote = valueOf(branch, without(others, reporter), depth - 1);
+      return { label: id, cells, ...(obeys !== null && { note: vote }) };
     });
-  const half = Math.ceil(cards.length / 2);
-  return {
-    type: "cards",
-    title: `The ${witnesses.length} things that ${reporter} said`,
-    rows: [{ cards: cards.slice(0, half) }, { cards: cards.slice(half) }],
-  };
+  return { type: "table", title: `What ${reporter} said to…`, columns: witnesses, rows };
 });
 
 /** Shows the messages that OM(m) sends with the fewest generals that it needs, and highlights this run's m. */

@@ -249,7 +249,7 @@ export const generalsRenderers: Readonly<Record<string, NodeRenderer>> = {
 /** What a traitor shows in place of a plan. The value selects orange. */
 const TRAITOR: Partial<NodeView> = {
   rows: [{ value: "2", text: "traitor" }],
-  photos: [{ value: "2", label: "traitor", subject: "fog" }],
+  photos: [{ value: "2", label: "traitor", subject: "envelope" }],
   caption: "can say anything",
 };
 
