@@ -65,14 +65,9 @@ interface Story {
 }
 
 const PANELS = 4;
-const DISH_EMBLEMS: Readonly<Record<string, string>> = {
-  soup: "pot-of-food",
-  spaghetti: "spaghetti",
-};
 
 const dish = (title: string, value: unknown): Card => ({
   title,
-  emblem: DISH_EMBLEMS[String(value)] ?? "fork-and-knife-with-plate",
   epoch: valueColor(String(value)),
   tokens: [{ text: String(value), epoch: valueColor(String(value)) }],
 });
@@ -120,7 +115,7 @@ export const story = defineMetric<Story>({
       // The cache refuses a value in the step that delivers it, so that value is the last panel.
       refused(before) {
         const last = before.panels.at(-1)!;
-        const card: Card = { ...last.card, severity: "good", stamp: "refused", state: "gone" };
+        const card: Card = { ...last.card, severity: "warning", stamp: "refused", state: "gone" };
         return { ...before, panels: before.panels.with(-1, { ...last, card }) };
       },
       "kept-back": (before, { value }) =>
@@ -134,19 +129,24 @@ export const story = defineMetric<Story>({
   },
   read: () => [],
   figure({ panels, revoked }, { settings }) {
-    const cards = Array.from({ length: PANELS }, (_, i): Card => {
+    // After a crash, the story has no fixed number of steps.
+    const length = panels.some(({ card }) => card.title === "Crash") ? panels.length : PANELS;
+    const cards = Array.from({ length }, (_, i): Card => {
       const { card = { value: "?", state: "open" }, by, lease } = panels[i] ?? {};
       const hasLease =
         !!lease && ruleOn(settings, LEASE) && settings.parameters["policy"] === "cache-aside";
       const actor: Token[] = by ? [{ text: by, tone: "plain" }] : [];
+      const isHolder = hasLease && card.title === "Query";
+      const isRevoked = isHolder && lease <= revoked;
+      const ticket: Token = {
+        emblem: "ticket",
+        text: "lease",
+        state: isRevoked ? "gone" : "current",
+      };
       return {
-        ...(hasLease &&
-          card.title === "Query" &&
-          (lease <= revoked
-            ? { severity: "warning", stamp: "revoked" }
-            : { severity: "good", stamp: "lease" })),
+        ...(isRevoked && { severity: "warning", stamp: "revoked" }),
         ...card,
-        tokens: [...(card.tokens ?? []), ...actor],
+        tokens: [...(card.tokens ?? []), ...actor, ...(isHolder ? [ticket] : [])],
         tokensPerLine: 1,
         ...(i > 0 && { link: { sign: "to" } }),
       };

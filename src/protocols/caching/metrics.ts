@@ -130,7 +130,7 @@ export const herd = defineMetric<Herd>({
       title: "Queries at the database",
       x: axis("time", { unit: "s" }),
       // Each web server runs one query at a time. The other two nodes are the cache and the database.
-      y: axis("running queries", { from: 0, to: nodes.length - 2 }),
+      y: axis("waiting for an answer", { from: 0, to: nodes.length - 2 }),
       series: [measuredSeries("now", "queries", "steps", [...past, [time / SECOND, running]])],
     },
   ],

@@ -118,7 +118,7 @@ function cacheStatus({ copy, loader, revoked, ...settings }: Cache): Status {
   if (!ruleOn(settings, LEASE) || copy || !loader) return {};
   if (loader.lease > revoked) return { caption: "lease is valid" };
   return "refused" in loader
-    ? { caption: `refused ${formatValue(loader.refused)}`, severity: "good" }
+    ? { caption: `refused ${formatValue(loader.refused)}`, severity: "warning" }
     : { caption: "lease revoked", severity: "warning" };
 }
 
