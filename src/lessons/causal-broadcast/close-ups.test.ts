@@ -25,6 +25,12 @@ test("a sender’s second message isn’t next until its first is delivered", ()
   });
 });
 
+test("each of two held messages names the rule that it violates", () => {
+  expect(figureOf(play(scenario, "3-two-conditions.txt", 1.75), "rule")).toMatchObject({
+    rows: [{ cards: [{}, { stamp: "rule 1 ✗" }, { stamp: "rule 2 ✗" }] }],
+  });
+});
+
 test("one arrival releases both held messages", () => {
   expect(figureOf(play(scenario, "3-two-conditions.txt", 1.95), "rule")).toMatchObject({
     rows: [{ cards: [{}, { stamp: "delivered" }, { stamp: "delivered" }] }],

@@ -54,6 +54,8 @@ export const scenario = lesson({
     "hold-back queue": "drawer",
     message: "card",
     "held back": "in the drawer",
+    "rule 1 ✗": "waiting",
+    "rule 2 ✗": "waiting",
     Chats: "Walls",
     delivered: "pinned up",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",

@@ -35,9 +35,10 @@ function postCard(post: Post, own: VersionVector, isHeld: boolean, isAlone: bool
   }));
   const card = { title: post.text, epoch: valueColor(post.text), fields };
   if (!isHeld) return { ...card, state: "open", stamp: "on its way" };
-  return counts(own, post)
-    ? { ...card, severity: "good", stamp: "delivered" }
-    : { ...card, severity: "warning", stamp: "held back" };
+  if (counts(own, post)) return { ...card, severity: "good", stamp: "delivered" };
+  // Next to another card, the entries have no room to say which rule they violate.
+  const rule = missing.includes(post.sender) ? "rule 1 ✗" : "rule 2 ✗";
+  return { ...card, severity: "warning", stamp: isAlone ? "held back" : rule };
 }
 
 /** Compares a member's vector with the messages that it last held back, or else with those on their way to it. */
@@ -70,9 +71,10 @@ export const deliveryRuleAt = (id: NodeId) =>
       }));
       const [gap] = held.flatMap((post) => missingFor(own, post));
       const released = held.length > 0 ? "Nothing is missing now." : "";
+      const queue = `${gap ? "" : "Released from "}${id}’s hold-back queue`;
       return {
         type: "cards",
-        title: held.length > 0 ? `${id}’s hold-back queue` : `Has ${id} missed anything?`,
+        title: held.length > 0 ? queue : `Has ${id} missed anything?`,
         below: gap ? `Waiting for ${gap.sender}’s message #${gap.number}.` : released,
         severity: gap ? "warning" : "good",
         rows: [{ cards: [seen, ...cards] }],
@@ -86,7 +88,7 @@ export const concerts = figureMetric("concerts", (world) => {
     const tokens = members
       .contexts(world)
       .filter((member) => ticketsOf(member)[0]?.text === day)
-      .map(({ id }) => ({ text: id, emblem: "admission-tickets", severity }));
+      .map(({ id }) => ({ text: id, severity }));
     const look = tokens.length > 0 ? { emblem, severity } : { state: "idle" as const };
     return { title: day, value: tokens.length > 0 ? "" : "no one", tokens, ...look };
   };
