@@ -17,6 +17,7 @@ import {
   type Response,
   type SlidingWindow,
   type Token,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { callersIn, serverIn } from "./selectors.ts";
@@ -85,28 +86,41 @@ export const attempts = defineMetric<Attempts>({
 const COLUMN = 2 * SECOND;
 const COLUMNS = 9;
 
+/** The queue's length at the end of a column, and whether the server was slow during that column. */
+interface Column {
+  readonly length: number;
+  readonly slow: boolean;
+}
+
+const EMPTY: Column = { length: 0, slow: false };
+
 /** Charts the length of the server's queue at the end of every two seconds, for the first 18 seconds. */
-export const backlog = defineMetric<readonly number[]>({
+export const backlog = defineMetric<readonly Column[]>({
   id: "backlog",
   current: true,
   start: () => [],
-  step(lengths, _, world) {
-    const column = Math.max(0, Math.ceil(world.time / COLUMN) - 1);
+  step(columns, _, world) {
+    const index = Math.max(0, Math.ceil(world.time / COLUMN) - 1);
+    const old = columns[index];
     const length = contextOf<QueueContext>(serverIn(world))?.queue.length ?? 0;
-    if (column >= COLUMNS || lengths[column] === length) return lengths;
-    return Array.from({ length: column + 1 }, (__, i) => (i < column ? (lengths[i] ?? 0) : length));
+    const slow = old?.slow === true || world.settings.parameters["speed"] !== "100%";
+    if (index >= COLUMNS || (old?.length === length && old.slow === slow)) return columns;
+    return Array.from({ length: index + 1 }, (__, i) =>
+      i < index ? (columns[i] ?? EMPTY) : { length, slow },
+    );
   },
   read: () => [],
-  figure(lengths, world) {
+  figure(columns, world) {
     const { workers, service, timeout } = configOf(world);
     const inTime = (workers * timeout) / service;
     const bars = Array.from({ length: COLUMNS }, (_, i): Bar => {
-      const value = lengths[i] ?? 0;
+      const { length: value, slow } = columns[i] ?? EMPTY;
+      const severity = value > inTime ? "bad" : slow ? "warning" : null;
       return {
-        label: seconds((i + 1) * COLUMN),
+        label: `${seconds((i + 1) * COLUMN)}${slow ? "\nslow" : ""}`,
         value,
-        text: i < lengths.length ? String(value) : "",
-        ...(value > inTime ? { severity: "bad" } : { epoch: colorOf(1) }),
+        text: i < columns.length ? String(value) : "",
+        ...(severity ? { severity } : { epoch: colorOf(1) }),
       };
     });
     return {
@@ -242,23 +256,16 @@ export const breaker = defineMetric<Trip>({
   },
 });
 
-/** Shows the two ways out of the half-open state, with the first caller's current state lit up. */
-export const trial = figureMetric("trial", (world) => {
-  const { stateName } = firstCaller(world);
-  const card = (state: string): Card => {
-    const { severity, ...look } = BREAKER_STATES[state]!;
-    return {
-      ...look,
-      ...(state === stateName ? { state: "current", severity } : { state: "idle" }),
-    };
-  };
-  const cards: Card[] = [
-    card("closed"),
-    { ...card("halfOpen"), link: { sign: "from", text: "trial\nworks" } },
-    { ...card("open"), link: { sign: "to", text: "trial\nfails" } },
-  ];
-  return { type: "cards", title: "The two ways out", rows: [{ cards }] };
-});
+/** Adds the two ways out of the half-open state. */
+export const trial: VisualMetric<Trip> = {
+  ...breaker,
+  id: "trial",
+  figure(trip, world) {
+    const figure = breaker.figure!(trip, world);
+    const below = "trial works → Closed · trial fails → Open";
+    return figure?.type === "cards" ? { ...figure, below } : figure;
+  },
+};
 
 /** Shows the state of every caller's breaker. */
 export const breakers = figureMetric("breakers", (world) => {
