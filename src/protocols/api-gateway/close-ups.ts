@@ -277,7 +277,7 @@ export const slidingLog = figureMetric("sliding-log", (world) => {
     .map((age, i) => ({ label: `#${i + 1}`, text: `${(age / SECOND).toFixed(1)} s ago` }))
     .filter((_, i) => i === 0 || i === ages.length - 1);
   const cards: Card[] = [
-    { title: "Let in", epoch: valueColor("bot"), fields },
+    { title: "Entries", epoch: valueColor("bot"), fields },
     {
       title: "In the last 60 s",
       emblem: "robot",
