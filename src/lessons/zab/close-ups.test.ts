@@ -27,3 +27,11 @@ test("the lowest ticket holds the lock", () => {
     stamp: "holds it",
   });
 });
+
+test("a lost proposal leaves a gap only if gaps are allowed", () => {
+  const severities = (script: string) =>
+    closeUp("histories", script, 3.1).rows[0]!.cards.map((card) => card?.severity);
+  expect(stamps(closeUp("histories", "3-toy-gaps", 3.1))[2]).toBe("missed seat 2");
+  expect(severities("3-toy-gaps")[2]).toBe("bad");
+  expect(severities("3-toy-no-gaps")[2]).toBe("warning");
+});

@@ -20,7 +20,7 @@ import {
   type LessonScenario,
   type World,
 } from "#sdk";
-import { frontRow, lock, takeover } from "../../protocols/zab/close-ups.ts";
+import { frontRow, histories, lock, takeover } from "../../protocols/zab/close-ups.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
@@ -40,9 +40,12 @@ function ensemble(size: number) {
       ...nodeGroup(["c1", "c2"], { kind: "client", behavior: clientNode, config: clientConfig }),
     ],
     layout: {
-      ...Object.fromEntries(ids.map((id, i) => [id, { x: 0.5, y: 0.1 + (0.8 * i) / (size - 1) }])),
-      c1: { x: 0.08, y: 0.25 },
-      c2: { x: 0.08, y: 0.75 },
+      // The servers zigzag between two rows, so that the links between neighbors are straight.
+      ...Object.fromEntries(
+        ids.map((id, i) => [id, { x: 0.36 + (0.56 * i) / (size - 1), y: i % 2 ? 0.85 : 0.15 }]),
+      ),
+      c1: { x: 0.08, y: 0.15 },
+      c2: { x: 0.08, y: 0.85 },
     },
     faults: { ...DEFAULT_FAULTS, stall: true, down: (size - 1) >> 1 },
   };
@@ -100,7 +103,6 @@ const serverNames = (names: readonly string[]) =>
 
 export const scenario = lesson({
   id: "zab",
-  emblems: { server: "ticket" },
   version: 2,
   ...ensemble(3),
   variant: (choices) => ({
@@ -129,9 +131,10 @@ export const scenario = lesson({
     duplicate: "used twice",
     "Primary order": "No holes",
     "Total order": "Matching towers",
-    "A new leader knows every sale: primary integrity": "No lost blocks",
+    "Leaders know every sale: primary integrity": "No lost blocks",
     Discover: "Look",
-    Sync: "Match",
+    Synchronize: "Match",
+    "Each server’s history": "Everyone’s tower",
     Broadcast: "Build",
   },
   links: linksWith(0),
@@ -146,6 +149,7 @@ export const scenario = lesson({
     frontRow,
     takeover,
     lock,
+    histories,
   ],
   dashboard: ["epochs", "drill"],
   operations: ["increment", "read"].map((f) => ({ f, label: f, arguments: [] })),

@@ -1,6 +1,17 @@
-/** Close-ups of the concert's front row, of a new leader's three phases, and of a lock made from numbered tickets. */
-import { defineChecks, figureMetric, ruleOn, type Card, type NodeId, type World } from "#sdk";
-import { LATEST, servers, SYNC } from "./state.ts";
+/** Close-ups of the concert's front row, of the servers' histories, of a new leader's three phases, and of a lock made from numbered tickets. */
+import {
+  defineChecks,
+  figureMetric,
+  ruleOn,
+  valueColor,
+  type Card,
+  type NodeId,
+  type Token,
+  type World,
+} from "#sdk";
+import type { ZabMessage } from "./messages.ts";
+import { LATEST, servers, SYNC, type Server } from "./state.ts";
+import { inkOf } from "./view.ts";
 
 const SEATS = [1, 2, 3];
 
@@ -72,9 +83,57 @@ export const lock: typeof tickets = {
   },
 };
 
+/** The seats that the close-up of the histories has room for. */
+const COMPARED = [1, 2, 3, 4];
+
+function saleOf({ history: { snapshot, transactions } }: Server, seat: number): Token {
+  if (seat <= snapshot.value) return { text: "sold" };
+  const sale = transactions.find(({ value }) => value === seat);
+  if (sale) return { text: sale.request?.client ?? "sold", epoch: valueColor(inkOf(sale)) };
+  return transactions.some(({ value }) => value > seat)
+    ? { text: "gap", severity: "bad" }
+    : { text: "–", state: "open" };
+}
+
+/** Lines up the first few seats in each running server's history, and names the proposals that were lost on the way to it. */
+export const histories = defineChecks().defineMetric<
+  readonly { readonly seat: number; readonly to: NodeId }[]
+>({
+  id: "histories",
+  current: true,
+  start: () => [],
+  on: {
+    drop(lost, { peer, data }) {
+      const message = data.message as ZabMessage;
+      if (message.type !== "Propose") return lost;
+      const seat = message.transaction.value;
+      const isKnown = lost.some((one) => one.seat === seat && one.to === peer);
+      return COMPARED.includes(seat) && !isKnown ? [...lost, { seat, to: peer }] : lost;
+    },
+  },
+  read: () => [],
+  figure(lost, world) {
+    const leader = newestIn(world, ["broadcast"]);
+    const cards = servers.contexts(world).map((server): Card => {
+      const fields = COMPARED.map((seat) => ({ label: `Seat ${seat}`, ...saleOf(server, seat) }));
+      const missed = lost.filter(({ to }) => to === server.id).map(({ seat }) => seat);
+      return {
+        title: server.id,
+        tone: server.id === leader?.id ? "leader" : "follower",
+        fields,
+        ...(missed.length > 0 && {
+          stamp: missed.length === 1 ? `missed seat ${missed[0]}` : `missed ${missed.length} sales`,
+          severity: fields.some(({ severity }) => severity === "bad") ? "bad" : "warning",
+        }),
+      };
+    });
+    return { type: "cards", title: "Each server’s history", rows: [{ cards }] };
+  },
+});
+
 const PHASES = [
   { state: "discovery", title: "Discover", emblem: "magnifying-glass-tilted-left", rule: LATEST },
-  { state: "synchronisation", title: "Sync", emblem: "handshake", rule: SYNC },
+  { state: "synchronisation", title: "Synchronize", emblem: "handshake", rule: SYNC },
   { state: "broadcast", title: "Broadcast", emblem: "megaphone", rule: null },
 ];
 

@@ -94,7 +94,7 @@ export const invariantInfo = {
   },
   primaryIntegrity: {
     id: "primary-integrity",
-    title: "A new leader knows every sale: primary integrity",
+    title: "Leaders know every sale: primary integrity",
     eli5: "A new leader builds on every earlier change that any server ever delivers.",
     source: ZAB,
   },

@@ -12,12 +12,14 @@ import {
   type ClientContext,
   type ClientReply,
   type MessageStyles,
+  type NodeId,
   type NodeRenderer,
   type NodeView,
   type StateStyle,
+  type StoredRow,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { compare, lastZxid, formatZxid, type History } from "./history.ts";
+import { compare, lastZxid, formatZxid, type History, type Transaction } from "./history.ts";
 import type { ZabMessage } from "./messages.ts";
 import { EMPTY, type Server, type Stored } from "./state.ts";
 
@@ -27,10 +29,11 @@ function upTo(history: History | null): string {
   return last.epoch === 0 ? "empty" : `up to ${formatZxid(last)}`;
 }
 
-function holding(history: History | null): string {
-  const last = history && lastZxid(history);
-  return last?.epoch ? `I have ${formatZxid(last)}` : "I have nothing";
-}
+/** The values whose colors are closest to the two customers’ shirts. */
+const BUYER_INKS: Readonly<Record<NodeId, string>> = { c1: "3", c2: "4" };
+
+/** Returns the value that colors a sale, both in flight and in a history. The crash drill’s sales have no buyer. */
+export const inkOf = ({ request }: Transaction): string => BUYER_INKS[request?.client ?? ""] ?? "0";
 
 const opening = { glyph: "triangle", tone: "candidate", legend: "new leader" } as const;
 const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;
@@ -44,7 +47,7 @@ const messages: MessageStyles<ZabMessage> = {
     label: ({ epoch, gap }) => (gap ? "no, I missed a sale" : `I’m in epoch ${epoch}`),
   },
   NewEpoch: { ...opening, label: ({ epoch }) => `join epoch ${epoch}?` },
-  AckEpoch: { ...answer, label: ({ history }) => `yes, ${holding(history)}` },
+  AckEpoch: { ...answer, label: ({ history }) => `my history: ${upTo(history)}` },
   NewLeader: { ...opening, label: "copy my history" },
   AckLeader: { ...answer, label: "copied" },
   CommitLeader: { ...commit, label: "sales are open" },
@@ -53,6 +56,7 @@ const messages: MessageStyles<ZabMessage> = {
     tone: "leader",
     label: ({ transaction: { value, request } }) =>
       request ? `seat ${value} for ${request.client}` : `seat ${value}`,
+    varies: ({ transaction }) => ({ value: inkOf(transaction) }),
     legend: "proposal",
   },
   Ack: { ...answer, label: ({ zxid }) => `stored ${formatZxid(zxid)}` },
@@ -67,43 +71,39 @@ const stateStyles = {
   broadcast: { role: "leader", tone: "leader", shape: "hexagon", isLeader: true, legend: "leader" },
   following: { ...follower, role: "follower", legend: "follower" },
   joining: { ...follower, role: "joining", shape: "dashed", legend: "joining a leader" },
-  looking: { role: "looking", tone: "plain", shape: "circle", ring: "electionTimeout" },
+  looking: { role: "looking", tone: "follower", shape: "dashed", ring: "electionTimeout" },
   election: { ...candidate, role: "election" },
   discovery: { ...candidate, role: "discovery" },
   synchronisation: { ...candidate, role: "sync" },
   stopped: stoppedStyle,
 } satisfies Record<string, StateStyle>;
 
-type Tape = NonNullable<NodeView["tapes"]>[number];
+/** How many of a history’s last entries a server shows. */
+const SHOWN = 3;
 
-/** How many of a history’s last entries a view includes. */
-const SHOWN = 9;
-
-const GAP = {
+const GAP: StoredRow = {
+  value: "2",
   text: "gap",
-  id: "?",
-  ink: 0,
-  state: "conflict",
+  pending: true,
+  conflict: true,
   title: "A change is missing here",
-} as const;
+};
 
-/** Returns a history as a tape, colored by epoch. Each increment adds 1, so a skipped value of x is drawn as a gap. */
-function tapeOf({ history: { snapshot, transactions }, state }: Stored): Tape {
-  const entries: Tape["entries"][number][] = [];
-  for (const { zxid, value, request } of transactions) {
-    while (snapshot.value + entries.length + 1 < value) entries.push(GAP);
+/** Returns a row for each of the last few seats. Each increment adds 1, so a skipped value of x is drawn as a gap. */
+function rowsOf({ history: { snapshot, transactions }, state }: Stored): StoredRow[] {
+  const rows: StoredRow[] = [];
+  for (const transaction of transactions) {
+    const { zxid, value, request } = transaction;
+    while (snapshot.value + rows.length + 1 < value) rows.push(GAP);
     const delivered = compare(zxid, state.zxid) <= 0;
-    entries.push({
-      // The crash drill’s transactions have no buyer.
-      text: request?.client ?? String(value),
-      ink: zxid.epoch,
-      id: formatZxid(zxid),
-      title: `${formatZxid(zxid)} sells seat ${value} (${delivered ? "delivered" : "stored"})`,
-      ...(!delivered && { state: "pending" }),
+    rows.push({
+      value: inkOf(transaction),
+      text: request ? `${formatZxid(zxid)} ${request.client}` : formatZxid(zxid),
+      title: `${formatZxid(zxid)} sells seat ${value} (${delivered ? "applied" : "stored"})`,
+      pending: !delivered,
     });
   }
-  const hidden = Math.max(0, entries.length - SHOWN);
-  return { first: snapshot.value + hidden + 1, entries: entries.slice(hidden) };
+  return rows.slice(-SHOWN);
 }
 
 /** The status line for each state in which a server can’t answer reads. In the others, it shows the sales. */
@@ -112,7 +112,7 @@ const PHASES: Readonly<Record<string, string>> = {
   joining: "catching up",
   election: "election",
   discovery: "discovery",
-  synchronisation: "syncing",
+  synchronisation: "synchronizing",
   stopped: "stopped",
 };
 
@@ -142,7 +142,7 @@ function stored(server: Stored) {
         title: `${formatZxid(zxid)} sets x to ${value}${settled ? ", delivered" : ""}`,
       };
     }),
-    tapes: [tapeOf(server)],
+    rows: rowsOf(server),
     fields: onDisk({
       acceptedEpoch,
       currentEpoch,
@@ -206,7 +206,7 @@ export const renderers = {
   client,
   server: createRenderer<Server, Stored>({
     body: "database",
-    room: { tapes: { count: 1, entries: 4 } },
+    room: { rows: SHOWN },
     stateStyles,
     logEvents,
     help,
@@ -216,9 +216,6 @@ export const renderers = {
       return {
         ...view,
         ...statusOf(server, stateName),
-        ...(stateName === "broadcast" && {
-          tapes: [{ ...view.tapes[0]!, authority: server.currentEpoch }],
-        }),
         fields: [...fields, ...inMemory({ follows: server.leader })],
       };
     },
