@@ -63,3 +63,9 @@ test("the detour also shows the pings that a crashed member never gets", () => {
     arrows: expect.arrayContaining([expect.objectContaining({ from: "n2", to: "n6" })]),
   });
 });
+
+test("a suspicion starts with one player and reaches all seven", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 6.1), "informed")).toMatchObject({
+    bars: [{ value: 1 }, {}, {}, { value: 7 }],
+  });
+});

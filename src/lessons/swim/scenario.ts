@@ -1,6 +1,13 @@
 /** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { beliefs, disputeAt, followers, games, load } from "../../protocols/swim/close-ups.ts";
+import {
+  beliefs,
+  disputeAt,
+  followers,
+  games,
+  informed,
+  load,
+} from "../../protocols/swim/close-ups.ts";
 import { detour, opinions, probes, rumor } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
@@ -90,6 +97,7 @@ export const scenario = lesson({
     detour,
     rumor,
     followers,
+    informed,
   ],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,

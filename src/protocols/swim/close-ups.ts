@@ -1,8 +1,10 @@
-/** Close-ups of what the group believes about one member, of two conflicting updates, and of who follows which host. */
+/** Close-ups of what the group believes about one member, of how fast news spreads, of two conflicting updates, and of who follows which host. */
 import {
   defineChecks,
   figureMetric,
   readMonotonic,
+  SECOND,
+  type Bar,
   type Card,
   type Cards,
   type NodeId,
@@ -74,6 +76,47 @@ export const beliefs = defineMetric<NodeId | null>({
         },
       ],
     };
+  },
+});
+
+/** The member that crashed last, and when each of the others stopped trusting it, in simulated µs. */
+interface Spread {
+  readonly about: NodeId;
+  readonly since: Readonly<Record<NodeId, number>>;
+}
+
+/** The moments that the chart of a spreading suspicion shows, in seconds after the first member had it. */
+const MOMENTS = [0, 0.5, 1, 1.5];
+
+/** Counts the members that suspect a crashed one, at each half second after the first of them does. */
+export const informed = defineMetric<Spread | null>({
+  id: "informed",
+  current: true,
+  start: () => null,
+  on: { crash: (_, { node }) => ({ about: node, since: {} }) },
+  step(spread, { node }, { time, nodes }) {
+    if (!spread || !node || nodes.length > MAX_NAMES || node.spec.id in spread.since) return spread;
+    const status = getContext(node)?.members[spread.about]?.status ?? "alive";
+    return status === "alive"
+      ? spread
+      : { ...spread, since: { ...spread.since, [node.spec.id]: time } };
+  },
+  read: () => [],
+  figure(spread, { time, nodes }) {
+    const times = Object.values(spread?.since ?? {});
+    if (!spread || times.length === 0) return null;
+    const bars = MOMENTS.map((seconds): Bar => {
+      const at = Math.min(...times) + seconds * SECOND;
+      const value = at - SECOND / 2 > time ? 0 : times.filter((since) => since <= at).length;
+      return {
+        label: `${seconds} s`,
+        value,
+        text: value > 0 ? String(value) : "",
+        tone: "candidate",
+      };
+    });
+    const title = `Players who suspect ${spread.about}`;
+    return { type: "bars", title, direction: "columns", max: nodes.length - 1, bars };
   },
 });
 

@@ -55,10 +55,10 @@ function viewMessage(message: Message): MessageView {
   const { glyph, tone, label } = viewBare(message);
   const plain = "for" in sent && sent.for !== null ? "client" : tone;
   // The first update is always the sender's own status, so the label omits it unless it's a refutation.
-  const news = sent.updates
-    .filter((update, i) => (i === 0 ? update.incarnation > 0 : isNews(update)))
-    .map(labelOf)
-    .join(", ");
+  const updates = sent.updates.filter((update, i) =>
+    i === 0 ? update.incarnation > 0 : isNews(update),
+  );
+  const news = updates.length > 1 ? `${updates.length} updates` : updates.map(labelOf).join("");
   // A direct ack leaves out its sender's name to make room for the news.
   const short = "of" in sent && sent.of === sent.updates[0]?.member ? "Ack" : label;
   return {
@@ -207,12 +207,15 @@ function newsOf({ members, life }: MemberContext): StoredRow[] {
 /** Mentions a probe only while it's unanswered. The severity also sets the player's mood. */
 function statusLineOf({
   probe,
+  members,
   life,
   incarnation,
 }: MemberContext): Pick<NodeView, "caption" | "severity"> {
   if (probe !== null && !probe.answered && probe.asked.length > 0)
     return { caption: `no ack from ${probe.target}`, severity: "warning" };
-  if (life > 1) return { severity: "bad" };
+  // The row of news shows the fee, unless there is worse news.
+  const hasNews = Object.values(members).some(({ status }) => status !== "alive");
+  if (life > 1) return { ...(hasNews && { caption: "paid $20 again" }), severity: "bad" };
   return incarnation > 0 ? { caption: "“I’m alive!”", severity: "good" } : {};
 }
 
