@@ -47,3 +47,12 @@ test("in two-phase commit, the survivors are one step from both decisions", () =
     ],
   });
 });
+
+test.each([
+  ["6-split", "crying-face"],
+  ["7-quorums", "neutral-face"],
+])("the party in %s leaves Alice with a %s", (run, emblem) => {
+  expect(figureAt(run, 4.5, "party")).toMatchObject({
+    rows: [{ cards: [{}, {}, {}, { emblem }] }],
+  });
+});

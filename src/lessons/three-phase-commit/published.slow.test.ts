@@ -33,7 +33,7 @@ test.each([
     .flatMap(({ type, data }) => (type === "send" && "tx" in data.message ? [data.message] : []));
   expect(sent.filter(({ type }) => row.acknowledged || type !== "Ack")).toHaveLength(row.messages);
   expect(figureOf(run, "cost")).toMatchObject({
-    below: expect.stringMatching(`^Counted: ${sent.length}\\. .* = ${sent.length}\\.$`),
+    below: expect.stringMatching(`^${sent.length} sent\\. .* = ${sent.length}\\.$`),
   });
 });
 

@@ -156,6 +156,7 @@ export const scenario = lesson({
     "pre-commit": "get ready",
     abortable: "hold on",
     committable: "ready",
+    "all yes": "ready",
     Backup: "Helper",
     "a majority": "two shops",
     Protocol: "Plan",

@@ -124,12 +124,12 @@ export const cost = defineMetric<Sent>({
         ...(i > 0 && { link: { sign: "+" } }),
       };
     });
-    const computed = `Computed: ${perParticipant} × ${n} = ${perParticipant * n}.`;
+    const computed = `The formula gives ${perParticipant} × ${n} = ${perParticipant * n}.`;
     return {
       type: "cards",
       title: "Messages in each phase",
       rows: [{ cards }],
-      below: `Counted: ${total}. ${fault === null ? computed : formulaNote(fault)}`,
+      below: `${total} sent. ${fault === null ? computed : formulaNote(fault)}`,
     };
   },
 });

@@ -92,17 +92,21 @@ export const party = figureMetric("party", (world) => {
   const statuses = shops.map(
     ({ disk }) => (disk["log"] as readonly ParticipantRecord[] | undefined)?.at(-1)?.status,
   );
+  // Aborting everywhere is safe, so only a mixed outcome is drawn as a failure.
+  const isMixed = statuses.includes("abort") && statuses.includes("commit");
   const cards = shops.map(({ spec: { id } }, i): Card => ({
     title: id,
     emblem: EMBLEMS[id]!,
     ...(statuses[i] === "commit"
       ? { epoch: valueColor(INKS.commit), severity: "good", stamp: "booked" }
       : statuses[i] === "abort"
-        ? { state: "idle", severity: "bad", stamp: "aborted" }
+        ? { state: "idle", severity: isMixed ? "bad" : "plain", stamp: "aborted" }
         : { state: "open", stamp: "waiting" }),
   }));
   const emblem = statuses.includes("abort")
-    ? "crying-face"
+    ? isMixed
+      ? "crying-face"
+      : "neutral-face"
     : statuses.every((status) => status === "commit")
       ? "partying-face"
       : "hourglass-not-done";

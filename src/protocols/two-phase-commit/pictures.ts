@@ -10,7 +10,7 @@ const SUBJECTS: Readonly<Record<NodeId, Photo["subject"]>> = { p1: "hall", p2: "
 /** Replacements for the states that don't fit under a picture. The status line then has an undecided state's real name. */
 const SHORT_LABELS: Readonly<Record<string, string>> = {
   committed: "booked",
-  committable: "ready",
+  committable: "all yes",
 };
 
 /** Turns the state's row into a picture, which is dashed until the decision and crossed out after an abort. */
