@@ -75,6 +75,7 @@ export const scenario = lesson({
     holds: "no fun",
     captured: "stuck",
     "emblem castle": "playground-slide",
+    "emblem fire": "playground-slide",
     "emblem tent": "house",
     "emblem trophy": "partying-face",
     "emblem skull": "crying-face",

@@ -21,7 +21,7 @@ const receiverOf = (number: number): number => (number % 2 === 0 ? 1 : 0);
 const MAX_RUNGS = 3;
 
 /** The endless levels that no message brings. */
-const BEYOND: Card = { title: "and so on", value: "∞", state: "open", stamp: "never" };
+const BEYOND: Card = { title: "the rest", value: "∞", state: "open", stamp: "never" };
 
 /** Shows the level of knowledge that each of tonight's last few messages adds. */
 export const ladder = figureMetric("ladder", (world) => {
@@ -44,7 +44,7 @@ export const ladder = figureMetric("ladder", (world) => {
       if (depth === MAX_RUNGS - 1 && number > depth) return { text: `${number + 1 - depth} more` };
       const knower = receiverOf(number - depth);
       return {
-        text: `${ids[knower]} knows`,
+        text: `${ids[knower]} knows${depth < number ? "…" : ""}`,
         epoch: knower + 1,
         ...(!isKnown && { state: "open" }),
       };
@@ -94,7 +94,7 @@ function drawNights(nights: readonly Night[], world: World, proven: number): Car
         ...(isProof &&
           isForced(i) && {
             emblem: "crossed-swords",
-            severity: isAbsurd ? "bad" : "good",
+            severity: isAbsurd ? "bad" : "plain",
             stamp: isAbsurd ? "no plan!" : reason,
             ...(i === proven - 1 && { state: "current" }),
           }),
@@ -160,7 +160,7 @@ export const messengers = defineChecks().defineMetric<readonly Crowd[]>({
         ),
         tokensPerLine: 5,
         stamp: safe < crowd.sent ? `${crowd.sent - safe} captured` : `${crowd.sent} sent`,
-        ...(crowd.arrived > 0 && { severity: "good" }),
+        ...(safe === 0 && { severity: "bad" }),
       };
     });
     return { type: "cards", title: "Only one has to get through", rows: [{ cards }] };

@@ -147,7 +147,7 @@ export const battle = defineMetric<Battle>({
     const [fromLeft, fromRight] = nodes.map(({ spec }) => attackers.includes(spec.id));
     const city: Card = {
       title: "The city",
-      emblem: "castle",
+      emblem: isWon ? "fire" : "castle",
       tone: "candidate",
       link: { sign: fromLeft ? "to" : "vs." },
       ...(attackers.length > 0 && { stamp: isWon ? "falls" : "holds" }),

@@ -30,7 +30,9 @@ function speechOf({ last, received }: General, stateName: string): string {
   if (stateName === "attacking") return "Attack!";
   if (stateName === "ready") return "I’ll attack";
   if (stateName !== "waiting") return "Staying put";
-  return `I need ${messageName(last === null ? 0 : received + 2)}`;
+  const needed = last === null ? 0 : received + 2;
+  if (needed === 0) return "Any news?";
+  return last === 1 ? "I need an ack" : `I need ${messageName(needed)}`;
 }
 
 const nameOf = (number: number): string => (number === 0 ? "plan" : messageName(number));
