@@ -33,3 +33,10 @@ test("a clock that was reset is drawn in place of the list’s version", () => {
     rows: [{ text: "clock (0,0,0)" }],
   });
 });
+
+test("conflicting lists each have their own tag", () => {
+  const both = play(scenario, "5-neither-knew.txt", 1.35).world.node("p");
+  expect(rendererFor("list").view(both.state, both.spec)).toMatchObject({
+    rows: [{ text: "milk (0,1,0)" }, { text: "bread (0,0,1)" }],
+  });
+});

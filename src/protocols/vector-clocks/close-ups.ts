@@ -57,7 +57,12 @@ export const merge = defineMetric<Merge | null>({
     });
     const cards: Card[] = [
       { title: `${to} before`, fields: fieldsOf(own, stamp), tone: "follower" },
-      { title: "Message", fields: fieldsOf(stamp, own), tone: "leader", link: { sign: "vs." } },
+      {
+        title: "Message",
+        fields: fieldsOf(stamp, own),
+        tone: "leader",
+        link: { sign: "vs.", text: "max" },
+      },
       { title: `${to} after`, fields: result, tone: "follower", link: { sign: "to" } },
     ];
     return { type: "cards", title: `${to} gets a message`, rows: [{ cards }] };

@@ -45,22 +45,18 @@ function photosOf(versions: readonly Version[]): NonNullable<NodeView["photos"]>
   }));
 }
 
-/** The most entries that have room for their owners' initials. */
+/** The most entries that leave room for the word “clock.” */
 const MAX_LABELED = 3;
 
-function labelEntries(vector: Vector): string {
-  const entries = Object.entries(vector);
-  if (entries.length > MAX_LABELED) return `(${formatVector(vector)})`;
-  return entries.map(([id, count]) => `${id.toUpperCase()}:${count}`).join("  ");
-}
+const clockTag = (vector: Vector): string =>
+  `${Object.keys(vector).length > MAX_LABELED ? "" : "clock "}(${formatVector(vector)})`;
 
-/** Returns the tag on a process's list, which is its version. */
-function tagOf([first, ...others]: readonly Version[]): NonNullable<NodeView["rows"]> {
-  if (!first) return [];
-  if (others.length > 0)
-    return [{ value: "clock", text: `${others.length + 1} lists`, pending: true }];
-  return [{ value: formatItems(first.items), text: `list (${formatVector(first.vector)})` }];
-}
+/** Returns a tag for each version of a process's list. More than one is a conflict. */
+const tagsOf = (versions: readonly Version[]): NonNullable<NodeView["rows"]> =>
+  versions.map(({ items, vector }) => ({
+    value: formatItems(items),
+    text: `${versions.length > 1 ? items.at(-1) : "list"} (${formatVector(vector)})`,
+  }));
 
 /** Returns the view of the state on disk, which a crashed process has too. */
 function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
@@ -70,7 +66,7 @@ function stored({ vector, recent = [], versions = [] }: Partial<ProcessDisk>) {
     ({ items, vector: at }) => `${formatItems(items)} (${formatVector(at)})`,
   );
   return {
-    rows: vector ? [{ value: "clock", text: labelEntries(vector), title: `(${clock})` }] : [],
+    rows: vector ? [{ value: "clock", text: clockTag(vector), title: `(${clock})` }] : [],
     photos: photosOf(versions),
     cells: events.slice(-4).map((title) => {
       const [text = ""] = title.split(" ");
@@ -106,7 +102,7 @@ export function rendererFor(payload: string) {
   return createRenderer<Process, ProcessDisk>({
     body: "user",
     room: {
-      ...(versioned && { rows: 1 }),
+      ...(versioned && { rows: payload === "clock" ? 1 : 2 }),
       ...(payload === "clock" ? { status: 0 } : { photos: PHOTOS, status: 1 }),
     },
     stateStyles,
@@ -117,7 +113,7 @@ export function rendererFor(payload: string) {
       const { fields, ...shown } = stored(process);
       const next = onDisk({ "next message to": nextRecipient(process) });
       const list = payload !== "clock" && {
-        rows: tagOf(process.versions),
+        rows: tagsOf(process.versions),
         ...statusOf(process, versioned),
         ...(versioned && resetClockOf(process)),
       };
@@ -125,7 +121,7 @@ export function rendererFor(payload: string) {
     },
     down: (disk) => ({
       ...stored(disk),
-      ...(payload !== "clock" && { rows: tagOf(disk.versions ?? []) }),
+      ...(payload !== "clock" && { rows: tagsOf(disk.versions ?? []) }),
     }),
   });
 }
