@@ -18,12 +18,12 @@ test("the server uploads 10 of the swarm's 32 chunks", () => {
 });
 
 test.each([
-  [3.75, [{ title: "p4", stamp: "served" }]],
-  [4.3, [{ title: "p1", stamp: "paid back" }]],
-  [6.25, [{ title: "p2", stamp: "lucky" }]],
+  [3.3, [{ title: "p2", stamp: "served" }]],
+  [4.6, [{ title: "p1", stamp: "paid back" }]],
+  [5.8, [{ title: "p2", value: "0", stamp: "lucky" }]],
 ])("Carol's pick at %d s", (seconds, picks) => {
   expect(
-    cardsAt("2-swarm", seconds, "partners").filter((card) => card!.stamp !== "choked"),
+    cardsAt("7-partners", seconds, "partners").filter((card) => card!.stamp !== "choked"),
   ).toMatchObject(picks);
 });
 
@@ -36,11 +36,18 @@ test("a flood's three hops reach 97 peers", () => {
 });
 
 test("when Carol pays Alice back, only Alice has sent her anything", () => {
-  const givers = cardsAt("2-swarm", 4.3, "partners").filter((card) => card!.value !== "0");
+  const givers = cardsAt("7-partners", 4.6, "partners").filter((card) => card!.value !== "0");
   expect(givers).toMatchObject([{ title: "p1" }]);
 });
 
 test("a search asks one index, 97 flooded peers, or 7 peers of a DHT", () => {
   const counts = cardsAt("5-hundred", 0, "searches").map((card) => card!.tokens!.length);
   expect(counts).toEqual([1, 97, 7]);
+});
+
+test("after 20 seconds, the whole swarm celebrates, and no one that waits for the server does", () => {
+  const done = (run: string) =>
+    cardsAt(run, 20, "players")[0]!.tokens!.filter(({ emblem }) => emblem === "partying-face")
+      .length;
+  expect([done("5-toy-alone"), done("5-toy-swarm")]).toEqual([0, 4]);
 });

@@ -4,8 +4,20 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { flood, searches, titForTat, uplinks } from "../../protocols/peer-to-peer/close-ups.ts";
-import { chunkTable, crowd, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
+import {
+  flood,
+  ripple,
+  searches,
+  titForTat,
+  uplinks,
+} from "../../protocols/peer-to-peer/close-ups.ts";
+import {
+  chunkTable,
+  crowd,
+  players,
+  progress,
+  uploads,
+} from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
 import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
@@ -41,6 +53,7 @@ export const scenario = lesson({
     sent: "made",
     served: "my turn",
     choked: "waits",
+    Kickoff: "Story time",
     "emblem puzzle-piece": "page-facing-up",
   },
   board: { figure: "chunks", side: "below" },
@@ -50,7 +63,18 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [chunkTable, progress, uploads, uplinks, titForTat, flood, crowd, searches],
+  metrics: [
+    chunkTable,
+    progress,
+    uploads,
+    uplinks,
+    titForTat,
+    flood,
+    crowd,
+    searches,
+    ripple,
+    players,
+  ],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

@@ -3,6 +3,8 @@ import {
   contextOf,
   defineChecks,
   figureMetric,
+  SECOND,
+  type Arrow,
   type Card,
   type NodeId,
   type NodeSpec,
@@ -19,11 +21,14 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 const MAX_NODES = 5;
 /** The peer whose choices are shown. */
 const CHOOSER = "p3";
-const TTL = 3;
+/** The color of each hop of a flood. Their number is its TTL. */
+const HOPS = ["leader", "follower", "client"] as const;
+/** When the story’s tournament starts. */
+const KICKOFF = 15 * SECOND;
 
 const REASONS: Readonly<Record<Choice["why"], Card>> = {
   "gave most": { stamp: "paid back" },
-  optimistic: { stamp: "lucky", emblem: "game-die" },
+  optimistic: { stamp: "lucky" },
   "at random": { stamp: "served" },
   "in turn": { stamp: "its turn" },
 };
@@ -40,7 +45,7 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
     },
   },
   read: () => [],
-  figure(sent, { nodes }) {
+  figure(sent, { nodes, time }) {
     if (nodes.length > MAX_NODES) return null;
     const cards = nodes.map(({ spec: { id }, stateName, status }): Card => ({
       title: id,
@@ -55,7 +60,9 @@ export const uplinks = defineMetric<Readonly<Record<NodeId, number>>>({
         : { emblem: "zzz", state: "idle" }),
       ...(status === "crashed" && { state: "gone", severity: "plain" }),
     }));
-    return { type: "cards", title: "Who’s uploading?", rows: [{ cards }] };
+    const left = Math.ceil((KICKOFF - time) / SECOND);
+    const title = `${left > 0 ? `Kickoff in ${left} s` : "Time’s up"}! Who’s uploading?`;
+    return { type: "cards", title, rows: [{ cards }] };
   },
 });
 
@@ -95,35 +102,43 @@ export const titForTat = defineMetric<(Choice & Pick<SwarmNode, "givers">) | nul
   },
 });
 
-const floods = new WeakMap<NodeSpec, readonly number[]>();
+const floods = new WeakMap<NodeSpec, readonly (readonly Arrow[])[]>();
 
-/** Returns how many new peers a query from the last peer reaches in each hop. The overlay never changes. */
-function floodIn(world: World): readonly number[] {
+/** Returns, for each hop of a query from the last peer, an arrow to every new peer. The overlay never changes. */
+function floodIn(world: World): readonly (readonly Arrow[])[] {
   const start = world.nodes.at(-1)!.spec;
   const known = floods.get(start);
   if (known) return known;
   const reached = new Set([start.id]);
-  const counts = Array.from({ length: TTL }, () => {
-    const before = [...reached];
-    for (const id of before)
-      for (const next of (world.node(id).spec.config as NodeConfig).neighbors) reached.add(next);
-    return reached.size - before.length;
+  const hops = HOPS.map((tone) => {
+    const arrows: Arrow[] = [];
+    const askers = [...reached];
+    for (const from of askers)
+      for (const to of (world.node(from).spec.config as NodeConfig).neighbors) {
+        if (!reached.has(to)) arrows.push({ from, to, tone });
+        reached.add(to);
+      }
+    return arrows;
   });
-  floods.set(start, counts);
-  return counts;
+  floods.set(start, hops);
+  return hops;
 }
 
-/** Shows how far a query would spread if it were flooded over the swarm's overlay. */
+/** Draws the paths that a query would take if it were flooded over the swarm's overlay. */
+export const ripple = figureMetric("ripple", (world) => ({
+  type: "arrows",
+  arrows: floodIn(world).flat(),
+}));
+
+/** Counts the new peers that each hop of that flood reaches. */
 export const flood = figureMetric("flood", (world) => {
-  const cards = floodIn(world).map((count, hop): Card => ({
+  const cards = floodIn(world).map(({ length }, hop): Card => ({
     title: `Hop ${hop + 1}`,
-    value: `+${count}`,
-    epoch: hop + 1,
-    tokens: Array.from({ length: count }, () => ({ epoch: hop + 1 })),
-    tokensPerLine: count > 20 ? 5 : 3,
+    value: `+${length}`,
+    tone: HOPS[hop]!,
     ...(hop > 0 && { link: { sign: "to" } }),
   }));
-  return { type: "cards", title: "The peers that one flooded query reaches", rows: [{ cards }] };
+  return { type: "cards", title: "Peers asked", rows: [{ cards }] };
 });
 
 /** Compares how many nodes a search asks. The flood's count is for this overlay, and the DHT's is log₂ N. */
@@ -136,7 +151,7 @@ export const searches = figureMetric("searches", (world) => {
     tokensPerLine: count > 20 ? 9 : 4,
     emblem,
   });
-  const flooded = floodIn(world).reduce((a, b) => a + b);
+  const flooded = floodIn(world).flat().length;
   const cards = [
     way("Central index", 1, "card-index"),
     way("Flood", flooded, "megaphone"),

@@ -19,6 +19,7 @@ import {
   type Micros,
   type NodeState,
   type TableCell,
+  type Token,
   type World,
 } from "#sdk";
 import { countOf, has, isWhole } from "./bitfield.ts";
@@ -310,11 +311,7 @@ export const crowd = defineChecks<typeof logEvents>().defineMetric<Micros>({
     const mean = (all: readonly number[]) =>
       `${Math.round((100 * all.reduce((a, b) => a + b, 0)) / all.length)}%`;
     const bars = [
-      ...sharers.map((value): Bar => ({
-        label: "",
-        value,
-        ...(value === 1 ? { severity: "good" } : { tone: "follower" }),
-      })),
+      ...sharers.map((value): Bar => ({ label: "", value, tone: "follower" })),
       ...riders.map((value): Bar => ({ label: "", value, tone: "candidate" })),
     ];
     return {
@@ -331,3 +328,38 @@ export const crowd = defineChecks<typeof logEvents>().defineMetric<Micros>({
     };
   },
 });
+
+const FACES = [
+  "woman-medium-light",
+  "man-medium",
+  "woman-red-hair-light",
+  "man-bald-dark",
+  "woman-with-headscarf-medium",
+  "man-red-hair-light",
+  "woman-dark",
+];
+
+/** Draws a face for each peer, above their average progress. A peer that has the whole file celebrates. */
+export const players: typeof crowd = {
+  ...crowd,
+  id: "players",
+  figure(last, world) {
+    const shares = peers.all(world).map((node) => countOf(bitfieldOf(node)) / chunksOf(world));
+    const tokens = shares.map((share, i): Token => ({
+      emblem: share === 1 ? "partying-face" : FACES[i % FACES.length]!,
+    }));
+    const value = shares.reduce((a, b) => a + b) / shares.length;
+    const time = value === 1 ? last : world.time;
+    const card = {
+      tokens,
+      tokensPerLine: 10,
+      meter: { value, max: 1 },
+      stamp: `${Math.floor(100 * value)}% of the file`,
+    };
+    return {
+      type: "cards",
+      title: `After ${Math.floor(time / SECOND)} ${unitOf(world)}`,
+      rows: [{ cards: [{ ...card, severity: value === 1 ? "good" : "warning" }] }],
+    };
+  },
+};

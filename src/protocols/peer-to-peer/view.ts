@@ -124,9 +124,9 @@ function rendererAs({ legend: _, ...style }: StateStyle, body: "server" | "user"
       return {
         ...own,
         ...shown,
-        ...(role === "peer" && isWhole(have) && { caption: "ready to play!", severity: "good" }),
+        ...(role === "peer" && isWhole(have) && { caption: "seed: ready!", severity: "good" }),
         ...(role === "free rider" && { caption: "free rider", severity: "warning" }),
-        ...(upload && chunks <= FEW_CHUNKS && { caption: `sends ${upload}` }),
+        ...(upload && chunks <= FEW_CHUNKS && { caption: `sends #${upload}` }),
         fields: [...fields, ...rows],
       };
     },
