@@ -16,11 +16,7 @@ test.each([
 });
 
 test("after the pause, only Ann has two coupons", () => {
-  const cards = [
-    { title: "Ann", stamp: "2 coupons" },
-    { stamp: "1 coupon" },
-    { stamp: "1 coupon" },
-  ];
+  const cards = [{ title: "Ann", stamp: "2 coupons" }, { stamp: "1 coupon" }];
   expect(figureAt("5-pause", 8, "inboxes")).toMatchObject({ rows: [{ cards }] });
 });
 

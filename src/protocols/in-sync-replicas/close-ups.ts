@@ -36,7 +36,9 @@ export const copies = defineChecks().defineMetric<readonly Order[]>({
       const isLost = outcome === "ok" && leader !== null && !has(leader);
       const tokens = replicasIn(world).map((id): Token => ({
         emblem: EMBLEMS[item] ?? "wrapped-gift",
-        ...(has(id) ? isLost && { state: "gone" } : { state: "open" }),
+        ...(has(id)
+          ? isLost && world.node(id).status === "crashed" && { state: "gone" }
+          : { state: "open" }),
       }));
       const verdict: Card =
         outcome !== "ok"

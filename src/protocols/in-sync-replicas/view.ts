@@ -79,8 +79,7 @@ const shared = { stateStyles, logEvents, message };
 function tapesOf({ log = [], highWatermark = 0 }: Partial<Stored>): NonNullable<NodeView["tapes"]> {
   const first = Math.max(0, log.length - ENTRIES);
   const entries = log.slice(first).map(({ key, epoch }, i) => ({
-    // Once a log scrolls, only the offsets show that two brokers' last entries are at different places.
-    text: first > 0 ? `${first + i} ${key}` : key,
+    text: key,
     ink: key,
     title: `The ${itemOf(key)} order, at offset ${first + i}, from leader epoch ${epoch}`,
     ...(first + i >= highWatermark && { state: "pending" as const }),
@@ -114,8 +113,12 @@ const controller = createRenderer<Controller>({
   body: "server",
   room: { rows: 3 },
   ...shared,
-  view: ({ partition: { leader, isr } }) => ({
-    rows: isr.map((id) => ({ value: "ISR", text: id, title: `${id} is an in-sync replica` })),
+  view: ({ replicas, partition: { leader, isr } }) => ({
+    rows: replicas.map((id) =>
+      isr.includes(id)
+        ? { value: "ISR", text: id, title: `${id} is an in-sync replica` }
+        : { value: "out", text: `${id}: out`, pending: true, title: `${id} is out of sync` },
+    ),
     ...(leader === null
       ? { caption: "no leader", severity: "bad" }
       : { caption: `${isr.length} in sync` }),

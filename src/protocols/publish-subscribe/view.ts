@@ -103,7 +103,7 @@ function tapesOf({ logs = [], groups = {} }: Partial<Stored>): NonNullable<NodeV
       text:
         logs.length > MAX_DETAILED || offset > 99
           ? `${offset}`
-          : `${offset}${offset < 10 ? ":" : ""} ${key}`,
+          : `${offset}${log.length <= 10 ? ":" : ""} ${key}`,
       ink: key,
       title: `${key}’s event, at offset ${offset} of P${p}`,
       ...(readers.every((reader) => offset < reader.offset) && { state: "consumed" as const }),
