@@ -12,14 +12,14 @@ test("the count shows a split vote, and a server that voted twice", () => {
   expect(split.rows[0]!.cards).toMatchObject([{ value: "2" }, { value: "2" }]);
   expect(split.severity).toBe("warning");
   expect(closeUp("tally", "6-a-vote-is-forgotten", 2.75).below).toBe("n5 voted twice!");
-  expect(stamps(closeUp("tally", "6-a-vote-is-saved", 2.75))).toEqual([undefined, "wins"]);
+  expect(stamps(closeUp("tally", "6-a-vote-is-saved", 2.75))).toEqual(["wins", undefined]);
 });
 
 test("a vote is dashed while it’s in flight, even if its voter has crashed", () => {
   const dashed = (script: string, seconds: number) =>
-    closeUp("tally", script, seconds)
-      .rows[0]!.cards.at(-1)!
-      .tokens!.flatMap(({ text, state }) => (state === "open" ? [text] : []));
+    closeUp("tally", script, seconds).rows[0]!.cards[0]!.tokens!.flatMap(({ text, state }) =>
+      state === "open" ? [text] : [],
+    );
   expect(dashed("6-a-vote-is-forgotten", 1.6)).toContain("n5");
   expect(dashed("2-the-vote", 7)).toEqual([]);
 });

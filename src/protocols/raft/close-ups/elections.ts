@@ -63,7 +63,10 @@ export const tally = figureMetric("tally", (world) => {
   const running = servers.flatMap((node) => raftOf(node) ?? []);
   const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
   const voters = running.filter(({ currentTerm }) => currentTerm === term);
-  const candidates = voters.filter(({ id, votedFor }) => votedFor === id).slice(0, MAX_CANDIDATES);
+  const candidates = voters
+    .filter(({ id, votedFor }) => votedFor === id)
+    .slice(0, MAX_CANDIDATES)
+    .toReversed();
   const needed = majority(servers.length);
   const votedTwice = (voter: NodeId) =>
     candidates.filter(({ granted }) => granted.includes(voter)).length > 1;
