@@ -65,3 +65,17 @@ test("only the slow clock is marked", () => {
     undefined,
   ]);
 });
+
+test("a new leader’s last two entries are dashed until its no-op is committed", () => {
+  const dashed = (seconds: number) => {
+    const figure = figureOf(play(scenario, "5-a-new-leader.txt", seconds), "logs");
+    const { rows } = figure as Extract<Figure, { type: "table" }>;
+    return rows[1]!.cells.filter((cell) => cell?.state === "open").map((cell) => cell!.text);
+  };
+  expect([dashed(7.9), dashed(8.1)]).toEqual([["Oslo", "no-op"], []]);
+});
+
+test("a slow clock’s lease is labeled with its real length", () => {
+  const { lines } = figureOf(play(scenario, "7-a-slow-clock.txt", 7.6), "lease") as Timelines;
+  expect(lines[0]!.spans[0]!.text).toBe("lease: 4.3 s (clock at 70%)");
+});

@@ -27,7 +27,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { checklist } from "../../protocols/raft/close-ups/reads.ts";
+import { checklist, logs } from "../../protocols/raft/close-ups/reads.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import {
@@ -144,7 +144,14 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [latencies("latency", readWriteSeries), staleReads, leases, checklist, clockSpeeds],
+  metrics: [
+    latencies("latency", readWriteSeries),
+    staleReads,
+    leases,
+    checklist,
+    clockSpeeds,
+    logs,
+  ],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,

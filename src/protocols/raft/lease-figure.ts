@@ -132,12 +132,12 @@ function spanOf(node: NodeState, now: Micros) {
       from: at(raft.confirmed!),
       to: at(end),
       tone: "leader",
-      text: `lease: ${lengthOf(end - raft.confirmed!)}${speed}`,
+      text: `lease: ${lengthOf(at(end) - at(raft.confirmed!))}${speed}`,
     } as const;
   }
   if (raft.lastHeard === null) return null;
   const to = at(raft.lastHeard + raft.config.electionLow);
-  const text = `won’t vote: ${lengthOf(raft.config.electionLow)}${speed}`;
+  const text = `won’t vote: ${lengthOf(to - at(raft.lastHeard))}${speed}`;
   return { from: at(raft.lastHeard), to, tone: "follower", text } as const;
 }
 

@@ -1,4 +1,4 @@
-/** A close-up of the two checks that a leader makes before it answers a read with ReadIndex. */
+/** Close-ups of the two checks that a leader makes before it answers a read with ReadIndex, and of the logs. */
 import {
   formatValue,
   figureMetric,
@@ -9,6 +9,7 @@ import {
   valueColor,
   type Card,
   type ClientContext,
+  type TableRow,
   type World,
 } from "#sdk";
 import { skipsLeadershipCheck } from "../reads.ts";
@@ -101,4 +102,24 @@ export const checklist = figureMetric("checklist", (world) => {
     if (answer !== null) cards[2] = { ...cards[2], severity: "warning", stamp: "unchecked" };
   }
   return { type: "cards", title: `Before ${id} answers a read`, rows: [{ cards }] };
+});
+
+/** The number of entries shown of each log. */
+const ENTRIES = 4;
+
+/** Shows the first entries of each server's log. An entry is dashed until that server knows that it's committed. */
+export const logs = figureMetric("logs", (world) => {
+  const indexes = Array.from({ length: ENTRIES }, (_, i) => i + 1);
+  const rows = serversOf(world).map((node): TableRow => {
+    const raft = raftOf(node);
+    const cells = indexes.map((index) => {
+      const entry = raft && replicatedLog.entryAt(raft.log, index);
+      if (!raft || !entry) return null;
+      const text = nameOf(entry.command);
+      const cell = { text, ...(text !== "no-op" && { epoch: valueColor(text) }) };
+      return index > raft.commitIndex ? { ...cell, state: "open" as const } : cell;
+    });
+    return { label: node.spec.id, cells, ...(!raft && { note: "down" }) };
+  });
+  return { type: "table", title: "The logs", columns: indexes.map((index) => `#${index}`), rows };
 });
