@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Cards } from "#sdk";
+import type { Bars, Cards } from "#sdk";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -40,8 +40,29 @@ test("Alice believes the two matching replies, not the lone one", () => {
   ).toContain("alone");
 });
 
-test("two quorums share an honest replica among four, but only the liar among three", () => {
-  const shared = (id: string) => stamps(closeUp(id, "3-two-orders", 1.41)).filter(Boolean);
-  expect(shared("overlap")).toEqual(["liar", "honest", "liar", "honest"]);
-  expect(shared("too-few")).toEqual(["liar", "liar"]);
+test("an honest replica refuses the second city only if there are at least 3f + 1", () => {
+  const refusals = (id: string, script: string) => stamps(closeUp(id, script, 0.5)).filter(Boolean);
+  expect(refusals("overlap", "3-two-orders")).toEqual(["refuses"]);
+  expect(refusals("too-few", "3-two-orders")).toEqual([]);
+  expect(refusals("overlap", "3-toy")).toEqual([]);
+});
+
+test("D rejects the forged state and accepts the signed one", () => {
+  expect(stamps(closeUp("forgery", "7-checkpoint", 4.45))).toEqual([
+    "rejected",
+    "never signed it",
+    "accepted",
+    "signed it",
+  ]);
+});
+
+const barTexts = (id: string, script: string, seconds: number) =>
+  (figureOf(play(scenario, `${script}.txt`, seconds), id) as Bars).bars.map(({ text }) => text);
+
+test("one request takes 32 messages", () => {
+  expect(barTexts("traffic", "1-three-phases", 1.55)).toEqual(["4", "3", "9", "12", "4"]);
+});
+
+test("the backups wait for the stall and three hops", () => {
+  expect(barTexts("waits", "8-toy", 3)).toEqual(["500 ms", "800 ms"]);
 });

@@ -14,6 +14,7 @@ import {
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
 import { checkpoint, envelopes, ladder, replies } from "../../protocols/pbft/close-ups.ts";
+import { traffic, waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { conflicts, phases } from "../../protocols/pbft/figures.ts";
 import {
@@ -96,6 +97,8 @@ export const scenario = lesson({
     tooFew,
     handover,
     envelopes,
+    traffic,
+    waits,
   ],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,
@@ -117,9 +120,6 @@ export const scenario = lesson({
     "pre-prepare": "the wish",
     prepares: "first check",
     commits: "second check",
-    "Pre-prepare": "The call",
-    Prepares: "I heard",
-    Commits: "I’m ready",
     executed: "inked",
     Replies: "Answers",
     faulty: "fibber",

@@ -7,6 +7,7 @@ import {
   type Card,
   type Message,
   type NodeId,
+  type World,
 } from "#sdk";
 import {
   assignmentText,
@@ -18,6 +19,7 @@ import {
   type PbftMessage,
   type Signatures,
 } from "./messages.ts";
+import { replicas } from "./selectors.ts";
 import { SIGNED } from "./state.ts";
 
 interface Forgery {
@@ -25,14 +27,16 @@ interface Forgery {
   /** The kind of document, such as a certificate. */
   readonly kind: string;
   readonly place: string;
-  /** The nodes whose signatures it has, although they never signed this text. */
+  /** The other nodes whose signatures it has, although they never signed this text. */
   readonly victims: readonly NodeId[];
 }
 
 /** Returns the first claim in a message that its signatures don't cover, or null if there is none. */
 function forgeryIn(from: NodeId, sent: Message): Forgery | null {
   const check = (kind: string, place: string, text: string, signatures: Signatures) => {
-    const victims = Object.keys(signatures).filter((id) => signatures[id] !== sign(id, text));
+    const victims = Object.keys(signatures).filter(
+      (id) => id !== from && signatures[id] !== sign(id, text),
+    );
     return victims.length > 0 ? { from, kind, place, victims } : null;
   };
   const message = sent as PbftMessage;
@@ -63,6 +67,22 @@ function forgeryIn(from: NodeId, sent: Message): Forgery | null {
       )
       .find((found) => found !== null) ?? null
   );
+}
+
+/** Returns the cards of the last replica's stable checkpoint, whose signatures it has checked, or none if it has none. */
+function acceptedState(world: World): Card[] {
+  const { stable } = replicas.contextOrDisk(replicas.all(world).at(-1)!);
+  if (!stable || stable.seq === 0) return [];
+  const value = formatValue(stable.service.value);
+  const signers = Object.keys(stable.signatures).toSorted();
+  return [
+    { emblem: "scroll", value, epoch: valueColor(value), severity: "good", stamp: "accepted" },
+    {
+      link: { sign: "=" },
+      tokens: signers.map((text) => ({ text, severity: "good" })),
+      stamp: "signed it",
+    },
+  ];
 }
 
 const tracker = defineChecks().defineMetric<Forgery | null>({
@@ -115,7 +135,9 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
         ...verdict,
       },
     ];
-    return { type: "cards", title, rows: [{ cards }] };
+    const genuine = isChecked && claim.kind === "state" ? acceptedState(world) : [];
+    const rows = genuine.length > 0 ? [{ cards }, { cards: genuine }] : [{ cards }];
+    return { type: "cards", title, rows };
   },
 });
 

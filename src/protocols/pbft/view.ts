@@ -92,6 +92,7 @@ const messages: MessageStyles<PbftMessage> = {
     glyph: "circle",
     tone: "client",
     label: ({ result }) => placeOf(result),
+    varies: ({ result }) => (result === "ok" ? {} : { value: placeOf(result) }),
   },
   Checkpoint: {
     glyph: "bar",
@@ -108,11 +109,12 @@ const messages: MessageStyles<PbftMessage> = {
     tone: "leader",
     label: ({ prePrepares }) => `new-view${listed(prePrepares)}`,
   },
-  Status: { glyph: "ring", tone: "plain", label: "status" },
+  Status: { glyph: "ring", tone: "plain", label: "missed anything?" },
   State: {
     glyph: "square",
     tone: "leader",
-    label: ({ stable }) => `state at ${stable.seq}: ${placeOf(stable.service.value)}`,
+    label: ({ stable }) => `1–${stable.seq} ${placeOf(stable.service.value)}`,
+    varies: ({ stable }) => ({ value: placeOf(stable.service.value) }),
   },
 };
 
