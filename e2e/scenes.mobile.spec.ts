@@ -37,7 +37,7 @@ for (const size of [
     await reader.button("Next").tap();
     await reader.button("Show answer").tap();
     await reader.button("Your turn").tap();
-    await expect(reader.text).toContainText("Cut one link so that Alice’s write succeeds");
+    await expect(reader.text).toContainText("Keep Oslo away from B");
     await lab.link("n1", "n2").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();

@@ -204,7 +204,7 @@ export const scenario = lesson({
     quorum: "group",
     "Read quorum (R)": "How many to ask",
     "Write needs": "Told",
-    "Too few have stored it": "Not enough have heard",
+    "too few": "not enough",
     "Read needs": "Asked",
     Replicas: "Animals",
     "responses to Mia’s read": "answers that Mia gets",

@@ -34,7 +34,12 @@ export const overlap: typeof quorums = {
       ),
     });
     const cards: Card[] = [
-      { title: "Write needs", value: `W = ${w}`, ...seats(stored, w, "leader") },
+      {
+        title: "Write needs",
+        value: `W = ${w}`,
+        ...seats(stored, w, "leader"),
+        ...(stored.length > 0 && stored.length < w && { severity: "warning", stamp: "too few" }),
+      },
       {
         title: "Read needs",
         value: `R = ${r}`,
@@ -48,7 +53,7 @@ export const overlap: typeof quorums = {
         tokens: homeIn(world, "x").map((text) =>
           both.includes(text)
             ? { text, severity: "good", state: "current" }
-            : { text, ...(world.node(text).status === "crashed" && { state: "gone" }) },
+            : { text, ...(world.node(text).status === "crashed" && { severity: "bad" }) },
         ),
         ...(both.length > 0 && { severity: "good", stamp: `${both.join(", ")} in both` }),
         ...(both.length === 0 &&
@@ -56,8 +61,7 @@ export const overlap: typeof quorums = {
           answered.length >= r && { severity: "bad", stamp: "no overlap" }),
       },
     ];
-    const rule = r + w > n ? "Someone has to be in both" : "They can miss each other";
-    const title = stored.length > 0 && stored.length < w ? "Too few have stored it" : rule;
+    const title = r + w > n ? "Someone has to be in both" : "They can miss each other";
     return { type: "cards", title, rows: [{ cards }] };
   },
 };
