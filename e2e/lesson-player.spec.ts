@@ -195,8 +195,8 @@ test("the lab lights the line of pseudocode that is executing", async ({ page })
 for (const [at, ...invariants] of [
   ["cap?scene=2.3", "Linearizability"],
   ["raft-election?scene=6.3", "Election Safety"],
-  ["raft-replication?scene=6.4", "Leader Completeness"],
-  ["raft-replication?scene=6.5", "Leader Completeness", "Reads see the latest booking"],
+  ["raft-replication?scene=1.2", "Reads see the latest booking"],
+  ["raft-replication?scene=6.6", "Leader Completeness", "Reads see the latest booking"],
   ["publish-subscribe?scene=4.3", "No event is skipped"],
   ["caching?scene=3.4", "No stale reads"],
 ])

@@ -30,7 +30,7 @@ test("the consistency check passes once the leader has backed up to Rome", () =>
 
 test("the check says why the leader backed up past index 3", () => {
   expect(closeUp("check", "5-found-and-overwritten", 9.58).below).toBe(
-    "Index 3 doesn’t: no-op ≠ Lima",
+    "Index 3 doesn’t: term 2 ≠ term 1",
   );
 });
 

@@ -25,10 +25,9 @@ export const logRenderer = createRenderer<RaftContext, RaftDisk>({
     };
   },
   down(disk) {
-    // A crashed server has no commit index, so its entries are pale instead of solid or dashed.
+    // A crash erases the commit index, so the entries are dashed, just as they are after the restart.
     const tape = tapeOf(disk.log ?? EMPTY_LOG, disk.snapshot?.lastIncludedIndex ?? 0);
-    const entries = tape.entries.map((entry) => ({ ...entry, state: "consumed" as const }));
-    return { ...storyStyle.down!(disk), tapes: [{ ...tape, entries }] };
+    return { ...storyStyle.down!(disk), tapes: [tape] };
   },
 });
 

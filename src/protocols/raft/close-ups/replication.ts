@@ -139,7 +139,7 @@ export const check = figureMetric("check", (world) => {
   const [sent, stored] = [entries[0], replicatedLog.entryAt(follower.log, prevLogIndex + 1)];
   const below =
     sent && stored && sent.term !== stored.term
-      ? `Index ${prevLogIndex + 1} doesn’t: ${nameOf(sent.command)} ≠ ${nameOf(stored.command)}`
+      ? `Index ${prevLogIndex + 1} doesn’t: term ${sent.term} ≠ term ${stored.term}`
       : `New entries: ${entries.map(({ command }) => nameOf(command)).join(", ")}`;
   return {
     type: "cards",
