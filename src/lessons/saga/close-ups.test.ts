@@ -1,5 +1,6 @@
 /** Tests what the close-ups show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
+import type { Cards } from "#sdk";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -37,4 +38,13 @@ test("the saga log survives the crash, with the hotel’s step unfinished", () =
   expect(figureAt("6-crash", 1.55, "log")).toMatchObject({
     rows: [{ cards: [{ stamp: "done" }, { stamp: "no reply" }, { state: "open" }] }],
   });
+});
+
+test("a hotel that forgets cancellations doesn't note one", () => {
+  expect(figureAt("7-challenge", 2.7, "bill")).toHaveProperty("rows.1.cards.1.title", "C2: $0");
+});
+
+test("every trip gets one picture", () => {
+  const { title, rows } = figureAt("4-toy", 60, "outcomes") as Cards;
+  expect(title).toBe(`${rows.flatMap(({ cards }) => cards[0]!.tokens!).length} trips so far`);
 });

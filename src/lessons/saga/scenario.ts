@@ -22,14 +22,7 @@ import { parameters, rules, SERVICES } from "../../protocols/saga/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
-import {
-  bill,
-  hundred,
-  lastSeat,
-  pivot,
-  sagaLog,
-  twoStyles,
-} from "../../protocols/saga/close-ups.ts";
+import { bill, choreography, lastSeat, outcomes, sagaLog } from "../../protocols/saga/close-ups.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -128,9 +121,9 @@ export const scenario = lesson({
     orchestrator: "luggage",
     flight: "airplane-departure",
     hotel: "hotel",
-    car: "automobile",
+    car: "minibus",
     tour: "world-map",
-    show: "performing-arts",
+    show: "drum",
   },
   ...variant({}),
   variant,
@@ -176,7 +169,7 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence, bill, lastSeat, hundred, sagaLog, pivot, twoStyles],
+  metrics: [tally, sequence, bill, lastSeat, outcomes, sagaLog, choreography],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

@@ -1,9 +1,10 @@
-/** Close-ups of Alice's trip and bill, of the fight for the last seat, and of how a hundred trips end. */
+/** Close-ups of Alice's trip and bill, of the fight for the last seat, of choreography, and of how all trips end. */
 import {
   defineChecks,
   figureMetric,
   metricValue,
   plural,
+  ruleOn,
   valueColor,
   type Card,
   type Cards,
@@ -22,7 +23,7 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 const STEPS = [
   { id: "flight", emblem: "airplane-departure", price: 400 },
   { id: "hotel", emblem: "hotel", price: 300 },
-  { id: "car", emblem: "automobile", price: 100 },
+  { id: "car", emblem: "minibus", price: 100 },
 ];
 const BOOKED = { epoch: valueColor(INKS.Booked) };
 const UNDONE = { epoch: valueColor(INKS.Cancelled) };
@@ -74,6 +75,7 @@ function stepCards(
   entries: Entries,
   { id, emblem, price }: (typeof STEPS)[number],
   i: number,
+  remembers: boolean,
 ): [Card, Card | null] {
   const count = (deed: Deed) => countOf(entries, id, deed);
   const [times, title] = [count("booked"), `T${i + 1}`];
@@ -92,8 +94,9 @@ function stepCards(
             ? { state: "idle", stamp: "ignored" }
             : { state: "open" };
   const isUndone = times === 1 && count("cancelled") > 0;
+  const note = remembers ? "noted" : "$0";
   const refund =
-    count("cancelled") > 0 ? `−$${price}` : count("nothing-to-cancel") > 0 ? "noted" : null;
+    count("cancelled") > 0 ? `−$${price}` : count("nothing-to-cancel") > 0 ? note : null;
   return [
     {
       title,
@@ -133,8 +136,9 @@ export const bill = defineMetric<Entries>({
       }),
     ];
   },
-  figure(entries) {
-    const columns = STEPS.map((step, i) => stepCards(entries, step, i));
+  figure(entries, { settings }) {
+    const remembers = ruleOn(settings, "remember-cancel");
+    const columns = STEPS.map((step, i) => stepCards(entries, step, i, remembers));
     const undone = columns.map(
       ([, card], i): Card | null =>
         card && { ...card, ...(columns[i - 1]?.[1] && { link: { sign: "from" } }) },
@@ -168,48 +172,28 @@ export const sagaLog = figureMetric("log", (world) => {
   return { type: "cards", title: "o1’s saga log, on disk", rows: [{ cards }] };
 });
 
-/** Shows which way a saga recovers on each side of a step that can't be compensated. */
-export const pivot = figureMetric("pivot", () => {
-  const link = { sign: "to" } as const;
-  const cards: Card[] = [
-    {
-      title: "Steps 1 to 4",
-      tokens: [...STEPS.map(({ emblem }) => ({ emblem })), { emblem: "world-map" }],
-      tokensPerLine: 2,
-      ...UNDONE,
-      stamp: "← undo",
-    },
-    {
-      title: "show",
-      emblem: "performing-arts",
-      link,
-      state: "current",
-      severity: "bad",
-      stamp: "no refunds",
-    },
-    { title: "Mail tickets", emblem: "incoming-envelope", link, ...BOOKED, stamp: "retry →" },
-  ];
-  return { type: "cards", title: "If a step fails, which way do you go?", rows: [{ cards }] };
-});
-
-/** Contrasts an orchestrator that calls every service with services that call each other. */
-export const twoStyles = figureMetric("styles", () => {
-  const link = { sign: "to" } as const;
-  const orchestrated: Card[] = [
-    { title: "o1", emblem: "luggage", tone: "leader" },
-    { title: "Calls each", tokens: STEPS.map(({ emblem }) => ({ emblem })), link },
-    { title: "Saga log", emblem: "ledger", link: { sign: "+" } },
-  ];
-  const chained = STEPS.map(({ id, emblem }, i): Card => ({
+/** Diagrams a saga with no orchestrator: bookings pass forward, and a refusal passes back. */
+export const choreography = figureMetric("choreography", () => {
+  const last = STEPS.length - 1;
+  const forward = STEPS.map(({ id, emblem }, i): Card => ({
     title: id,
     emblem,
     ...BOOKED,
-    ...(i > 0 && { link }),
+    ...(i > 0 && { link: { sign: "to", text: "booked" } }),
+  }));
+  const backward = STEPS.map(({ id, emblem }, i): Card => ({
+    title: id,
+    emblem,
+    ...(i === last ? { severity: "bad" } : UNDONE),
+    ...(i > 0 && { link: { sign: "from", text: i === last ? "refused" : "canceled" } }),
   }));
   return {
     type: "cards",
-    title: "Orchestration (top) and choreography",
-    rows: [{ cards: orchestrated }, { cards: chained }],
+    title: "Each service tells its neighbor",
+    rows: [
+      { label: "Book", cards: forward },
+      { label: "Undo", cards: backward },
+    ],
   };
 });
 
@@ -242,39 +226,35 @@ export const lastSeat = defineMetric<Entries>({
   },
 });
 
-function hundredTrips({ trips, failed, compensated }: Tally): Cards {
-  const outcomes: readonly (Token & { readonly label: string; readonly count: number })[] = [
-    { label: "booked", count: trips - failed, ...BOOKED },
+/** The most pictures in one group of trips. */
+const MAX_PICTURES = 100;
+
+function tripOutcomes({ trips, failed, compensated }: Tally): Cards {
+  const groups = [
+    { label: "Booked", count: trips - failed, emblem: "beach-with-umbrella", color: BOOKED },
+    { label: "Compensated", count: compensated, emblem: "money-with-wings", color: UNDONE },
     {
-      label: "failed at T1",
+      label: "Refused at T1, nothing to undo",
       count: Math.max(0, failed - compensated),
-      epoch: valueColor(INKS.Refused),
+      emblem: "no-entry",
+      color: {},
     },
-    { label: "compensated", count: compensated, severity: "warning" },
   ];
-  const percent = (count: number) => (100 * count) / Math.max(1, trips);
-  const ends = [percent(trips - failed), percent(trips - compensated), percent(trips)];
-  const tokens = Array.from(
-    { length: 100 },
-    (_, i): Token => outcomes[ends.findIndex((end) => i + 0.5 < end)] ?? { state: "open" },
-  );
-  const fields = outcomes.map(({ count, ...outcome }) => ({
-    ...outcome,
-    text: `${percent(count).toFixed(1)}%`,
-  }));
   return {
     type: "cards",
-    title: "Each dot is 1% of the trips",
-    rows: [
-      {
-        cards: [
-          { tokens, tokensPerLine: 10 },
-          { title: plural(trips, "{n} trip", "{n} trips"), fields },
-        ],
-      },
-    ],
+    title: plural(trips, "{n} trip so far", "{n} trips so far"),
+    rows: groups.map(({ label, count, emblem, color }) => ({
+      cards: [
+        {
+          title: `${label}: ${Math.round((100 * count) / Math.max(1, trips))}%`,
+          ...color,
+          tokens: Array.from({ length: Math.min(count, MAX_PICTURES) }, (): Token => ({ emblem })),
+          tokensPerLine: 12,
+        },
+      ],
+    })),
   };
 }
 
-/** Draws the tally of all trips as a hundred dots. */
-export const hundred = { ...tally, id: "hundred", read: () => [], figure: hundredTrips };
+/** Draws a picture for each trip, grouped by how it ended. */
+export const outcomes = { ...tally, id: "outcomes", read: () => [], figure: tripOutcomes };

@@ -145,10 +145,12 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
   }));
   const [good, subject] = GOODS[step - 1] ?? (["ticket", "beach"] as const);
   return {
-    photos: rows.slice(0, 1).map(({ value, text }) => {
+    photos: bookedFirst.slice(0, 1).map(({ name, answer }) => {
+      const value = INKS[answer];
       if (value === INKS.Cancelled) return { value, label: "available", subject, pending: true };
       const isBooked = value === INKS.Booked;
-      const label = rows.length > 1 ? text : `${isBooked ? "a" : "no"} ${good}`;
+      const owner = rows.length > 1 ? `${name}’s` : "a";
+      const label = `${isBooked ? owner : "no"} ${good}`;
       return { value, label, subject: isBooked ? subject : ("cross" as const) };
     }),
     rows: rows.slice(-1),
