@@ -159,17 +159,30 @@ export const numbers = defineMetric<readonly { value: string; stamp: Tag }[]>({
   },
 });
 
+/** The mishap that each guarantee prevents, by the operations that the server needs and the request that waits. */
+const MISHAPS = {
+  write: {
+    read: { emblem: "ghost", text: "My booking vanished" },
+    write: { emblem: "money-with-wings", text: "My old choice won" },
+  },
+  read: {
+    read: { emblem: "alarm-clock", text: "Sun went back to Fri" },
+    write: { emblem: "birthday-cake", text: "A cake with no party" },
+  },
+} as const;
+
 /** Arranges the guarantees by which of the session's operations a server needs, and by which request waits for them. */
 export const guarantees = figureMetric("guarantees", () => ({
   type: "cards",
-  title: "The server first needs everything that…",
+  title: "Four mishaps, and what prevents them",
   rows: (["write", "read"] as const).map((kind) => ({
     label: kind === "write" ? "I wrote" : "I saw",
     cards: GUARANTEES.filter(({ past }) => past === kind).map(({ id, now }): Card => ({
       title: id[0]!.toUpperCase() + id.slice(1).replaceAll("-", " "),
-      emblem: kind === "write" ? "fountain-pen" : "eyes",
+      emblem: MISHAPS[kind][now].emblem,
       tone: now === "read" ? "follower" : "leader",
-      tokens: [{ text: `before I ${now}` }],
+      tokens: [{ text: MISHAPS[kind][now].text }],
+      stamp: `before a ${now}`,
     })),
   })),
 }));

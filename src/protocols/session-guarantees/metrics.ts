@@ -68,7 +68,7 @@ function formulaFault(world: World): string | null {
 }
 
 /** How many dots the close-up divides between the reads that missed and the others. */
-const DOTS = 30;
+const DOTS = 100;
 
 const percent = (part: number): string => `${Math.round(100 * part)}%`;
 const serversIn = (world: World): number => servers.all(world).length;
@@ -163,18 +163,20 @@ export const own: VisualMetric<Count> = defineChecks().defineMetric<Count>({
       tone: "follower",
       value: percent(missing(n)),
       tokens: Array.from({ length: n }, (_, i) =>
-        i === 0 ? { emblem: "balloon", severity: "good" } : { emblem: "balloon", state: "open" },
+        i === 0
+          ? { emblem: "file-cabinet", severity: "good" }
+          : { emblem: "file-cabinet", state: "open" },
       ),
       tokensPerLine: 3,
       stamp: `${n - 1} of ${n}`,
     };
     const measured: Card = {
       title: "Reads that miss it",
-      tone: "client",
       value: percent(missed / reads),
       tokens: Array.from({ length: DOTS }, (_, i) => ({
         severity: i < Math.round((DOTS * missed) / reads) ? "bad" : "good",
       })),
+      tokensPerLine: 10,
       severity: missed > 0 ? "bad" : "good",
       stamp: `${missed} of ${reads}`,
     };

@@ -5,7 +5,7 @@ import {
   formatValue,
   formatVector,
   inMemory,
-  ruleOn,
+  join,
   valueColor,
   createLegend,
   createMessageRenderer,
@@ -18,7 +18,7 @@ import {
   type StateStyle,
   type StoredRow,
 } from "#sdk";
-import { GUARANTEES, type Session } from "./guarantees.ts";
+import { needs, type Session } from "./guarantees.ts";
 import { logEvents } from "./text.ts";
 import { SERVER } from "./invariants.ts";
 import type { Compare, Missing, Server, ServerDisk } from "./state.ts";
@@ -55,18 +55,11 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Returns a ticket for the highest entry of each vector that a guarantee uses, such as `my n1 #2` or `saw n1 #2`. */
-function ticketsOf(session: Session) {
-  return (["write", "read"] as const).flatMap((kind) => {
-    const isUsed = GUARANTEES.some(({ id, past }) => past === kind && ruleOn(session, id));
-    const top = Object.entries(session[kind])
-      .toSorted(([, a], [, b]) => a - b)
-      .at(-1);
-    return isUsed && top
-      ? [{ text: `${kind === "write" ? "my" : "saw"} ${top[0]} #${top[1]}` }]
-      : [];
-  });
-}
+/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `n1 · #2`. */
+const ticketsOf = (session: Session) =>
+  Object.entries(join(needs(session, "read"), needs(session, "write")))
+    .toSorted(([, a], [, b]) => a - b)
+    .map(([id, counter]) => ({ text: `${id} · #${counter}` }));
 
 const PICTURES = { day: "balloons", cake: "cake", band: "drum" } as const;
 
@@ -88,7 +81,7 @@ function contents({ copies = {}, seen = {} }: Partial<ServerDisk>) {
     photos: stored.map(({ key, value, counter }) => ({
       value,
       // A date such as `May 12` leaves no room for the write's number.
-      label: value.length > 3 ? value : key === "day" ? `${value} #${counter}` : `${key} ${value}`,
+      label: value.length > 3 ? value : `${value} #${counter}`,
       subject: PICTURES[key as keyof typeof PICTURES],
     })),
     cells: stored.map(({ key, value, counter, title }): Cell => ({
