@@ -27,6 +27,14 @@ test("a crash of the primary starts an outage, which ends when a standby takes o
       { spans: [] },
       { spans: [{ to: null }] },
       { spans: [{ from: 1_500_000, to: expect.any(Number) }] },
+      { spans: [] },
     ],
   });
+});
+
+test("replacing a primary that is only cut off shows up as a split brain", () => {
+  expect(figureOf(play(scenario, "8-toy-blip.txt", 9), "reigns")).toHaveProperty(
+    "lines.4.spans.0.text",
+    "split brain",
+  );
 });

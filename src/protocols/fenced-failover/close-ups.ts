@@ -152,7 +152,7 @@ interface Reign {
 /** The timeline covers at least this much of a run, and at most this many periods. */
 const [MIN_SPAN, MAX_REIGNS] = [9 * SECOND, 20];
 
-/** Shows when each server acted as the primary, and when none did. */
+/** Shows when each server acted as the primary, and when none or several did. */
 export const reigns = defineMetric<readonly Reign[]>({
   id: "reigns",
   current: true,
@@ -177,18 +177,21 @@ export const reigns = defineMetric<readonly Reign[]>({
       .map((label) => ({
         label,
         spans: periods((primaries) => primaries.includes(label)).map(
-          (period) => ({ ...period, tone: "leader", text: "primary" }) as const,
+          (period) => ({ ...period, epoch: 1, text: "primary" }) as const,
         ),
       }));
     const outages = periods(({ length }) => length === 0).map(
       (period) => ({ ...period, tone: "traitor", text: "outage" }) as const,
+    );
+    const overlaps = periods(({ length }) => length > 1).map(
+      (period) => ({ ...period, tone: "candidate", text: "split brain" }) as const,
     );
     return {
       type: "times",
       title: "Who is the primary?",
       from: all[0]?.from ?? 0,
       to: Math.max(MIN_SPAN, world.time),
-      lines: [...lines, { label: "No one", spans: outages }],
+      lines: [...lines, { label: "No one", spans: outages }, { label: "Two", spans: overlaps }],
     };
   },
 });

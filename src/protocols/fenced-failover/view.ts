@@ -167,7 +167,7 @@ function stateDetails(server: ServerContext, stateName: string): Partial<NodeVie
       return { badge: epochBadge(candidacy), caption: "claiming the disk" };
     case "standby":
       if (leader === null) return { caption: "no heartbeat" };
-      return { caption: heard === null ? `waiting for ${leader}` : `standby for ${leader}` };
+      return { caption: heard === null ? `waiting for ${leader}` : `last heard from ${leader}` };
     default: {
       return {
         caption:
