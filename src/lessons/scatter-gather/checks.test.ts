@@ -64,6 +64,32 @@ test("with one leaf, only the bar for p99 is slow", () => {
 test("the timeline shows Alice's whole wait above the shards'", () => {
   expect(figureOf(play(scenario, "2-straggler.txt", 2.5), "timeline")).toMatchObject({
     from: 1_000_000,
-    lines: [{ spans: [{ text: "1.4 s" }] }, {}, { spans: [{ text: "1.2 s" }] }, {}, {}],
+    lines: [
+      { spans: [{ text: "1.4 s", tone: "traitor" }] },
+      {},
+      { spans: [{ text: "1.2 s" }] },
+      {},
+      {},
+    ],
   });
+});
+
+test("a hedge has its own bar, and the slow leaf's bar keeps growing", () => {
+  expect(figureOf(play(scenario, "5-hedge.txt", 1.7), "timeline")).toMatchObject({
+    lines: [
+      {},
+      {},
+      { spans: [{ to: null, text: "hedge won" }] },
+      {},
+      {},
+      { spans: [{ from: 1_350_000, to: 1_550_000, text: "1 query" }] },
+    ],
+  });
+});
+
+test("the timeline marks the deadline while a leaf is down", () => {
+  expect(figureOf(play(scenario, "7-deadline.txt", 1.6), "timeline")).toHaveProperty(
+    "lines.1.marks.0.at",
+    3_100_000,
+  );
 });

@@ -3,6 +3,7 @@ import {
   defineChecks,
   MILLISECOND,
   nodeSelectors,
+  plural,
   ruleOn,
   SECOND,
   valueColor,
@@ -13,11 +14,11 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
-import { STALL } from "./leaf.ts";
+import { LEAF, STALL } from "./leaf.ts";
 import type { SearchMessage } from "./messages.ts";
 import { ROOT, USER, type Root } from "./root.ts";
-import { COUNT_ONCE, tuning } from "./settings.ts";
-import { shardsUpTo, type Hit } from "./shards.ts";
+import { COUNT_ONCE, DEADLINE, timeTo, tuning } from "./settings.ts";
+import { firstReplica, shardsUpTo, type Hit } from "./shards.ts";
 import type { logEvents } from "./text.ts";
 
 const roots = nodeSelectors<Root>(ROOT);
@@ -43,6 +44,11 @@ interface Search {
       { readonly at: Micros; readonly hits: readonly Hit[]; readonly countedTwice: boolean }
     >
   >;
+  /** When each shard's first replica responded, even if that was too late to count. */
+  readonly originals: Readonly<Record<number, Micros>>;
+  /** How many hedged requests the root sent, and when their responses arrived. */
+  readonly hedges: number;
+  readonly hedgeResponses: readonly Micros[];
   /** How long the client waited, once it has stopped waiting. */
   readonly waited: Micros | null;
 }
@@ -55,33 +61,55 @@ const emptySearch = ({ settings }: World): Search => ({
   hedged: null,
   ended: null,
   responses: {},
+  originals: {},
+  hedges: 0,
+  hedgeResponses: [],
   waited: null,
 });
 
 const secondsOf = (time: Micros): number => Number((time / SECOND).toFixed(2));
 
+/** Returns the wait for a shard's first replica, which continues even after a hedge has won. */
 function spansOf(
-  { began, hedged, ended, responses }: Search,
+  { began: from, ended, responses, originals }: Search,
   shard: number,
   now: Micros,
 ): Timeline["spans"] {
-  if (began === null) return [];
-  const response = responses[shard];
-  const to = response?.at ?? ended;
+  if (from === null) return [];
+  const [response, to = null] = [responses[shard], originals[shard]];
   const color = { epoch: valueColor(String(shard)) };
-  const isBad = (to ?? now) - began > STALL || (response ? response.countedTwice : ended !== null);
-  const style = isBad ? { tone: "traitor" as const } : color;
-  const text = response?.countedTwice
-    ? "counted twice"
-    : response
-      ? `${secondsOf(response.at - began)} s`
-      : "missing";
-  const last = to === null ? { to, ...style, state: "open" as const } : { to, ...style, text };
-  if (hedged === null || (response && response.at <= hedged)) return [{ from: began, ...last }];
+  const bad = { tone: "traitor" } as const;
+  if (!response && ended !== null) return [{ from, to: ended, ...bad, text: "missing" }];
+  if (response?.countedTwice) return [{ from, to: response.at, ...bad, text: "counted twice" }];
+  if (response && response.at !== to)
+    return [{ from, to, ...color, state: "open", text: "hedge won" }];
+  const style = (to ?? now) - from > STALL ? bad : color;
+  return to === null
+    ? [{ from, to, ...style, state: "open" }]
+    : [{ from, to, ...style, text: `${secondsOf(to - from)} s` }];
+}
+
+/** Returns a line with one bar for all of the hedged requests, if there are any. */
+function hedgeLines({ hedged: from, ended, hedges, hedgeResponses }: Search): Timeline[] {
+  if (from === null) return [];
+  const span = { from, tone: "leader", text: plural(hedges, "{n} query", "{n} queries") } as const;
+  const to = hedgeResponses[hedges - 1];
   return [
-    { from: began, to: hedged, ...color, state: "open" },
-    { from: hedged, ...last, text: response && !isBad ? `${text} (hedged)` : to ? text : "hedged" },
+    {
+      label: "Hedge",
+      spans: [to === undefined ? { ...span, to: ended, state: "open" } : { ...span, to }],
+    },
   ];
+}
+
+/** Returns the time of the search's deadline if a crashed leaf could make it matter. */
+function deadlineOf({ began }: Search, world: World): Micros | null {
+  const isLeafDown = world.nodes.some(
+    ({ spec, status }) => spec.kind === LEAF && status === "crashed",
+  );
+  return began !== null && isLeafDown && ruleOn(world.settings, DEADLINE)
+    ? began + timeTo("deadline", world.settings)
+    : null;
 }
 
 function shownShards({ shards, responses }: Search): number[] {
@@ -106,12 +134,17 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
         asked,
         began: time,
       }),
-      hedged: (search, _, { time }) => ({ ...search, hedged: time }),
+      hedged: (search, { queries }, { time }) => ({ ...search, hedged: time, hedges: queries }),
       replied: (search, _, { time }) => ({ ...search, ended: time }),
     },
     deliver: {
-      Answer(search, { op, shard, hits }, { time }, { settings }) {
-        if (op !== search.op || search.ended !== null) return search;
+      Answer(before, { op, shard, hits }, { time, peer }, { settings }) {
+        if (op !== before.op) return before;
+        const search =
+          peer === firstReplica(shard)
+            ? { ...before, originals: { [shard]: time, ...before.originals } }
+            : { ...before, hedgeResponses: [...before.hedgeResponses, time] };
+        if (search.ended !== null) return search;
         const first = search.responses[shard];
         if (first && ruleOn(settings, COUNT_ONCE)) return search;
         const response = first
@@ -126,26 +159,37 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
       op === search.op ? { ...search, waited: time - began } : search,
   },
   read: () => [],
-  figure(search, { time }) {
+  figure(search, world) {
+    const { time } = world;
     const { asked, ended, waited, shards } = search;
     const from = asked ?? time;
     const wait: Timeline["spans"][number] =
       waited === null
         ? { from, to: null, tone: "client", state: "open" }
-        : { from, to: from + waited, tone: "client", text: `${secondsOf(waited)} s` };
+        : {
+            from,
+            to: from + waited,
+            tone: waited > STALL ? "traitor" : "client",
+            text: `${secondsOf(waited)} s`,
+          };
+    const deadline = deadlineOf(search, world);
+    const end = waited === null ? (ended ?? time) : from + waited;
     const subject = shards > MAX_LINES ? "The slowest shards" : "Who waits how long";
     return {
       type: "times",
       title: subject,
       from,
-      to: Math.max(from + MIN_LENGTH, waited === null ? (ended ?? time) : from + waited),
+      to: Math.max(from + MIN_LENGTH, end, deadline === null ? 0 : deadline + SECOND / 2),
       stopwatch: true,
       lines: [
         { label: USER, spans: asked === null ? [] : [wait] },
-        ...shownShards(search).map((shard) => ({
+        ...shownShards(search).map((shard, i): Timeline => ({
           label: `Shard ${shard}`,
           spans: spansOf(search, shard, time),
+          ...(i === 0 &&
+            deadline !== null && { marks: [{ at: deadline, text: "deadline", tone: "traitor" }] }),
         })),
+        ...hedgeLines(search),
       ],
     };
   },

@@ -255,7 +255,7 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
     if (obstacle !== undefined) sentences.push(formulaNote(obstacle));
     return {
       type: "bars",
-      title: "Searches from fastest to slowest, 5% per bar",
+      title: "Searches, from fastest to slowest",
       direction: "columns",
       max: 1.6,
       bars: percentileBars(all),

@@ -17,6 +17,8 @@ import type { Coverage, SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
 import { bestScores, scoresOf, shardsOn, shardsUpTo, type Hit } from "./shards.ts";
 
+const withCommas = (scores: string) => scores.replaceAll(" ", ", ");
+
 const hedge = { glyph: "star", tone: "leader", label: "hedge", legend: "hedged query" } as const;
 const messages: MessageStyles<SearchMessage> = {
   Query: {
@@ -32,7 +34,7 @@ const messages: MessageStyles<SearchMessage> = {
   Answer: {
     glyph: "circle",
     tone: "follower",
-    label: ({ hits }) => scoresOf(hits),
+    label: ({ hits }) => withCommas(scoresOf(hits)),
     legend: "a shard’s best hits",
     varies: ({ shard }) => ({ value: String(shard) }),
   },
@@ -68,7 +70,7 @@ const cellsOf = (hits: readonly Hit[] = []): Cell[] =>
 const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value, data }) => {
   if (outcome !== "ok") return {};
   const coverage = data as Coverage;
-  const [text, note] = [`Top: ${String(value)}`, describeCoverage(coverage)];
+  const [text, note] = [withCommas(String(value)), describeCoverage(coverage)];
   if (coverage.searched === 0) return { service: "failed", text: "No results", note };
   if (coverage.searched < coverage.shards) return { service: "degraded", text, note, glad: true };
   return value === bestScores(shardsUpTo(coverage.shards), operation.key!)
@@ -76,7 +78,11 @@ const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value
     : { service: "failed", text, note: "wrong results" };
 };
 
-const shardRow = (shard: number) => ({ value: String(shard), text: `Shard ${shard}` });
+/** A leaf's first shard is its own, and the second is a spare copy. */
+const shardRow = (shard: number, i: number) => ({
+  value: String(shard),
+  text: `${i === 0 ? "Shard" : "Spare"} ${shard}`,
+});
 
 const renderers = {
   client: { ...clientRenderer(message, ({ key }) => `Show me ${key}!`), answer },
@@ -100,7 +106,7 @@ const renderers = {
           { ...row, text: `${searched} of ${shards}`, title: `The root has counted ${caption}.` },
           {
             ...row,
-            text: hits[0] ? `best: ${hits[0].score}` : "no hits",
+            text: `best: ${hits[0]?.score ?? "?"}`,
             title: "The best score so far.",
           },
         ],
