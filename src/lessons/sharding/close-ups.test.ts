@@ -55,8 +55,13 @@ test("three consecutive keys hash to three shards", () => {
 });
 
 test("the global index lists every package in Rome", () => {
-  expect(figureAt("6-cities", 6.9, "indexes")).toHaveProperty(
-    "rows.0.cards.4.tokens",
+  expect(figureAt("6-cities", 6.9, "global-index")).toHaveProperty(
+    "rows.0.cards.2.tokens",
     ["20", "420", "900"].map((text) => expect.objectContaining({ text })),
   );
+});
+
+test("salting puts the panda on ten different shards", () => {
+  const { rows } = figureAt("8-one-key", 8.5, "line") as Cards;
+  expect(new Set(rows.flatMap(({ cards }) => cards.map((card) => card!.title))).size).toBe(10);
 });

@@ -20,7 +20,7 @@ import { capacity, capacityOf, type Loads } from "./metrics.ts";
 import { contains, formatRange, rangeAt, slotOf, SLOTS } from "./ranges.ts";
 import { mapIn, shards } from "./selectors.ts";
 import { EMPTY } from "./shard.ts";
-import { colorOf } from "./view.ts";
+import { cityInk, colorOf } from "./view.ts";
 import { HOT_KEY, SALTS, SCANNED } from "./web.ts";
 
 /** The most cards in a row, and the most ranges in the histogram. */
@@ -30,15 +30,30 @@ const [BUCKET, MAX_HEAT] = [50, 7];
 /** The slots that the histogram labels. */
 const TICKS = new Set([0, 100, 250, 500, 750]);
 
-/** Shows the ranges that Alice has cached, with the panda in the one that holds its key. */
+/** Shows the first ranges of the directory's map, with the panda in the one that holds its key. */
+export const owners = figureMetric("owners", (world) => {
+  const cards = mapIn(world)
+    .slice(0, MAX_CARDS)
+    .map((range): Card => ({
+      title: `${range.owner}: ${formatRange(range)}`,
+      epoch: colorOf(range.owner),
+      tokens: [
+        contains(range, slotOf(HOT_KEY, world.settings))
+          ? { emblem: "panda", text: String(HOT_KEY) }
+          : { emblem: "package", text: "…" },
+      ],
+    }));
+  return { type: "cards", title: "The map: who has which packages?", rows: [{ cards }] };
+});
+
+/** Shows the ranges that Alice has cached. */
 export const cachedRanges = figureMetric("cached", (world) => {
   const cache = contextOf<Cache>(world.node("c1"))?.cache ?? [];
   const rows = cache.slice(0, 2).map((range): CardRow => {
     const epoch = colorOf(range.owner);
-    const emblem = contains(range, slotOf(HOT_KEY, world.settings)) ? "panda" : "package";
     return {
       cards: [
-        { emblem, value: formatRange(range), epoch },
+        { emblem: "memo", value: formatRange(range), epoch },
         { value: range.owner, epoch, link: { sign: "to", text: "ask" } },
       ],
     };
@@ -69,33 +84,48 @@ export const hashing = figureMetric("hashing", (world) => ({
 
 const CITY = "Rome";
 
-/** Shows what a local index on each shard, and one global index, would list for a city. The protocol keeps neither. */
-export const indexes = figureMetric("indexes", (world) => {
-  const local = shards
+/** Returns a shard's packages, each with its city. */
+const packagesOn = ({ disk }: ReturnType<typeof shards.all>[number]) =>
+  Object.entries({ ...EMPTY, ...disk }.rows).map(([key, { value }]) => ({
+    key,
+    city: formatValue(value),
+  }));
+
+const keyToken = ({ key, city }: { key: string; city: string }): Token => ({
+  text: key,
+  epoch: valueColor(cityInk(city)),
+});
+
+/** Shows what a local index on each shard would list for a city. The protocol keeps no index. */
+export const localIndexes = figureMetric("local-indexes", (world) => {
+  const cards = shards
     .all(world)
     .slice(0, MAX_CARDS)
-    .map(({ spec: { id }, disk }) => {
-      const epoch = colorOf(id);
-      const tokens = Object.entries({ ...EMPTY, ...disk }.rows).flatMap(([text, { value }]) =>
-        value === CITY ? [{ text, epoch }] : [],
-      );
-      return { title: id, epoch, tokens };
+    .map((shard): Card => {
+      const tokens = packagesOn(shard)
+        .filter(({ city }) => city === CITY)
+        .map(keyToken);
+      return {
+        title: shard.spec.id,
+        epoch: colorOf(shard.spec.id),
+        tokens: tokens.length > 0 ? tokens : [{ text: "none", state: "open" }],
+        stamp: "asked",
+      };
     });
-  const global: Card = {
-    title: "Global",
-    tone: "leader",
-    link: { sign: "vs." },
-    tokens: local.flatMap(({ tokens }) => tokens),
-    tokensPerLine: 1,
-  };
-  const cards = local.map((card): Card =>
-    card.tokens.length > 0 ? card : { ...card, tokens: [{ text: "none", state: "open" }] },
-  );
-  return {
-    type: "cards",
-    title: `Packages in ${CITY}: four local lists, or one`,
-    rows: [{ cards: [...cards, global] }],
-  };
+  return { type: "cards", title: `Each shard’s own list for ${CITY}`, rows: [{ cards }] };
+});
+
+/** Shows what a global index would list for each city. */
+export const globalIndex = figureMetric("global-index", (world) => {
+  const packages = shards.all(world).flatMap(packagesOn);
+  const cities = [...new Set(packages.map(({ city }) => city))].toSorted().slice(0, MAX_CARDS);
+  const cards = cities.map((title): Card => ({
+    title,
+    epoch: valueColor(cityInk(title)),
+    tokens: packages.filter(({ city }) => city === title).map(keyToken),
+    ...(title === CITY && { state: "current", stamp: "asked" }),
+  }));
+  return cards.length > 0 ? { type: "cards", title: "One list per city", rows: [{ cards }] } : null;
 });
 
 /** Compares where the panda is, according to the latest write, with each shard's version of its row. */
@@ -126,7 +156,7 @@ export const panda = defineChecks().defineMetric<{
   read: () => [],
   figure({ city, isSaved }, world) {
     const slot = slotOf(HOT_KEY, world.settings);
-    const place = (value: string) => ({ value, epoch: valueColor(value) });
+    const place = (value: string) => ({ value, epoch: valueColor(cityInk(value)) });
     const copies = shards.all(world).flatMap(({ spec, disk }): Card[] => {
       const { ranges, rows, incoming } = { ...EMPTY, ...disk };
       const row = rows[HOT_KEY] ?? incoming?.rows[HOT_KEY];
@@ -147,10 +177,13 @@ export const panda = defineChecks().defineMetric<{
       ];
     });
     const owner = copies.findLast(({ stamp }) => stamp === "in charge");
+    const hunger: Card = owner?.severity === "bad" ? { severity: "bad", stamp: "no dinner" } : {};
     return {
       type: "cards",
       title: "Where’s the panda?",
-      rows: [{ cards: [{ title: "Really in", emblem: "panda", ...place(city) }, ...copies] }],
+      rows: [
+        { cards: [{ title: "Really in", emblem: "panda", ...place(city), ...hunger }, ...copies] },
+      ],
       below: !owner
         ? "No one is in charge of it right now."
         : isSaved || owner.value === city
@@ -228,7 +261,10 @@ function heatMap(loads: Loads, world: World): Bars | null {
   };
 }
 
-/** Out of 100 reads, shows those that go to the busiest shard and to an average one. The hot key's are pandas. */
+/**
+ * Out of 100 reads, shows those that go to the busiest shard and to an average one, or to each shard that has a salted
+ * copy. The hot key's are pandas.
+ */
 function hotKey(loads: Loads, world: World): Cards {
   const { parameters } = world.settings;
   const busiest = 100 * busiestShare(loads);
@@ -243,20 +279,30 @@ function hotKey(loads: Loads, world: World): Cards {
     tokensPerLine: 10,
   });
   const factor = capacityOf(loads, world);
-  const moved = pandas * (SALTS - 1);
-  const copies: Card = {
-    ...line("", moved, moved),
-    title: "Pandas now on other shards",
-    tone: "client",
+  const saltCard = (salt: number): Card => {
+    const owner = rangeAt(mapIn(world), slotOf(HOT_KEY + salt, world.settings))?.owner ?? "?";
+    const percent = (100 * (loads.reads[owner] ?? 0)) / (sum(Object.values(loads.reads)) || 1);
+    return {
+      ...line(owner, percent, pandas),
+      title: `Shard ${owner}`,
+      tone: "follower",
+      stamp: `copy ${salt + 1}`,
+    };
   };
+  const salts = Array.from({ length: SALTS }, (_, salt) => salt);
+  const rows: CardRow[] =
+    keys === SALTS
+      ? Array.from({ length: Math.ceil(SALTS / MAX_CARDS) }, (_, row) => ({
+          cards: salts.slice(row * MAX_CARDS, (row + 1) * MAX_CARDS).map(saltCard),
+        }))
+      : [
+          { cards: [{ ...line("The busiest shard", busiest, pandas), tone: "leader" }] },
+          { cards: [{ ...line("A typical shard", others, 0), tone: "follower" }] },
+        ];
   return {
     type: "cards",
     title: "Each picture is 1% of the reads",
-    rows: [
-      { cards: [{ ...line("The busiest shard", busiest, pandas), tone: "leader" }] },
-      { cards: [{ ...line("A typical shard", others, 0), tone: "follower" }] },
-      ...(keys === SALTS ? [{ cards: [copies] }] : []),
-    ],
+    rows,
     below:
       factor === null
         ? ""

@@ -33,6 +33,11 @@ import type { Web } from "./web.ts";
 
 export const colorOf = (shard: NodeId) => valueColor(shard.slice(1));
 
+/** The values whose colors the first four shards don't use, for the three cities in the story. */
+const CITY_INKS = new Map(Object.entries({ Oslo: "5", Rome: "0", Lima: "6" }));
+/** Returns the value that colors a city, so that it can't be mistaken for a shard. */
+export const cityInk = (city: string): string => CITY_INKS.get(city) ?? "0";
+
 /** The most shards that leave room for a label on each. */
 export const MAX_LABELED_SHARDS = 32;
 
@@ -69,7 +74,7 @@ const messages: MessageStyles<ShardingMessage> = {
 function describeRequest(operation: Operation): string {
   const { f, key, value } = operation;
   if (f === "read") return `Where’s ${key}?`;
-  return f === "write" ? `${key} is in ${formatValue(value)}` : describeOperation(operation);
+  return f === "write" ? `${key} → ${formatValue(value)}` : describeOperation(operation);
 }
 
 const styles = {
@@ -127,7 +132,11 @@ function rowsOf({ ranges, rows, incoming }: Stored) {
     title: rangeTitle(!pending),
   });
   const dataRows = (stored: Rows, pending: boolean) =>
-    Object.entries(stored).map(([key, { value }]) => ({ key, value: formatValue(value), pending }));
+    Object.entries(stored).map(([key, { value }]) => ({
+      value: cityInk(formatValue(value)),
+      text: `${key} = ${formatValue(value)}`,
+      pending,
+    }));
   return [
     ...ranges.map((range) => rangeRow(range, false)),
     ...(incoming ? [rangeRow(incoming.move.range, true)] : []),
@@ -167,7 +176,7 @@ function moveStatus({
 const directoryDisk = ({ version = 0, map = [] }: Partial<Directory>) => ({
   rows: [
     {
-      value: "map",
+      value: "0",
       text: plural(map.length, "{n} range", "{n} ranges"),
       title: "The map of ranges to shards",
     },
