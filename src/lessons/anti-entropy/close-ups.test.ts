@@ -43,5 +43,7 @@ test("the search reveals only the seven hashes that the replicas compared", () =
 });
 
 test("the tree counts the rows that a repair sent", () => {
-  expect(figureOf(play(scenario, "1-missed.txt", 3.6), "tree")?.title).toMatch(/2 rows sent$/);
+  expect(figureOf(play(scenario, "1-missed.txt", 3.6), "tree")).toMatchObject({
+    title: expect.stringMatching(/2 rows sent$/) as string,
+  });
 });
