@@ -188,14 +188,14 @@ test.describe("canvas interactions", () => {
       await page.keyboard.press("Enter");
     };
     await set("Latency", "400ms");
-    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/changed: A→C 400ms/);
+    await expect(lab.link("n1", "n3")).toHaveAccessibleName(/changed: to C: 400ms/);
     await set("Jitter", "100ms");
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(/300ms–500ms/);
     await set("Loss rate", "20");
     await set("Duplication rate", "10%");
     await pane.getByRole("radio", { name: "FIFO" }).first().check({ force: true });
     await expect(lab.link("n1", "n3")).toHaveAccessibleName(
-      /changed: A→C 300ms–500ms, 20% loss, 10% duplicated, FIFO/,
+      /changed: to C: 300ms–500ms, 20% loss, 10% duplicated, FIFO/,
     );
     await pane.getByRole("button", { name: "Reset to default" }).click();
     await expect(lab.link("n1", "n3")).not.toHaveAccessibleName(/changed/);

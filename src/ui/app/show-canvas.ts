@@ -182,6 +182,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ...(!playing && since !== null && { trails: trailsSince(run, since) }),
     busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
     showsAllLinks: staged?.picksLinks,
+    isExercise: staged?.picksLinks !== undefined,
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,

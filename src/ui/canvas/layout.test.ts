@@ -179,7 +179,7 @@ describe("links", () => {
     );
     const states = statesOf(pairs, network({ conditions }));
     expect([...states].map(([key, state]) => [key, state.altered])).toEqual([
-      ["n1-n3", "n1→n3 50% loss"],
+      ["n1-n3", "to n3: 50% loss"],
     ]);
   });
 

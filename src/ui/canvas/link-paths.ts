@@ -455,7 +455,11 @@ export function nearestOn(path: LinkPath, p: Point): { readonly t: number; reado
 }
 
 /** Returns the state of each link, keyed by a name such as `n1-n2`. Links that work normally have no entry. */
-export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<string, PairState> {
+export function statesOf(
+  pairs: readonly Pair[],
+  network: NetworkFrame,
+  nameOf = (id: string) => id,
+): Map<string, PairState> {
   const cut = new Set(network.cut.map((one) => `${one.from}>${one.to}`));
   const stalled = new Set(network.stalls?.directions.map((one) => `${one.from}>${one.to}`));
   const held = new Set(network.held.map((one) => `${one.from}>${one.to}`));
@@ -479,7 +483,10 @@ export function statesOf(pairs: readonly Pair[], network: NetworkFrame): Map<str
       heldThere: network.holdAll || held.has(there),
       heldBack: network.holdAll || held.has(back),
       partitioned: inA !== undefined && inB !== undefined && inA !== inB,
-      altered: describeDirections(there, changed.get(there), back, changed.get(back)),
+      altered: describeDirections(
+        [nameOf(pair.b), changed.get(there)],
+        [nameOf(pair.a), changed.get(back)],
+      ),
     };
     const { cutThere, cutBack, heldThere, heldBack, altered } = state;
     if (cutThere || cutBack || heldThere || heldBack || altered !== null)
@@ -499,17 +506,12 @@ function describeChanges(current: Conditions, usual: Conditions): string {
   return parts.join(", ");
 }
 
-function describeDirections(
-  there: string,
-  one: string | undefined,
-  back: string,
-  other: string | undefined,
-): string | null {
-  if (one === other) return one ?? null;
-  const named = (direction: string, text: string): string =>
-    `${direction.replace(">", "→")} ${text}`;
-  if (other === undefined) return named(there, one ?? "");
-  return one === undefined ? named(back, other) : `${named(there, one)}; ${named(back, other)}`;
+/** Describes the changes toward each end of a link, given as its name and its changes, such as `to B: 500ms`. */
+function describeDirections(...ends: (readonly [string, string | undefined])[]): string | null {
+  if (ends[0]![1] === ends[1]![1]) return ends[0]![1] ?? null;
+  return ends
+    .flatMap(([name, text]) => (text === undefined ? [] : `to ${name}: ${text}`))
+    .join("; ");
 }
 
 /** Returns whether every existing direction between the two nodes is cut. */

@@ -106,7 +106,7 @@ export class Planner {
       : largeCluster
         ? largeClusterPaths(layout)
         : pathsOf(pairs, layout);
-    const states = sameNetwork ? old.states : statesOf(pairs, network);
+    const states = sameNetwork ? old.states : statesOf(pairs, network, nameOf);
     const boundary =
       sameShape && before.partition === partition
         ? old.boundary

@@ -73,6 +73,8 @@ export interface Scene {
   readonly selectsMessages?: boolean;
   /** Whether the faded links of a mesh are drawn in full, because the learner has to pick one. */
   readonly showsAllLinks?: boolean | undefined;
+  /** Whether the learner is playing an exercise, where no step picks the messages that matter. */
+  readonly isExercise?: boolean;
   /** The link directions that the lesson's step uses, such as `n1>n2`. If it's set, other links may be left out. */
   readonly busy?: ReadonlySet<string> | undefined;
   /** Whether drawing a partition line subdivides the existing groups instead of replacing them. */

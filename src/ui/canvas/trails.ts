@@ -15,7 +15,7 @@ import type { RenderFrame } from "./renderer.ts";
 import type { Trail } from "./scene.ts";
 
 /** With more arrows than this, none are drawn, because they would be a tangle. */
-const MAX_TRAILS = { roomy: 8, crowded: 4 };
+const MAX_TRAILS = { roomy: 8, exercise: 6, crowded: 4 };
 /** With more different labels than there are ordinals, only the latest ones are shown. */
 const ORDINALS = ["1st", "2nd", "3rd", "4th"];
 /** The distance between the points of an arrow, in px. */
@@ -24,7 +24,7 @@ const STEP = 6;
 /** How far an arrow is from its link, in px, if it's alone, beside another arrow, across from a message in flight, or on that message's side. */
 const OFFSETS = { alone: 0, paired: 8, oncoming: 15, passing: 23 };
 /** With more labeled messages in flight than this, none of them shows the rest of its way. */
-const MAX_AHEAD = 4;
+const MAX_AHEAD = { step: 4, exercise: 2 };
 
 /** An arrow of this length, in px, has room for a message beside it or a label on it. */
 const LONG = 220;
@@ -39,7 +39,7 @@ const goes = (from: string, to: string) => (other: Direction) =>
  * flight needs a long link and a different label, and it's the first to go if there are too many.
  */
 export function visibleTrails({
-  scene: { trails = [], highlight, hashRing, arrows, busy },
+  scene: { trails = [], highlight, hashRing, arrows, isExercise },
   plan,
   marks,
   ghosts,
@@ -58,13 +58,14 @@ export function visibleTrails({
     );
   });
   const clear = visible.filter(({ from, to }) => !marks.some(goes(from, to)));
-  const max = MAX_TRAILS[detailOf(plan.layout) === "full" ? "roomy" : "crowded"];
+  const max =
+    MAX_TRAILS[detailOf(plan.layout) !== "full" ? "crowded" : isExercise ? "exercise" : "roomy"];
   const fits = (some: readonly Trail[]): boolean =>
     some.length <= max &&
     (some === clear || new Set(some.map(({ label }) => label)).size <= ORDINALS.length);
   // An exercise has no highlights to pick the links that matter, so it falls back on what the clients sent and heard.
   const isClient = (id: string) => plan.layout.positions.get(id)!.client;
-  const clients = busy ? [] : clear.filter(({ from, to }) => isClient(from) || isClient(to));
+  const clients = clear.filter(({ from, to }) => isExercise && (isClient(from) || isClient(to)));
   return [visible, clear].find(fits) ?? clients.slice(-ORDINALS.length);
 }
 
@@ -123,7 +124,7 @@ function drawArrow(
  * direction. The one in front stands for any others that follow it.
  */
 export function messagesUnderWay({
-  scene: { trails, arrows, highlight, hashRing },
+  scene: { trails, arrows, highlight, hashRing, isExercise },
   plan,
   marks,
 }: Pick<RenderFrame, "scene" | "plan" | "marks">): readonly Mark[] {
@@ -136,7 +137,7 @@ export function messagesUnderWay({
       isDirectionHighlighted(highlight, mark.from, mark.to) &&
       !marks.some((other) => goes(mark.from, mark.to)(other) && other.progress > mark.progress),
   );
-  return leading.length > MAX_AHEAD ? [] : leading;
+  return leading.length > MAX_AHEAD[isExercise ? "exercise" : "step"] ? [] : leading;
 }
 
 /**

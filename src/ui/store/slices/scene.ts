@@ -15,7 +15,7 @@ export interface SceneView {
   readonly since: number | null;
   /** For each run, the link directions that carry a message during the current step, or that the step highlights. */
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
-  /** Set during an exercise in which the learner clicks links. */
+  /** Whether the learner clicks links in the current exercise. It's undefined outside an exercise. */
   readonly picksLinks?: boolean;
   /** Set during an exercise in which the learner changes the links' latencies. */
   readonly showsConditions?: boolean;
