@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { emptyRun, type Run } from "../store/run.ts";
 import { Rows } from "../store/rows.ts";
-import type { TraceRow } from "../../worker/messages/frame.ts";
+import type { NodeFrame, TraceRow } from "../../worker/messages/frame.ts";
 import { droppedSince } from "./dropped-messages.ts";
 
 function row(id: number, more: Partial<TraceRow>): TraceRow {
@@ -44,10 +44,12 @@ test("the first message lost on a link direction stands for the later ones", () 
   ]);
 });
 
-test("a message to a crashed node stops short of it, unless it's one of many", () => {
-  expect(messages(runOf([row(1, { at: 1 })]), 0)).toEqual([[1, 0.72]]);
+test("a message to a crashed node stops short of it, unless it's one of many or the node is back", () => {
+  const nodes = new Map([["b", { status: "crashed" } as NodeFrame]]);
+  expect(messages({ ...runOf([row(1, { at: 1 })]), nodes }, 0)).toEqual([[1, 0.72]]);
+  expect(messages(runOf([row(1, { at: 1 })]), 0)).toEqual([]);
   const heartbeats = [row(1, { at: 1 }), row(2, { at: 1 }), row(3, { peer: "c" })];
-  expect(messages(runOf(heartbeats), 0)).toEqual([[3, 0.5]]);
+  expect(messages({ ...runOf(heartbeats), nodes }, 0)).toEqual([[3, 0.5]]);
 });
 
 test("shows no messages if there are too many", () => {

@@ -23,11 +23,11 @@ const known = new WeakMap<
 
 /**
  * Returns the messages that were dropped between `since` (in simulated µs) and the playhead. The first message lost on
- * a link direction stands for the later ones, and its label counts them. Messages to crashed nodes are included only if
- * there are very few, because more are routine traffic, such as heartbeats.
+ * a link direction stands for the later ones, and its label counts them. Messages to a crashed node are included only
+ * while it's down and if there are very few, because more are routine traffic, such as heartbeats.
  */
 export function droppedSince(
-  { rows, revision, event }: Run,
+  { rows, revision, event, nodes }: Run,
   since: number,
 ): readonly DroppedMessage[] {
   const key = `${revision} ${since} ${event}`;
@@ -36,7 +36,10 @@ export function droppedSince(
   const all = rows.all.filter(
     ({ id, type, time }) => type === "drop" && id <= event && time > since,
   );
-  const drops = all.filter(({ at }) => at! < 1 || all.length <= MAX_WITH_CRASHED);
+  const drops = all.filter(
+    ({ at, peer }) =>
+      at! < 1 || (all.length <= MAX_WITH_CRASHED && nodes.get(peer!)?.status === "crashed"),
+  );
   const lost = (drops.length > MAX_DROPPED ? [] : drops).flatMap((row): DroppedMessage[] => {
     const { time, message, node, peer, glyph, tone, messageLabel, carries, at } = row;
     const same = drops.filter((other) => other.node === node && other.peer === peer);

@@ -5,17 +5,18 @@ import { pairsOf, pathsOf } from "./link-paths.ts";
 import type { RenderFrame } from "./renderer.ts";
 import { isSequence, messagesUnderWay, visibleTrails } from "./trails.ts";
 
-/** Parses trails such as `ask 0 10`, which has a label and the times of sending and arrival. */
+/** Parses trails such as `ask 0 10`, which has a label, the times of sending and arrival, and optionally a receiver. */
 const parse = (texts: readonly string[]) =>
   texts.map((text) => {
-    const [label, sentAt, arrivedAt] = text.split(" ");
-    return { label: label!, sentAt: Number(sentAt), arrivedAt: Number(arrivedAt) };
+    const [label, sentAt, arrivedAt, to = label] = text.split(" ");
+    return { label: label!, to: to!, sentAt: Number(sentAt), arrivedAt: Number(arrivedAt) };
   });
 
 test.each([
   ["a request and its reply", ["ask 0 10", "yes 10 20"], true],
   ["a reply before the slowest request has arrived", ["ask 0 10", "ask 0 50", "yes 10 20"], true],
   ["one label for two steps", ["book 0 10", "done 10 20", "book 20 30"], false],
+  ["a reply that a third node gets first", ["ask 0 10 b", "ask 0 50 c", "yes 10 20 c"], false],
   ["messages that cross", ["Oslo 0 10", "Rome 1 11"], false],
   ["a message that overtakes another", ["question 0 30", "answer 10 20"], false],
 ])("numbers %s only if they happened in turn", (_, trails, expected) => {

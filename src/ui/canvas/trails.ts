@@ -35,7 +35,8 @@ const goes = (from: string, to: string) => (other: Direction) =>
   other.from === from && other.to === to;
 
 /**
- * Returns the trails worth drawing: those on highlighted links that show no lost message. A trail beside a message in
+ * Returns the trails worth drawing: those on highlighted links that show no lost message. In an exercise, a long link
+ * can show both, because a retry may have decided it. A trail beside a message in
  * flight needs a long link and a different label, and it's the first to go if there are too many.
  */
 export function visibleTrails({
@@ -53,7 +54,7 @@ export function visibleTrails({
       path &&
       !plan.states.has(path.pair.key) &&
       isDirectionHighlighted(highlight, from, to) &&
-      !ghosts.some(({ mark }) => goes(from, to)(mark)) &&
+      ((isExercise && path.length >= LONG) || !ghosts.some(({ mark }) => goes(from, to)(mark))) &&
       !marks.some((mark) => goes(from, to)(mark) && (mark.label === label || path.length < LONG))
     );
   });
@@ -159,7 +160,7 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   const drawn = trails.flatMap((trail) => {
     const { from, to } = trail;
     const color = messageColor(palette, trail);
-    const side = marks.some(goes(from, to))
+    const side = inFlight.some(goes(from, to))
       ? "passing"
       : inFlight.some(goes(to, from))
         ? "oncoming"
@@ -205,7 +206,7 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
  * crossed or overtook each other would claim an order that they didn't have.
  */
 export function isSequence(
-  trails: readonly Pick<Trail, "label" | "sentAt" | "arrivedAt">[],
+  trails: readonly Pick<Trail, "label" | "to" | "sentAt" | "arrivedAt">[],
 ): boolean {
   const labels = [...new Set(trails.map(({ label }) => label))];
   const first = (label: string, time: "sentAt" | "arrivedAt"): number =>
@@ -214,6 +215,14 @@ export function isSequence(
   if (
     trails.some(
       ({ label, sentAt }) => sentAt >= first(label, "arrivedAt") && sentAt > first(label, "sentAt"),
+    )
+  )
+    return false;
+  // One receiver must also have gotten its messages in that order.
+  const rank = ({ label }: Pick<Trail, "label">): number => labels.indexOf(label);
+  if (
+    trails.some((a) =>
+      trails.some((b) => a.to === b.to && rank(a) < rank(b) && a.arrivedAt > b.arrivedAt),
     )
   )
     return false;

@@ -7,7 +7,7 @@ import { repeatReporting } from "./lost-files.ts";
 import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 import type { Run } from "./run.ts";
-import type { SceneRuns } from "./scene-runs.ts";
+import { waysBetween, type SceneRuns } from "./scene-runs.ts";
 import type { ToyPlayer } from "./toy-player.ts";
 
 /** “Rewind” goes back to this many simulated µs before the learner's last action. It is about one message delay. */
@@ -112,12 +112,13 @@ export class ExercisePlayer {
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
-    const began = lab.live.getState().time;
+    const { time: began, rows } = lab.live.getState();
     lab.page.setState({
       staged: {
         ...staged,
         ...(task.stage && { places: task.stage, phonePlaces: undefined }),
         span: { ...staged.span, from: Math.min(staged.span.from, task.opens) },
+        ways: new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]),
         since: began,
         busy: undefined,
         picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
