@@ -251,6 +251,7 @@ export {
   type StateStyle,
 } from "./styles.ts";
 export type {
+  Arrow,
   Color,
   Figure,
   Graph,
