@@ -19,3 +19,10 @@ test("Carol's cake and party don't match", () => {
     rows: [{ cards: [{ value: "Fri", stamp: "out of date" }, {}] }],
   });
 });
+
+test("the check of a saved write is in the past tense", () => {
+  expect(figureOf(play(scenario, "7-challenge.txt", 1.25), "check")).toMatchObject({
+    title: "c1’s last write",
+    rows: [{ cards: [{ title: "c1 needed" }, {}, { value: "Sun" }] }],
+  });
+});

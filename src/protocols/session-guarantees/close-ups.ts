@@ -76,8 +76,10 @@ export const check = defineMetric<Check | null>({
     const verdict: Card = isReady
       ? { severity: "good", stamp: "up to date" }
       : { severity: "warning", stamp: "behind" };
+    // A saved write raises the client's token, so the one in the request is history.
+    const isSaved = operation.f !== "read" && answer !== undefined;
     const cards: Card[] = [
-      { title: `${client} needs`, ...token },
+      { title: `${client} ${isSaved ? "needed" : "needs"}`, ...token },
       {
         title: `${server} has`,
         tone: "follower",
@@ -92,7 +94,8 @@ export const check = defineMetric<Check | null>({
         link: { sign: isReady ? "to" : "broken" },
       },
     ];
-    return { type: "cards", title: `Can ${server} answer ${client}?`, rows: [{ cards }] };
+    const title = isSaved ? `${client}’s last write` : `Can ${server} answer ${client}?`;
+    return { type: "cards", title, rows: [{ cards }] };
   },
 });
 
