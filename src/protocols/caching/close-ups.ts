@@ -125,7 +125,7 @@ export const story = defineMetric<Story>({
         }),
     },
     crash: (before, { node }) =>
-      node === "cache" ? add(before, { card: { title: "Crash", emblem: "collision" } }) : before,
+      add(before, { card: { title: "Crash", emblem: "collision" }, by: node }),
   },
   read: () => [],
   figure({ panels, revoked }, { settings }) {
