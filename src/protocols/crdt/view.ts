@@ -157,6 +157,7 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
 
 /** Words a request in the story's terms, or returns undefined if its usual label is clear. */
 function requestOf({ f, key, value }: Operation): string | undefined {
+  if (f === "read" && key === "story") return "read";
   const text = formatValue(value);
   const texts: Readonly<Record<string, string>> = {
     increment: key === "stock" ? "bake a cake" : "like",
@@ -182,6 +183,8 @@ const answer: NonNullable<NodeRenderer["answer"]> = (result) => {
   if (data?.["reason"] === NOTHING_TO_REMOVE)
     return { service: "served", text: `Nothing to ${f}`, note: undefined };
   if (outcome !== "ok") return {};
+  if (f === "read" && key === "story")
+    return { text: `I see “${formatValue(result.value)}”`, note: undefined };
   const value = formatValue(operation.value);
   const texts: Readonly<Record<string, string>> = {
     read: `${key} = ${Array.isArray(result.value) ? result.value.map(formatValue).join(", ") || "empty" : formatValue(result.value)}`,
