@@ -51,11 +51,15 @@ const MAX_LABELED = 3;
 const clockTag = (vector: Vector): string =>
   `${Object.keys(vector).length > MAX_LABELED ? "" : "clock "}(${formatVector(vector)})`;
 
+/** Names a list by its last item, with an ellipsis in place of any others. */
+const endOf = (items: readonly string[]): string =>
+  `${items.length > 1 ? "…" : ""}${formatItems(items.slice(-1))}`;
+
 /** Returns a tag for each version of a process's list. More than one is a conflict. */
 const tagsOf = (versions: readonly Version[]): NonNullable<NodeView["rows"]> =>
   versions.map(({ items, vector }) => ({
     value: formatItems(items),
-    text: `${versions.length > 1 ? items.at(-1) : "list"} (${formatVector(vector)})`,
+    text: `${versions.length > 1 ? endOf(items) : "list"} (${formatVector(vector)})`,
   }));
 
 /** Returns the view of the state on disk, which a crashed process has too. */
@@ -87,13 +91,22 @@ function resetClockOf({ id, vector, versions }: Process): Partial<NodeView> {
   return { rows: [row], caption: "clock was reset", severity: "warning" };
 }
 
-/** Returns a status line about a conflict or a version that was just discarded. */
+/** Names the items that have no room for a picture, as in `+ milk`, or returns an empty string. */
+function unpictured(versions: readonly Version[]): string {
+  const [first, ...others] = photosOf(versions).slice(0, -PHOTOS);
+  if (!first) return "";
+  return others.length === 0 ? `+ ${first.label}` : `+ ${others.length + 1} more`;
+}
+
+/** Returns a status line about a conflict, a version that was just discarded, or the items that aren't pictured. */
 function statusOf({ versions, ignored }: Process, versioned: boolean): Partial<NodeView> {
   const lost = ignored?.items.find((item) => !versions.some(({ items }) => items.includes(item)));
   if (lost) return { caption: `lost the ${lost}`, severity: "bad" };
-  if (!versioned) return {};
-  if (versions.length > 1) return { caption: "conflict", severity: "warning" };
-  return ignored ? { caption: "ignored old list", severity: "good" } : {};
+  const rest = unpictured(versions);
+  if (versioned && versions.length > 1)
+    return { caption: rest ? `${rest}, conflict` : "conflict", severity: "warning" };
+  if (versioned && ignored) return { caption: "ignored old list", severity: "good" };
+  return rest ? { caption: rest } : {};
 }
 
 /** Returns the processes' renderer, which has room only for what the `payload` parameter puts to use. */
