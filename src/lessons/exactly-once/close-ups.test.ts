@@ -16,6 +16,12 @@ test("three different fates all sound like silence", () => {
   });
 });
 
+test("a response that arrives after the client gives up isn't silence", () => {
+  expect(figureAt("8-after-the-repair", 5.9, "transfers")).toMatchObject({
+    rows: [{ cards: [{ stamp: "paid" }] }, { cards: [{ title: "“Done,” too late" }] }],
+  });
+});
+
 test.each([
   ["4-toy-no-id", "looks new", "20"],
   ["4-a-number", "seen it", "10"],

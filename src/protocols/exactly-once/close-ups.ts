@@ -33,8 +33,8 @@ const HEARD = { ok: "“Done”", fail: "“Refused”", unknown: "silence" };
 /** Puts what happened to each client's latest payment above what that client has heard. */
 export function truthAndSilence(effects: Effects, world: World): Cards {
   const latest = [...effects.values()].map((transfers) => transfers.at(-1)!);
-  const heard = latest.map(({ outcome }): Card => ({
-    title: outcome ? HEARD[outcome] : "silence",
+  const heard = latest.map(({ outcome, isDoneLate }): Card => ({
+    title: isDoneLate ? "“Done,” too late" : HEARD[outcome ?? "unknown"],
     ...(outcome === "ok" ? { tone: "client" } : { state: "open" }),
   }));
   return {

@@ -7,7 +7,7 @@ import {
   type StepView,
   type World,
 } from "#sdk";
-import type { Guarantee } from "./messages.ts";
+import type { BankMessage, Guarantee } from "./messages.ts";
 import type { bankLogEvents, payerLogEvents } from "./text.ts";
 import { bankOf } from "./selectors.ts";
 
@@ -30,6 +30,8 @@ export interface TransferEffects {
   readonly notified: EventId;
   /** Whether the client gave up. */
   readonly abandoned: boolean;
+  /** Set if the bank's “Done” reached the client after it gave up. */
+  readonly isDoneLate?: true;
 }
 
 /** The latest transfers of each client, the oldest first. */
@@ -45,7 +47,8 @@ export function timesDone({ debits, credits }: TransferEffects): number {
 
 /** Returns the effects after a step, or the same object if nothing changed. */
 export const afterStep = defineChecks<
-  typeof bankLogEvents & typeof payerLogEvents
+  typeof bankLogEvents & typeof payerLogEvents,
+  BankMessage
 >().defineReducer<Effects>({
   call: (effects, { node, id, data: { op, operation } }, { settings }) =>
     withTransfer(effects, {
@@ -63,6 +66,12 @@ export const afterStep = defineChecks<
     }),
   return: (effects, { node, id, data: { op, outcome } }) =>
     changed(effects, node, op, () => ({ outcome, notified: id })),
+  deliver: {
+    Done: (effects, { op }, { node }) =>
+      effects.get(node)?.findLast((transfer) => transfer.op === op)?.outcome === "unknown"
+        ? changed(effects, node, op, () => ({ isDoneLate: true }))
+        : effects,
+  },
   log: {
     "gave-up": (effects, { op }, { node }) =>
       changed(effects, node, op, () => ({ abandoned: true })),
