@@ -12,6 +12,11 @@ test("D counts only the prepares that match what the primary told it", () => {
   expect(stamps(closeUp("ladder", "3-two-orders", 1.41))).toEqual([undefined, "1 of 2", "0 of 3"]);
 });
 
+test("D lists the backups of the pre-prepare's view, even after it leaves that view", () => {
+  const { cards } = closeUp("ladder", "5-commit", 2.95).rows[0]!;
+  expect(cards[1]!.fields).toMatchObject([{ label: "r1" }, { label: "r2" }, { label: "r3" }]);
+});
+
 test("only D’s envelopes put Rome first", () => {
   const { cards } = closeUp("envelopes", "1-trust-the-primary", 1.15).rows[0]!;
   expect(cards.map((card) => card!.tokens![0]!.text)).toEqual(["#1 Oslo", "#1 Oslo", "#1 Rome"]);

@@ -14,8 +14,9 @@ function votesCard(replica: Replica, type: Vote["type"], slot: Slot | undefined)
   const needs = needed(replica, type);
   if (needs === 0) return { ...card, state: "idle", value: "–", stamp: "skipped" };
   const counted = slot ? matching(replica, type, slot) : [];
+  const primary = primaryOf(replica, slot?.prePrepare.view ?? replica.view);
   const fields = replica.replicas
-    .filter((id) => type === "Commit" || id !== primaryOf(replica, replica.view))
+    .filter((id) => type === "Commit" || id !== primary)
     .map((label): Token & { label: string } => {
       const vote = replica.votes[type][1]?.[label];
       if (slot && counted.includes(label)) return { label, ...chip(nameOf(slot.digest)) };

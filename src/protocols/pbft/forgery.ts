@@ -105,7 +105,7 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
       return {
         type: "cards",
         title,
-        rows: [{ cards: [{ emblem: "scroll", state: "open", stamp: "no lies yet" }] }],
+        rows: [{ cards: [{ emblem: "scroll", state: "open", stamp: "nothing forged" }] }],
       };
     const isChecked = ruleOn(world.settings, SIGNED);
     const verdict: Card = !received
