@@ -98,7 +98,7 @@ export const titForTat = defineMetric<(Choice & Pick<SwarmNode, "givers">) | nul
       if (node.stateName === "idle" || choice?.to !== title) return { ...card, stamp: "choked" };
       return { ...card, ...REASONS[choice.why], state: "current", severity: "good" };
     });
-    return { type: "cards", title: `Chunks that each one gave ${CHOOSER}`, rows: [{ cards }] };
+    return { type: "cards", title: `Chunks given to ${CHOOSER} recently`, rows: [{ cards }] };
   },
 });
 
