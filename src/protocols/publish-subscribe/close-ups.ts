@@ -125,6 +125,7 @@ export const inboxes = defineMetric<readonly (Entry & { readonly coupons: number
         ? { ...couponsCard(coupons), tokens: Array.from({ length: coupons }, () => coupon) }
         : { emblem: "neutral-face", tokens: [{ ...coupon, state: "open" }], stamp: "waiting" }),
     }));
+    if (cards.length === 0) cards.push({ value: "?", state: "open", stamp: "no orders yet" });
     return { type: "cards", title: "Who got a coupon?", rows: [{ cards }] };
   },
 });
