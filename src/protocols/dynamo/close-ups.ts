@@ -38,7 +38,9 @@ export const overlap: typeof quorums = {
         title: "Write needs",
         value: `W = ${w}`,
         ...seats(stored, w, "leader"),
-        ...(stored.length > 0 && stored.length < w && { severity: "warning", stamp: "too few" }),
+        ...(write &&
+          stored.length > 0 &&
+          stored.length < write.need && { severity: "warning", stamp: "too few" }),
       },
       {
         title: "Read needs",
