@@ -19,6 +19,11 @@ test("the servers whose logs end later refuse the candidate", () => {
   expect(stamps(closeUp("endings", "3-who-may-lead", 5.48))).toEqual(["no", "no", "asks", "yes"]);
 });
 
+test("a vote counts as a yes while it's still in flight", () => {
+  const [, ...others] = stamps(closeUp("endings", "6-an-old-entry", 7.06));
+  expect(others).toEqual(["yes", "yes", "asks"]);
+});
+
 test("the consistency check passes once the leader has backed up to Rome", () => {
   const check = closeUp("check", "5-found-and-overwritten", 9.65);
   expect(check.title).toBe("Does index 2 match?");

@@ -89,7 +89,14 @@ export const endings = figureMetric("endings", (world) => {
     if (id === leader) return { ...card, state: "current", tone: "leader", stamp: "leader" };
     if (id === candidate?.id)
       return { ...card, state: "current", tone: "candidate", stamp: "asks" };
-    if (candidate?.granted.includes(id)) return { ...card, severity: "good", stamp: "yes" };
+    const voter = raftOf(node);
+    const hasVoted =
+      asking[0]?.stateName === "candidate" &&
+      candidate !== null &&
+      voter?.currentTerm === candidate.currentTerm &&
+      voter.votedFor === candidate.id;
+    if (hasVoted || candidate?.granted.includes(id))
+      return { ...card, severity: "good", stamp: "yes" };
     return candidate?.refused.includes(id) ? { ...card, severity: "bad", stamp: "no" } : card;
   });
   return {
