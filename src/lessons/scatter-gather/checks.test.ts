@@ -87,6 +87,13 @@ test("a hedge has its own bar, and the slow leaf's bar keeps growing", () => {
   });
 });
 
+test.each(["7-deadline", "7-no-deadline"])("the timeline of %s ends up 5 s long", (run) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 6.05), "timeline")).toMatchObject({
+    from: 1_000_000,
+    to: 6_000_000,
+  });
+});
+
 test("the timeline marks the deadline while a leaf is down", () => {
   expect(figureOf(play(scenario, "7-deadline.txt", 1.6), "timeline")).toHaveProperty(
     "lines.1.marks.0.at",

@@ -27,6 +27,8 @@ const roots = nodeSelectors<Root>(ROOT);
 const MAX_LINES = 4;
 /** The timeline covers at least this much time, so that fast and slow searches have the same scale. */
 const MIN_LENGTH = 1_600 * MILLISECOND;
+/** Past a deadline, the timeline keeps growing up to this length, so that it has the same scale as a search without one. */
+const MAX_LENGTH = 5 * SECOND;
 
 interface Search {
   readonly op: number;
@@ -174,12 +176,14 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
           };
     const deadline = deadlineOf(search, world);
     const end = waited === null ? (ended ?? time) : from + waited;
+    const pastDeadline =
+      deadline === null ? 0 : Math.max(deadline + SECOND / 2, Math.min(time, from + MAX_LENGTH));
     const subject = shards > MAX_LINES ? "The slowest shards" : "Who waits how long";
     return {
       type: "times",
       title: subject,
       from,
-      to: Math.max(from + MIN_LENGTH, end, deadline === null ? 0 : deadline + SECOND / 2),
+      to: Math.max(from + MIN_LENGTH, end, pastDeadline),
       stopwatch: true,
       lines: [
         { label: USER, spans: asked === null ? [] : [wait] },
