@@ -167,7 +167,7 @@ export const opinions = defineChecks<typeof logEvents>().defineMetric<Opinions>(
     const visible = (spans: Spans): Spans => spans.filter((span) => (span.to ?? time) > from);
     return {
       type: "times",
-      title: `${about}, with a ${+(suspicionTimeout(settings, nodes.length) / SECOND).toFixed(1)} s timeout`,
+      title: `${about}, with a timeout of ${+(suspicionTimeout(settings, nodes.length) / SECOND).toFixed(1)} s`,
       from,
       to,
       lines: [
