@@ -95,7 +95,7 @@ export const tally = figureMetric("tally", (world) => {
       ...(i > 0 && { link: { sign: "vs." } }),
     };
   });
-  const empty: Card = { title: "No votes", emblem: "ballot-box-with-ballot", state: "open" };
+  const empty: Card = { title: "No candidate", emblem: "ballot-box-with-ballot", state: "open" };
   const twice = servers.map(({ spec }) => spec.id).find(votedTwice);
   const isSplit =
     cards.length > 1 &&
