@@ -219,10 +219,10 @@ export const door = storyMetric("door", ({ job, done }) => {
       if (i >= done) return { title, value: "no ticket", state: "open" };
       const value = `#${isIdempotent ? 101 : 101 + i}`;
       const ticket = { title, emblem: "ticket", value, epoch: valueColor(value) };
-      if (i === 0) return { ...ticket, stamp: "let in" };
+      if (i === 0) return { ...ticket, stamp: "admitted" };
       return isIdempotent
         ? { ...ticket, link: { sign: "=" }, severity: "good", stamp: "turned away" }
-        : { ...ticket, link: { sign: "≠" }, severity: "bad", stamp: "let in too" };
+        : { ...ticket, link: { sign: "≠" }, severity: "bad", stamp: "admitted too" };
     }),
   });
   return {

@@ -162,8 +162,8 @@ export const numbers = defineMetric<readonly { value: string; stamp: Tag }[]>({
   },
 });
 
-/** The mishap that each guarantee prevents, by the operations that the server needs and the request that waits. */
-const MISHAPS = {
+/** The anomaly that each guarantee prevents, by the operations that the server needs and the request that waits. */
+const ANOMALIES = {
   write: {
     read: { emblem: "ghost", text: "My booking vanished" },
     write: { emblem: "money-with-wings", text: "My old choice won" },
@@ -177,14 +177,14 @@ const MISHAPS = {
 /** Arranges the guarantees by which of the session's operations a server needs, and by which request waits for them. */
 export const guarantees = figureMetric("guarantees", () => ({
   type: "cards",
-  title: "Four mishaps, and what prevents them",
+  title: "Four problems, and what prevents them",
   rows: (["write", "read"] as const).map((kind) => ({
     label: kind === "write" ? "I wrote" : "I saw",
     cards: GUARANTEES.filter(({ past }) => past === kind).map(({ id, now }): Card => ({
       title: id[0]!.toUpperCase() + id.slice(1).replaceAll("-", " "),
-      emblem: MISHAPS[kind][now].emblem,
+      emblem: ANOMALIES[kind][now].emblem,
       tone: now === "read" ? "follower" : "leader",
-      tokens: [{ text: MISHAPS[kind][now].text }],
+      tokens: [{ text: ANOMALIES[kind][now].text }],
       stamp: `before a ${now}`,
     })),
   })),

@@ -74,7 +74,7 @@ export function alongLink(
 }
 
 /** Returns how far to the right of its link a message travels, in px, between bodies of radius `r`. */
-export function laneWidth(r: number): number {
+export function messageOffset(r: number): number {
   return Math.max(2, r * 0.1);
 }
 
@@ -174,7 +174,7 @@ export function positionMessages(
 ): Mark[] {
   const marks: Mark[] = [];
   const all = [...packets];
-  const usual = laneWidth(r);
+  const usual = messageOffset(r);
   const queues = queuePositions(all, paths, usual, r, size);
   const kept = positionsAtSenders(all, (packet) => pathOf(packet, paths)?.length ?? 0, size);
   for (const packet of all) {

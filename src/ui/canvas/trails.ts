@@ -9,7 +9,7 @@ import { messageColor } from "./kit/pills.ts";
 import { detailOf } from "./layout.ts";
 import { bend, MANY_LINKS, pathOf, type LinkPath } from "./link-paths.ts";
 import { drawArrowhead } from "./links.ts";
-import { alongLink, laneWidth, type Mark, type Tag } from "./messages.ts";
+import { alongLink, messageOffset, type Mark, type Tag } from "./messages.ts";
 import { pathBetween, type Plan } from "./plan.ts";
 import type { RenderFrame } from "./renderer.ts";
 import type { Trail } from "./scene.ts";
@@ -150,7 +150,7 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   const { plan, marks, ghosts } = frame;
   const { scale, r } = plan.layout;
   for (const mark of messagesUnderWay(frame)) {
-    const route = { from: mark.from, start: mark.progress, offset: laneWidth(r) };
+    const route = { from: mark.from, start: mark.progress, offset: messageOffset(r) };
     const path = pathBetween(plan, mark.from, mark.to)!;
     const stops = stopsAlong(path, route, scale, [...occupied, mark.pill!]);
     drawArrow(pen, stops, { color: messageColor(palette, mark), scale, isAhead: true });
