@@ -114,11 +114,11 @@ function deadlineOf({ began }: Search, world: World): Micros | null {
     : null;
 }
 
-function shownShards({ shards, responses }: Search): number[] {
+function shownShards({ shards, responses }: Search, count = MAX_LINES): number[] {
   const arrival = (shard: number): Micros => responses[shard]?.at ?? Number.MAX_SAFE_INTEGER;
   return shardsUpTo(shards)
     .toSorted((a, b) => arrival(b) - arrival(a))
-    .slice(0, MAX_LINES)
+    .slice(0, count)
     .toSorted((a, b) => a - b);
 }
 
@@ -178,7 +178,9 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
     const end = waited === null ? (ended ?? time) : from + waited;
     const pastDeadline =
       deadline === null ? 0 : Math.max(deadline + SECOND / 2, Math.min(time, from + MAX_LENGTH));
-    const subject = shards > MAX_LINES ? "The slowest shards" : "Who waits how long";
+    // The hedges' line takes the place of the fastest shard's, so that the timeline still fits a phone.
+    const count = search.hedged === null ? MAX_LINES : MAX_LINES - 1;
+    const subject = shards > count ? "The slowest shards" : "Who waits how long";
     return {
       type: "times",
       title: subject,
@@ -187,7 +189,7 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
       stopwatch: true,
       lines: [
         { label: USER, spans: asked === null ? [] : [wait] },
-        ...shownShards(search).map((shard, i): Timeline => ({
+        ...shownShards(search, count).map((shard, i): Timeline => ({
           label: `Shard ${shard}`,
           spans: spansOf(search, shard, time),
           ...(i === 0 &&
