@@ -226,11 +226,11 @@ test("a link that the scene left out appears once an attempt uses it", async ({ 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/multi-leader?scene=2.exercise");
   await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
-  await expect(lab.link("c2", "n1")).toHaveCount(0);
+  await expect(lab.link("n1", "c2")).toHaveCount(0);
   const { solution } = scenesOf("multi-leader").scenes[1]!.turn!;
   await page.evaluate((script) => window.netsplit.do(script), solution.join("; "));
   await lab.button("Play").click();
-  await expect(lab.link("c2", "n1")).toBeAttached({ timeout: 30_000 });
+  await expect(lab.link("n1", "c2")).toBeAttached({ timeout: 30_000 });
 });
 
 test("an exercise offers only its listed choices, and says when a level lacks it", async ({
