@@ -81,7 +81,6 @@ test("a hedge has its own bar, and the slow leaf's bar keeps growing", () => {
       {},
       { spans: [{ to: null, text: "hedge won" }] },
       {},
-      {},
       { spans: [{ from: 1_350_000, to: 1_550_000, text: "1 query" }] },
     ],
   });
