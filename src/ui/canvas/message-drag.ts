@@ -2,7 +2,7 @@
 import type { PacketFrame, NetworkFrame } from "../../worker/messages/frame.ts";
 import { distance, distanceToBox, type Point } from "./geometry.ts";
 import type { Layout } from "./layout.ts";
-import { alongLink, progressAt } from "./messages.ts";
+import { alongLink, messageOffset, progressAt } from "./messages.ts";
 import { nearestOn, type LinkPath } from "./link-paths.ts";
 
 /** The state of a message that the user is dragging. */
@@ -47,7 +47,7 @@ export function createDragState(
   layout: Layout,
 ): DragState {
   const progress = progressAt(packet, time, null);
-  const { at: point } = alongLink(path, packet.from, progress, lane(layout));
+  const { at: point } = alongLink(path, packet.from, progress, messageOffset(layout.r));
   return {
     packet,
     path,
@@ -87,7 +87,7 @@ export function dragIntentAt(
   const home = over(packet.from);
   const arrived = over(packet.to);
   const to = home ? 0 : arrived ? 1 : clamp(dragState.progress + traveled);
-  const { at: point, heading } = alongLink(path, packet.from, to, lane(layout));
+  const { at: point, heading } = alongLink(path, packet.from, to, messageOffset(layout.r));
 
   if (copy || distance(at, dragState.duplicateTarget) <= DUPLICATE_REACH)
     return { does: "duplicate", action: `duplicate m${id}`, label: "duplicate", at, heading };
@@ -165,10 +165,6 @@ function formatDuration(micros: number): string {
   return micros >= 1_000_000
     ? `${(micros / 1_000_000).toFixed(1)} s`
     : `${Math.round(micros / 1_000)} ms`;
-}
-
-function lane(layout: Layout): number {
-  return Math.max(2, layout.r * 0.1);
 }
 
 function clamp(fraction: number): number {

@@ -49,7 +49,7 @@ test.each([
   expect(visibleTrails(frame).map((trail) => trail.label)).toEqual(expected);
 });
 
-test("the message in front shows the rest of its way in each direction, but not during playback", () => {
+test("the leading message in each direction gets a dotted arrow, but not during playback", () => {
   const frame = frameOf([], ["a>b second", "a>b first", "b>a reply"]);
   expect(messagesUnderWay(frame).map(({ label }) => label)).toEqual(["first", "reply"]);
   const { trails: _, ...playing } = frame.scene;

@@ -23,7 +23,7 @@ const STEP = 6;
 
 /** How far an arrow is from its link, in px, if it's alone, beside another arrow, across from a message in flight, or on that message's side. */
 const OFFSETS = { alone: 0, paired: 8, oncoming: 15, passing: 23 };
-/** With more labeled messages in flight than this, none of them shows the rest of its way. */
+/** With more labeled messages in flight than this, none of them gets a dotted arrow. */
 const MAX_AHEAD = { step: 4, exercise: 2 };
 
 /** An arrow of this length, in px, has room for a message beside it or a label on it. */
@@ -121,7 +121,7 @@ function drawArrow(
 }
 
 /**
- * Returns the messages in flight that show the rest of their way, because a paused message has no other sign of its
+ * Returns the messages in flight that get a dotted arrow to their receiver, because a paused message has no other sign of its
  * direction. The one in front stands for any others that follow it.
  */
 export function messagesUnderWay({

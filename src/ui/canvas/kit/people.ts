@@ -116,7 +116,7 @@ export function outcomeMarks({ outcomes, overdue = 0 }: NodeFrame): (Service | "
 /** With fewer requests than this, a node shows its marks only if they add something. */
 const MANY_REQUESTS = 4;
 
-/** Returns whether a node's marks say more than its speech bubble, which has the latest outcome, or than its silence. */
+/** Returns whether to draw a node's marks. A few are redundant if they match its speech bubble or, without one, all succeeded. */
 export function hasHistory(frame: NodeFrame, hasBubble: boolean): boolean {
   const marks = outcomeMarks(frame);
   const known = hasBubble ? frame.outcomes?.recent.at(-1) : "served";
