@@ -337,6 +337,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let tools: readonly string[] = [];
   let until: Micros | null = null;
   let ends: Micros | null = null;
+  let afterWin: Pick<Exercise, "afterWin"> = {};
   let pace: number | null = null;
   let solution: readonly string[] = [];
   const goals: TaskEvent[] = [];
@@ -368,6 +369,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     where: (rest) => void where.push(rest),
     until: (rest, at) => void (until = duration(rest, at)),
     ends: (rest, at) => void (ends = duration(rest, at)),
+    "after-win": (rest, at) => void (afterWin = { afterWin: duration(rest, at) }),
     pace: (rest, at) => void (pace = parsePace(rest, at)),
     solution: (rest) => void (solution = rest.split(/;\s*/)),
   });
@@ -377,6 +379,8 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     throw new LessonError(line, "“never” and “until” must be used together");
   if (until !== null && ends !== null)
     throw new LessonError(line, "“until” already ends the exercise, so remove “ends”");
+  if (until !== null && "afterWin" in afterWin)
+    throw new LessonError(line, "“until” already ends the exercise, so remove “after-win”");
   const title = section.title.slice(EXERCISE_PREFIX.length);
   return {
     title,
@@ -395,6 +399,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...(requests && { requests }),
     timers,
     ends: until ?? ends ?? defaultEnd(script),
+    ...afterWin,
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
     pace,
     solution,

@@ -220,7 +220,14 @@ export function testScenes(scenario: LessonScenario): void {
         run.seek(action.at);
         run.intervene(action);
       }
-      run.seek(task.ends);
+      // The page stops at `after-win`, so a `reject` hint that matches any later can't cancel the success.
+      const step = task.afterWin === undefined ? Infinity : Math.max(task.afterWin, 20_000);
+      while (run.time < task.ends) {
+        const { met } = attempted.status();
+        const stop = Math.min(task.ends, (met?.at ?? Infinity) + (task.afterWin ?? Infinity));
+        if (run.time >= stop) break;
+        run.seek(Math.min(stop, run.time + step));
+      }
       return attempted.status();
     };
     test("the exercise offers the tools that its solution needs", async () => {

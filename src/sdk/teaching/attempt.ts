@@ -33,10 +33,10 @@ export interface AttemptStatus {
   /** The script line of the first intervention that wasn't allowed, or null if there was none. */
   readonly forbidden: string | null;
   /**
-   * How many interventions the learner needed to reach the goal. Null if the goal hasn't been reached, if a
-   * forbidden intervention came first, or if the attempt is rejected.
+   * How many interventions the learner needed to reach the goal, and when it was reached, in simulated µs. Null if the
+   * goal hasn't been reached, if a forbidden intervention came first, or if the attempt is rejected.
    */
-  readonly met: { readonly actions: number } | null;
+  readonly met: { readonly actions: number; readonly at: Micros } | null;
   /** Whether one of the task's `reject` hints matches, which means that the attempt has failed for good. */
   readonly rejected: boolean;
   /**
@@ -172,7 +172,7 @@ export class Attempt {
 
   #checkGoal(time: Micros): void {
     if (this.#met || this.#forbidden !== null) return;
-    if (this.#observer.met(time)) this.#met = { actions: this.#actions };
+    if (this.#observer.met(time)) this.#met = { actions: this.#actions, at: time };
   }
 
   /**

@@ -267,6 +267,8 @@ export interface Task {
   readonly until: Micros | null;
   /** The time at which an unfinished attempt fails, in simulated µs. */
   readonly ends: Micros;
+  /** How long a solved attempt plays on before it stops, in simulated µs. Without this, it plays until `ends`. */
+  readonly afterWin?: Micros;
   /** The time of the solution's last intervention, in simulated µs. */
   readonly acts: Micros;
   /** The playback speed in simulated seconds per real second, or null for the default. */

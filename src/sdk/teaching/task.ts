@@ -11,7 +11,7 @@ import type { Goal } from "./goal.ts";
 import type { Task, TaskEvent } from "./scenes.ts";
 
 export function goalOf(
-  { script, goals, where, never, until }: Task,
+  { script, goals, where, never, until, ends }: Task,
   scenario: LessonScenario,
 ): Goal {
   const initial = {
@@ -26,7 +26,7 @@ export function goalOf(
     let failed = false;
     return {
       observe(event) {
-        if (failed || (until !== null && event.time > until)) return;
+        if (failed || event.time > ends) return;
         if (event.type === "intervention" && event.data.what.type === "set")
           parameters = { ...parameters, [event.data.what.parameter]: event.data.what.value };
         observeAll(conditions, event, scenario);

@@ -167,7 +167,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
   const scene: Scene = {
     ...visible,
     // Only a lesson hides link conditions. In a failing run, they can be the cause.
-    ...((!staged || staged.showsConditions) && { network: run.network }),
+    ...((!staged || staged.exercise?.showsConditions) && { network: run.network }),
     nodes: withFlaggedEntries(nodes, flagged?.entries),
     highlight: toHighlight(
       (staged ?? (shown.live === lab.live ? page.traced : null))?.light ?? null,
@@ -181,8 +181,8 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
       playing || (staged ? since : cast) === null ? run.dropped : droppedSince(run, since ?? -1),
     ...(!playing && since !== null && { trails: trailsSince(run, since) }),
     busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
-    showsAllLinks: staged?.picksLinks,
-    isExercise: staged?.picksLinks !== undefined,
+    showsAllLinks: staged?.exercise?.picksLinks,
+    isExercise: staged?.exercise !== undefined,
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,

@@ -10,6 +10,9 @@ export interface Item {
   readonly pinned?: boolean;
 }
 
+type MovingBox = Record<"x" | "y", number>;
+
+const AXES = ["x", "y"] as const;
 const ROUNDS = 80;
 const MAX_ROWS = 10;
 /** Limited stretching stops this far from the edge, which leaves room for an outline around the nodes. */
@@ -21,7 +24,7 @@ const EDGE = 20;
  */
 export function fitInto(items: readonly Item[], area: Box, stretch: number): Item[] {
   const fills = stretch === Infinity;
-  const [xs, ys] = (["x", "y"] as const).map((axis) => {
+  const [xs, ys] = AXES.map((axis) => {
     const size = axis === "x" ? "width" : "height";
     const values = items.map(({ hint }) => hint[axis]);
     const [min, max] = [Math.min(...values), Math.max(...values)];
@@ -44,8 +47,20 @@ export function fitInto(items: readonly Item[], area: Box, stretch: number): Ite
   return items.map((item, i) => ({ ...item, hint: { x: xs![i]!, y: ys![i]! } }));
 }
 
-/** Pushes overlapping items apart until they are `gap` apart and inside `area`. Returns null if that fails. */
-export function separate(items: readonly Item[], area: Box, gap: number): Point[] | null {
+/** Items whose hints are at most this far apart along an axis are meant to line up. */
+const ALIGNED = 14;
+
+/**
+ * Pushes overlapping items apart until they are `gap` apart and inside `area`. Returns null if that fails.
+ *
+ * @param keepsLines Whether the items that share a row or a column move together, so that it stays straight.
+ */
+export function separate(
+  items: readonly Item[],
+  area: Box,
+  gap: number,
+  keepsLines = false,
+): Point[] | null {
   if (items.some(({ extent }) => extent.width > area.width || extent.height > area.height))
     return null;
   const boxes = items.map(({ hint, extent, pinned = false }) => ({
@@ -53,13 +68,37 @@ export function separate(items: readonly Item[], area: Box, gap: number): Point[
     x: hint.x + extent.x,
     y: hint.y + extent.y,
     pinned,
+    /** The boxes that move with this one along each axis, which are its column and its row. */
+    lines: { x: [] as MovingBox[], y: [] as MovingBox[] },
   }));
-  for (let round = 0; round < ROUNDS; round++) {
-    for (const box of boxes) {
-      box.x = Math.max(area.x, Math.min(area.x + area.width - box.width, box.x));
-      box.y = Math.max(area.y, Math.min(area.y + area.height - box.height, box.y));
+  for (const axis of AXES)
+    for (const [i, box] of boxes.entries()) {
+      const offset = (j: number): number => items[j]!.hint[axis] - items[i]!.hint[axis];
+      const first = boxes.findIndex(
+        (other, j) =>
+          j === i ||
+          (keepsLines && other.lines[axis][0] === other && Math.abs(offset(j)) <= ALIGNED),
+      );
+      box[axis] += offset(first);
+      box.lines[axis] = boxes[first]!.lines[axis];
+      box.lines[axis].push(box);
     }
+  const move = (box: (typeof boxes)[number], axis: "x" | "y", by: number): void => {
+    for (const other of box.lines[axis]) other[axis] += by;
+  };
+  for (let round = 0; round < ROUNDS; round++) {
     let moved = false;
+    for (const box of boxes)
+      for (const axis of AXES) {
+        const size = axis === "x" ? "width" : "height";
+        const inside = Math.max(
+          area[axis],
+          Math.min(area[axis] + area[size] - box[size], box[axis]),
+        );
+        // Moving a line can push another of its boxes out of the area.
+        moved ||= keepsLines && Math.abs(inside - box[axis]) > 0.5;
+        move(box, axis, inside - box[axis]);
+      }
     for (const [i, a] of boxes.entries()) {
       for (let j = i + 1; j < boxes.length; j++) {
         const b = boxes[j]!;
@@ -73,12 +112,13 @@ export function separate(items: readonly Item[], area: Box, gap: number): Point[
         moved = true;
         // A pair that is still stuck after many rounds tries the axis with more room instead of the shorter way out.
         const stuck = round > ROUNDS / 3 && round % 8 === 0;
-        const axis = (stuck ? area.width > area.height * 1.3 : overX < overY) ? "x" : "y";
+        const prefersX = stuck ? area.width > area.height * 1.3 : overX < overY;
+        const axis = a.lines.y === b.lines.y || (prefersX && a.lines.x !== b.lines.x) ? "x" : "y";
         const push =
           axis === "x" ? (overX + 1) * (dx < 0 ? -1 : 1) : (overY + 1) * (dy < 0 ? -1 : 1);
         const share = a.pinned ? 0 : b.pinned ? 1 : 0.5;
-        a[axis] -= push * share;
-        b[axis] += push * (1 - share);
+        move(a, axis, -push * share);
+        move(b, axis, push * (1 - share));
       }
     }
     if (!moved)

@@ -92,6 +92,8 @@ interface Attempt {
   readonly gap: number;
   /** Whether nodes may end up far from their hints. */
   readonly free?: boolean;
+  /** Whether the attempt fails unless the hints' rows and columns stay straight. */
+  readonly straight?: boolean;
 }
 
 /** A lesson's scene with at most this many nodes is drawn larger, if they can stay far enough apart for labeled messages. */
@@ -128,6 +130,22 @@ function attemptsFor(count: number, width: number, height: number, presenter: bo
     { detail: "brief", scale: 1, gap: 1, free: true },
     { detail: "small", scale: 1, gap: 1, free: true },
   ];
+}
+
+/**
+ * Precedes each attempt with those that keep rows and columns straight and are nearly as generous. A crooked row is
+ * worse than nodes that are a sixth smaller.
+ */
+function preferStraight(attempts: readonly Attempt[]): Attempt[] {
+  const straight = attempts.map((attempt) => ({ ...attempt, free: false, straight: true }));
+  const ordered = attempts.flatMap((attempt) => [
+    ...straight.filter(
+      ({ detail, scale, gap }) =>
+        detail === attempt.detail && scale * 1.2 >= attempt.scale && gap * 4 >= attempt.gap,
+    ),
+    attempt,
+  ]);
+  return [...new Set(ordered)];
 }
 
 /** The latest layouts with their inputs. A phone tries several heights for a scene, and the canvas then needs one of them. */
@@ -171,7 +189,9 @@ function computeLayout(
   const toCanvas = ({ x, y }: Point): Point => ({ x: x * width, y: y * height });
   const attempts =
     nodes.length > MAX_BODIES ? [] : attemptsFor(nodes.length, width, height, presenter);
-  for (const { detail, scale, gap, free = false } of attempts) {
+  // A phone has no room to spare, and a ring has no rows.
+  for (const attempt of width < NARROW || seats ? attempts : preferStraight(attempts)) {
+    const { detail, scale, gap } = attempt;
     const anatomies = nodes.map((node) => anatomyOf(node, nameOf(node.id), detail));
     const extents = anatomies.map(({ footprint }) => placeBox(footprint, { x: 0, y: 0 }, scale));
     const itemsAt = (places: readonly Point[]): Item[] =>
@@ -185,7 +205,7 @@ function computeLayout(
     );
     const ring = seats && aroundRing(nodes, choices[0]!, seats, area, { detail, scale });
     if (ring === null) continue;
-    const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, gap, free);
+    const points = ring ? separate(ring.items, area, gap / 4) : closest(choices, area, attempt);
     if (!points) continue;
     let users = 0;
     const positions = nodes.map(({ id, kind, look }, i): NodePosition => {
@@ -265,11 +285,12 @@ function placesFor(nodes: readonly NodeInfo[], narrow: boolean): Point[][] {
 function closest(
   choices: readonly Item[][],
   area: Box,
-  gap: number,
-  free: boolean,
+  { gap, free, straight }: Attempt,
 ): Point[] | null {
+  const pinned = choices[0]!.some((item) => item.pinned);
+  if (pinned && straight) return null;
   const solved = choices.flatMap((items) => {
-    const points = separate(items, area, gap);
+    const points = separate(items, area, gap, straight);
     if (!points) return [];
     return [
       { points, moved: points.reduce((sum, point, i) => sum + distance(point, items[i]!.hint), 0) },
@@ -278,7 +299,6 @@ function closest(
   // An arrangement that moves the nodes far no longer has the shape that the lesson intended.
   const limit = choices[0]!.length * Math.max(area.width, area.height) * 0.06;
   const [best] = solved.filter(({ moved }) => moved <= limit).toSorted((a, b) => a.moved - b.moved);
-  const pinned = choices[0]!.some((item) => item.pinned);
   if (best || pinned) return (best ?? solved[0])?.points ?? null;
   return free ? packRows(choices[0]!, area, gap) : null;
 }

@@ -1,9 +1,17 @@
 /** Draws links. The idle links of a mesh fade, and faulty links stand out. */
 import type { NetworkFrame } from "../../worker/messages/frame.ts";
-import { circle, drawLabel, type DrawContext } from "./draw-context.ts";
+import { circle, type DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
-import { boxAround, boxesOverlap, isInside, union, type Box, type Point } from "./geometry.ts";
-import { MIN_FONT_SIZE, Pen } from "./kit/pen.ts";
+import {
+  boxAround,
+  boxesOverlap,
+  grow,
+  isInside,
+  union,
+  type Box,
+  type Point,
+} from "./geometry.ts";
+import { Pen } from "./kit/pen.ts";
 import { headingOn, isCut, pointOn, type LinkPath, type PairState } from "./link-paths.ts";
 
 /** Draws the links, batching those with the same style into one canvas path. */
@@ -73,8 +81,7 @@ export function drawLinks(
     const state = states.get(path.pair.key);
     if (!state) continue;
     if (paths.length <= 120) drawGates(ctx, palette, r, path, state, paths.length > 16);
-    if (state.altered === null || isCut(path.pair, state)) continue;
-    drawAltered(ctx, palette, r, path, altered.length <= MAX_ALTERED_LABELS ? state.altered : null);
+    if (state.altered !== null && !isCut(path.pair, state)) drawAltered(ctx, palette, r, path);
   }
 }
 
@@ -107,11 +114,16 @@ export function trace(ctx: DrawContext, path: LinkPath): void {
 /** The length of the pieces in which a link is tested against text, in pixels. */
 const PIECE = 10;
 
-/** Adds a link's curve to the current path, leaving out the pieces that would cross one of the boxes. */
-export function traceAround(ctx: DrawContext, path: LinkPath, boxes: readonly Box[]): void {
+/** Adds a link's curve to the current path, leaving out the pieces within `margin` px of one of the boxes. */
+export function traceAround(
+  ctx: DrawContext,
+  path: LinkPath,
+  boxes: readonly Box[],
+  margin = 0,
+): void {
   const corners = [path.from, path.control, path.control2 ?? path.control, path.to];
   const bounds = union(corners.map((point) => boxAround(point, 2, 2)));
-  const near = boxes.filter((box) => boxesOverlap(box, bounds));
+  const near = boxes.map((box) => grow(box, margin)).filter((box) => boxesOverlap(box, bounds));
   const pieces = Math.ceil(path.length / PIECE);
   let drawing = false;
   for (let i = 0; i <= pieces; i++) {
@@ -292,48 +304,10 @@ function drawGates(
   }
 }
 
-/** Returns the box and font for the label on a link whose conditions (such as latency or loss) the user has changed. */
-export function alteredLabel(
-  ctx: DrawContext,
-  palette: Palette,
-  r: number,
-  path: LinkPath,
-  text: string,
-): { readonly box: Box; readonly font: string } {
-  const fontSize = Math.max(MIN_FONT_SIZE, Math.min(15, r * 0.24));
-  const font = `450 ${fontSize}px ${palette.mono}`;
-  ctx.font = font;
-  const width = Math.ceil(ctx.measureText(text).width + fontSize);
-  const height = Math.ceil(fontSize * 1.7);
-  const p = pointOn(path, path.anchor);
-  return { box: { x: p.x - width / 2, y: p.y + Math.min(11, r * 0.19) + 3, width, height }, font };
-}
-
-/**
- * The maximum number of links that get a label for changed conditions, such as latency. With more, only icons are
- * drawn.
- */
-export const MAX_ALTERED_LABELS = 6;
-
-/** Draws a wave icon on a link whose latency, loss, or ordering the user has changed, with an optional label. */
-function drawAltered(
-  ctx: DrawContext,
-  palette: Palette,
-  r: number,
-  path: LinkPath,
-  text: string | null,
-): void {
+/** Draws a wave icon on a link whose latency, loss, or ordering the user has changed. */
+function drawAltered(ctx: DrawContext, palette: Palette, r: number, path: LinkPath): void {
   const p = pointOn(path, path.anchor);
   const size = Math.max(6, Math.min(11, r * 0.19));
-  if (text !== null) {
-    const { box, font } = alteredLabel(ctx, palette, r, path, text);
-    drawLabel(ctx, palette, box, text, {
-      font,
-      ink: palette.ink2,
-      edge: palette.unknown,
-      round: 5,
-    });
-  }
   ctx.beginPath();
   circle(ctx, p.x, p.y, size);
   ctx.fillStyle = palette.surface;

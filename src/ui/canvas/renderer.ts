@@ -8,14 +8,7 @@ import type { DrawContext } from "./draw-context.ts";
 import type { Palette } from "./colors.ts";
 import { boxAround, boxesOverlap, type Box, type Point } from "./geometry.ts";
 import { nodesNear, repaintBox, type Layout } from "./layout.ts";
-import {
-  alteredLabel,
-  conditionsText,
-  drawLinks,
-  MAX_ALTERED_LABELS,
-  trace,
-  traceAround,
-} from "./links.ts";
+import { conditionsText, drawLinks, trace, traceAround } from "./links.ts";
 import {
   crossOf,
   drawFewMessages,
@@ -31,6 +24,7 @@ import {
   type Tag,
 } from "./messages.ts";
 import { compactNodeLabel } from "./compact-nodes.ts";
+import { drawConditionLabels, placeConditionLabels } from "./condition-labels.ts";
 import { drawBreaker } from "./kit/breaker.ts";
 import { lazyParts } from "./kit/lazy-parts.ts";
 import { Pen } from "./kit/pen.ts";
@@ -317,6 +311,7 @@ export class Renderer {
     }
     drawLinks(ctx, palette, plan.layout.r, highlighted, plan.states);
     drawArrows(ctx, palette, plan.layout, scene);
+    drawConditionLabels(ctx, palette, plan);
     if (scene.hashRing)
       lazyParts.ring?.drawHashRing(pen, scene.hashRing, plan.layout, labelBoxes(ctx, renderFrame));
     plan.decor?.drawLabels(pen);
@@ -506,14 +501,8 @@ function drawDynamicLayer(
 /** Returns the boxes of the labels in the backdrop. */
 function labelBoxes(ctx: DrawContext, { scene, plan, palette }: RenderFrame): Box[] {
   const { layout, boundary } = plan;
-  const altered = plan.shown.flatMap((path) => {
-    const text = plan.states.get(path.pair.key)?.altered ?? null;
-    return text === null ? [] : [{ path, text }];
-  });
   return [
-    ...(altered.length <= MAX_ALTERED_LABELS ? altered : []).map(
-      ({ path, text }) => alteredLabel(ctx, palette, layout.r, path, text).box,
-    ),
+    ...placeConditionLabels(ctx, palette, plan).map(({ box }) => box),
     ...(lazyParts.outlines?.placeOutlineLabels(ctx, palette, layout, scene.outlines) ?? []),
     ...(boundary?.label ? [boundaryLabelBox(boundary.label, layout)] : []),
   ];

@@ -68,7 +68,7 @@ const status = (unfit: string | null, actions: number): AttemptStatus => ({
   unfit,
   actions,
   forbidden: null,
-  met: { actions },
+  met: { actions, at: 0 },
   rejected: false,
   hint: null,
 });

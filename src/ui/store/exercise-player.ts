@@ -63,6 +63,7 @@ export class ExercisePlayer {
         this.#starter.moved();
       if (status.type === "task" && status.rejected) this.#starter.cancel();
       if (status.type === "task" && own) state.setState({ exercise: { ...own, status } });
+      this.#stopIfOver();
       const { id, scene, exercise } = state.getState();
       if (id !== null && exercise?.status?.met && !exercise.isShown)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
@@ -70,6 +71,7 @@ export class ExercisePlayer {
     lab.live.subscribe(({ time, packets }) => {
       this.#setPace(time);
       this.#showLinks(packets);
+      this.#stopIfOver();
     });
   }
 
@@ -121,8 +123,10 @@ export class ExercisePlayer {
         ways: new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]),
         since: began,
         busy: undefined,
-        picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
-        showsConditions: task.tools.includes("latency"),
+        exercise: {
+          picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
+          showsConditions: task.tools.includes("latency"),
+        },
         light: null,
         shows: beside ? null : shows,
         board: task.board === undefined ? board : task.board,
@@ -165,6 +169,27 @@ export class ExercisePlayer {
     this.session.lab.page.setState({ staged: { ...staged, ways } });
   }
 
+  /** The last moment of the current attempt, in simulated µs. It's infinite outside an exercise. */
+  get #end(): number {
+    const { lesson, scene, exercise } = this.session.state.getState();
+    const task = exercise && lesson?.scenes[scene]?.turn;
+    if (!task) return Infinity;
+    return Math.min(
+      task.ends,
+      (exercise.status?.met?.at ?? Infinity) + (task.afterWin ?? Infinity),
+    );
+  }
+
+  /** Pauses an attempt that is over. A frame can overshoot the end, so this goes back to show the same picture every time. */
+  #stopIfOver(): void {
+    const { playbackControls, live } = this.session.lab;
+    const isLate = live.getState().time > this.#end;
+    const { exercise } = this.session.state.getState();
+    if (!playbackControls.playing || !(isLate || exercise?.status?.rejected)) return;
+    playbackControls.pause();
+    if (isLate) void playbackControls.seek(this.#end + 1);
+  }
+
   /** Sets an exercise's speed: slow while there is something to do or watch, and faster afterward. */
   #setPace(time: number): void {
     const { lesson, scene, exercise } = this.session.state.getState();
@@ -200,9 +225,8 @@ export class ExercisePlayer {
 
   /** Plays or pauses the exercise, or rewinds it if its time is up or the attempt was rejected. */
   async toggle(): Promise<void> {
-    const { lesson, scene, exercise } = this.session.state.getState();
-    const ends = lesson?.scenes[scene]?.turn?.ends ?? Infinity;
-    if (this.session.lab.live.getState().time > ends || exercise?.status?.rejected)
+    const { exercise } = this.session.state.getState();
+    if (this.session.lab.live.getState().time > this.#end || exercise?.status?.rejected)
       await this.goBack();
     else this.session.lab.playbackControls.toggle();
   }

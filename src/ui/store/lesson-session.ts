@@ -91,7 +91,7 @@ export interface LessonPlayerDependencies {
   readonly tools: Pick<ToolActions, "setTool">;
   readonly playbackControls: Pick<
     PlaybackControls,
-    "play" | "playTo" | "pause" | "seek" | "toggle"
+    "play" | "playing" | "playTo" | "pause" | "seek" | "toggle"
   >;
 }
 

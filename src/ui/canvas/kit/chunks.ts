@@ -1,11 +1,9 @@
 /** Draws partial sums as jars. Each node that has added to a sum fills one band of its jar, in that node's color. */
-import type { Parts } from "../../../worker/messages/frame.ts";
 import { inkColor } from "../colors.ts";
 import type { Box } from "../geometry.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
+import { describeChunks, type Chunks } from "./describe.ts";
 import type { Pen } from "./pen.ts";
-
-type Chunks = NonNullable<Parts["chunks"]>;
 
 /** Draws `count` jars, each with its sum below it. Without `chunks`, they're empty. */
 export function drawChunks(pen: Pen, slot: Box, count: number, chunks: Chunks | undefined): void {
@@ -28,11 +26,4 @@ export function drawChunks(pen: Pen, slot: Box, count: number, chunks: Chunks | 
     pen.text(text, jar.x + jar.width / 2, jar.y + height + 9, { ...style, max: step });
   }
   if (chunks && sums.length > 0) pen.sign(slot, describeChunks(chunks));
-}
-
-export function describeChunks({ contributors, sums }: Chunks): string {
-  const parts = sums.map(
-    ({ text, sources }) => `${text} from ${sources.length} of ${contributors} nodes`,
-  );
-  return `sums ${parts.join("; ")}`;
 }

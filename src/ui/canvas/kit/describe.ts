@@ -1,12 +1,14 @@
 /** Describes a node's parts in words, for screen readers. */
-import type { NodeFrame } from "../../../worker/messages/frame.ts";
-import { describeChunks } from "./chunks.ts";
+import type { NodeFrame, Parts } from "../../../worker/messages/frame.ts";
 import { lieOf } from "./draw-node.ts";
 import { describeThreads, rowText } from "./insides.ts";
-import { describePods } from "./pods.ts";
-import { describeRowLock } from "./locked-rows.ts";
 import { describeCertificate, describeLock } from "./props.ts";
 import { endOf, readerText } from "./tapes.ts";
+
+export type Row = NonNullable<Parts["rows"]>[number];
+export type RowLock = NonNullable<Row["locks"]>[number];
+export type Pod = NonNullable<Parts["pods"]>[number];
+export type Chunks = NonNullable<Parts["chunks"]>;
 
 export function describeParts(frame: NodeFrame, nameOf: (id: string) => string): string[] {
   const { view, outcomes } = frame;
@@ -60,4 +62,21 @@ export function describeParts(frame: NodeFrame, nameOf: (id: string) => string):
     outcomes &&
       `recent requests: ${count("served")} served; ${count("degraded")} degraded; ${count("failed")} failed`,
   ].filter((part) => typeof part === "string");
+}
+
+/** Describes one lock or request for a tooltip or a screen reader. */
+export function describeRowLock(row: Row, { name, mode, waiting }: RowLock): string {
+  return `${name} ${waiting ? "waits for" : "holds"} the ${mode} lock on ${row.key ?? rowText(row)}`;
+}
+
+function describePods(pods: readonly Pod[]): string {
+  if (pods.length === 0) return "no pods";
+  return `pods ${pods.map(({ text, state }) => `${text} ${state}`).join("; ")}`;
+}
+
+export function describeChunks({ contributors, sums }: Chunks): string {
+  const parts = sums.map(
+    ({ text, sources }) => `${text} from ${sources.length} of ${contributors} nodes`,
+  );
+  return `sums ${parts.join("; ")}`;
 }

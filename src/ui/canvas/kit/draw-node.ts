@@ -16,11 +16,9 @@ import {
   drawServer,
   type Finish,
 } from "./bodies.ts";
-import { drawChunks } from "./chunks.ts";
 import { drawEmblem } from "./emblems.ts";
 import { drawCells, drawQueue, drawRows, drawThreads } from "./insides.ts";
 import { lazyParts } from "./lazy-parts.ts";
-import { drawLockedRows } from "./locked-rows.ts";
 import { lookOf } from "./looks.ts";
 import { drawBackMarks, drawMarks } from "./marks.ts";
 import { Pen, type Dial, type Sign } from "./pen.ts";
@@ -34,7 +32,6 @@ import {
   speechOf,
 } from "./people.ts";
 import { drawPhotos } from "./photos.ts";
-import { drawPods } from "./pods.ts";
 import {
   drawBucket,
   drawCertificate,
@@ -277,7 +274,10 @@ function drawInsides(
   }
   if (slots.cells && hasCells) drawCells(pen, slots.cells, view.cells, down);
   if (slots.rows && room.rowLocks)
-    drawLockedRows(pen, slots.rows, view.rows ?? [], { count: room.rows!, down });
+    lazyParts.rowLocks?.drawLockedRows(pen, slots.rows, view.rows ?? [], {
+      count: room.rows!,
+      down,
+    });
   else if (slots.rows)
     drawRows(pen, slots.rows, view.rows ?? [], {
       count: room.rows!,
@@ -292,9 +292,9 @@ function drawInsides(
       quiet: quiet === true,
       placeholder: kind !== "user",
     });
-  if (slots.chunks) drawChunks(pen, slots.chunks, room.chunks!, view.chunks);
+  if (slots.chunks) lazyParts.chunks?.drawChunks(pen, slots.chunks, room.chunks!, view.chunks);
   if (slots.threads && view.threads) drawThreads(pen, slots.threads, view.threads);
-  if (slots.pods) drawPods(pen, slots.pods, view.pods ?? [], room.pods!);
+  if (slots.pods) lazyParts.pods?.drawPods(pen, slots.pods, view.pods ?? [], room.pods!);
   if (slots.tapes && view.tapes)
     drawTapes(pen, anatomy, view.tapes, { range, slide, down, plain: quiet });
   // A small user has no bubble, but its margin has room for the latest outcome.

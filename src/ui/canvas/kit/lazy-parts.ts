@@ -1,7 +1,12 @@
 /** Loads the parts of the kit that only some scenes use. Until a part arrives, the canvas is drawn without it. */
 import { keepTrying } from "../../../loading/download.ts";
+import type { Room } from "../../../worker/messages/frame.ts";
 import { hasMap, type Scene } from "../scene.ts";
 import { hasEmblem, loadEmblem } from "./emblems.ts";
+
+function hasRoomFor(part: keyof Room): (scene: Scene) => boolean {
+  return ({ manifest }) => manifest.nodes.some(({ room }) => room?.[part]);
+}
 
 const PARTS = {
   map: { isUsed: hasMap, load: () => import("./world-map.ts") },
@@ -9,10 +14,10 @@ const PARTS = {
     isUsed: ({ hashRing }: Scene) => hashRing !== undefined,
     load: () => import("./hash-ring.ts"),
   },
-  subjects: {
-    isUsed: ({ manifest }: Scene) => manifest.nodes.some(({ room }) => room?.photos),
-    load: () => import("./photo-subjects.ts"),
-  },
+  subjects: { isUsed: hasRoomFor("photos"), load: () => import("./photo-subjects.ts") },
+  rowLocks: { isUsed: hasRoomFor("rowLocks"), load: () => import("./locked-rows.ts") },
+  pods: { isUsed: hasRoomFor("pods"), load: () => import("./pods.ts") },
+  chunks: { isUsed: hasRoomFor("chunks"), load: () => import("./chunks.ts") },
   trails: {
     isUsed: ({ trails, packets }: Scene) =>
       trails !== undefined && trails.length + packets.size > 0,

@@ -1,12 +1,9 @@
 /** Draws a lock table: each row of a database, followed by the locks on it and the requests that wait for one. */
-import type { Parts } from "../../../worker/messages/frame.ts";
 import { inkColor } from "../colors.ts";
 import type { Box } from "../geometry.ts";
 import { drawConflict, rowText } from "./insides.ts";
+import { describeRowLock, type Row, type RowLock } from "./describe.ts";
 import type { Pen } from "./pen.ts";
-
-type Row = NonNullable<Parts["rows"]>[number];
-type RowLock = NonNullable<Row["locks"]>[number];
 
 const GAP = 4;
 const ICON_WIDTH = 14;
@@ -60,9 +57,4 @@ function drawIcon(pen: Pen, { waiting }: RowLock, color: string): void {
   if (waiting) return pen.path("M-4 -6 L4 -6 L-4 6 L4 6 Z", { stroke: color, width: 1.5 });
   pen.path("M-3 -1 L-3 -3 C-3 -7.5 3 -7.5 3 -3 L3 -1", { stroke: color, width: 1.6 });
   pen.rect({ x: -5, y: -1.5, width: 10, height: 7.5 }, 1.5, { fill: color });
-}
-
-/** Describes one lock or request for a tooltip or a screen reader. */
-export function describeRowLock(row: Row, { name, mode, waiting }: RowLock): string {
-  return `${name} ${waiting ? "waits for" : "holds"} the ${mode} lock on ${row.key ?? rowText(row)}`;
 }

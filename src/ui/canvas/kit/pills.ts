@@ -181,12 +181,10 @@ export function drawStreams(
   ctx.lineCap = "butt";
   for (const [path, own] of streams) {
     if (!path || own.length < MIN_STREAM) continue;
+    const width = Math.min(26, 8 + own.length * 0.7) * plan.layout.scale;
     ctx.beginPath();
-    traceAround(ctx, path, occupied);
-    pen.paint({
-      stroke: messageColor(pen.palette, own[0]!),
-      width: Math.min(26, 8 + own.length * 0.7) * plan.layout.scale,
-    });
+    traceAround(ctx, path, occupied, width / 2);
+    pen.paint({ stroke: messageColor(pen.palette, own[0]!), width });
   }
   ctx.globalAlpha = 1;
 }

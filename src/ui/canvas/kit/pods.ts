@@ -1,10 +1,8 @@
 /** Draws the pods that a scheduler has placed on a machine. Each state has its own mark, so color isn't the only cue. */
-import type { Parts } from "../../../worker/messages/frame.ts";
 import { inkColor } from "../colors.ts";
 import { boxAround, centerOf, type Box } from "../geometry.ts";
+import type { Pod } from "./describe.ts";
 import { DASHED, type Pen } from "./pen.ts";
-
-type Pod = NonNullable<Parts["pods"]>[number];
 
 /** Draws a row of `count` slots, and fills the first ones with pods. */
 export function drawPods(pen: Pen, slot: Box, pods: readonly Pod[], count: number): void {
@@ -59,8 +57,3 @@ const MARKS = {
   ready: "M-3.5 0 L-1 2.8 L3.5 -2.8",
   failing: "M-2.8 -2.8 L2.8 2.8 M2.8 -2.8 L-2.8 2.8",
 };
-
-export function describePods(pods: readonly Pod[]): string {
-  if (pods.length === 0) return "no pods";
-  return `pods ${pods.map(({ text, state }) => `${text} ${state}`).join("; ")}`;
-}

@@ -1,5 +1,5 @@
 import { ChevronLeft, Flag, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
-import { useEffect, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
@@ -129,11 +129,6 @@ function ExerciseControls() {
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;
   const failed = !met && (late || status?.rejected === true);
-  // A solved exercise stops at its deadline too, so that the picture shows why it worked.
-  const isOver = failed || late;
-  useEffect(() => {
-    if (isOver) lab.playbackControls.pause();
-  }, [isOver, lab]);
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
   const message = met

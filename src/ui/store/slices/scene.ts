@@ -15,10 +15,8 @@ export interface SceneView {
   readonly since: number | null;
   /** For each run, the link directions that carry a message during the current step, or that the step highlights. */
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
-  /** Whether the learner clicks links in the current exercise. It's undefined outside an exercise. */
-  readonly picksLinks?: boolean;
-  /** Set during an exercise in which the learner changes the links' latencies. */
-  readonly showsConditions?: boolean;
+  /** Set during an exercise. It says whether the learner clicks links, and whether they change the links' latencies. */
+  readonly exercise?: { readonly picksLinks: boolean; readonly showsConditions: boolean };
   /** The names of the figures beside the text. */
   readonly figures: readonly string[];
   /** The name of the figure that replaces the canvas, if there is one. */
