@@ -202,8 +202,8 @@ export function bestContrast(background: string, inks: readonly string[]): strin
 /** Returns a color itself if white text is readable on it. Otherwise, it's brightened to go under dark text. */
 export function fillFor(color: string): string {
   if (1.05 / (luminance(color) + 0.05) >= 4.5) return color;
-  const bright = formatRgb(channelsOf(color).map((value) => Math.min(255, value * 1.25)));
-  return mix(bright, "#fff", 0.24);
+  const bright = formatRgb(channelsOf(color).map((value) => Math.min(255, value * 1.14)));
+  return mix(bright, "#fff", 0.34);
 }
 
 /** Returns a color's WCAG relative luminance, from 0 to 1. */

@@ -1,7 +1,7 @@
 /** Tracks which nodes and link directions a lesson's scene highlights. Other links and messages are dimmed. */
 import { mix } from "./rgb.ts";
 import type { Palette } from "./colors.ts";
-import { boxAround, grow } from "./geometry.ts";
+import { boxAround } from "./geometry.ts";
 import type { Pen } from "./kit/pen.ts";
 import type { Layout, NodePosition } from "./layout.ts";
 
@@ -19,7 +19,7 @@ export interface Highlight {
 }
 
 /** How far the color of a dimmed link or message is blended into the background, from 0 to 1. */
-const DIM_AMOUNT = 0.5;
+const DIM_AMOUNT = 0.42;
 
 /**
  * Returns the nodes that get a spotlight. If all of them are highlighted, none stands out, so none gets one. The same
@@ -35,15 +35,15 @@ export function spotlitNodes(highlight: Highlight | null, { positions }: Layout)
     : all.filter(isLit);
 }
 
-/** Draws a flat patch of light behind a node. It ends above the node's name or status line, which clears its background. */
+/** Draws a glow behind a node. It fades out above the node's name or status line, which clears its background. */
 export function drawSpotlight(pen: Pen, { x, box, anatomy, scale }: NodePosition): void {
-  const margin = (anatomy?.detail === "full" ? 9 : 6) * scale;
-  const paint = { fill: pen.palette.spotlight };
+  const reach = (anatomy?.detail === "full" ? 17 : 10) * scale;
+  const { spotlight } = pen.palette;
   if (anatomy && !anatomy.slots.name)
-    return pen.rect(grow(box, margin), (anatomy.kind === "database" ? 3 : 2) * margin, paint);
-  const size = box.height + 2 * margin;
-  const y = box.y + box.height / 2 - (anatomy ? margin / 2 : 0);
-  pen.rect(boxAround({ x, y }, Math.max(size, box.width + 2 * margin), size), size, paint);
+    return pen.glow(box, (anatomy.kind === "database" ? 26 : 10) * scale, reach, spotlight);
+  const y = box.y + box.height / 2 - (anatomy ? reach / 2 : 0);
+  const size = box.height;
+  pen.glow(boxAround({ x, y }, Math.max(size, box.width), size), size, reach, spotlight);
 }
 
 /** Returns whether a link direction is highlighted, either explicitly or because both of its nodes are highlighted. */

@@ -489,7 +489,7 @@ function drawDynamicLayer(
       ctx,
       palette,
       tags,
-      [...occupied, ...keys.plates, ...movingBoxes(rest, size)],
+      [...occupied, ...pen.plates, ...keys.plates, ...movingBoxes(rest, size)],
       layout,
       size,
     );

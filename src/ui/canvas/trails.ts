@@ -20,6 +20,8 @@ const MAX_TRAILS = { roomy: 8, exercise: 6, crowded: 4 };
 const ORDINALS = ["1st", "2nd", "3rd", "4th"];
 /** The distance between the points of an arrow, in px. */
 const STEP = 6;
+/** The fewest points in a piece of an arrow. */
+const MIN_STOPS = 5;
 
 /** How far an arrow is from its link, in px, if it's alone, beside another arrow, across from a message in flight, or on that message's side. */
 const OFFSETS = { alone: 0, paired: 8, oncoming: 15, passing: 23 };
@@ -89,14 +91,20 @@ function stopsAlong(
   occupied: readonly Box[],
 ): (Stop | null)[] {
   const count = Math.ceil((path.length * (1 - start)) / STEP) || 1;
-  return Array.from({ length: count + 1 }, (_, i) => {
+  const stops = Array.from({ length: count + 1 }, (_, i) => {
     const stop = alongLink(path, from, start + ((1 - start) * i) / count, offset);
     const around = boxAround(stop.at, 18 * scale, 18 * scale);
     return occupied.some((box) => boxesOverlap(box, around)) ? null : stop;
   });
+  // A short piece between two obstacles would look like a stray mark or a loose arrowhead.
+  const startsPiece = (i: number): boolean =>
+    i >= 0 && stops.slice(i, i + MIN_STOPS).filter(Boolean).length === MIN_STOPS;
+  return stops.map((stop, i) =>
+    Array.from({ length: MIN_STOPS }, (_, back) => i - back).some(startsPiece) ? stop : null,
+  );
 }
 
-/** Draws an arrow through the stops, unless there are too few. Returns the stops that it used. */
+/** Draws an arrow through the stops, and keeps labels off its head. Returns the stops that it used. */
 function drawArrow(
   pen: Pen,
   stops: readonly (Stop | null)[],
@@ -104,7 +112,7 @@ function drawArrow(
 ): Stop[] {
   const { ctx } = pen;
   const free = stops.filter((stop) => stop !== null);
-  if (free.length < 5) return [];
+  if (free.length === 0) return [];
   const { at, heading } = free.at(-1)!;
   ctx.beginPath();
   // The line stops one point early, inside the arrowhead, which keeps the tip sharp.
@@ -117,6 +125,7 @@ function drawArrow(
   if (!isAhead) pen.disc(free[0]!.at.x, free[0]!.at.y, 3.6 * scale, { fill: color });
   const tip = { x: at.x + heading.x * 5 * scale, y: at.y + heading.y * 5 * scale };
   drawArrowhead(ctx, tip, heading, (isAhead ? 10 : 14) * scale, color, !isAhead);
+  if (!isAhead) pen.plates.push(boxAround(at, 14 * scale, 14 * scale));
   return free;
 }
 

@@ -2,7 +2,7 @@
 import type { NodeFrame, Parts } from "../../../worker/messages/frame.ts";
 import { inkColor } from "../colors.ts";
 import { grow, type Box } from "../geometry.ts";
-import { DASHED, type Pen } from "./pen.ts";
+import type { Pen } from "./pen.ts";
 
 type Row = NonNullable<Parts["rows"]>[number];
 
@@ -10,7 +10,7 @@ export function rowText({ key, value, text }: Row): string {
   return text ?? (key === undefined ? value : `${key} = ${value}`);
 }
 
-/** Draws up to `count` rows. With `placeholders`, an unused row is a dashed outline, as in an empty cache. */
+/** Draws up to `count` rows. With `placeholders`, an unused row is an empty slot, as in an empty cache. */
 export function drawRows(
   pen: Pen,
   slot: Box,
@@ -55,8 +55,7 @@ export function drawRows(
         weight: 500,
         color: pen.palette.ink2,
       });
-    } else if (!outside || placeholders)
-      pen.rect(box, 7, { stroke: pen.palette.hairline, width: 1.5, dash: DASHED });
+    } else if (!outside || placeholders) pen.vacancy(box, 7);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Draws the marks that show a node's state: crown, horns, badge, timer ring, and the signs for faults. */
 import type { Face, NodeFrame } from "../../../worker/messages/frame.ts";
 import { termColor } from "../colors.ts";
-import { boxAround, grow, type Point } from "../geometry.ts";
+import { boxAround, type Point } from "../geometry.ts";
 import type { Anatomy } from "./anatomy.ts";
 import type { Pen } from "./pen.ts";
 
@@ -14,14 +14,10 @@ export function drawBackMarks(
   frame: NodeFrame,
   inViolation: boolean,
 ): void {
-  const { broken, brokenSoft, tone } = pen.palette;
+  const { broken, tone } = pen.palette;
   if (inViolation) {
-    const round = kind === "user" ? body.width : kind === "database" ? 28 : 17;
-    pen.rect(grow(body, detail === "full" ? 8 : 5), round, {
-      fill: brokenSoft,
-      stroke: pen.tint(broken, 0.5),
-      width: 1.5,
-    });
+    const round = kind === "user" ? body.width : kind === "database" ? 24 : 10;
+    pen.glow(body, round, detail === "full" ? 10 : 6, pen.tint(broken, 0.45));
   }
   if (frame.traitor === null || frame.status === "crashed") return;
   const spread = kind === "user" ? body.width * 0.2 : Math.max(8, body.width / 2 - 26);

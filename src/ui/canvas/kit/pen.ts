@@ -3,7 +3,7 @@ import { mix } from "../rgb.ts";
 import type { Countdown, Ink, Severity } from "../../../worker/messages/frame.ts";
 import { inkColor, type Palette } from "../colors.ts";
 import { circle, type DrawContext } from "../draw-context.ts";
-import type { Box, Point } from "../geometry.ts";
+import { grow, type Box, type Point } from "../geometry.ts";
 
 /** The smallest font size on the canvas, in px. */
 export const MIN_FONT_SIZE = 13;
@@ -211,6 +211,20 @@ export class Pen {
   plate(box: Box): void {
     this.rect(box, 3, { fill: this.palette.paper });
     this.plates.push(box);
+  }
+
+  /** Draws a place that holds nothing yet. It has no outline, because dashes mean that something is pending. */
+  vacancy(box: Box, round: number): void {
+    this.ctx.globalAlpha = 0.07;
+    this.rect(box, round, { fill: this.palette.ink });
+    this.ctx.globalAlpha = 1;
+  }
+
+  /** Draws a soft light around a box, which fades out over `reach` px. */
+  glow(box: Box, round: number, reach: number, fill: string): void {
+    this.ctx.globalAlpha = 0.22;
+    for (let by = reach; by > 0; by -= reach / 6) this.rect(grow(box, by), round + by, { fill });
+    this.ctx.globalAlpha = 1;
   }
 
   sign(box: Box, description: string): void {

@@ -2,6 +2,7 @@
 import type { NodeFrame, Service, Severity } from "../../../worker/messages/frame.ts";
 import { circle } from "../draw-context.ts";
 import { centerOf, type Box } from "../geometry.ts";
+import { mix } from "../rgb.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
 import { BOB, LOOKS } from "./looks.ts";
 import type { Pen } from "./pen.ts";
@@ -10,7 +11,7 @@ export type Mood = "happy" | "neutral" | "worried" | "sad" | "asleep";
 
 const MOUTHS: Readonly<Record<Mood, string>> = {
   happy: "M-8 -13 L8 -13 Q7 -5 0 -5 Q-7 -5 -8 -13 Z",
-  neutral: "M-5 -10.5 Q0 -9 5 -10.5",
+  neutral: "M-5.5 -11.5 Q0 -7.5 5.5 -11.5",
   worried: "M-8 -9 Q-5 -13 -3 -10 Q0 -7 3 -10 Q5 -13 8 -9",
   asleep: "M-3 -11 L3 -11",
   sad: "M-7 -8 Q0 -15 7 -8",
@@ -70,6 +71,8 @@ function drawFace(pen: Pen, look: number, mood: Mood): void {
   const { front, glasses } = LOOKS[look]!;
   pen.disc(0, -22, 21, { fill: skin[look], stroke: edge });
   pen.path(front, { fill: hair[look], stroke: edge });
+  const cheek = mix(skin[look]!, "#e5604d", 0.25);
+  for (const x of [-13, 13]) pen.disc(x, -14, 3.4, { fill: cheek });
   if (mood === "asleep") pen.path(CLOSED_EYES, { stroke: face });
   else for (const x of [-7.5, 7.5]) pen.oval(x, -20.5, 2.3, 2.9, { fill: face });
   if (glasses) for (const x of [-7.5, 7.5]) pen.disc(x, -20.5, 6.5, { stroke: face, width: 1.4 });

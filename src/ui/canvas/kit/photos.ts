@@ -36,8 +36,7 @@ export function drawPhotos(
     width: step - 2,
     height: slot.height - 4,
   });
-  if (shown.length === 0 && placeholder)
-    pen.rect(frameAt(0, 1), 3, { stroke: palette.hairline, width: 1.5, dash: DASHED });
+  if (shown.length === 0 && placeholder) pen.vacancy(frameAt(0, 1), 6);
   shown.forEach(({ value, label, subject, childSubject = subject, pending }, i) => {
     const frame = frameAt(i, shown.length);
     const color = inkColor(palette, down ? undefined : value).edge;

@@ -3,7 +3,7 @@ import type { NodeFrame, Tape } from "../../../worker/messages/frame.ts";
 import { grow, type Box } from "../geometry.ts";
 import { entrySize, TAPE_INDEX_HEIGHT, TAPE_LABEL_WIDTH, type Anatomy } from "./anatomy.ts";
 import { drawConflict } from "./insides.ts";
-import { DASHED, type Pen } from "./pen.ts";
+import type { Pen } from "./pen.ts";
 
 /** The indexes that the tapes on the canvas cover. `end` is one past the last index. */
 export interface TapeRange {
@@ -115,7 +115,7 @@ export function drawTapes(
       const entry = tape.entries[index - tape.first];
       const box = boxAt(index);
       if (!entry) {
-        pen.rect(grow(box, -1), 5, { stroke: palette.line, width: 1, dash: DASHED });
+        pen.vacancy(grow(box, -1), 5);
         continue;
       }
       if (!inside && row === 0) {

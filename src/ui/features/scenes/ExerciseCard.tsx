@@ -1,4 +1,4 @@
-import { Check, Eye, Link } from "lucide-react";
+import { Check, Eye, Link, Star } from "lucide-react";
 import { useStore } from "zustand";
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import { copyLinkText } from "../files/copy.ts";
@@ -7,6 +7,8 @@ import { Button } from "../../components/Button.tsx";
 import own from "./Exercise.module.css";
 import { ExerciseTools } from "./ExerciseTools.tsx";
 import styles from "./Scenes.module.css";
+import starStyles from "./Stars.module.css";
+import { useStars } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
@@ -49,7 +51,27 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
           </div>
         )}
       </div>
+      {met !== null && !state.isShown && <StarRow />}
     </section>
+  );
+}
+
+/** Shows every star that the lesson offers, so that a win is also visible progress. */
+function StarRow() {
+  const stars = useStars();
+  if (stars.length === 0) return null;
+  const count = stars.filter(({ earned }) => earned).length;
+  return (
+    <p className={own.stars}>
+      <b>
+        You have {count} of this lesson’s {stars.length} stars.
+      </b>
+      <span aria-hidden="true">
+        {stars.map((_, i) => (
+          <Star key={i} className={starStyles.star} data-earned={i < count} />
+        ))}
+      </span>
+    </p>
   );
 }
 

@@ -12,6 +12,7 @@ import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
+import { usePaneScroll } from "./use-pane-scroll.ts";
 import { countScenes } from "../../store/scene-positions.ts";
 import { BeatText, EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
@@ -46,20 +47,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
   const level = usePage((page) => page.level);
   const presenter = usePage((page) => page.presenter);
   const pane = useRef<HTMLElement>(null);
-  const current = useRef<HTMLDivElement>(null);
-  const exercising = exercise !== null;
-  useEffect(() => {
-    const [box, text] = [pane.current, current.current];
-    if (!box || !text) return;
-    const scroll = (): void =>
-      box.scrollTo(0, text.offsetTop - Number.parseFloat(getComputedStyle(box).paddingTop));
-    scroll();
-    // Keep the current text in view when the pane or the earlier text changes size.
-    const observer = new ResizeObserver(scroll);
-    observer.observe(box);
-    if (text.previousElementSibling) observer.observe(text.previousElementSibling);
-    return () => observer.disconnect();
-  }, [lesson, scene, part, level, exercising]);
+  const current = usePaneScroll(pane, [lesson && id, scene, part, level, exercise !== null].join());
   useFit(pane, brief && lesson !== null);
   if (!lesson) return <aside className={styles.pane} />;
   const here = lesson.scenes[scene]?.parts[part];
