@@ -3,6 +3,7 @@ import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
+import { LESSONS } from "./pages/lessons.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 import { visit } from "./pages/visit.ts";
@@ -113,6 +114,42 @@ test("a solved exercise stops at its deadline and shows the messages that decide
   await expect
     .poll(async () => (await measureDrawing(page)).texts.join())
     .toMatch(/^(?=.*Lost: get menu)(?=.*query menu)/);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("an exercise stops at an exact time", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const exercises = LESSONS.flatMap((id) =>
+    scenesOf(id).scenes.flatMap(({ turn }, i) => (turn ? { id, scene: i + 1, ...turn } : [])),
+  );
+  const [early] = exercises
+    .filter(({ afterWin, acts, ends }) => afterWin !== undefined && ends > acts + afterWin + 2e6)
+    .toSorted((a, b) => a.acts - a.opens - (b.acts - b.opens));
+  const { id, scene, solution, ends } = early!;
+  /** Plays the exercise with these moves, and returns the time at which it stops. */
+  const play = async (moves: readonly string[], from: number): Promise<number> => {
+    await expect(reader.button("Play")).toBeVisible();
+    for (const move of moves) await page.evaluate((line) => window.netsplit.do(line), move);
+    await lab.goTo(from / 1e6);
+    await page.evaluate(() => window.netsplit.play());
+    await page.waitForFunction(() => !window.netsplit.state().playing);
+    await page.evaluate(() => window.netsplit.ready);
+    return (await lab.state()).time;
+  };
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#/${id}?scene=${scene}.exercise`);
+  expect(await play([], ends - 1_234), "an unsolved attempt").toBe(ends + 1);
+
+  const stops: number[] = [];
+  for (const head of [0, 1_234]) {
+    await reader.button("Try again").click();
+    stops.push(await play(solution, early!.acts + head));
+    await expect(reader.caption).toHaveText("Solved!");
+  }
+  expect(stops[0]).toBeLessThan(ends);
+  expect(stops[1], "the frames' timing doesn't matter").toBe(stops[0]);
+  await expect(reader.text).toContainText(/You have 1 of this lesson’s \d+ stars/);
   expect(lab.consoleErrors).toEqual([]);
 });
 

@@ -40,6 +40,26 @@ test("the lesson opens with its card, and earlier text stays readable", async ({
   await expect(reader.text.getByRole("heading", { level: 2 })).toBeInViewport();
 });
 
+test("the previous step's text is shown whole or not at all", async ({ page }) => {
+  const reader = await openStill(page, "");
+  await reader.waitForBeat(cap.opening.caption);
+  const shares = new Set<number>();
+  for (const [s, { parts }] of cap.scenes.slice(0, 3).entries())
+    for (const [b, { caption }] of parts.filter((part) => part.type === "beat").entries()) {
+      await page.evaluate((hash) => (location.hash = hash), `#/cap?scene=${s + 1}.${b + 1}`);
+      await reader.waitForBeat(caption);
+      const visible = await page.locator("[aria-label^=Earlier] > *").evaluateAll((entries) =>
+        entries.map((entry) => {
+          const { bottom, height } = entry.getBoundingClientRect();
+          const { top } = entry.closest("aside")!.getBoundingClientRect();
+          return Math.max(0, Math.min(1, (bottom - top) / height));
+        }),
+      );
+      for (const share of visible) shares.add(share);
+    }
+  expect(shares).toEqual(new Set([0, 1]));
+});
+
 test("the Watch line appears before the motion and stays during it", async ({ page }) => {
   const reader = new Reader(page);
   const { watch, caption } = beat(cap, 1, 1);

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { readLessonFile } from "../../tools/vite/lessons.ts";
 import type { PageState } from "../../src/ui/app/page-object.ts";
-import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
+import type { Exercise, SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 import { createRename } from "../../src/sim/text/rename.ts";
 
 /** Parses a lesson's `lesson.md` and returns its scenes. */
@@ -93,6 +93,23 @@ export class Reader {
         expect(found).toEqual({ text: wanted, busy: false, playing: false });
       wrongText = shown.text;
     }
+  }
+
+  /** Enters the open exercise's solution, and moves to the moment at which playback would stop. */
+  async solve({ solution, ends, afterWin }: Exercise): Promise<void> {
+    await this.page.evaluate(
+      async ([script, end]) => {
+        await window.netsplit.do(script);
+        await window.netsplit.seek(end);
+      },
+      [solution.join("; "), ends + 1] as const,
+    );
+    await expect(this.caption).toHaveText("Solved!");
+    if (afterWin === undefined) return;
+    // Playing past the end makes the page go back to it.
+    await this.page.evaluate(() => window.netsplit.play());
+    await this.page.waitForFunction(() => !window.netsplit.state().playing);
+    await this.page.evaluate(() => window.netsplit.ready);
   }
 
   /** Returns the sorted IDs of the nodes on the canvas. A node that is in two runs is listed once. */

@@ -79,6 +79,13 @@ describe("parsing", () => {
     expect(() => exerciseWith(SOLVED, "`timers a`")).toThrow("name each timer’s action");
   });
 
+  test("an exercise can stop soon after its win, unless it has to be survived", () => {
+    expect(exerciseWith(SOLVED, "`after-win 200ms`").afterWin).toBe(200_000);
+    expect(() => exerciseWith(SOLVED, "`after-win 1s` `never SCRIPT heal` `until 3s`")).toThrow(
+      "remove “after-win”",
+    );
+  });
+
   test("an exercise can list its requests", () => {
     expect(exerciseWith(SOLVED, "`requests c1,c2 read x = Look`").requests).toEqual([
       { client: "c1", label: "Look", line: "client c1 read x" },
@@ -155,6 +162,22 @@ describe("matching", () => {
       rejected: true,
       hint: 0,
     });
+  });
+
+  test("a goal that is met after the deadline doesn't count", () => {
+    const metWith = (ends: string) => {
+      const task = exerciseWith(SOLVED, `\`ends ${ends}\``);
+      const schema = scriptSchemaOf(scenario);
+      const run = new Run(scenario, parseScript(task.script, schema));
+      const attempt = new Attempt(run, { type: "task", task });
+      run.intervene(parseActions("at 1s cut n1-n5", schema, 0)[0]!);
+      run.seek(5_000_000);
+      return attempt.status().met;
+    };
+    const { at } = metWith("4s")!;
+    expect(at).toBeGreaterThan(1_300_000);
+    expect(metWith(`${at / 1_000}ms`)).toMatchObject({ at });
+    expect(metWith(`${at / 1_000 - 1}ms`)).toBeNull();
   });
 
   test("experimenting after a success doesn't cancel it", () => {

@@ -96,6 +96,30 @@ describe("a lesson's scene", () => {
     expect(scale).toBeGreaterThan(1.3);
     expect(positions.get("n0")!.y - positions.get("n1")!.y).toBeGreaterThan(160);
   });
+
+  it.each([700, 850, 1000])(
+    "keeps a row level while it makes room above it, %d px wide",
+    (width) => {
+      // The fourth node is too close to the first. The third is a little off, as a hint typed by hand can be.
+      const places = [
+        { x: 0.1, y: 0.6 },
+        { x: 0.5, y: 0.6 },
+        { x: 0.9, y: 0.605 },
+        { x: 0.15, y: 0.45 },
+        { x: 0.7, y: 0.95 },
+      ];
+      const nodes = places.map((place, i) => ({
+        id: `n${i}`,
+        kind: "server",
+        room: SERVER_ROOM,
+        place,
+      }));
+      const positions = [...layOut(nodes, width, 600, true, { exact: true }).positions.values()];
+      expect(new Set(positions.slice(0, 3).map(({ y }) => y)).size).toBe(1);
+      for (const a of positions)
+        expect(positions.filter((b) => boxesOverlap(a.footprint, b.footprint))).toEqual([a]);
+    },
+  );
 });
 
 describe("a column of logs in a lesson", () => {

@@ -23,15 +23,23 @@ test.each([
   expect(isSequence(parse(trails))).toBe(expected);
 });
 
-/** Returns a paused frame of two servers, with the trails and the messages given as `a>b label`. */
-function frameOf(trails: readonly string[], messages: readonly string[]): RenderFrame {
+/** Returns a paused frame of servers that are linked to the first one, with the trails and the messages given as `a>b label`. */
+function frameOf(
+  trails: readonly string[],
+  messages: readonly string[],
+  ids = ["a", "b"],
+): RenderFrame {
   const way = (text: string, i: number) => {
     const [from, to, label] = text.split(/[> ]/);
     return { from, to, label, pill: {}, waits: null, progress: 0.1 * (i + 1) };
   };
-  const nodes = ["a", "b"].map((id, x) => ({ id, kind: "server", place: { x, y: 0.5 } }));
+  const nodes = ids.map((id, i) => ({
+    id,
+    kind: "server",
+    place: { x: Math.min(i, 1), y: i > 1 ? 1 : 0.5 },
+  }));
   const layout = layOut(nodes, 800, 400, false);
-  const links = [{ from: "a", to: "b" }];
+  const links = ids.slice(1).map((to) => ({ from: "a", to }));
   const paths = pathsOf(pairsOf({ nodes, links } as unknown as Manifest), layout);
   return {
     scene: { trails: trails.map(way), highlight: null, arrows: [] },
@@ -54,4 +62,10 @@ test("the leading message in each direction gets a dotted arrow, but not during 
   expect(messagesUnderWay(frame).map(({ label }) => label)).toEqual(["first", "reply"]);
   const { trails: _, ...playing } = frame.scene;
   expect(messagesUnderWay({ ...frame, scene: playing })).toEqual([]);
+});
+
+test("an exercise draws dotted arrows only for a message or two, so that heartbeats get none", () => {
+  const frame = frameOf([], ["a>b ping", "b>a ping", "a>c ping"], ["a", "b", "c"]);
+  expect(messagesUnderWay(frame)).toHaveLength(3);
+  expect(messagesUnderWay({ ...frame, scene: { ...frame.scene, isExercise: true } })).toEqual([]);
 });
