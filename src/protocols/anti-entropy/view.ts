@@ -1,4 +1,4 @@
-/** Draws the replicas. Each one shows rows f and m, and any other rows that have changed. */
+/** Draws the replicas. Each one shows rows f and m, and lists any other changed rows in its cells. */
 import {
   numeral,
   clientRenderer,
@@ -169,7 +169,7 @@ function viewTable({ rows = {}, hasTable = false }: Partial<Stored>, hasChecksum
         ],
       }
     : {
-        rows: featured.map((entry) => storedRowOf(entry, hasChecksum)),
+        rows: featured.slice(0, keys.length).map((entry) => storedRowOf(entry, hasChecksum)),
         ...statusOf(named, hasChecksum),
       };
   return {
