@@ -322,13 +322,17 @@ function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
   return [compacted, ...cells];
 }
 
-/** Returns rows for a vote and the log's last write. The candidate's number picks the color, so that rivals differ. */
+/** Returns a value that gives each candidate its own color, and gives B to E colors that no city in the story has. */
+export const voteValue = (candidate: string): string =>
+  "1634025".charAt(Number(candidate.slice(1)) - 1);
+
+/** Returns rows for a vote and the log's last write. */
 function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number): StoredRow[] {
   const vote: StoredRow =
     votedFor === null
       ? { value: "none", text: "not voted", pending: true, title: "It hasn’t voted in this term." }
       : {
-          value: votedFor.slice(1),
+          value: voteValue(votedFor),
           text: `vote: ${votedFor}`,
           title: `It voted for ${votedFor} in this term.`,
         };

@@ -12,7 +12,7 @@ import {
 } from "#sdk";
 import type { RaftMessage } from "../messages.ts";
 import { logIn, raftOf, serversOf } from "../selectors.ts";
-import { nameOf } from "../view.ts";
+import { nameOf, voteValue } from "../view.ts";
 
 /** Shows how long each server will wait before it starts an election. */
 export const timers = figureMetric("timers", (world) => {
@@ -71,8 +71,7 @@ export const tally = figureMetric("tally", (world) => {
   const votedTwice = (voter: NodeId) =>
     candidates.filter(({ granted }) => granted.includes(voter)).length > 1;
   const cards = candidates.map(({ id, granted }, i): Card => {
-    // The canvas colors a vote by its candidate's number.
-    const epoch = valueColor(id.slice(1));
+    const epoch = valueColor(voteValue(id));
     const uncounted = votesInFlight(world, id, term).filter((voter) => !granted.includes(voter));
     const leads = world.node(id).stateName === "leader";
     const tokens: Token[] = [
