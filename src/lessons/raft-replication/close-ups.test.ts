@@ -33,9 +33,9 @@ test("the consistency check passes once the leader has backed up to Rome", () =>
   ]);
 });
 
-test("the check says why the leader backed up past index 3", () => {
+test("the check says how far the leader backed up", () => {
   expect(closeUp("check", "5-found-and-overwritten", 9.58).below).toBe(
-    "Index 3 doesn’t: term 2 ≠ term 1",
+    "Sent from index 3: no-op, Paris, no-op",
   );
 });
 

@@ -193,7 +193,6 @@ const own = lesson({
     read: "ask",
     index: "line",
     term: "captain",
-    "New entries": "New lines",
     accepts: "yes",
     rejects: "no",
     "log matching check": "check the line before",

@@ -143,16 +143,12 @@ export const check = figureMetric("check", (world) => {
     : matches
       ? { link: { sign: "=" }, severity: "good", stamp: "accepts" }
       : { link: { sign: "≠" }, severity: "bad", stamp: "rejects" };
-  const [sent, stored] = [entries[0], replicatedLog.entryAt(follower.log, prevLogIndex + 1)];
-  const below =
-    sent && stored && sent.term !== stored.term
-      ? `Index ${prevLogIndex + 1} doesn’t: term ${sent.term} ≠ term ${stored.term}`
-      : `New entries: ${entries.map(({ command }) => nameOf(command)).join(", ")}`;
+  const below = `Sent from index ${prevLogIndex + 1}: ${entries.map(({ command }) => nameOf(command)).join(", ")}`;
   return {
     type: "cards",
     title: `Does index ${prevLogIndex} match?`,
     rows: [{ cards: [cardOf(leader), { ...cardOf(follower), ...verdict }] }],
-    ...(sent && { below }),
+    ...(entries.length > 0 && { below }),
   };
 });
 
