@@ -15,10 +15,8 @@ test("the newer write wins with hybrid clocks", () => {
 });
 
 test("the wall clock takes over once it passes the remembered time", () => {
-  expect(figureOf(play(scenario, "4-catching-up.txt", 4.75), "times")).toMatchObject({
-    rows: [
-      { cards: [{ stamp: "latest" }, { state: "idle" }, { state: "idle" }, { title: "$700" }] },
-    ],
+  expect(figureOf(play(scenario, "4-catching-up.txt", 6.25), "times")).toMatchObject({
+    rows: [{ cards: [{ stamp: "latest" }, { state: "idle" }, { state: "idle" }] }],
   });
 });
 
@@ -39,7 +37,7 @@ test("the memory runs ahead of an accurate clock", () => {
       {
         cards: [
           { value: "1.2 s", stamp: "right" },
-          { value: "4.1 s #3" },
+          { tokens: [{ text: "4.1 s #3" }] },
           {
             fields: [
               { label: "from n1", text: "#2" },

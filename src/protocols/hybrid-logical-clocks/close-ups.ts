@@ -90,10 +90,9 @@ export const memory = defineChecks<typeof logEvents, StoreMessage>().defineMetri
     const fields = ticks.map(({ label, clock: { c } }) => ({ label, text: `#${c}` }));
     const cards: Card[] = [
       clockCard(replica, world.time),
-      { title: `${OWNER}’s memory`, emblem: "brain", value: describeHLC(clock) },
+      { title: `${OWNER}’s memory`, emblem: "brain", tokens: [{ text: describeHLC(clock) }] },
       {
         title: "Messages",
-        link: { sign: "from" },
         ...(fields.length > 0 ? { fields } : { value: "?", state: "open" }),
       },
     ];
@@ -192,15 +191,8 @@ export const threeTimes = defineMetric<Stamping>({
       cardOf("Wall clock", "alarm-clock", { l: receipt.pt, c: 0 }),
       cardOf("Memory", "brain", receipt.own),
       cardOf("Request", "envelope", receipt.at),
-      {
-        title: write.value,
-        emblem: "label",
-        epoch: valueColor(write.value),
-        tokens: [{ text: describeHLC(write.stamp), epoch: valueColor(write.value) }],
-        link: { sign: "to" },
-      },
     ];
-    const below = `Receiving makes #${receipt.c}, and sending makes #${write.stamp.c}.`;
+    const below = `Receiving makes #${receipt.c}; sending makes #${write.stamp.c}.`;
     return {
       type: "cards",
       title: `${write.by} counts up from the latest`,
