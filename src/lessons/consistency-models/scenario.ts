@@ -48,6 +48,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts } from "./text.ts";
 import { plans } from "./plans.ts";
+import { surprises } from "./surprises.ts";
 import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
 import {
@@ -210,6 +211,7 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
       staleReads,
       explainingOrder,
       plans,
+      surprises,
       ...(store === "eventual" ? [lostWrites] : []),
     ],
     timers,
