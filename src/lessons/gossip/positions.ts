@@ -15,7 +15,33 @@ export function positionsFor(count: number) {
     Object.fromEntries(positions.slice(0, count).map((position, i) => [`n${i + 1}`, position]));
   return count > MAX_IN_RING
     ? { layout: byId(inRows(count, gridFor(count))) }
-    : { layout: byId(inRing(count)), portrait: byId(inPhoneGrid(count)) };
+    : {
+        layout: count === SEATS.flat().length ? aroundTable() : byId(inRing(count)),
+        portrait: byId(inPhoneGrid(count)),
+      };
+}
+
+/**
+ * The members on the left, right, top, and bottom in the lesson’s story. The messages that it follows cross the middle,
+ * and the five members that it cuts off sit together.
+ */
+const SEATS = [
+  [2, 1, 4, 5],
+  [17, 20, 19, 8],
+  [7, 9, 6, 11, 16, 18],
+  [10, 3, 12, 13, 14, 15],
+] as const;
+
+function aroundTable(): Record<NodeId, Position> {
+  return Object.fromEntries(
+    SEATS.flatMap((members, side) =>
+      members.map((member, i): [NodeId, Position] => {
+        const edge = side % 2 === 0 ? 0.05 : 0.95;
+        const seat = side < 2 ? { x: edge, y: 0.23 + 0.18 * i } : { x: 0.1 + 0.16 * i, y: edge };
+        return [`n${member}`, seat];
+      }),
+    ),
+  );
 }
 
 const PHONE_COLUMNS = 5;
