@@ -1,10 +1,12 @@
 /** Builds a swarm from the starting parameters: its nodes, overlay, upload speeds, and layout. */
 import {
   circleLayout,
+  cos,
   LARGE_CLUSTER,
   MILLISECOND,
   SECOND,
   numberOf,
+  sin,
   type Choices,
   type LessonScenario,
   type Micros,
@@ -47,9 +49,44 @@ function neighborsOf(index: number, peers: readonly NodeId[]): NodeId[] {
   return distances.flatMap((by) => [peers[(index + by) % peers.length]!, peers.at(index - by)!]);
 }
 
+/** The size of the swarm in which the lesson floods a query from the last peer. */
+const FLOODED = 100;
+
+/** Puts the last peer in the middle, each hop from it on a wider ring, and the server in a corner. */
+function byHops(peers: readonly NodeId[]): Record<NodeId, Position> {
+  const start = peers.at(-1)!;
+  // A map also iterates over the entries that the loop adds, so this is a breadth-first search.
+  const tree = new Map<NodeId, NodeId[]>([[start, []]]);
+  for (const [id, children] of tree)
+    for (const next of neighborsOf(peers.indexOf(id), peers)) {
+      if (tree.has(next)) continue;
+      children.push(next);
+      tree.set(next, []);
+    }
+  const layout: Record<NodeId, Position> = { [SERVER]: { x: 0.05, y: 0.06 } };
+  const widthOf = (id: NodeId): number =>
+    Math.max(
+      1,
+      tree.get(id)!.reduce((sum, child) => sum + widthOf(child), 0),
+    );
+  const place = (id: NodeId, hop: number, from: number) => {
+    const angle = (2 * Math.PI * (from + widthOf(id) / 2)) / widthOf(start);
+    const radius = Math.min(0.145 * hop, 0.46);
+    layout[id] = { x: 0.5 + radius * sin(angle), y: 0.5 - radius * cos(angle) };
+    let next = from;
+    for (const child of tree.get(id)!) {
+      place(child, hop + 1, next);
+      next += widthOf(child);
+    }
+  };
+  place(start, 0, 0);
+  return layout;
+}
+
 /** Puts a small swarm in one circle with the server, and a large one in rings of up to 60 around it. */
 function layoutOf(peers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
   if (peers.length <= 10) return circleLayout([SERVER, ...peers], { rx: 0.36, ry: 0.34 });
+  if (peers.length === FLOODED) return byHops(peers);
   const rings = Math.ceil(peers.length / 60);
   const layout: Record<NodeId, Position> = { [SERVER]: { x: 0.5, y: 0.5 } };
   for (let ring = 0; ring < rings; ring++) {
