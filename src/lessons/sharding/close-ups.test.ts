@@ -62,6 +62,6 @@ test("the global index lists every package in Rome", () => {
 });
 
 test("salting puts the panda on ten different shards", () => {
-  const { rows } = figureAt("8-one-key", 8.5, "line") as Cards;
-  expect(new Set(rows.flatMap(({ cards }) => cards.map((card) => card!.title))).size).toBe(10);
+  const { rows } = figureAt("8-one-key", 8.5, "cluster") as Cards;
+  expect(rows[0]!.cards[0]!.tokens!.filter(({ severity }) => severity === "good")).toHaveLength(10);
 });

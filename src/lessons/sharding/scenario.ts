@@ -23,6 +23,7 @@ import {
   owners,
   panda,
   pandaLine,
+  pandaShards,
   scan,
 } from "../../protocols/sharding/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -137,6 +138,7 @@ export const scenario = lesson({
     scan,
     heat,
     pandaLine,
+    pandaShards,
     hashing,
     localIndexes,
     globalIndex,

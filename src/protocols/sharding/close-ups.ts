@@ -261,10 +261,14 @@ function heatMap(loads: Loads, world: World): Bars | null {
   };
 }
 
-/**
- * Out of 100 reads, shows those that go to the busiest shard and to an average one, or to each shard that has a salted
- * copy. The hot key's are pandas.
- */
+/** Says how many machines' worth of work the shards do, once that is known. */
+function worthOf(loads: Loads, world: World): string {
+  const factor = capacityOf(loads, world);
+  if (factor === null) return "";
+  return `${shards.all(world).length} shards do the work of ${factor.toFixed(factor < 9.95 ? 1 : 0)} machines.`;
+}
+
+/** Out of 100 reads, shows those that go to the busiest shard and to an average one. The hot key's are pandas. */
 function hotKey(loads: Loads, world: World): Cards {
   const { parameters } = world.settings;
   const busiest = 100 * busiestShare(loads);
@@ -278,35 +282,41 @@ function hotKey(loads: Loads, world: World): Cards {
     })),
     tokensPerLine: 10,
   });
-  const factor = capacityOf(loads, world);
-  const saltCard = (salt: number): Card => {
-    const owner = rangeAt(mapIn(world), slotOf(HOT_KEY + salt, world.settings))?.owner ?? "?";
-    const percent = (100 * (loads.reads[owner] ?? 0)) / (sum(Object.values(loads.reads)) || 1);
-    return {
-      ...line(owner, percent, pandas),
-      title: `Shard ${owner}`,
-      tone: "follower",
-      stamp: `copy ${salt + 1}`,
-    };
-  };
-  const salts = Array.from({ length: SALTS }, (_, salt) => salt);
-  const rows: CardRow[] =
-    keys === SALTS
-      ? Array.from({ length: Math.ceil(SALTS / MAX_CARDS) }, (_, row) => ({
-          cards: salts.slice(row * MAX_CARDS, (row + 1) * MAX_CARDS).map(saltCard),
-        }))
-      : [
-          { cards: [{ ...line("The busiest shard", busiest, pandas), tone: "leader" }] },
-          { cards: [{ ...line("A typical shard", others, 0), tone: "follower" }] },
-        ];
   return {
     type: "cards",
     title: "Each picture is 1% of the reads",
-    rows,
-    below:
-      factor === null
-        ? ""
-        : `${shards.all(world).length} shards do the work of ${factor.toFixed(factor < 9.95 ? 1 : 0)} machines.`,
+    rows: [
+      { cards: [{ ...line("The busiest shard", busiest, pandas), tone: "leader" }] },
+      { cards: [{ ...line("A typical shard", others, 0), tone: "follower" }] },
+    ],
+    below: worthOf(loads, world),
+  };
+}
+
+/** Draws a dot for every shard, and fills in those that have the hot key or a salted copy of it. */
+function everyShard(loads: Loads, world: World): Cards {
+  const copies = world.settings.parameters["traffic"] === "salted" ? SALTS : 1;
+  const holders = new Set(
+    Array.from(
+      { length: copies },
+      (_, salt) => rangeAt(mapIn(world), slotOf(HOT_KEY + salt, world.settings))?.owner,
+    ),
+  );
+  const card: Card = {
+    title: `The busiest shard: ${Math.round(100 * busiestShare(loads))}%`,
+    tone: "leader",
+    emblem: "panda",
+    value: `× ${holders.size}`,
+    tokens: shards
+      .names(world)
+      .map((id): Token => (holders.has(id) ? { severity: "good" } : { state: "open" })),
+    tokensPerLine: 20,
+  };
+  return {
+    type: "cards",
+    title: "Which shards have the panda?",
+    rows: [{ cards: [card] }],
+    below: worthOf(loads, world),
   };
 }
 
@@ -318,3 +328,4 @@ export const pandaLine = {
   plots: () => [],
   figure: hotKey,
 };
+export const pandaShards = { ...pandaLine, id: "cluster", figure: everyShard };
