@@ -92,10 +92,3 @@ test.each(["7-deadline", "7-no-deadline"])("the timeline of %s ends up 5 s long"
     to: 6_000_000,
   });
 });
-
-test("the timeline marks the deadline while a leaf is down", () => {
-  expect(figureOf(play(scenario, "7-deadline.txt", 1.6), "timeline")).toHaveProperty(
-    "lines.1.marks.0.at",
-    3_100_000,
-  );
-});

@@ -189,11 +189,9 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
       stopwatch: true,
       lines: [
         { label: USER, spans: asked === null ? [] : [wait] },
-        ...shownShards(search, count).map((shard, i): Timeline => ({
+        ...shownShards(search, count).map((shard): Timeline => ({
           label: `Shard ${shard}`,
           spans: spansOf(search, shard, time),
-          ...(i === 0 &&
-            deadline !== null && { marks: [{ at: deadline, text: "deadline", tone: "traitor" }] }),
         })),
         ...hedgeLines(search),
       ],

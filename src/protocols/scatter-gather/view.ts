@@ -12,7 +12,7 @@ import {
   type StateStyle,
 } from "#sdk";
 import { help, logEvents } from "./text.ts";
-import { LEAF, type Leaf } from "./leaf.ts";
+import { LEAF, STALL, type Leaf } from "./leaf.ts";
 import type { Coverage, SearchMessage } from "./messages.ts";
 import { ROOT, type Root } from "./root.ts";
 import { bestScores, scoresOf, shardsOn, shardsUpTo, type Hit } from "./shards.ts";
@@ -66,16 +66,19 @@ const cellsOf = (hits: readonly Hit[] = []): Cell[] =>
     title: `page ${page} of shard ${shard}, score ${score}`,
   }));
 
-/** Shows a partial result as degraded, and an empty one or one that falsely claims to be complete as failed. */
-const answer: NonNullable<NodeRenderer["answer"]> = ({ operation, outcome, value, data }) => {
+/** Shows a partial or slow result as degraded, and an empty one or one that falsely claims to be complete as failed. */
+const answer: NonNullable<NodeRenderer["answer"]> = (
+  { operation, outcome, value, data },
+  took = 0,
+) => {
   if (outcome !== "ok") return {};
   const coverage = data as Coverage;
   const [text, note] = [withCommas(String(value)), describeCoverage(coverage)];
   if (coverage.searched === 0) return { service: "failed", text: "No results", note };
   if (coverage.searched < coverage.shards) return { service: "degraded", text, note, glad: true };
-  return value === bestScores(shardsUpTo(coverage.shards), operation.key!)
-    ? { text, note }
-    : { service: "failed", text, note: "wrong results" };
+  if (value !== bestScores(shardsUpTo(coverage.shards), operation.key!))
+    return { service: "failed", text, note: "wrong results" };
+  return took > STALL ? { service: "degraded", text, note: "so slow!" } : { text, note };
 };
 
 /** A leaf's first shard is its own, and the second is a spare copy. */
