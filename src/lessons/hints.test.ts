@@ -86,6 +86,12 @@ describe("parsing", () => {
     );
   });
 
+  test("an exercise's own stage can have positions for a phone", () => {
+    const { phoneStage } = exerciseWith(SOLVED, "`stage n1 10 50` `stage-phone n1 50 10`");
+    expect(phoneStage).toEqual([{ id: "n1", x: 0.5, y: 0.1 }]);
+    expect(() => exerciseWith(SOLVED, "`stage-phone n1 50 10`")).toThrow("the same nodes");
+  });
+
   test("an exercise can list its requests", () => {
     expect(exerciseWith(SOLVED, "`requests c1,c2 read x = Look`").requests).toEqual([
       { client: "c1", label: "Look", line: "client c1 read x" },
