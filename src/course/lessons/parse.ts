@@ -347,10 +347,11 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   let timers: Exercise["timers"] = [];
   let requests: Exercise["requests"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
-  let stage: Pick<Exercise, "stage"> = {};
+  let stage: Pick<Exercise, "stage" | "phoneStage"> = {};
   const drawing = stageDirectives();
   applyDirectives(section, {
-    stage: (rest, at) => void (stage = { stage: parsePositions(rest, at) }),
+    stage: (rest, at) => void (stage = { ...stage, stage: parsePositions(rest, at) }),
+    "stage-phone": (rest, at) => void (stage = { ...stage, phoneStage: parsePositions(rest, at) }),
     choices(rest, at) {
       const [parameter = "", ...values] = rest.split(" ");
       if (values.length < 2)
@@ -381,6 +382,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     throw new LessonError(line, "“until” already ends the exercise, so remove “ends”");
   if (until !== null && "afterWin" in afterWin)
     throw new LessonError(line, "“until” already ends the exercise, so remove “after-win”");
+  checkPhoneStage(stage.stage, stage.phoneStage, line);
   const title = section.title.slice(EXERCISE_PREFIX.length);
   return {
     title,
@@ -445,8 +447,7 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
   if (parts.length === 0) throw new LessonError(line, "the scene has no beats");
   if (parts.slice(0, -1).some((part) => part.type === "beat" && part.sliders))
     throw new LessonError(line, "a toy must be the last beat of its scene");
-  if (phone.phoneStage && listIds(phone.phoneStage) !== listIds(scene.stage ?? []))
-    throw new LessonError(line, "“stage-phone” must list the same nodes as “stage”");
+  checkPhoneStage(scene.stage, phone.phoneStage, line);
   const beside = second.finish(line);
   return {
     title: section.title,
@@ -458,6 +459,15 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
     parts,
     turn,
   };
+}
+
+function checkPhoneStage(
+  stage: LessonScene["stage"] | undefined,
+  phoneStage: LessonScene["phoneStage"],
+  line: number,
+): void {
+  if (phoneStage && listIds(phoneStage) !== listIds(stage ?? []))
+    throw new LessonError(line, "“stage-phone” must list the same nodes as “stage”");
 }
 
 function listIds(positions: readonly SceneNodePosition[]): string {

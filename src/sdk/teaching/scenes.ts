@@ -319,6 +319,8 @@ export interface Exercise extends Task {
   readonly choices?: readonly { readonly parameter: string; readonly values: readonly string[] }[];
   /** Replaces the scene's nodes and their positions. */
   readonly stage?: readonly SceneNodePosition[];
+  /** The positions of the same nodes as `stage`, for a phone. */
+  readonly phoneStage?: readonly SceneNodePosition[];
   /** Replaces the scene's key figure. */
   readonly board?: Board | null;
   /** Replaces the scene's list of invariants to flag. */

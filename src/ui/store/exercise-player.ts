@@ -39,6 +39,24 @@ export interface Playing {
   readonly isChild: boolean;
 }
 
+/**
+ * Adds every link of each client that has used none so far. An exercise's run hasn't been played yet, so a client that
+ * only speaks later would otherwise look disconnected, and its links couldn't be clicked.
+ */
+function withLoneClientsLinked(
+  ways: ReadonlySet<string>,
+  cast: readonly { readonly id: string }[],
+  isClient: (id: string) => boolean,
+): Set<string> {
+  const lone = cast.filter(
+    ({ id }) => isClient(id) && !cast.some((to) => ways.has(`${id}>${to.id}`)),
+  );
+  return new Set([
+    ...ways,
+    ...lone.flatMap(({ id }) => cast.flatMap((to) => [`${id}>${to.id}`, `${to.id}>${id}`])),
+  ]);
+}
+
 export class ExercisePlayer {
   readonly #starter: ExerciseStarter;
 
@@ -115,13 +133,15 @@ export class ExercisePlayer {
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     const { time: began, rows } = lab.live.getState();
+    const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
     lab.page.setState({
       staged: {
         ...staged,
-        ...(task.stage && { places: task.stage, phonePlaces: undefined }),
+        ...(task.stage && { places: task.stage, phonePlaces: task.phoneStage }),
         span: { ...staged.span, from: Math.min(staged.span.from, task.opens) },
-        ways: new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]),
-        since: began,
+        ways: withLoneClientsLinked(ways, task.stage ?? staged.places ?? [], this.#isClient),
+        // A message that the learner drops before pressing Play is lost at this very moment.
+        since: began - 1,
         busy: undefined,
         exercise: {
           picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
@@ -152,17 +172,20 @@ export class ExercisePlayer {
     this.session.state.setState({ startsItself });
   }
 
+  readonly #isClient = (id: string): boolean =>
+    this.session.lab.page
+      .getState()
+      .manifest!.nodes.some((node) => node.id === id && node.kind === "client");
+
   /** A scene hides the links that its clients don't use, but an attempt can use others. This adds them to the canvas. */
   #showLinks(packets: Run["packets"]): void {
     const { playing } = this;
     const { staged } = this.session.lab.page.getState();
     if (!playing || !staged?.places) return;
     const isShown = (id: string): boolean => playing.cast.includes(id);
-    const isClient = (id: string): boolean =>
-      playing.manifest.nodes.some((node) => node.id === id && node.kind === "client");
     const added = [...packets.values()]
       .filter(({ from, to }) => !staged.ways.has(`${from}>${to}`) && [from, to].every(isShown))
-      .filter(({ from, to }) => [from, to].some(isClient))
+      .filter(({ from, to }) => [from, to].some(this.#isClient))
       .flatMap(({ from, to }) => [`${from}>${to}`, `${to}>${from}`]);
     if (added.length === 0) return;
     const ways = new Set([...staged.ways, ...added]);
