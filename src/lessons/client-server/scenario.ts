@@ -8,10 +8,13 @@ import {
   type ClientConfig,
 } from "../../protocols/client-server/machine.ts";
 import {
+  backoff,
   layers,
+  orderNumbers,
   recentCalls,
   responseTimes,
   screen,
+  stormLoop,
   timeSpent,
   wholeQueue,
 } from "../../protocols/client-server/close-ups.ts";
@@ -102,6 +105,9 @@ export const scenario = lesson({
     responseTimes,
     recentCalls,
     wholeQueue,
+    orderNumbers,
+    stormLoop,
+    backoff,
   ],
   operations: [{ f: "request", label: "request", arguments: [] }],
   timers: ["nextCall", "timeout", "serviceTime"],

@@ -12,9 +12,10 @@ import {
   type QueueContext,
   type Request,
   type Response,
+  type Token,
   type VisualMetric,
 } from "#sdk";
-import { CLIENT, idOf, timeoutIn } from "./machine.ts";
+import { attemptsIn, CLIENT, idOf, loadIn, SERVICE, timeoutIn } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
@@ -136,6 +137,39 @@ export const screen = following("screen", ({ latest: { c1: call } }, { time, set
   return { type: "cards", title: "c1’s order", rows: [{ cards }] };
 });
 
+/** Compares what Alice's requests cost her with what they would cost at a server that filters duplicates. */
+export const orderNumbers = following("order-numbers", ({ latest: { c1: call } }) => {
+  const sold = call?.sold ?? 0;
+  const row = (label: string, remembers: boolean) => {
+    const charged = remembers ? Math.min(1, sold) : sold;
+    const cards = ["Request", "Retry"].map((name, i): Card => {
+      const isRepeat = remembers && i > 0;
+      return {
+        title: remembers ? `${name} 41` : name,
+        epoch: valueColor(name.toLowerCase()),
+        emblem: isRepeat ? "ledger" : "ticket",
+        value: `$${i < charged ? PRICE : 0}`,
+        tokens: [{ text: isRepeat ? "resends F7" : `sells F${7 + i}` }],
+        ...(i >= sold && { state: "idle" }),
+        ...(i > 0 && { link: { sign: "+" } }),
+      };
+    });
+    const total: Card = {
+      title: label,
+      value: `$${PRICE * charged}`,
+      link: { sign: "=" },
+      severity: charged > 1 ? "bad" : "good",
+      stamp: charged > 1 ? "paid twice" : "paid once",
+    };
+    return { cards: [...cards, total] };
+  };
+  return {
+    type: "cards",
+    title: "Without and with an order number",
+    rows: [row("Stateless", false), row("Stateful", true)],
+  };
+});
+
 const seconds = (time: Micros): string => `${(time / SECOND).toFixed(1)} s`;
 
 /** Splits each client's response time into network, queue, and work. */
@@ -223,22 +257,41 @@ export const responseTimes = defineMetric<Histogram>({
 /** The most calls or requests that are drawn as dots, and how many go on a line. */
 const [MAX_DOTS, DOTS_PER_LINE] = [200, 20];
 
-/** Draws a dot for each of the latest calls that have ended, and marks those that timed out. */
-export const recentCalls = defineMetric<readonly boolean[]>({
+interface RecentCalls {
+  readonly ended: readonly { readonly id: string; readonly ok: boolean }[];
+  /** The ID of the call behind each of the latest sales. */
+  readonly sales: readonly string[];
+}
+
+/** Draws a dot for each of the latest calls that have ended, and marks those that timed out or were charged twice. */
+export const recentCalls = defineMetric<RecentCalls>({
   id: "calls",
   current: true,
-  start: () => [],
-  on: { return: (all, { data }) => [...all.slice(1 - MAX_DOTS), data.outcome === "ok"] },
+  start: () => ({ ended: [], sales: [] }),
+  on: {
+    send: {
+      Response: (all, { id }) => ({ ...all, sales: [...all.sales.slice(-2 * MAX_DOTS), id] }),
+    },
+    return(all, { node, data }) {
+      const call = { id: idOf(node, data.op), ok: data.outcome === "ok" };
+      return { ...all, ended: [...all.ended.slice(1 - MAX_DOTS), call] };
+    },
+  },
   read: () => [],
-  figure(all) {
-    const failed = all.filter((ok) => !ok).length;
+  figure({ ended, sales }) {
+    const tokens = ended.map(({ id, ok }): Token => {
+      if (!ok) return { severity: "bad" };
+      return { severity: sales.indexOf(id) === sales.lastIndexOf(id) ? "good" : "warning" };
+    });
+    const failed = tokens.filter(({ severity }) => severity === "bad").length;
+    const twice = tokens.filter(({ severity }) => severity === "warning").length;
     const card: Card = {
-      title: `${failed} gave up`,
+      title: twice > 0 ? `${failed} gave up, ${twice} paid twice` : `${failed} gave up`,
       severity: failed > 0 ? "bad" : "good",
-      tokens: all.map((ok) => ({ severity: ok ? "good" : "bad" })),
+      tokens,
       tokensPerLine: DOTS_PER_LINE,
     };
-    return { type: "cards", title: `The last ${all.length} calls`, rows: [{ cards: [card] }] };
+    return { type: "cards", title: `The last ${ended.length} calls`, rows: [{ cards: [card] }] };
   },
 });
 
@@ -254,4 +307,68 @@ export const wholeQueue = figureMetric("line", (world) => {
     tokensPerLine: DOTS_PER_LINE,
   };
   return { type: "cards", title: "The whole line", rows: [{ cards: [card] }] };
+});
+
+/** Draws the feedback loop of a retry storm, clockwise from the top left. */
+export const stormLoop = figureMetric("loop", (world) => {
+  const { length } = contextOf<QueueContext>(world.node("s1"))?.queue ?? [];
+  const { parameters } = world.settings;
+  const wait = length * SERVICE;
+  const requests = wait > timeoutIn(parameters) ? attemptsIn(world.settings) : 1;
+  const load = Math.round(100 * requests * loadIn(parameters));
+  const severity = load > 100 ? "bad" : "good";
+  const top: Card[] = [
+    { title: "1. Long queue", emblem: "inbox-tray", value: String(length), stamp: "waiting" },
+    {
+      title: "2. Late responses",
+      emblem: "snail",
+      value: `${Math.round(wait / SECOND)} s`,
+      stamp: "so clients retry ↓",
+      link: { sign: "to" },
+    },
+  ];
+  const bottom: Card[] = [
+    { title: "4. More load", emblem: "fire", value: `${load}%`, stamp: "↑ back to 1", severity },
+    {
+      title: "3. Retries",
+      emblem: "envelope",
+      value: `× ${requests}`,
+      stamp: "requests per call",
+      link: { sign: "from" },
+    },
+  ];
+  const rows = [top, bottom].map((cards) => ({
+    cards: cards.map((card): Card => ({ epoch: valueColor("retry"), ...card })),
+  }));
+  return { type: "cards", title: "The storm feeds itself", rows };
+});
+
+/** The number of timeouts that the backoff figure spans. */
+const STEPS = 15;
+
+/** Compares when a client that never gives up would retry, with a fixed wait and with one that doubles. */
+export const backoff = figureMetric("backoff", ({ settings }) => {
+  const wait = timeoutIn(settings.parameters) / SECOND;
+  const row = (name: string, retriesAt: (step: number) => boolean) => {
+    const steps = Array.from({ length: STEPS }, (_, i) => retriesAt(i + 1));
+    const card: Card = {
+      title: name,
+      value: `${steps.filter(Boolean).length} retries`,
+      tokens: steps.map((retries): Token =>
+        retries ? { epoch: valueColor("retry") } : { state: "open" },
+      ),
+      tokensPerLine: STEPS,
+    };
+    return { cards: [card] };
+  };
+  return {
+    type: "cards",
+    title: `${STEPS * wait} seconds without a response`,
+    rows: [
+      row(`Always wait ${wait} s`, () => true),
+      row(`Wait ${wait}, ${2 * wait}, ${4 * wait}, then ${8 * wait} s`, (step) =>
+        Number.isInteger(Math.log2(step + 1)),
+      ),
+    ],
+  };
 });
