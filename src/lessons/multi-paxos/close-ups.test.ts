@@ -32,6 +32,10 @@ test("a slot that a quorum has accepted is chosen, even if no server knows that"
   expect(stamps(closeUp("logs", "4-no-op", 1.5))[2]).toBe("chosen");
 });
 
+test("of two reported values, the one with the higher ballot is marked", () => {
+  expect(stamps(closeUp("ballots", "4-two-values", 2.2))).toEqual(["older", "down", "highest"]);
+});
+
 test("the second booking skips phase 1", () => {
   const { rows } = closeUp("trips", "2-one-phase-1", 2.3);
   expect(rows.map(({ cards }) => cards.at(-1)?.value)).toEqual(["4", "3"]);

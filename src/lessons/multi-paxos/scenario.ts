@@ -28,7 +28,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
-import { jam, logs, overlap, trips } from "../../protocols/multi-paxos/close-ups.ts";
+import { ballots, jam, logs, overlap, trips } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
 import { serverNode } from "../../protocols/multi-paxos/machine.ts";
@@ -168,7 +168,8 @@ export const scenario = lesson({
     blocked: "waiting",
     accepted: "written",
     "two values": "mix-up",
-    "Each server’s promise and log": "Each helper’s list",
+    Logs: "Lists",
+    "hasn’t heard the result": "not sure yet",
     "no-op": "skip",
     gap: "blank",
     read: "peek",
@@ -183,7 +184,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, jam, overlap, trips],
+  metrics: [...metrics, staleReads, logs, ballots, jam, overlap, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

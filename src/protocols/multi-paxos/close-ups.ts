@@ -96,9 +96,34 @@ export const logs = figureMetric("logs", (world) => {
   );
   return {
     type: "cards",
-    title: "Each server’s promise and log",
+    title: "Logs (? = hasn’t heard the result)",
     rows: [{ cards: [promisesCard(disks, world), ...slots] }],
   };
+});
+
+/** Shows each server's entry for slot 1 with its ballot, and marks the one that a new leader must adopt. */
+export const ballots = figureMetric("ballots", (world) => {
+  const entries = disksIn(world).map(({ id, log }) => ({
+    id,
+    entry: entryAt(log, 1),
+    isDown: world.node(id).status === "crashed",
+  }));
+  const highest = Math.max(
+    ...entries.map(({ entry, isDown }) => (isDown ? 0 : (entry?.ballot ?? 0))),
+  );
+  const cards = entries.slice(0, MAX_LISTED).map(({ id, entry, isDown }): Card => {
+    if (!entry) return { title: id, value: "–", state: "open" };
+    const card: Card = {
+      title: id,
+      value: shortName(entry.command),
+      tokens: [{ text: `ballot ${entry.ballot}`, epoch: entry.ballot }],
+    };
+    if (isDown) return { ...card, state: "idle", stamp: "down" };
+    return entry.ballot === highest
+      ? { ...card, severity: "good", stamp: "highest" }
+      : { ...card, stamp: "older" };
+  });
+  return { type: "cards", title: "What each server accepted for slot 1", rows: [{ cards }] };
 });
 
 /** Returns two lines of pictures, which fill up as the number of sales grows. */

@@ -8,6 +8,7 @@ import {
   createMessageRenderer,
   onDisk,
   createRenderer,
+  ruleOn,
   stoppedStyle,
   type Cell,
   type MessageStyles,
@@ -19,7 +20,7 @@ import {
 import { help, logEvents } from "./text.ts";
 import { lastSlot, waiting, type Command, type Entry, type Excerpt, type Log } from "./log.ts";
 import type { MultiPaxosMessage } from "./messages.ts";
-import { EMPTY, phase1Quorum, phase2Quorum, type Server, type Stored } from "./state.ts";
+import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, type Server, type Stored } from "./state.ts";
 
 /** The keys that stand for seats on a plane. Their values are passengers. */
 export const SEATS = ["12F", "30D"];
@@ -106,15 +107,21 @@ const describeEntry = (key: string, value: string): string =>
 function stored({ promised, log }: Stored) {
   const shown = log.entries.slice(-SHOWN);
   return {
-    ...(promised > 0 && {
-      badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
-    }),
     cells: shown.map((entry, i) => cellOf(entry, lastSlot(log) - shown.length + i + 1)),
     rows: Object.entries(log.machine.store).map(([key, stored]) => {
       const value = formatValue(stored);
       return { value, text: describeEntry(key, value) };
     }),
     fields: onDisk({ promised, applied: log.machine.applied, store: formatStore(log) || "empty" }),
+  };
+}
+
+/** Shows the ballot that a server has promised. Without phase 1, there are no promises to show. */
+function badgeOf(server: Server): Pick<NodeView, "badge"> {
+  const { promised } = server;
+  if (promised === 0 || !ruleOn(server, PHASE_1)) return {};
+  return {
+    badge: { text: String(promised), epoch: promised, title: `has promised ballot ${promised}` },
   };
 }
 
@@ -171,7 +178,12 @@ export const createRenderers = (showsStore: boolean) => ({
         "phase 2 quorum": phase2Quorum(server),
         "in flight": stateName.startsWith("leader") ? server.proposals.length : null,
       });
-      return { ...view, ...statusOf(server, stateName), fields: [...fields, ...state] };
+      return {
+        ...view,
+        ...badgeOf(server),
+        ...statusOf(server, stateName),
+        fields: [...fields, ...state],
+      };
     },
     down: (disk) => stored({ ...EMPTY, ...disk }),
   }),
