@@ -22,6 +22,7 @@ import {
   type World,
   type TraceEvent,
 } from "#sdk";
+import { getContext } from "./selectors.ts";
 import { faultAmong } from "./faults.ts";
 import type { SwimMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -221,17 +222,18 @@ interface Failure {
 interface Failures {
   /** The last crash. */
   readonly last: Failure | null;
-  /** Suspicions and confirmations of members that hadn't crashed, counted only at the member that started them. */
+  /** Suspicions of members that hadn't crashed, counted only at the member that started them. */
   readonly falseSuspicions: number;
-  readonly falseConfirmations: number;
+  /** Each member and life that was declared failed without a crash. Several members can declare the same one. */
+  readonly evicted: ReadonlySet<string>;
 }
 
 /**
- * Returns a handler that records a suspicion or confirmation. If its subject is alive, it increments the counter
- * `mistakes`.
+ * Returns a handler that records a suspicion or confirmation. If its subject is alive and `counts` is set, it
+ * records a mistake.
  */
 const knows =
-  (what: "suspected" | "confirmed", mistakes?: "falseSuspicions" | "falseConfirmations") =>
+  (what: "suspected" | "confirmed", counts = false) =>
   (
     state: Failures,
     { member }: { readonly member: NodeId },
@@ -239,8 +241,12 @@ const knows =
     world: World,
   ): Failures => {
     const { last } = state;
-    if (world.node(member).status !== "crashed")
-      return mistakes ? { ...state, [mistakes]: state[mistakes] + 1 } : state;
+    if (world.node(member).status !== "crashed") {
+      if (!counts) return state;
+      if (what === "suspected") return { ...state, falseSuspicions: state.falseSuspicions + 1 };
+      const life = getContext(world.node(node))?.members[member]?.life;
+      return { ...state, evicted: new Set(state.evicted).add(`${member}.${life}`) };
+    }
     if (last?.member !== member || last[what].has(node)) return state;
     const times = new Map(last[what]).set(node, time - last.at);
     return { ...state, last: { ...last, [what]: times } };
@@ -249,16 +255,16 @@ const knows =
 /** Measures when the last crash was first suspected and when everyone confirmed it, and counts false accusations. */
 export const failures = defineMetric<Failures>({
   id: "failures",
-  start: () => ({ last: null, falseSuspicions: 0, falseConfirmations: 0 }),
+  start: () => ({ last: null, falseSuspicions: 0, evicted: new Set() }),
   on: {
     crash: (state, { node, time }) => ({
       ...state,
       last: { member: node, at: time, suspected: new Map(), confirmed: new Map(), fault: null },
     }),
     log: {
-      suspects: knows("suspected", "falseSuspicions"),
+      suspects: knows("suspected", true),
       "hears-suspicion": knows("suspected"),
-      confirms: knows("confirmed", "falseConfirmations"),
+      confirms: knows("confirmed", true),
       "hears-failure": knows("confirmed"),
     },
   },
@@ -268,12 +274,12 @@ export const failures = defineMetric<Failures>({
     const fault = faultSince(last, events, world);
     return fault === null ? state : { ...state, last: { ...last, fault } };
   },
-  read({ last, falseSuspicions, falseConfirmations }, world) {
+  read({ last, falseSuspicions, evicted }, world) {
     return [
       durationValue("noticed", "crash suspected", timesOf(last?.suspected)[0] ?? null),
       durationValue("confirmed", "declared failed by all", last && confirmedByAll(last, world)),
       errorCount("false-suspicions", "falsely suspected", falseSuspicions),
-      errorCount("false-confirmations", "falsely declared failed", falseConfirmations),
+      errorCount("false-confirmations", "falsely declared failed", evicted.size),
     ];
   },
   plots: ({ last }, world) =>

@@ -216,7 +216,7 @@ function statusLineOf({
   // The row of news shows the fee, unless there is worse news.
   const hasNews = Object.values(members).some(({ status }) => status !== "alive");
   if (life > 1) return { ...(hasNews && { caption: "paid $20 again" }), severity: "bad" };
-  return incarnation > 0 ? { caption: "“I’m alive!”", severity: "good" } : {};
+  return incarnation > 0 ? { caption: "said “I’m alive!”" } : {};
 }
 
 /** Returns a cell for each member that is suspected or declared failed. */
