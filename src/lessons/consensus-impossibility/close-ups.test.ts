@@ -17,6 +17,13 @@ test("the scheduler restores the votes by delaying three messages", () => {
   expect(trick.below).toBe("Right back where they started.");
 });
 
+test("the scripted first round shows the same trick as the hostile scheduler", () => {
+  for (const seconds of [1.11, 1.23, 1.26])
+    expect(closeUp("trick", "3-first-round", seconds)).toEqual(
+      closeUp("trick", "3-hostile", seconds),
+    );
+});
+
 test("the rule that applies to Bob stands out", () => {
   const current = (script: string) =>
     closeUp("rulebook", script, 1.23).rows[0]!.cards.find((card) => card!.state)!.title;

@@ -20,7 +20,14 @@ import {
   standoff,
   trick,
 } from "../../protocols/consensus-impossibility/close-ups.ts";
-import { endless, flip, fork, masked } from "../../protocols/consensus-impossibility/valence.ts";
+import {
+  endless,
+  flip,
+  fork,
+  masked,
+  pivot,
+  swap,
+} from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
@@ -72,6 +79,8 @@ export const scenario = lesson({
     coins,
     phone,
     endless,
+    pivot,
+    swap,
     fork,
     flip,
     masked,

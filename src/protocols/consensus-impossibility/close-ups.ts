@@ -33,11 +33,12 @@ export function roundCard({ round, votes, decided }: Omit<Round, "instance">, wo
   };
 }
 
-/** Returns a round's messages that came too late, followed by those that the scheduler is holding now. */
+/** Returns a round's messages that came too late, followed by those that the scheduler or a script is delaying now. */
 function delayedIn({ round, late }: Round, { packets, nodes }: World): Round["late"] {
   const held = packets
     .values()
-    .filter(({ progress, message }) => progress >= 1 && (message as BenOrMessage).round === round);
+    .filter(({ progress, since, sent }) => progress >= 1 || since > sent)
+    .filter(({ message }) => (message as BenOrMessage).round === round);
   return [
     ...late,
     ...held.map(({ from, to, message: { type } }) => ({
@@ -58,9 +59,11 @@ export const trick = roundsFigure("trick", (rounds, world) => {
   const delayed = delayedIn(before, world);
   const [sender, ...otherSenders] = new Set(delayed.map(({ from }) => from));
   const isOneSender = sender !== undefined && otherSenders.length === 0;
+  const mode = world.settings.parameters["scheduler"];
+  const isHostile = mode === "hostile" || (mode === "prompt" && delayed.length > 0);
   const scheduler: Card = {
     ...SCHEDULER,
-    ...(world.settings.parameters["scheduler"] !== "hostile" && { emblem: "incoming-envelope" }),
+    ...(!isHostile && { emblem: "incoming-envelope" }),
     stamp: isOneSender ? `delays ${sender}` : `${delayed.length} delayed`,
     ...(delayed.length <= MAX_NAMED && {
       tokens: delayed.map(({ from, to, type }) => ({

@@ -105,6 +105,67 @@ export const endless = roundsFigure("endless", (rounds, world) => {
   };
 });
 
+/** Shows the second claim that the proof refutes, which is that one message settles the decision whenever it arrives. */
+export const pivot = figureMetric("pivot", (world) => {
+  const [first, , last] = peers.names(world);
+  const text = { text: `${first}’s`, tone: "candidate" } as const;
+  const others = [{ text: "any text" }, { text: `${last}’s` }];
+  const top = ["Right away", "Later", "Even later"].map((title, i): Card => ({
+    title,
+    tokens: [...others.slice(0, i), text].map((token, place) => ({
+      ...token,
+      text: `${place + 1}. ${token.text}`,
+    })),
+    tokensPerLine: 1,
+  }));
+  const bottom: Card[] = [
+    decisionCard(1),
+    { ...decisionCard(1), state: "current" },
+    { ...decisionCard(0), state: "current", link: { sign: "≠" } },
+  ];
+  return {
+    type: "cards",
+    title: `When does ${first}’s text arrive?`,
+    rows: [{ cards: top }, { cards: bottom }],
+    below: `At the flip, ${last}’s text overtakes it.`,
+  };
+});
+
+/** Shows why the order of two messages to different nodes can't settle the decision: both orders reach the same state. */
+export const swap = figureMetric("swap", (world) => {
+  const [first, second, last] = peers.names(world);
+  const texts = [`${first} to ${second}`, `${last} to ${first}`];
+  const rows = BITS.map((value) => {
+    const cards: Card[] = [
+      {
+        title: "Order",
+        tokens: (value === 1 ? texts : texts.toReversed()).map((text, i) => ({
+          emblem: `keycap-${i + 1}`,
+          text,
+        })),
+        tokensPerLine: 1,
+      },
+      {
+        title: "Who has what",
+        fields: [
+          { label: second!, text: `${first}’s` },
+          { label: first!, text: `${last}’s` },
+        ],
+        link: { sign: "to" },
+      },
+      { ...decisionCard(value), title: `${formatValue(value)}?`, link: { sign: "to" } },
+    ];
+    return { cards };
+  });
+  return {
+    type: "cards",
+    title: "Two texts to different hikers",
+    rows,
+    below: "Impossible: every phone ends up the same.",
+    severity: "bad",
+  };
+});
+
 /** Shows why the order of two messages at one node can't settle the decision: the others might never learn that order. */
 export const fork = figureMetric("fork", (world) => {
   const [first, receiver, last] = peers.names(world);
@@ -130,9 +191,9 @@ export const fork = figureMetric("fork", (world) => {
   });
   return {
     type: "cards",
-    title: "Could the order of two texts settle it?",
+    title: "Two texts to the same hiker",
     rows,
-    below: "No: both rows look the same to the others.",
+    below: "Impossible: the others see no difference.",
     severity: "bad",
   };
 });
