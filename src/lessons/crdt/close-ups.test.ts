@@ -8,6 +8,11 @@ test("a duplicate state changes nothing", () => {
   });
 });
 
+test.each(["groupings", "orders"])("both %s give three likes", (id) => {
+  const row = { cards: [{}, {}, { title: "3 ♥", tokens: [{ text: "n1=2" }, { text: "n2=1" }] }] };
+  expect(figureOf(play(scenario, "3-any-order.txt", 1.95), id)).toMatchObject({ rows: [row, row] });
+});
+
 test("concurrent letters stay after the letters that they followed", () => {
   const tokens = ["c", "h", "a", "t", "s"].map((text) => ({ text }));
   expect(figureOf(play(scenario, "6-concurrent-edits.txt", 3.88), "b-into-a")).toMatchObject({

@@ -33,7 +33,7 @@ import type { ReplicaConfig } from "../../protocols/crdt/state.ts";
 import { crdtLegend, crdtRenderers } from "../../protocols/crdt/view.ts";
 import { REPLICA, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { inbox, invitations, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
+import { inbox, invitations, laws, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
 
@@ -223,7 +223,7 @@ export const scenario = lesson({
         groupFault(world, [id, id.replace("c", "n")], { maxDelay: 0.45 * TIMEOUT }),
     }),
   ],
-  metrics: [agreement, lostWrites, load, copies, ...merges, mergeable, inbox, invitations],
+  metrics: [agreement, lostWrites, load, copies, ...merges, ...laws, mergeable, inbox, invitations],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),

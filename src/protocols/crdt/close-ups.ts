@@ -1,4 +1,4 @@
-/** Close-ups of a state-based merge, of a duplicate message, and of which updates can be merged. */
+/** Close-ups of a state-based merge and its laws, of a duplicate message, and of which updates can be merged. */
 import {
   defineChecks,
   figureMetric,
@@ -169,10 +169,54 @@ const RULES = {
   rga: "Keep every letter after the one it followed",
 };
 
-export const merges = [
-  mergeOf("b-into-a", "n2", "n1"),
-  mergeOf("b-into-c", "n2", "n3"),
-  mergeOf("a-into-c", "n1", "n3"),
+export const merges = [mergeOf("b-into-a", "n2", "n1"), mergeOf("a-into-c", "n1", "n3")];
+
+/** Creates a close-up that merges the replicas' own likes in two ways. Each way is a pair of groups of replicas. */
+function lawOf(id: string, title: string, ways: readonly (readonly (readonly NodeId[])[])[]) {
+  return figureMetric(id, (world) => {
+    const schema = schemaOf(world.node("n1"));
+    const likesIn = (payloads: Payloads) => payloadOf(schema, payloads, "likes") as GCounter;
+    const ownLikes = (node: NodeId): Payloads => ({
+      likes: { [node]: likesIn(payloadsAt(world, node))[node] ?? 0 },
+    });
+    const merge = (copies: readonly Payloads[]) =>
+      copies.reduce((a, b) => mergePayloads(schema, a, b));
+    const entries = (payloads: Payloads): Card => {
+      const tokens = ["n1", "n2", "n3"].flatMap((node) => {
+        const count = likesIn(payloads)[node];
+        return count ? [{ text: `${node}=${count}`, epoch: valueColor(node.slice(1)) }] : [];
+      });
+      return { tokens: tokens.length > 0 ? tokens : [{ text: "empty", state: "open" }] };
+    };
+    const rows = ways.map((groups) => {
+      const copies = groups.map((group) => merge(group.map(ownLikes)));
+      const cards = groups.map((group, i): Card => ({
+        title: group.join(" with "),
+        tone: "follower",
+        ...entries(copies[i]!),
+        ...(i > 0 && { link: { sign: "vs." } }),
+      }));
+      const result: Card = {
+        title: `${valueOf(schema, merge(copies), "likes")} ♥`,
+        severity: "good",
+        ...entries(merge(copies)),
+        link: { sign: "to" },
+      };
+      return { cards: [...cards, result] };
+    });
+    return { type: "cards", title, rows };
+  });
+}
+
+export const laws = [
+  lawOf("groupings", "Two groupings, one result", [
+    [["n1", "n2"], ["n3"]],
+    [["n1"], ["n2", "n3"]],
+  ]),
+  lawOf("orders", "Two orders, one result", [
+    [["n2"], ["n1"]],
+    [["n1"], ["n2"]],
+  ]),
 ];
 
 /** Shows the first two messages that carry likes from n1 to n2, each with n2's count after it arrived. */

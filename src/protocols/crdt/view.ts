@@ -80,8 +80,12 @@ const messagesOf = (schema: Schema): MessageStyles<ReplicaMessage> => ({
   Downstream: {
     glyph: "triangle",
     tone: "candidate",
-    label: ({ update }) =>
-      update.asked === "increment likes" ? "add one" : `${nameOf(update)}: ${update.asked}`,
+    label({ update }) {
+      if (update.asked === "increment likes") return "add one";
+      // An update's name would look like one of the cart's tags.
+      if (update.key === "cart") return update.asked.replace(" cart", "");
+      return `${nameOf(update)}: ${update.asked}`;
+    },
     legend: "Downstream: one operation",
     varies: ({ update }) => ({
       fields: [
