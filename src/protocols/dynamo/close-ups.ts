@@ -22,7 +22,10 @@ export const overlap: typeof quorums = {
   ...quorums,
   id: "overlap",
   figure({ read, write }, world) {
-    const { n, r, w } = quorumsOf(world.settings);
+    const settings = quorumsOf(world.settings);
+    const { n } = settings;
+    // Once a read has started, a change of settings affects neither it nor the write before it.
+    const [r, w] = read ? [read.need, write?.need ?? settings.w] : [settings.r, settings.w];
     const [stored, answered] = [write?.nodes ?? [], read?.nodes ?? []];
     const both = stored.filter((id) => answered.includes(id));
     const seats = (ids: readonly NodeId[], size: number, tone: "leader" | "follower"): Card => ({
@@ -118,7 +121,7 @@ export const responses = defineMetric<Read | null>({
       if (version === null) return { title, value: "nothing" };
       const wins = read?.outcome === "ok" && compareTags(version.tag, newest!) === 0;
       return {
-        title,
+        title: `${title} said`,
         ...cityOf(version),
         fields: [{ label: "time", text: formatSeconds(version.tag.counter) }],
         ...(wins && { state: "current", stamp: "wins" }),
