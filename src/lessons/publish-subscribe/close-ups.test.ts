@@ -49,3 +49,15 @@ test("a lone order waits 2.3 s for its batch", () => {
     below: expect.stringContaining("2.3 s"),
   });
 });
+
+test("a table of IDs would skip only the repeated order", () => {
+  expect(figureAt("5-pause", 8, "saved-ids")).toMatchObject({
+    rows: ["$20", "$20", "skip"].map((value) => ({ cards: [{}, {}, { value }] })),
+  });
+});
+
+test("an order that only the leader has is past the high watermark", () => {
+  expect(figureAt("9-acks-leader", 3.55, "watermark")).toMatchObject({
+    rows: [{ cards: [{ title: "Book" }, { title: "Watermark" }, { title: "Bike" }] }],
+  });
+});

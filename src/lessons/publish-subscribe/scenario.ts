@@ -19,6 +19,7 @@ import {
   inboxes,
   nextBatch,
   partitionOwners,
+  savedIds,
   twoSteps,
 } from "../../protocols/publish-subscribe/close-ups.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
@@ -108,6 +109,7 @@ export const scenario = lesson({
     generations,
     partitionOwners,
     inboxes,
+    savedIds,
     backlog,
     nextBatch,
   ],

@@ -130,6 +130,43 @@ export const inboxes = defineMetric<readonly (Entry & { readonly coupons: number
   },
 });
 
+/** Shows what a shared table of order IDs would do with the first few processed events. The protocol keeps no table. */
+export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId })[]>({
+  id: "saved-ids",
+  start: () => [],
+  on: {
+    log: {
+      processed: (tries, { group, ...entry }, { node }) =>
+        group === MAIL && tries.length < MAX_CUSTOMERS ? [...tries, { ...entry, node }] : tries,
+    },
+  },
+  read: () => [],
+  figure(tries) {
+    if (tries.length === 0) return null;
+    const idOf = ({ offset, key }: Entry): Token => ({
+      text: `${offset} ${key}`,
+      epoch: valueColor(key),
+    });
+    const link = { sign: "to" } as const;
+    const rows = tries.map((one, i) => {
+      const before = tries.slice(0, i);
+      const saved = before.map((it): Token =>
+        it.op === one.op ? { ...idOf(it), state: "current" } : idOf(it),
+      );
+      const result: Card = before.some(({ op }) => op === one.op)
+        ? { title: "Seen it", value: "skip", severity: "warning" }
+        : { title: "New", value: "$20", severity: "good" };
+      const cards: Card[] = [
+        { title: one.node, tone: "follower", tokens: [idOf(one)] },
+        { title: "Saved IDs", tokens: i > 0 ? saved : [{ text: "none", state: "open" }], link },
+        { ...result, link },
+      ];
+      return { cards };
+    });
+    return { type: "cards", title: "Check the ID before each coupon", rows };
+  },
+});
+
 /** Draws the lag as a pile of orders. */
 export const backlog = figureMetric("backlog", (world) => {
   const lag = lagIn(world);

@@ -143,6 +143,9 @@ const cellOf = ({ key, offset, partition }: Entry, settled: boolean): Cell => ({
   title: `${key}’s event at offset ${offset} of P${partition}, ${settled ? "processed" : "not processed yet"}`,
 });
 
+/** Numbers a coupon while there is room, so that one customer's two orders don't look like a duplicate. */
+const ticketOf = ({ key, offset }: Entry) => ({ text: offset > 99 ? key : `${offset} ${key}` });
+
 function statusOf(
   { group, claims, batch, recent, commit, join }: Consumer,
   stateName: string,
@@ -174,7 +177,7 @@ const consumer = createRenderer<Consumer>({
         ...(group === MAIL ? [] : recent.map((one) => cellOf(one, true))),
         ...batch.map((one) => cellOf(one, false)),
       ],
-      ...(group === MAIL && { tickets: recent.slice(-2).map(({ key }) => ({ text: key })) }),
+      ...(group === MAIL && { tickets: recent.slice(-2).map(ticketOf) }),
       fields: inMemory({ generation, "next offsets": offsets }),
     };
   },
