@@ -17,9 +17,9 @@ test.each([
   });
 });
 
-test("the hot range is the first two bars", () => {
+test("the hot range is the first four bars", () => {
   const { bars, below } = figureAt("2-hot-range", 2.11, "heat") as Bars;
-  expect(bars.flatMap(({ value }, i) => (value > 2 ? [i] : []))).toEqual([0, 1]);
+  expect(bars.flatMap(({ value }, i) => (value > 10 ? [i] : []))).toEqual([0, 1, 2, 3]);
   expect(below).toContain("71%");
 });
 
@@ -63,5 +63,5 @@ test("the global index lists every package in Rome", () => {
 
 test("salting puts the panda on ten different shards", () => {
   const { rows } = figureAt("8-one-key", 8.5, "cluster") as Cards;
-  expect(rows[0]!.cards[0]!.tokens!.filter(({ severity }) => severity === "good")).toHaveLength(10);
+  expect(rows[1]!.cards[0]!.tokens!.filter(({ severity }) => severity === "good")).toHaveLength(10);
 });

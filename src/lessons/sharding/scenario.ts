@@ -23,6 +23,7 @@ import {
   owners,
   panda,
   pandaLine,
+  modulo,
   pandaShards,
   scan,
 } from "../../protocols/sharding/close-ups.ts";
@@ -140,6 +141,7 @@ export const scenario = lesson({
     pandaLine,
     pandaShards,
     hashing,
+    modulo,
     localIndexes,
     globalIndex,
     owners,
@@ -147,7 +149,7 @@ export const scenario = lesson({
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
   // The extra keys let a move split the hot range or the range scan, or just miss them.
-  keys: [...keys, "423", "426", "10", "35", "70", "125"],
+  keys: [...keys, "423", "426", "25", "50", "75", "125"],
   timers: ["serviceTime", "nextPoll", "pollTimeout", "resend", "nextBatch", ...clientTimers],
   faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,

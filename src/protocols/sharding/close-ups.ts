@@ -25,10 +25,12 @@ import { HOT_KEY, SALTS, SCANNED } from "./web.ts";
 
 /** The most cards in a row, and the most ranges in the histogram. */
 const [MAX_CARDS, MAX_RANGES] = [4, 12];
-/** The histogram has a bar for every this many slots. The tallest has `MAX_HEAT` times the average load. */
-const [BUCKET, MAX_HEAT] = [50, 7];
+/** The first slot of each bar in the histogram. The hot range has narrower bars, so that its splits show. */
+const BAR_STARTS = [0, 25, 50, 75, ...Array.from({ length: 18 }, (_, i) => 100 + 50 * i)];
+/** The percentage of the reads that fills the histogram. */
+const MAX_HEAT = 20;
 /** The slots that the histogram labels. */
-const TICKS = new Set([0, 100, 250, 500, 750]);
+const TICKS = new Set([0, 50, 100, 250, 500, 750]);
 
 /** Shows the first ranges of the directory's map, with the panda in the one that holds its key. */
 export const owners = figureMetric("owners", (world) => {
@@ -82,6 +84,26 @@ export const hashing = figureMetric("hashing", (world) => ({
   }),
 }));
 
+/** Shows where “key mod N” would put a few keys, before and after a fifth shard is added. */
+export const modulo = figureMetric("modulo", () => ({
+  type: "cards",
+  title: "Divide by N, and keep the remainder",
+  rows: [4, 5].map((n): CardRow => ({
+    label: `N = ${n}`,
+    cards: [423, 424, 425, 426].map((key): Card => {
+      const owner = `s${(key % n) + 1}`;
+      const moves = key % n !== key % 4;
+      return {
+        title: String(key),
+        value: String(key % n),
+        // The fifth shard isn't in the run, so it has no display name.
+        tokens: [{ text: "ABCDE".charAt(key % n), epoch: colorOf(owner) }],
+        ...(n > 4 && { stamp: moves ? "moves" : "stays", severity: moves ? "warning" : "good" }),
+      };
+    }),
+  })),
+}));
+
 const CITY = "Rome";
 
 /** Returns a shard's packages, each with its city. */
@@ -115,17 +137,22 @@ export const localIndexes = figureMetric("local-indexes", (world) => {
   return { type: "cards", title: `Each shard’s own list for ${CITY}`, rows: [{ cards }] };
 });
 
-/** Shows what a global index would list for each city. */
+/** Shows what a global index would list for each city, and which shard could store each list. */
 export const globalIndex = figureMetric("global-index", (world) => {
   const packages = shards.all(world).flatMap(packagesOn);
   const cities = [...new Set(packages.map(({ city }) => city))].toSorted().slice(0, MAX_CARDS);
-  const cards = cities.map((title): Card => ({
-    title,
-    epoch: valueColor(cityInk(title)),
-    tokens: packages.filter(({ city }) => city === title).map(keyToken),
-    ...(title === CITY && { state: "current", stamp: "asked" }),
-  }));
-  return cards.length > 0 ? { type: "cards", title: "One list per city", rows: [{ cards }] } : null;
+  const hosts = shards.names(world);
+  const cards = cities.map((city, i): Card => {
+    const host = hosts[i % hosts.length]!;
+    return {
+      title: `${host}: ${city}`,
+      epoch: colorOf(host),
+      tokens: packages.filter((row) => row.city === city).map(keyToken),
+      ...(city === CITY && { state: "current", stamp: "asked" }),
+    };
+  });
+  const title = "Each city’s whole list, on one shard";
+  return cards.length > 0 ? { type: "cards", title, rows: [{ cards }] } : null;
 });
 
 /** Compares where the panda is, according to the latest write, with each shard's version of its row. */
@@ -225,22 +252,21 @@ function heatMap(loads: Loads, world: World): Bars | null {
   const map = mapIn(world);
   if (map.length > MAX_RANGES) return null;
   const slots = loads.latest.keys.map((key) => slotOf(key, world.settings));
-  const bars = map.flatMap(({ low, high, owner }) => {
-    const starts = [low];
-    for (let next = BUCKET * (Math.floor(low / BUCKET) + 1); next <= high; next += BUCKET)
-      starts.push(next);
-    return starts.map((from, i): Bar => {
-      const to = starts[i + 1] ?? high + 1;
-      const share = slots.filter((slot) => slot >= from && slot < to).length / (slots.length || 1);
-      // The minimum keeps a range's color visible when no one reads it.
-      const value = Math.max(0.15, (share * SLOTS) / (to - from));
-      return {
-        label: TICKS.has(from) ? String(from) : "",
-        value,
-        text: i === 0 || value > MAX_HEAT / 2 ? owner : "",
-        epoch: colorOf(owner),
-      };
-    });
+  const bars = BAR_STARTS.map((from, i): Bar => {
+    const to = BAR_STARTS[i + 1] ?? SLOTS;
+    const reads = slots.filter((slot) => slot >= from && slot < to).toSorted((a, b) => a - b);
+    // A bar that spans two ranges belongs to the one that gets most of its reads.
+    const range = rangeAt(map, reads[Math.floor(reads.length / 2)] ?? from);
+    // The minimum keeps a range's color visible when no one reads it.
+    const value = Math.max(0.4, (100 * reads.length) / (slots.length || 1));
+    return {
+      label: TICKS.has(from) ? String(from) : "",
+      value,
+      ...(range && {
+        text: range.low === from || value > MAX_HEAT / 2 ? range.owner : "",
+        epoch: colorOf(range.owner),
+      }),
+    };
   });
   const unit = world.settings.parameters["placement"] === "hash" ? "hash" : "package";
   const total = sum(Object.values(loads.reads)) || 1;
@@ -302,11 +328,19 @@ function everyShard(loads: Loads, world: World): Cards {
       (_, salt) => rangeAt(mapIn(world), slotOf(HOT_KEY + salt, world.settings))?.owner,
     ),
   );
-  const card: Card = {
-    title: `The busiest shard: ${Math.round(100 * busiestShare(loads))}%`,
+  const keys: Card = {
+    title: copies > 1 ? `${copies} copies of the panda` : "One panda",
     tone: "leader",
-    emblem: "panda",
-    value: `× ${holders.size}`,
+    // The protocol adds the salt to the key, because its keys are numbers. Real systems append it.
+    tokens: Array.from({ length: copies }, (_, salt): Token => ({
+      text: copies > 1 ? `${HOT_KEY}-${salt}` : String(HOT_KEY),
+      severity: "good",
+    })),
+    tokensPerLine: 5,
+  };
+  const cluster: Card = {
+    title: `All ${shards.all(world).length} shards`,
+    tone: "follower",
     tokens: shards
       .names(world)
       .map((id): Token => (holders.has(id) ? { severity: "good" } : { state: "open" })),
@@ -315,8 +349,8 @@ function everyShard(loads: Loads, world: World): Cards {
   return {
     type: "cards",
     title: "Which shards have the panda?",
-    rows: [{ cards: [card] }],
-    below: worthOf(loads, world),
+    rows: [{ cards: [keys] }, { cards: [cluster] }],
+    below: `The busiest shard gets ${Math.round(100 * busiestShare(loads))}%.`,
   };
 }
 
