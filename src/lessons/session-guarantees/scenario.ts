@@ -103,8 +103,6 @@ export const scenario = lesson({
     c2: "Ben",
     c3: "Zoe",
     Booked: "Picked",
-    // A ticket has no room for a board's name.
-    ...Object.fromEntries(["Bakery", "Library", "Diner"].map((board) => [`${board} ·`, "note"])),
     "read day": "Which day?",
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",

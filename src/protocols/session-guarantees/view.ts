@@ -55,11 +55,17 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `n1 · #2`. */
-const ticketsOf = (session: Session) =>
-  Object.entries(join(needs(session, "read"), needs(session, "write")))
+/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `saw #2`. */
+function ticketsOf(session: Session) {
+  const entries = Object.entries(join(needs(session, "read"), needs(session, "write")));
+  // Tickets that share the row are narrower.
+  const [own, seen] = entries.length > 1 ? ["my #", "saw "] : ["wrote #", "saw #"];
+  return entries
     .toSorted(([, a], [, b]) => a - b)
-    .map(([id, counter]) => ({ text: `${id} · #${counter}` }));
+    .map(([id, counter]) => ({
+      text: `${session.write[id] === counter ? own : seen}${counter}`,
+    }));
+}
 
 const PICTURES = { day: "balloons", cake: "cake", band: "drum" } as const;
 
@@ -81,7 +87,7 @@ function contents({ copies = {}, seen = {} }: Partial<ServerDisk>) {
     photos: stored.map(({ key, value, counter }) => ({
       value,
       // A date such as `May 12` leaves no room for the write's number.
-      label: value.length > 3 ? value : `${value} #${counter}`,
+      label: value.length > 3 ? value : key === "day" ? `${value} #${counter}` : `for ${value}`,
       subject: PICTURES[key as keyof typeof PICTURES],
     })),
     cells: stored.map(({ key, value, counter, title }): Cell => ({
