@@ -20,7 +20,7 @@ test("the chain of nights forces Bob to attack without a plan", () => {
   expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "proof-4")).toMatchObject({
     rows: [
       { cards: [{}, { link: { sign: "=" } }, {}, { link: { sign: "=" } }] },
-      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "no plan!" }] },
+      { cards: [{}, {}, { link: { sign: "=" } }, { stamp: "must join" }] },
     ],
   });
 });

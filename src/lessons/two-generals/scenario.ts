@@ -2,7 +2,13 @@
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
-import { ladder, messengers, proofSteps, views } from "../../protocols/two-generals/close-ups.ts";
+import {
+  contradiction,
+  ladder,
+  messengers,
+  proofSteps,
+  views,
+} from "../../protocols/two-generals/close-ups.ts";
 import { battle, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
@@ -36,7 +42,16 @@ export const scenario = lesson({
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
-  metrics: [tally, lastNights("recent", 3), battle, ladder, views, ...proofSteps, messengers],
+  metrics: [
+    tally,
+    lastNights("recent", 3),
+    battle,
+    ladder,
+    views,
+    ...proofSteps,
+    contradiction,
+    messengers,
+  ],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {
@@ -65,7 +80,7 @@ export const scenario = lesson({
     Attack: "Seesaw",
     ack: "OK",
     "in camp": "at home",
-    charging: "at play",
+    marched: "at play",
     "Victory!": "Whee!",
     "wiped out": "Thump!",
     army: "morning",

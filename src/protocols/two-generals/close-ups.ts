@@ -81,7 +81,6 @@ function drawNights(nights: readonly Night[], world: World, proven: number): Car
     label,
     cards: nights.map((night, i): Card => {
       const heard = lastHeard(night, general);
-      const isAbsurd = night.received < 0 && general === 1;
       // The plan is orange and the first acknowledgment is blue, as they are in flight.
       const epoch = heard < 2 ? 2 - heard : heard + 1;
       const isProof = i < proven;
@@ -94,8 +93,8 @@ function drawNights(nights: readonly Night[], world: World, proven: number): Car
         ...(isProof &&
           isForced(i) && {
             emblem: "crossed-swords",
-            severity: isAbsurd ? "bad" : "plain",
-            stamp: isAbsurd ? "no plan!" : reason,
+            severity: "plain",
+            stamp: reason,
             ...(i === proven - 1 && { state: "current" }),
           }),
       };
@@ -115,6 +114,35 @@ export const views = lastNights("nights", NIGHTS, (all, world) => drawNights(all
 export const proofSteps = [2, 3, NIGHTS].map((proven) =>
   lastNights(`proof-${proven}`, NIGHTS, (all, world) => drawNights(all, world, proven)),
 );
+
+/** The proof's last step: to the second general, a lost plan looks like a night with no plan at all. */
+export const contradiction = figureMetric("contradiction", (world) => {
+  const [planner, other] = generals.names(world) as [string, string];
+  const [lost, off] = [{ title: `Night ${NIGHTS}` }, { title: "A night off" }];
+  const attacks = { emblem: "crossed-swords", stamp: "attacks" };
+  const tokens = [{ text: "got nothing" }];
+  const alone: Card = { emblem: "skull", severity: "bad", stamp: "attacks alone" };
+  return {
+    type: "cards",
+    title: "What a perfect protocol must do",
+    rows: [
+      {
+        label: planner,
+        cards: [
+          { ...lost, ...attacks, tokens: [{ text: "sent a plan", epoch: 2 }] },
+          { ...off, emblem: "tent", tokens: [{ text: "has no plan" }], stamp: "in camp" },
+        ],
+      },
+      {
+        label: other,
+        cards: [
+          { ...lost, ...attacks, tokens },
+          { ...off, ...alone, tokens, link: { sign: "=" } },
+        ],
+      },
+    ],
+  };
+});
 
 /** The copies of one message that were sent, and how many of them have arrived. */
 interface Crowd extends Pick<Letter, "night" | "number"> {

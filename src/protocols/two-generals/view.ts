@@ -53,7 +53,7 @@ const IN_CAMP: NonNullable<NodeView["photos"]> = [
   { value: "camp", label: "in camp", subject: "tent", childSubject: "house" },
 ];
 const MARCHING: typeof IN_CAMP = [
-  { value: "attack", label: "charging", subject: "army", childSubject: "seesaw" },
+  { value: "attack", label: "marched", subject: "army", childSubject: "seesaw" },
 ];
 
 export const renderer = createRenderer<General, Pick<General, "saved">>({
