@@ -153,25 +153,22 @@ for (const lesson of LESSONS) {
     });
 
     await test.step("every exercise is legible before and after its solution", async () => {
-      // Each exercise starts on the screen that the previous check left, which saves half of the resizing.
-      const screens: (keyof typeof SCREENS)[] = ["phone", "laptop"];
-      const expectLegibleOnBoth = async (where: string): Promise<void> => {
-        await expectLegibleBeat(page, `${where} on a ${screens[0]}`);
-        screens.reverse();
-        await page.setViewportSize(SCREENS[screens[0]!]);
-        await expectLegibleBeat(page, `${where} on a ${screens[0]}`);
-      };
-      for (const [s, { turn }] of scenes.scenes.entries()) {
-        if (!turn) continue;
-        await page.evaluate(
-          (hash) => (location.hash = hash),
-          `#/${lesson}?scene=${s + 1}.exercise`,
-        );
-        await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
-        await page.evaluate(() => window.netsplit.ready);
-        await expectLegibleOnBoth(`the start of exercise ${s + 1}`);
-        await reader.solve(turn);
-        await expectLegibleOnBoth(`solved exercise ${s + 1}`);
+      for (const screen of ["phone", "laptop"] as const) {
+        await page.setViewportSize(SCREENS[screen]);
+        for (const [s, { turn }] of scenes.scenes.entries()) {
+          if (!turn) continue;
+          await page.evaluate(
+            (hash) => (location.hash = hash),
+            `#/${lesson}?scene=${s + 1}.exercise`,
+          );
+          await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
+          await page.evaluate(() => window.netsplit.ready);
+          await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
+          await reader.solve(turn);
+          await expectLegibleBeat(page, `solved exercise ${s + 1} on a ${screen}`);
+        }
+        await reader.button("Back to lesson").click();
+        await expect(reader.button("Your turn")).toBeVisible();
       }
     });
     expect(lab.consoleErrors).toEqual([]);

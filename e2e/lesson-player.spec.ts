@@ -60,6 +60,21 @@ test("the previous step's text is shown whole or not at all", async ({ page }) =
   expect(shares).toEqual(new Set([0, 1]));
 });
 
+test("a space-time diagram is redrawn, not shrunk, when the window gets narrow", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  const clocks = scenesOf("vector-clocks");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/vector-clocks?scene=2.1");
+  await reader.waitForBeat(beat(clocks, 2, 1).caption);
+  const diagram = page.locator("[data-board] [data-spacetime] svg");
+  const width = async () => Number(await diagram.getAttribute("width"));
+  await expect.poll(width).toBeGreaterThan(390);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(width).toBeLessThan(390);
+});
+
 test("the Watch line appears before the motion and stays during it", async ({ page }) => {
   const reader = new Reader(page);
   const { watch, caption } = beat(cap, 1, 1);
