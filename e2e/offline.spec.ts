@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { expect, type Page } from "@playwright/test";
+import { expect, type Page, type Worker } from "@playwright/test";
 import type { StaticHost } from "../tools/scripts/static-host.mjs";
 import { holdFirstMinute } from "./pages/first-minute.ts";
 import { test } from "./pages/hosted.ts";
@@ -55,6 +55,10 @@ async function startDownload(page: Page): Promise<void> {
 /** Waits until the service worker controls the page. By then, the files that the page has opened are saved. */
 async function waitUntilCached(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
+}
+
+async function waitUntilActive(worker: Worker): Promise<void> {
+  await expect.poll(() => worker.evaluate("serviceWorker.state")).toBe("activated");
 }
 
 test("an interrupted download of everything resumes, and then the whole site works offline", async ({
@@ -157,9 +161,13 @@ test("an opened lesson works offline to its end, even after a release", async ({
   await expect.poll(saved).toMatch(/CanvasView/);
   expect(await saved()).not.toMatch(/scenario-paxos/);
 
+  const nextWorker = page.context().waitForEvent("serviceworker");
   release(host);
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await expect(page.getByText("A new version is available")).toBeVisible();
+  // Leaving the site makes the browser switch service workers. A navigation during the switch occasionally never ends.
+  await page.goto("about:blank");
+  await waitUntilActive(await nextWorker);
   await goOffline(page, host);
   await page.goto(`${site}#/swim/lab`);
   await expect(lab.node("n1")).toBeAttached();
@@ -226,8 +234,7 @@ test("a lesson that was left in its first minute opens offline, even after a rel
   };
   await test.step("under the old service worker", reopen);
   await otherTab.close();
-  const worker = await nextWorker;
-  await expect.poll(() => worker.evaluate("serviceWorker.state")).toBe("activated");
+  await waitUntilActive(await nextWorker);
   await test.step("under the new service worker", reopen);
 });
 
