@@ -367,7 +367,7 @@ export const backoff = figureMetric("backoff", ({ settings }) => {
     rows: [
       row(`Always wait ${wait} s`, () => true),
       row(`Wait ${wait}, ${2 * wait}, ${4 * wait}, then ${8 * wait} s`, (step) =>
-        Number.isInteger(Math.log2(step + 1)),
+        [1, 3, 7, 15].includes(step),
       ),
     ],
   };
