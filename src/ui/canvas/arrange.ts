@@ -71,6 +71,7 @@ export function separate(
     /** The boxes that move with this one along each axis, which are its column and its row. */
     lines: { x: [] as MovingBox[], y: [] as MovingBox[] },
   }));
+  // Each box joins the first row and column whose leading box has nearly the same hint, or else starts its own.
   for (const axis of AXES)
     for (const [i, box] of boxes.entries()) {
       const offset = (j: number): number => items[j]!.hint[axis] - items[i]!.hint[axis];
@@ -113,6 +114,7 @@ export function separate(
         // A pair that is still stuck after many rounds tries the axis with more room instead of the shorter way out.
         const stuck = round > ROUNDS / 3 && round % 8 === 0;
         const prefersX = stuck ? area.width > area.height * 1.3 : overX < overY;
+        // Boxes in one row can only move apart sideways, and boxes in one column only vertically.
         const axis = a.lines.y === b.lines.y || (prefersX && a.lines.x !== b.lines.x) ? "x" : "y";
         const push =
           axis === "x" ? (overX + 1) * (dx < 0 ? -1 : 1) : (overY + 1) * (dy < 0 ? -1 : 1);
