@@ -110,9 +110,11 @@ function drawBadge(
   const round = !badge || pen.measure(badge.text) <= 18;
   if (ring !== null) {
     const r = badge && round ? 14 : 8;
-    pen.disc(corner.x, corner.y, r + 3, { fill: palette.paper });
+    // A user's long badge starts at the corner, so the ring goes under it.
+    const at = { x: corner.x, y: corner.y + (round || kind !== "user" ? 0 : 20) };
+    pen.disc(at.x, at.y, r + 3, { fill: palette.paper });
     pen.dials.push({
-      ...corner,
+      ...at,
       r,
       color: ring,
       shows: { countdown: view.ring!, span: view.ringSpan },

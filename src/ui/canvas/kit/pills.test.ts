@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Box } from "../geometry.ts";
+import { boxAround, boxesOverlap, type Box } from "../geometry.ts";
 import { layOut } from "../layout.ts";
 import type { Mark } from "../messages.ts";
 import type { Pen } from "./pen.ts";
@@ -47,4 +47,13 @@ test("a message never slides past the one ahead of it", () => {
   expect(place([messageAt(130), messageAt(150)], [clock], true)[0]).toMatchObject({
     covered: true,
   });
+});
+
+test("a waiting message steps aside instead of covering text", () => {
+  const badge = { x: 470, y: 190, width: 22, height: 22 };
+  const waiting = { ...messageAt(480), waits: "node" } as const;
+  const options = { text: [badge], lost: [], isPaused: true };
+  const [mark] = placePills(pen, [waiting], options, layout, () => false);
+  expect(mark!.covered).toBeUndefined();
+  expect(boxesOverlap(boxAround(mark!, 26 * layout.scale, 26 * layout.scale), badge)).toBe(false);
 });

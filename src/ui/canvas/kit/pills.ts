@@ -1,6 +1,6 @@
 /** Draws messages as pills that carry their payload, as plain envelopes where a pill has no room, or as streams. */
 import { inkColor, type Palette } from "../colors.ts";
-import { boxAround, boxesOverlap, grow, type Box } from "../geometry.ts";
+import { boxAround, boxesOverlap, grow, type Box, type Point } from "../geometry.ts";
 import type { Layout } from "../layout.ts";
 import type { LinkPath } from "../link-paths.ts";
 import { traceAround } from "../links.ts";
@@ -14,6 +14,10 @@ const MAX_TEXT_WIDTH = 168;
 const SHIFTS = [0, 7, 14, 21, 28, -10, -20];
 /** The distances along its link, in px, that a paused message tries when it has no room where it is. */
 const SLIDES = [0, 16, -16, 32, -32, 48, -48, 72, 96];
+/** The offsets along and across its link, in px, that a waiting message tries when it would cover text, nearest first. */
+const STEPS_ASIDE = [0, -14, 14, -28, -42, -56]
+  .flatMap((ahead) => [0, 14, -14, 28, -28].map((aside) => [ahead, aside] as const))
+  .toSorted((a, b) => Math.hypot(...a) - Math.hypot(...b));
 /** With more messages than this, they're drawn as dots. */
 export const MAX_ENVELOPES = 40;
 const MAX_PILLS = 16;
@@ -56,11 +60,12 @@ export function placePills(
   wants: (mark: Mark) => boolean,
 ): Mark[] {
   const { scale } = layout;
+  const ringSize = 26 * scale;
   // Each message's envelope, with the ring around it if it's waiting, until it gets a pill.
   const taken = marks.map((mark) =>
     mark.waits === null
       ? boxAround(mark, 18 * scale, 14 * scale)
-      : boxAround(mark, 26 * scale, 26 * scale),
+      : boxAround(mark, ringSize, ringSize),
   );
   let pills = 0;
   const fits = (box: Box, own: number): boolean =>
@@ -93,8 +98,18 @@ export function placePills(
           return { ...mark, pill };
         }
     }
-    if (mark.waits !== null || !occupied.some((other) => boxesOverlap(grow(taken[i]!, -3), other)))
-      return mark;
+    if (mark.waits !== null) {
+      // A waiting message must stay visible, so it steps aside instead of passing behind text.
+      const isClear = (at: Point): boolean =>
+        !occupied.some((other) => boxesOverlap(boxAround(at, ringSize, ringSize), other));
+      if (isClear(mark)) return mark;
+      const places = STEPS_ASIDE.map(([ahead, aside]) => moved(ahead * scale, aside * scale));
+      const place =
+        places.find((at) => fits(boxAround(at, ringSize, ringSize), i)) ?? places.find(isClear);
+      if (place) taken[i] = boxAround(place, ringSize, ringSize);
+      return { ...mark, ...place };
+    }
+    if (!occupied.some((other) => boxesOverlap(grow(taken[i]!, -3), other))) return mark;
     for (const slide of slides) {
       const envelope = boxAround(moved(slide), 18 * scale, 14 * scale);
       if (!fits(envelope, i)) continue;
