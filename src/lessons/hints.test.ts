@@ -133,7 +133,7 @@ describe("parsing", () => {
     ["1. `else` `try heal` Text.", 0, "each action needs a time"],
     ["1. `else` Text.\n2. `if A` Text.", 1, "put “else” last"],
     ["Do it.", 0, "the heading states the task"],
-    ["- `else` Text.", 0, "and a numbered list of hints"],
+    ["- `else` Text.", 0, "put hints in a numbered list"],
     [`${SOLVED}\n\n1. \`else\` Text.`, 2, "hints go in a numbered list before"],
   ])("%j is an error", (body, offset, message) => {
     const line = START.split("\n").length + offset;
@@ -189,5 +189,27 @@ describe("matching", () => {
   test("experimenting after a success doesn't cancel it", () => {
     const status = statusAfter("1. `reject SCRIPT heal all` No.", "at 1s cut n1-n5; at 3s heal");
     expect(status).toMatchObject({ met: { actions: 1 }, rejected: false });
+  });
+});
+
+describe("a forecast", () => {
+  const READ = "- `at 1.3s c2 CALLS read` c2 asks.";
+
+  test("rejects items that are malformed, too long, or out of order", () => {
+    const parse = (list: string) => () => exerciseWith(`${list}\n\n${SOLVED}`);
+    expect(parse("- c2 asks.")).toThrow("write a forecast’s item like");
+    expect(parse(`${READ}${" word".repeat(9)}`)).toThrow("at most 10 words");
+    expect(parse(`${READ}\n- \`at 1s c1 CALLS write\` c1 asks.`)).toThrow("between 1.3s and");
+    expect(parse(`${READ}\n`.repeat(6))).toThrow("at most 5 events");
+  });
+
+  test("reports the events that a move has prevented", () => {
+    const list = `- \`at 1s c1 CALLS write\` c1 asks.\n${READ}`;
+    expect(statusAfter(list, "").happened).toEqual([true, true]);
+    expect(statusAfter(list, "at 1.1s crash c2").happened).toEqual([true, false]);
+  });
+
+  test("doesn't count a matching event at another time", () => {
+    expect(statusAfter("- `at 2s c2 CALLS read` c2 asks.", "").happened).toEqual([false]);
   });
 });

@@ -34,6 +34,7 @@ import type { Board } from "../../sdk/view/scenario-view.ts";
 import { parseDuration, formatDuration, type Micros } from "../../sim/time.ts";
 import { childTrack, type Story } from "./child.ts";
 import { LessonError } from "./error.ts";
+import { parseForecast } from "./forecast.ts";
 import {
   applyDirectives,
   duration,
@@ -299,10 +300,15 @@ function parseHints(list: Node | undefined): readonly Hint[] {
   return hints;
 }
 
-/** Parses an exercise's task, which is its heading, followed by its Watch line, its hints, and its explanation. */
-function parseExerciseText(section: Section): Pick<Exercise, "task" | "watch" | "hints" | "done"> {
+/** Parses an exercise's task, which is its heading, followed by its Watch line, forecast, hints, and explanation. */
+function parseExerciseText(
+  section: Section,
+  span: Pick<Exercise, "opens" | "ends">,
+): Pick<Exercise, "task" | "watch" | "forecast" | "hints" | "done"> {
   const { heading } = section;
-  const { watch, rest: body } = splitExerciseText(section.body);
+  const { watch, rest } = splitExerciseText(section.body);
+  const bullets = rest[0]?.type === "list" && !rest[0].ordered ? rest[0] : undefined;
+  const body = rest.slice(bullets ? 1 : 0);
   if (!body.some((node) => hasLabel(node, SOLVED_LABEL)))
     throw new LessonError(
       lineOf(heading),
@@ -314,7 +320,7 @@ function parseExerciseText(section: Section): Pick<Exercise, "task" | "watch" | 
   if (!hasLabel(done, SOLVED_LABEL))
     throw new LessonError(
       lineOf(done),
-      `only a Watch line and a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
+      `only a Watch line, a forecast, and a numbered list of hints can come before **${SOLVED_LABEL}**; the heading states the task`,
     );
   const stray = more.find(
     ({ type, children }) =>
@@ -326,6 +332,7 @@ function parseExerciseText(section: Section): Pick<Exercise, "task" | "watch" | 
   return {
     task: renderParagraph(heading.children!, EXERCISE_PREFIX.length),
     watch,
+    ...(bullets && { forecast: parseForecast(bullets, span) }),
     hints,
     done: renderParagraph(done.children!.slice(1)) + renderHtml(more),
   };
@@ -384,10 +391,11 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     throw new LessonError(line, "“until” already ends the exercise, so remove “after-win”");
   checkPhoneStage(stage.stage, stage.phoneStage, line);
   const title = section.title.slice(EXERCISE_PREFIX.length);
+  const span = { opens, ends: until ?? ends ?? defaultEnd(script) };
   return {
     title,
-    ...parseExerciseText(section),
-    opens,
+    ...parseExerciseText(section, span),
+    ...span,
     script: `${script.replace(/^until .*\n/m, "")}until ${formatDuration(opens)}\n`,
     tools,
     goals,
@@ -400,7 +408,6 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     ...(choices.length > 0 && { choices }),
     ...(requests && { requests }),
     timers,
-    ends: until ?? ends ?? defaultEnd(script),
     ...afterWin,
     acts: Math.max(opens, ...solution.map((step) => duration(step.split(" ")[1] ?? "", line))),
     pace,

@@ -12,6 +12,9 @@ import { numberOf } from "../../sim/parameter-range.ts";
 import { Run } from "../../sim/run.ts";
 import { parseActions, parseScript } from "../../sim/script.ts";
 import { Attempt } from "../../sdk/teaching/attempt.ts";
+import { matchesClaim } from "../../sdk/teaching/claims.ts";
+import { formatEvent } from "../../sdk/view/run-text.ts";
+import { formatDuration } from "../../sim/time.ts";
 import { FIGURES, type SceneLesson, type SceneRun, type Task } from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
@@ -293,6 +296,18 @@ export function testScenes(scenario: LessonScenario): void {
         met: { actions: turn.solution.length },
       });
       expect(await attempt(turn, []), turn.title).toMatchObject({ met: null });
+    });
+    test.each(turn.forecast ?? [])("the forecast is right about “$text”", async (prediction) => {
+      const run = await play(turn.script);
+      run.seek(turn.ends);
+      const times = run
+        .events(1, run.world.lastEvent)
+        .filter((event) =>
+          matchesClaim(formatEvent(event, run.scenario), prediction.event.events[0]!),
+        )
+        .map(({ time }) => time);
+      const isOnTime = times.some((time) => Math.abs(time - prediction.at) < 1_000);
+      expect(isOnTime, `it happens at: ${times.map(formatDuration).join(", ")}`).toBe(true);
     });
     test("every reject hint has a wrong attempt, such as `try at 1s crash c1`", () => {
       const untested = turn.hints.filter(({ type, tries }) => type === "reject" && !tries.length);

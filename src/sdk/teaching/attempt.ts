@@ -14,7 +14,7 @@ import { unknownWord } from "../../sim/suggest.ts";
 import { violatesInvariant, type Goal, type GoalObserver } from "./goal.ts";
 import { searchRecords } from "./search-record.ts";
 import type { Task } from "./scenes.ts";
-import { goalOf, HintObserver } from "./task.ts";
+import { ForecastObserver, goalOf, HintObserver } from "./task.ts";
 
 /** What the learner is attempting. */
 export type AttemptTarget =
@@ -44,6 +44,8 @@ export interface AttemptStatus {
    * met, or if the learner hasn't done anything.
    */
   readonly hint: number | null;
+  /** Whether each event in the task's forecast has happened. Omitted if there is no forecast. */
+  readonly happened?: readonly boolean[];
 }
 
 interface Requirements {
@@ -70,6 +72,7 @@ export class Attempt {
   #pendingSetup = new Map<string, number>();
   #observer: GoalObserver;
   #hints: HintObserver | null = null;
+  #forecast: ForecastObserver | null = null;
   #actions = 0;
   #forbidden: string | null = null;
   #met: AttemptStatus["met"] = null;
@@ -99,6 +102,7 @@ export class Attempt {
       met,
       rejected,
       hint: acted && !met ? (this.#hints?.first ?? null) : null,
+      ...(this.#forecast && { happened: this.#forecast.happened }),
     };
     // The status is small, plain data, so comparing its JSON is enough.
     if (JSON.stringify(next) !== JSON.stringify(this.#status)) this.#status = next;
@@ -129,8 +133,9 @@ export class Attempt {
       this.#lastRead = 0;
       this.#pendingSetup = countLines(this.#setup);
       this.#observer = this.#requirements.goal();
-      this.#hints =
-        this.what.type === "task" ? new HintObserver(this.what.task, run.scenario) : null;
+      const task = this.what.type === "task" ? this.what.task : null;
+      this.#hints = task && new HintObserver(task, run.scenario);
+      this.#forecast = task?.forecast ? new ForecastObserver(task.forecast, run.scenario) : null;
       this.#actions = 0;
       this.#forbidden = null;
       this.#met = null;
@@ -151,6 +156,7 @@ export class Attempt {
     if (event.type === "intervention") this.#count(event.time, formatIntervention(event.data.what));
     const isSetup = event.type === "intervention" && this.#actions === actions;
     this.#observer.observe(event);
+    this.#forecast?.observe(event);
     // The effects of a wrong solution can show up after the goal is met, so hints keep watching. They stop at the
     // learner's next intervention, because experimenting with a solved exercise shouldn't cancel the success.
     const isExperimenting = this.#met !== null && this.#met.actions < this.#actions;

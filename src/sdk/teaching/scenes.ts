@@ -277,6 +277,18 @@ export interface Task {
   readonly solution: readonly string[];
   /** The hints for failed attempts. The learner sees the first one that matches. */
   readonly hints: readonly Hint[];
+  /** What will happen if the learner does nothing, in order. */
+  readonly forecast?: readonly Prediction[];
+}
+
+/** One event in an exercise's forecast. */
+export interface Prediction {
+  /** When it happens, in simulated µs, to the nearest ms. */
+  readonly at: Micros;
+  /** The event, in a short window around that time. If an attempt has no match, the learner has prevented it. */
+  readonly event: TaskEvent & { readonly before: Micros };
+  /** A plain sentence in the present tense. */
+  readonly text: string;
 }
 
 /** Tells the learner what went wrong in one kind of failed attempt. */

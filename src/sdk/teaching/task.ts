@@ -8,7 +8,7 @@ import type { Micros } from "../../sim/time.ts";
 import type { TraceEvent } from "../../sim/trace.ts";
 import { matchesClaim } from "./claims.ts";
 import type { Goal } from "./goal.ts";
-import type { Task, TaskEvent } from "./scenes.ts";
+import type { Prediction, Task, TaskEvent } from "./scenes.ts";
 
 export function goalOf(
   { script, goals, where, never, until, ends }: Task,
@@ -72,6 +72,30 @@ export class HintObserver {
 
   #matches(hint: number): boolean {
     return this.#conditions[hint]!.some(({ occurred }) => occurred);
+  }
+}
+
+/** Tracks which of the events in a task's forecast have happened in an attempt. */
+export class ForecastObserver {
+  readonly #conditions: readonly Condition[];
+
+  constructor(
+    private readonly forecast: readonly Prediction[],
+    private readonly scenario: LessonScenario,
+  ) {
+    this.#conditions = forecast.map(({ event }) => new Condition(event));
+  }
+
+  observe(event: TraceEvent): void {
+    const { time } = event;
+    // Formatting an event is slow, and most events are outside every window.
+    if (this.forecast.some(({ event: { after, before } }) => after <= time && time < before))
+      observeAll(this.#conditions, event, this.scenario);
+  }
+
+  /** Whether each event has happened, in the order of the forecast. */
+  get happened(): readonly boolean[] {
+    return this.#conditions.map(({ occurred }) => occurred);
   }
 }
 

@@ -132,7 +132,8 @@ export class ExercisePlayer {
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
-    const { time: began, rows } = lab.live.getState();
+    const { time: began, rows, branches } = lab.live.getState();
+    const setup = branches.find(({ current }) => current)!.interventions;
     const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
     lab.page.setState({
       staged: {
@@ -160,7 +161,10 @@ export class ExercisePlayer {
       overTcp: task.tools.includes("stall |"),
     });
     const attempt = (this.session.state.getState().exercise?.attempt ?? 0) + 1;
-    this.session.state.setState({ exercise: { status: null, attempt, began }, moving: false });
+    this.session.state.setState({
+      exercise: { status: null, attempt, began, setup },
+      moving: false,
+    });
     this.#armStarter();
   }
 
@@ -252,6 +256,19 @@ export class ExercisePlayer {
     if (this.session.lab.live.getState().time > this.#end || exercise?.status?.rejected)
       await this.goBack();
     else this.session.lab.playbackControls.toggle();
+  }
+
+  /** Pauses at a time within the attempt, in simulated µs. The run then waits for the learner's move. */
+  async seek(time: number): Promise<void> {
+    const { playbackControls, page } = this.session.lab;
+    const { exercise } = this.session.state.getState();
+    const task = this.playing?.exercise;
+    if (!exercise || !task) return;
+    playbackControls.pause();
+    const startsItself = !page.getState().reducedMotion;
+    if (startsItself) this.#starter.waitForMove(task);
+    this.session.state.setState({ startsItself });
+    await playbackControls.seek(Math.max(exercise.began, Math.min(time, this.#end + 1)));
   }
 
   /** Restarts the exercise and plays its solution. */

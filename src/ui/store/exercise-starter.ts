@@ -20,10 +20,15 @@ export class ExerciseStarter {
 
   /** Prepares to start a run that is paused at `now`, in simulated µs. */
   arm({ solution }: Pick<Exercise, "solution">, now: number): void {
-    this.cancel();
-    this.#afterMove = solution.length > 1 ? AFTER_MOVE.several : AFTER_MOVE.single;
+    this.waitForMove({ solution });
     const times = solution.map((line) => parseScriptTime(line.split(" ")[1] ?? "") ?? 0);
     if (Math.min(...times) - now > REACTION_TIME) this.#startIn(READING_TIME);
+  }
+
+  /** Prepares to start a paused run, but only after the learner's next move. */
+  waitForMove({ solution }: Pick<Exercise, "solution">): void {
+    this.cancel();
+    this.#afterMove = solution.length > 1 ? AFTER_MOVE.several : AFTER_MOVE.single;
   }
 
   /** Reports that the learner made a move. */

@@ -1,7 +1,7 @@
 /** The state that the parts of the lesson player share. */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
-import type { AttemptStatus } from "../../worker/messages/frame.ts";
+import type { AttemptStatus, BranchFrame } from "../../worker/messages/frame.ts";
 import type { Attempts } from "./attempts.ts";
 import type { ComparisonRun } from "./comparison-run.ts";
 import type { WorkerLike } from "./port.ts";
@@ -60,6 +60,8 @@ export interface LessonPlayerState extends Position {
     readonly attempt: number;
     /** The time at which the exercise's run opens, in simulated µs. */
     readonly began: number;
+    /** The interventions in the exercise's own script. */
+    readonly setup: BranchFrame["interventions"];
     /** Whether the run plays the lesson's solution, which earns nothing. */
     readonly isShown?: true;
   } | null;

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, type KeyboardEvent, type PointerEvent } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import { useLab, usePage, useRun, useRecording } from "../../components/lab-context.ts";
 import { seconds, spoken } from "../times.ts";
 import { InterventionMark } from "./InterventionMark.tsx";
@@ -10,17 +10,9 @@ import {
   type InactiveBranch,
 } from "./span.ts";
 import styles from "./Timeline.module.css";
+import { useTimeSlider } from "./use-time-slider.ts";
 
 const BINS = 150;
-/** Maps each key to how far it moves the playhead, in simulated µs. */
-const KEYS: Readonly<Record<string, number>> = {
-  ArrowRight: 100_000,
-  ArrowUp: 100_000,
-  ArrowLeft: -100_000,
-  ArrowDown: -100_000,
-  PageUp: 1_000_000,
-  PageDown: -1_000_000,
-};
 
 interface TimelineProps {
   readonly detailed: boolean;
@@ -46,7 +38,7 @@ export function Timeline({ detailed, length }: TimelineProps) {
   );
   const head = useRef<HTMLDivElement>(null);
   const played = useRef<HTMLDivElement>(null);
-  const slider = useSlider(span);
+  const slider = useTimeSlider({ from: 0, to: span, seek: lab.playbackControls.seek });
   useEffect(() => {
     // Position the playhead with CSS transforms only, because it moves 60 times per second and must not trigger layout.
     let placed = -1;
@@ -139,46 +131,4 @@ function Bars({ bars }: { readonly bars: readonly number[] }) {
     )
     .join("");
   return <path d={path} className={styles.bars} />;
-}
-
-/**
- * Returns handlers that move the playhead by dragging or by keyboard. Playback pauses during a drag and resumes on
- * release.
- */
-function useSlider(span: number) {
-  const lab = useLab();
-  const pointerTime = (event: PointerEvent<HTMLElement>): number => {
-    const box = event.currentTarget.getBoundingClientRect();
-    return Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)) * span;
-  };
-  const wasPlaying = useRef(false);
-  useEffect(() => () => lab.page.setState({ scrubbing: false }), [lab]);
-  return {
-    onPointerDown(event: PointerEvent<HTMLElement>) {
-      if (event.button !== 0) return;
-      event.currentTarget.setPointerCapture(event.pointerId);
-      wasPlaying.current = lab.playbackControls.playing;
-      lab.playbackControls.pause();
-      lab.page.setState({ scrubbing: true });
-      void lab.playbackControls.seek(pointerTime(event));
-    },
-    onPointerMove(event: PointerEvent<HTMLElement>) {
-      if (event.currentTarget.hasPointerCapture(event.pointerId))
-        void lab.playbackControls.seek(pointerTime(event));
-    },
-    // This also fires when the browser cancels the drag.
-    onLostPointerCapture: () => lab.page.setState({ scrubbing: false }),
-    onPointerUp() {
-      if (wasPlaying.current) lab.playbackControls.play();
-      wasPlaying.current = false;
-    },
-    onKeyDown(event: KeyboardEvent) {
-      const { time, end } = lab.live.getState();
-      const by = KEYS[event.key];
-      const to = event.key === "Home" ? 0 : event.key === "End" ? end : by && time + by;
-      if (to === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-      event.preventDefault();
-      void lab.playbackControls.seek(to);
-    },
-  };
 }

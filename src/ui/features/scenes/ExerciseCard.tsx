@@ -5,12 +5,15 @@ import { copyLinkText } from "../files/copy.ts";
 import { useLab } from "../../components/lab-context.ts";
 import { Button } from "../../components/Button.tsx";
 import own from "./Exercise.module.css";
+import { ExerciseForecast } from "./ExerciseForecast.tsx";
 import { ExerciseTools } from "./ExerciseTools.tsx";
 import styles from "./Scenes.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
+
+export { ExerciseTimeline } from "./ExerciseTimeline.tsx";
 
 /** Shows an exercise: its task, and the tools that the learner needs to solve it. */
 export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
@@ -51,6 +54,7 @@ export function ExerciseCard({ exercise }: { readonly exercise: Exercise }) {
           </div>
         )}
       </div>
+      {exercise.forecast && <ExerciseForecast />}
       {met !== null && !state.isShown && <StarRow />}
     </section>
   );

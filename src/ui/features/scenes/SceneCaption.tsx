@@ -1,15 +1,21 @@
-import { ChevronLeft, Flag, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
+import { ChevronLeft, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
+import { lazy } from "../../components/lazy.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { useTap } from "../../components/use-tap.ts";
 import { assignedTask } from "../../store/assigned-task.ts";
 import { CARD } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
-import { clickWord } from "./click-word.ts";
 import { StarBurst } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
+
+// The timeline comes with the exercise's card, which has usually loaded by the time that the exercise starts.
+const ExerciseTimeline = lazy(() =>
+  import("./ExerciseCard.tsx").then((file) => ({ default: file.ExerciseTimeline })),
+);
 
 interface SceneCaptionProps {
   /** The presenter's buttons, or null if the lesson isn't being presented. */
@@ -114,57 +120,46 @@ function ExerciseControls() {
   const lab = useLab();
   const tap = useTap();
   const player = useLessonPlayer();
-  const status = useStore(player.state, ({ exercise }) => exercise?.status ?? null);
-  const ends = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.ends);
-  const isShown = useStore(player.state, ({ exercise }) => exercise?.isShown);
-  const startsItself = useStore(player.state, (state) => state.startsItself);
+  const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
+  const { status = null, isShown, began = 0 } = exercise ?? {};
+  const { ends = Infinity, hints, forecast } = lesson?.scenes[scene]?.turn ?? {};
   const child = useIsChildTrack();
-  const hints = useStore(player.state, ({ lesson, scene }) => lesson?.scenes[scene]?.turn?.hints);
-  const began = useStore(player.state, ({ exercise }) => exercise?.began ?? 0);
-  const late = useRun((run) => ends !== undefined && run.time > ends);
-  const passed = useRun((run) => Math.min(1, (run.time - began) / ((ends ?? run.end) - began)));
-  const seconds = useRun((run) => (run.time / 1e6).toFixed(1));
+  const late = useRun(({ time }) => time > ends);
+  // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
+  const upcoming = useRun(({ time }) =>
+    time > began && !status?.actions ? forecast?.find(({ at }) => at > time) : undefined,
+  );
   const playing = usePhase() === "playing";
-  const { id, scene } = useStore(player.state);
   const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
   const met = status?.met != null;
   const failed = !met && (late || status?.rejected === true);
   const acted = failed && status !== null && status.actions > 0;
   const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
-  const message = met
-    ? "Solved!"
-    : failed
-      ? acted
-        ? "That didn’t work. Try again."
-        : "Make your move before time runs out. Try again."
-      : isShown
-        ? "Here’s one solution. Watch what it changes."
-        : playing
-          ? child
-            ? "Here we go!"
-            : "Running. You can act at any time."
-          : !startsItself
-            ? `Act now, or ${clickWord().toLowerCase()} Play and pick your moment.`
-            : child
-              ? "Go ahead and try!"
-              : "Make your move. The run starts by itself.";
+  const message = (): string => {
+    if (met) return "Solved!";
+    if (acted) return "That didn’t work. Try again.";
+    if (failed) return "Make your move before time runs out. Try again.";
+    if (isShown) return "Here’s one solution. Watch what it changes.";
+    if (upcoming) return `Coming up: ${upcoming.text}`;
+    if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
+    if (status?.actions && !child)
+      return startsItself ? "The run is about to start." : "Make another move, or press Play.";
+    if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
+    return "Act now, or drag the timeline to your moment.";
+  };
   return (
     <div className={styles.under}>
       <div className={styles.outcome} data-outcome={met ? "solved" : failed ? "failed" : undefined}>
         {failed && <Lightbulb aria-hidden="true" />}
         <div role="status">
-          {hint ? <Text html={hint.text} /> : message}
+          {hint ? <Text html={hint.text} /> : message()}
           {met && !isShown && <StarBurst />}
         </div>
       </div>
       <div className={styles.time} data-done={met}>
-        <span role="timer" aria-label="Simulated time">
-          {seconds} s
-        </span>
-        <div aria-hidden="true">
-          <span style={{ width: `${100 * passed}%` }} />
-        </div>
-        <Flag aria-hidden="true" />
+        <LazyBoundary failure={null}>
+          <ExerciseTimeline />
+        </LazyBoundary>
       </div>
       <div className={styles.steps}>
         <button type="button" className={styles.back} onClick={tap(() => player.restore())}>

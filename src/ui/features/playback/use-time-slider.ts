@@ -1,0 +1,61 @@
+import { useEffect, useRef, type KeyboardEvent, type PointerEvent } from "react";
+import { useLab } from "../../components/lab-context.ts";
+
+/** Maps each key to how far it moves the playhead, in simulated µs. */
+const KEYS: Readonly<Record<string, number>> = {
+  ArrowRight: 100_000,
+  ArrowUp: 100_000,
+  ArrowLeft: -100_000,
+  ArrowDown: -100_000,
+  PageUp: 1_000_000,
+  PageDown: -1_000_000,
+};
+
+interface TimeSlider {
+  /** The times at the slider's two ends, in simulated µs. */
+  readonly from: number;
+  readonly to: number;
+  /** Moves the playhead. A key can ask for a time beyond the slider's ends. */
+  readonly seek: (time: number) => Promise<void>;
+}
+
+/**
+ * Returns handlers that move the playhead by dragging or by keyboard. Playback pauses during a drag and resumes on
+ * release.
+ */
+export function useTimeSlider({ from, to, seek }: TimeSlider) {
+  const lab = useLab();
+  const pointerTime = (event: PointerEvent<HTMLElement>): number => {
+    const box = event.currentTarget.getBoundingClientRect();
+    return from + Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)) * (to - from);
+  };
+  const wasPlaying = useRef(false);
+  useEffect(() => () => lab.page.setState({ scrubbing: false }), [lab]);
+  return {
+    onPointerDown(event: PointerEvent<HTMLElement>) {
+      if (event.button !== 0) return;
+      event.currentTarget.setPointerCapture(event.pointerId);
+      wasPlaying.current = lab.playbackControls.playing;
+      lab.playbackControls.pause();
+      lab.page.setState({ scrubbing: true });
+      void seek(pointerTime(event));
+    },
+    onPointerMove(event: PointerEvent<HTMLElement>) {
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) void seek(pointerTime(event));
+    },
+    // This also fires when the browser cancels the drag.
+    onLostPointerCapture: () => lab.page.setState({ scrubbing: false }),
+    onPointerUp() {
+      if (wasPlaying.current) lab.playbackControls.play();
+      wasPlaying.current = false;
+    },
+    onKeyDown(event: KeyboardEvent) {
+      const { time, end } = lab.live.getState();
+      const by = KEYS[event.key];
+      const next = event.key === "Home" ? from : event.key === "End" ? end : by && time + by;
+      if (next === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+      event.preventDefault();
+      void seek(next);
+    },
+  };
+}

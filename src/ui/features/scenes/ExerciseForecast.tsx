@@ -1,0 +1,63 @@
+import { usePage } from "../../components/lab-context.ts";
+import { describeMove } from "./attempt-events.ts";
+import styles from "./ExerciseTimeline.module.css";
+import { ForecastMark, MoveMark } from "./TimelineMarks.tsx";
+import { useAttemptEvents } from "./use-attempt-events.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
+
+/** A forecast's times are rounded to the nearest ms, so an event has surely happened this many µs later. */
+const ROUNDING = 1_000;
+/** Only the latest moves are listed, so that the list stays short. */
+const MAX_MOVES = 4;
+
+const SPOKEN = { upcoming: "", happened: " (happened)", prevented: " (didn’t happen)" };
+
+/**
+ * Lists what will happen in an exercise, with the learner's moves in between. An event that a move prevents is crossed
+ * out, and a click on a row goes to that moment.
+ */
+export function ExerciseForecast() {
+  const player = useLessonPlayer();
+  const attempt = useAttemptEvents();
+  const rows = usePage((page) => page.shown.rows);
+  if (!attempt) return null;
+  const { exercise, forecast, moves, isSolved } = attempt;
+  const items = [
+    ...forecast
+      .filter(({ state }) => !isSolved || state !== "upcoming")
+      .map((event) => ({ ...event, mark: <ForecastMark state={event.state} /> })),
+    ...moves.slice(-MAX_MOVES).flatMap((move) => {
+      const text = describeMove(move, exercise, rows.all);
+      const mark = <MoveMark type={move.type} />;
+      return text === null ? [] : { at: move.at, text, state: "move" as const, mark };
+    }),
+  ].toSorted((a, b) => a.at - b.at);
+  const title = isSolved
+    ? "What happened"
+    : moves.length > 0
+      ? "Your attempt"
+      : "If you do nothing";
+  return (
+    <div className={styles.forecast}>
+      <h3>{title}</h3>
+      <ol aria-label={title}>
+        {items.map(({ at, text, state, mark }, i) => (
+          <li key={i} data-state={state}>
+            <button
+              type="button"
+              title="Go to this moment"
+              onClick={() => void player.exercise.seek(at + ROUNDING)}
+            >
+              <span className={styles.when}>{Number((at / 1e6).toFixed(2))} s</span>
+              {mark}
+              <span className={styles.what}>
+                {text}
+                {state !== "move" && <span className="hidden">{SPOKEN[state]}</span>}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+/** The marks that an exercise's timeline and its forecast have in common. */
+import { Check, Settings2, X } from "lucide-react";
+import { ACTION_ICONS } from "../../components/action-icons.ts";
+import type { ForecastEvent } from "./attempt-events.ts";
+import styles from "./ExerciseTimeline.module.css";
+
+export function ForecastMark({ state }: Pick<ForecastEvent, "state">) {
+  return (
+    <span className={styles.event} data-state={state} aria-hidden="true">
+      {state === "happened" && <Check />}
+      {state === "prevented" && <X />}
+    </span>
+  );
+}
+
+const ICONS: Readonly<Record<string, typeof Check>> = {
+  ...ACTION_ICONS,
+  client: ACTION_ICONS.send,
+  partition: ACTION_ICONS.cut,
+  lie: ACTION_ICONS.traitor,
+};
+
+/** Marks a move with the icon of its tool. `type` is the move's script verb. */
+export function MoveMark({ type }: { readonly type: string }) {
+  const Icon = ICONS[type] ?? Settings2;
+  return (
+    <span className={styles.move} aria-hidden="true">
+      <Icon />
+    </span>
+  );
+}

@@ -1,0 +1,63 @@
+/** Lists what happens in an attempt at an exercise: the events in its forecast, and the learner's moves. */
+import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
+import type { BranchFrame, TraceRow } from "../../../worker/messages/frame.ts";
+
+type Interventions = BranchFrame["interventions"];
+export type Move = Interventions[number];
+
+export interface ForecastEvent {
+  /** The event's time, in simulated µs. */
+  readonly at: number;
+  readonly text: string;
+  readonly state: "upcoming" | "happened" | "prevented";
+}
+
+/** Returns the state of each event in a forecast at `time`, in simulated µs. `happened` is from the attempt's status. */
+export function forecastAt(
+  forecast: NonNullable<Exercise["forecast"]>,
+  happened: readonly boolean[],
+  time: number,
+): readonly ForecastEvent[] {
+  return forecast.map(({ at, event, text }, i) => ({
+    at,
+    text,
+    state: happened[i] ? "happened" : time >= event.before ? "prevented" : "upcoming",
+  }));
+}
+
+/** Returns the interventions that aren't part of the exercise's setup. Dragging a slider counts as one move. */
+export function movesAmong(all: Interventions, setup: Interventions): readonly Move[] {
+  const left = [...setup];
+  const moves = all.filter(({ at, text }) => {
+    const index = left.findIndex((step) => step.at === at && step.text === text);
+    return index < 0 || void left.splice(index, 1);
+  });
+  const settingOf = (move?: Move) => /^set \S+/.exec(move?.text ?? "")?.[0];
+  return moves.filter((move, i) => !settingOf(move) || settingOf(move) !== settingOf(moves[i + 1]));
+}
+
+const MESSAGE_VERBS: Readonly<Record<string, string>> = {
+  drop: "dropped",
+  duplicate: "duplicated",
+  deliver: "delivered",
+};
+
+/** Describes a move in the words of the exercise's own controls. Returns null if the run hasn't reached it yet. */
+export function describeMove(
+  { text, event }: Move,
+  { requests, timers }: Pick<Exercise, "requests" | "timers">,
+  rows: readonly TraceRow[],
+): string | null {
+  const row = rows.findLast(({ id }) => id === event);
+  if (!row) return null;
+  const [verb = "", subject = "", detail] = text.split(" ");
+  const label =
+    requests?.find(({ line }) => line === text)?.label ??
+    (verb === "fire" ? timers.find(({ timer }) => timer === detail)?.label : undefined);
+  if (label !== undefined) return `${subject}: ${label}`;
+  const sent = rows.find(({ message, node }) => `m${message}` === subject && node !== null);
+  if (sent && verb in MESSAGE_VERBS)
+    return `You ${MESSAGE_VERBS[verb]} “${sent.label}” from ${sent.node} to ${sent.peer}.`;
+  const [, from, to] = /^cut (\w+)-(\w+)$/.exec(text) ?? [];
+  return from ? `You cut the link between ${from} and ${to}.` : row.expert;
+}

@@ -1,0 +1,22 @@
+import { useStore } from "zustand";
+import { useRun } from "../../components/lab-context.ts";
+import { forecastAt, movesAmong } from "./attempt-events.ts";
+import { useLessonPlayer } from "./use-lesson-player.ts";
+
+/** Returns the current exercise with its forecast and the learner's moves, or null outside an exercise. */
+export function useAttemptEvents() {
+  const { lesson, scene, exercise: attempt } = useStore(useLessonPlayer().state);
+  const time = useRun((run) => run.time);
+  const branch = useRun((run) => run.branches.find(({ current }) => current));
+  const exercise = lesson?.scenes[scene]?.turn;
+  if (!attempt || !exercise) return null;
+  const { status, setup, began } = attempt;
+  return {
+    exercise,
+    began,
+    time,
+    isSolved: status?.met != null,
+    forecast: forecastAt(exercise.forecast ?? [], status?.happened ?? [], time),
+    moves: movesAmong(branch?.interventions ?? [], setup),
+  };
+}
