@@ -37,6 +37,8 @@ export interface AttemptStatus {
    * goal hasn't been reached, if a forbidden intervention came first, or if the attempt is rejected.
    */
   readonly met: { readonly actions: number; readonly at: Micros } | null;
+  /** The ID of the event that met the goal. Omitted if it isn't met, or if only the passage of time met it. */
+  readonly decisiveEvent?: EventId;
   /** Whether one of the task's `reject` hints matches, which means that the attempt has failed for good. */
   readonly rejected: boolean;
   /**
@@ -76,6 +78,7 @@ export class Attempt {
   #actions = 0;
   #forbidden: string | null = null;
   #met: AttemptStatus["met"] = null;
+  #decisiveEvent: EventId | null = null;
   #status: AttemptStatus | null = null;
 
   /** @throws ActionError if the lesson has no counterexample for the challenge's rule. */
@@ -100,6 +103,7 @@ export class Attempt {
       actions: this.#actions,
       forbidden: this.#forbidden,
       met,
+      ...(met && this.#decisiveEvent !== null && { decisiveEvent: this.#decisiveEvent }),
       rejected,
       hint: acted && !met ? (this.#hints?.first ?? null) : null,
       ...(this.#forecast && { happened: this.#forecast.happened }),
@@ -139,6 +143,7 @@ export class Attempt {
       this.#actions = 0;
       this.#forbidden = null;
       this.#met = null;
+      this.#decisiveEvent = null;
     }
     if (lastEvent > this.#lastRead)
       for (const event of run.events(this.#lastRead + 1, lastEvent)) {
@@ -161,7 +166,9 @@ export class Attempt {
     // learner's next intervention, because experimenting with a solved exercise shouldn't cancel the success.
     const isExperimenting = this.#met !== null && this.#met.actions < this.#actions;
     if (!isSetup && !isExperimenting) this.#hints?.observe(event);
+    if (this.#met) return;
     this.#checkGoal(event.time);
+    if (this.#met) this.#decisiveEvent = event.id;
   }
 
   #count(at: Micros, line: string): void {

@@ -179,7 +179,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     packets: run.packets,
     dropped:
       playing || (staged ? since : cast) === null ? run.dropped : droppedSince(run, since ?? -1),
-    ...(!playing && since !== null && { trails: trailsSince(run, since) }),
+    ...(!playing && since !== null && { trails: trailsSince(run, since, staged?.decisiveEvent) }),
     busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
     showsAllLinks: staged?.exercise?.picksLinks,
     isExercise: staged?.exercise !== undefined,

@@ -36,3 +36,24 @@ test("a direction shows its latest message, in order, unless its link has steady
 test("of two messages that arrive together, the first leaves the trail", () => {
   expect(trails(["a>b ack 100", "a>b poll 100"])).toEqual(["a>b ack"]);
 });
+
+test("after a decisive event, only the messages that led to it leave a trail", () => {
+  const steps = [
+    ["send", "a", "b", "award", 1, 0],
+    ["send", "c", "a", "bid", 2, 0],
+    ["deliver", "a", "c", "bid", 2, 2],
+    ["deliver", "b", "a", "award", 1, 1],
+    ["log", "b", null, "started", 0, 4],
+  ] as const;
+  const rows = new Rows();
+  rows.replace(
+    1,
+    steps.map(
+      ([type, node, peer, label, message, cause], i) =>
+        ({ id: i + 1, time: 100 * (i + 1), type, node, peer, label, message, cause }) as TraceRow,
+    ),
+  );
+  const run = { ...emptyRun(), rows, revision: rows.revision, event: 5 };
+  const labels = (decisive?: number) => trailsSince(run, 0, decisive).map(({ label }) => label);
+  expect([labels(), labels(5)]).toEqual([["award", "bid"], ["award"]]);
+});

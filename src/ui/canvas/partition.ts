@@ -15,18 +15,21 @@ export interface Boundary {
 
 /**
  * Computes the lines that separate a partition's groups, and where to label them. Returns null if there are no lines.
- * The label stays clear of the nodes and of the `taken` boxes.
+ * The label stays clear of the nodes and of the `taken` boxes, and of the `marks` on links if there is room.
  */
 export function computeBoundary(
   partition: NetworkFrame["partition"],
   layout: Layout,
   taken: readonly Box[] = [],
+  marks: readonly Point[] = [],
 ): Boundary | null {
   if (!partition) return null;
   const lines = boundaryLines(partition, layout);
-  return lines.length === 0
-    ? null
-    : { lines, label: layout.dots ? null : findLabelPoint(lines, layout, taken) };
+  if (lines.length === 0) return null;
+  if (layout.dots) return { lines, label: null };
+  const crowded = [...taken, ...marks.map((mark) => boxAround(mark, 20, 20))];
+  const label = findLabelPoint(lines, layout, crowded) ?? findLabelPoint(lines, layout, taken);
+  return { lines, label };
 }
 
 /** Returns a box that contains the boundary's label. */

@@ -10,6 +10,7 @@ import { ringSeats } from "./kit/ring-facts.ts";
 import { layOut, type Layout } from "./layout.ts";
 import {
   pathsOf,
+  pointOn,
   largeClusterPaths,
   isCut,
   MANY_LINKS,
@@ -114,6 +115,10 @@ export class Planner {
             network.partition,
             layout,
             breakersOf(scene, { layout, paths }).map(({ box }) => box),
+            // An exercise marks the links that can be clicked.
+            network.partition && paths.listed.length <= MANY_LINKS
+              ? paths.listed.map((path) => pointOn(path, path.anchor))
+              : [],
           );
     const isFew = largeCluster || pairs.length <= MANY_LINKS;
     const linksToShow = (): readonly LinkPath[] => {

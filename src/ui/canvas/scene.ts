@@ -43,6 +43,8 @@ export interface Trail extends Pick<PacketFrame["view"], "tone" | "label" | "val
   /** When the message left and when it arrived, in simulated µs. */
   readonly sentAt: number;
   readonly arrivedAt: number;
+  /** Whether the trail stands for everything that arrived in its direction. */
+  readonly isOnly?: boolean;
 }
 
 export interface Insets {

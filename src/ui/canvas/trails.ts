@@ -189,7 +189,11 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   });
   const labels = [...new Set(drawn.map(({ trail }) => trail.label))];
   if (frame.scene.quiet) return [];
+  // Numbers would mislead if any message were missing from the picture, as when a retry is labeled “1st.”
   const isNumbered =
+    drawn.length === frame.scene.trails?.length &&
+    drawn.every(({ trail }) => trail.isOnly) &&
+    ghosts.length === 0 &&
     labels.length > 1 &&
     labels.length <= ORDINALS.length &&
     isSequence(drawn.map(({ trail }) => trail));

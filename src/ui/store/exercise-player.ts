@@ -81,6 +81,10 @@ export class ExercisePlayer {
         this.#starter.moved();
       if (status.type === "task" && status.rejected) this.#starter.cancel();
       if (status.type === "task" && own) state.setState({ exercise: { ...own, status } });
+      const { staged } = lab.page.getState();
+      const { decisiveEvent } = status;
+      if (own && staged && staged.decisiveEvent !== decisiveEvent)
+        lab.page.setState({ staged: { ...staged, decisiveEvent } });
       this.#stopIfOver();
       const { id, scene, exercise } = state.getState();
       if (id !== null && exercise?.status?.met && !exercise.isShown)
@@ -144,6 +148,7 @@ export class ExercisePlayer {
         // A message that the learner drops before pressing Play is lost at this very moment.
         since: began - 1,
         busy: undefined,
+        decisiveEvent: undefined,
         exercise: {
           picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
           showsConditions: task.tools.includes("latency"),

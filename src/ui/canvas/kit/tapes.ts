@@ -184,9 +184,10 @@ function drawReaders(
     const tip = Math.max(line.x + 7, Math.min(right - 10, xOf(reader.offset)));
     const x = Math.max(free, Math.min(right - needed, tip - width / 2));
     free = x + width + 3;
+    // A reader keeps its color when it overtakes another.
     const { fill, ink } = reader.failed
       ? { fill: palette.broken, ink: palette.surface }
-      : palette.terms[i % 2 === 0 ? 7 : 5]!;
+      : palette.terms[tape.readers!.indexOf(reader) % 2 === 0 ? 7 : 5]!;
     const base = Math.max(x + 10, Math.min(x + width - 10, tip));
     if (xOf(reader.offset) > line.x)
       pen.path(`M${tip} ${line.y} L${base - 6} ${line.y + 8} L${base + 6} ${line.y + 8} Z`, {

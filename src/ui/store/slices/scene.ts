@@ -17,6 +17,8 @@ export interface SceneView {
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
   /** Set during an exercise. It says whether the learner clicks links, and whether they change the links' latencies. */
   readonly exercise?: { readonly picksLinks: boolean; readonly showsConditions: boolean };
+  /** The ID of the event that solved the exercise. Only the messages that led to it leave trails. */
+  readonly decisiveEvent?: number | undefined;
   /** The names of the figures beside the text. */
   readonly figures: readonly string[];
   /** The name of the figure that replaces the canvas, if there is one. */
