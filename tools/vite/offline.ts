@@ -21,7 +21,8 @@ import { standaloneScript } from "./standalone-script.ts";
 const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
   "ui/features/scenes/figures/Diagram.tsx",
-  "ui/features/scenes/ExerciseCard.tsx",
+  "ui/features/scenes/TurnCard.tsx",
+  "ui/store/role-player.ts",
   "sdk/teaching/attempt.ts",
   "ui/store/exercise-moves.ts",
   "ui/features/scenes/EndOfLesson.tsx",

@@ -132,7 +132,9 @@ function quoteOf(section: Section, headed: boolean): Section | null {
   return splitSections(nodes, first.depth!)[0]!;
 }
 
-function childScene(scene: LessonScene, section: Section, quoted: FindQuote): LessonScene {
+function childScene(whole: LessonScene, section: Section, quoted: FindQuote): LessonScene {
+  // A role-play is only for students.
+  const { rolePlay: _, ...scene } = whole;
   const quote = quoted(section);
   const inner = splitSections(section.body, 3);
   const sources = inner.filter(({ title }) => !title.startsWith(EXERCISE_PREFIX));
@@ -160,7 +162,7 @@ function childScene(scene: LessonScene, section: Section, quoted: FindQuote): Le
     title: quote.title,
     ...(beside && { beside }),
     parts,
-    turn: task ? childExercise(scene.turn!, quoted(task)) : null,
+    turn: task && scene.turn ? childExercise(scene.turn, quoted(task)) : null,
   };
 }
 

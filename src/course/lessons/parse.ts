@@ -18,19 +18,13 @@ import type {
   Beat,
   ExamQuestion,
   LessonScene,
-  Highlight,
   Hint,
-  Move,
   SceneLesson,
   ScenePart,
-  SceneNodePosition,
   SceneRun,
-  Slider,
-  Stop,
   TaskEvent,
   Exercise,
 } from "../../sdk/teaching/scenes.ts";
-import type { Board } from "../../sdk/view/scenario-view.ts";
 import { parseDuration, formatDuration, type Micros } from "../../sim/time.ts";
 import { childTrack, type Story } from "./child.ts";
 import { LessonError } from "./error.ts";
@@ -40,7 +34,6 @@ import {
   duration,
   hasLabel,
   lineOf,
-  number,
   parseDirectives,
   renderHtml,
   renderParagraph,
@@ -65,135 +58,20 @@ import {
   splitExerciseText,
 } from "./text.ts";
 import { linkRuns } from "./run-links.ts";
-import { parseSlider, secondRunDirectives } from "./two-runs.ts";
-
-/** A scene's default playback speed, in simulated seconds per wall second. A 0.1 s network hop takes one second. */
-const DEFAULT_PACE = 0.1;
-/**
- * The default playback speed for the `fast` directive, which fast-forwards through a wait. It's in simulated seconds
- * per real second.
- */
-const FAST_PACE = 1;
-
-/** Parses node positions such as `n1 20 40, n2 50 20`, given as percentages of the canvas width and height. */
-function parsePositions(text: string, line: number): readonly SceneNodePosition[] {
-  return text.split(",").map((one) => {
-    const [id = "", x = "", y = "", ...more] = one.trim().split(/\s+/);
-    if (y === "" || more.length > 0)
-      throw new LessonError(line, `“${one.trim()}” isn’t a position; write it like n1 20 40`);
-    return { id, x: number(x, line) / 100, y: number(y, line) / 100 };
-  });
-}
-
-/** Parses a playback speed, in simulated seconds per wall second. */
-function parsePace(text: string, line: number): number {
-  const pace = number(text, line);
-  if (pace <= 0) throw new LessonError(line, "a speed must be greater than 0, such as 0.1");
-  return pace;
-}
-
-const WAYS = ["leaves", "half-way", "arrives"] as const;
-
-/**
- * Parses the point at which a lesson step pauses playback, such as `1.4s`, `c1 returns`, `n5 becomes leader`, `n1>n2
- * half-way`, or `n1>n2 arrives write x`.
- */
-function stop(text: string, line: number): Stop {
-  const at = parseDuration(text);
-  if (at !== null) return { at };
-  const [who = "", what = "", ...rest] = text.split(" ");
-  if (what === "returns" && rest.length === 0) return { returns: who };
-  if (what === "becomes" && rest.length > 0) return { becomes: rest.join(" "), node: who };
-  const [from = "", to = ""] = who.split(">");
-  const way = WAYS.find((name) => name === what);
-  if (way && from !== "" && to !== "")
-    return { from, to, way, label: rest.length === 0 ? null : rest.join(" ") };
-  throw new LessonError(
-    line,
-    `“${text}” isn’t a stopping point; write a time (1.4s), c1 returns, n5 becomes leader, or n1>n2 leaves, half-way or arrives`,
-  );
-}
-
-/**
- * Parses the nodes and links to highlight, such as `n1 n2 n1>n3`. Adding the word `only` highlights the nodes but not
- * the messages between them.
- */
-function parseHighlight(text: string, line: number): Highlight {
-  if (text === "") throw new LessonError(line, "“light” needs nodes or links, such as n1 n1>n2");
-  const words = text.split(" ");
-  return {
-    nodes: words.filter((word) => !word.includes(">") && word !== "only"),
-    ways: words.filter((word) => word.includes(">")),
-    only: words.includes("only"),
-  };
-}
-
-/** Parses the `board` and `flag` directives, which work the same way in a scene, a beat, and an exercise. */
-function stageDirectives() {
-  const values: { board?: Board | null; flags?: readonly string[] } = {};
-  const handlers = {
-    board(rest: string, line: number): void {
-      const [, figure, below] = /^(\S+)( below)?$/.exec(rest) ?? [];
-      if (figure === undefined)
-        throw new LessonError(line, "write it like: board tree, board tree below, or board none");
-      values.board = figure === "none" ? null : { figure, side: below ? "below" : "right" };
-    },
-    flag: (rest: string): void => void (values.flags = rest === "none" ? [] : rest.split(" ")),
-  };
-  return { handlers, values };
-}
+import { parseRolePlay } from "./role-play.ts";
+import {
+  checkPhoneStage,
+  parsePace,
+  parsePositions,
+  parseSetting,
+  parseStep,
+  stageDirectives,
+} from "./staging.ts";
 
 function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
-  let run: SceneRun | null = null;
-  const moves: Move[] = [];
-  let light: Highlight | null = null;
-  let figures: readonly string[] | null = null;
-  let shows: { readonly shows?: string | null } = {};
-  const sliders: Slider[] = [];
-  const second = secondRunDirectives(runs);
-  const marks = stageDirectives();
-  applyDirectives(section, {
-    ...marks.handlers,
-    ...second.handlers,
-    slider: (rest, line) => void sliders.push(parseSlider(rest, line)),
-    run: (name, line) => void (run = { script: runNamed(name, line, runs), opens }),
-    opens: (rest, line) => {
-      if (!run)
-        throw new LessonError(line, "in a beat, “opens” must follow “run”: run NAME opens 1s");
-      run = { ...run, opens: duration(rest, line) };
-    },
-    to: (rest, line) => void moves.push({ to: stop(rest, line), pace: null }),
-    fast: (rest, line) => {
-      const [, pace = FAST_PACE, end] = /^(?:(\d+(?:\.\d+)?) )?to (.+)$/.exec(rest) ?? [];
-      if (end === undefined)
-        throw new LessonError(line, "write it like: fast to 3.3s, or fast 4 to 40s");
-      moves.push({ to: stop(end, line), pace: parsePace(String(pace), line) });
-    },
-    halt: () => void moves.push({ halt: true }),
-    light: (rest, line) => {
-      light = parseHighlight(rest, line);
-    },
-    figure: (rest) => {
-      figures = rest === "none" ? [] : rest.split(" ");
-    },
-    show: (rest) => {
-      shows = { shows: rest === "stage" ? null : rest };
-    },
-  });
   const line = lineOf(section.heading);
-  const beside = second.finish(line);
-  if (beside && !run) throw new LessonError(line, "in a beat, “beside” needs a “run” as well");
-  const beat: Beat = {
-    type: "beat",
-    ...parseBeatText(section),
-    run: beside ? { ...run!, beside } : run,
-    moves,
-    light,
-    figures,
-    ...shows,
-    ...marks.values,
-    ...(sliders.length > 0 && { sliders }),
-  };
+  const step = parseStep(section, line, opens, runs);
+  const beat: Beat = { type: "beat", ...parseBeatText(section), ...step };
   if (beat.sliders) checkToy(beat, line);
   return beat;
 }
@@ -417,71 +295,24 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
 
 function parseScene(section: Section, readRun: ReadRun): LessonScene {
   const line = lineOf(section.heading);
-  let script = "";
-  let scene = {
-    opens: 0,
-    pace: DEFAULT_PACE,
-    stage: null as LessonScene["stage"],
-    rings: [] as LessonScene["rings"],
-    figures: [] as readonly string[],
-    shows: null as string | null,
-  };
-  let phone: Pick<LessonScene, "phoneStage"> = {};
-  const second = secondRunDirectives(readRun);
-  const marks = stageDirectives();
-  applyDirectives(section, {
-    ...marks.handlers,
-    ...second.handlers,
-    "stage-phone": (rest, at) => void (phone = { phoneStage: parsePositions(rest, at) }),
-    run: (name, at) => void (script = runNamed(name, at, readRun)),
-    opens: (rest, at) => void (scene = { ...scene, opens: duration(rest, at) }),
-    pace: (rest, at) => void (scene = { ...scene, pace: parsePace(rest, at) }),
-    stage: (rest, at) => void (scene = { ...scene, stage: parsePositions(rest, at) }),
-    rings: (rest) => void (scene = { ...scene, rings: rest === "all" ? rest : rest.split(" ") }),
-    figure: (rest) => void (scene = { ...scene, figures: rest.split(" ") }),
-    show: (rest) => void (scene = { ...scene, shows: rest }),
-  });
-  if (script === "") throw new LessonError(line, "the scene has no run; add one like: run 1-name");
+  const setting = parseSetting(section, readRun);
   if (section.body[0] && section.body[0].type !== "heading")
     throw new LessonError(lineOf(section.body[0]), "text belongs under a beat’s heading (###)");
   const parts: ScenePart[] = [];
-  let turn: Exercise | null = null;
-  const run = { script, opens: scene.opens };
+  let ending: Pick<LessonScene, "turn" | "rolePlay"> = { turn: null };
+  const run = { script: setting.script, opens: setting.opens };
   for (const part of splitSections(section.body, 3))
-    if (part.title.startsWith(EXERCISE_PREFIX)) turn = parseExercise(part, run, readRun);
-    else
+    if (!part.title.startsWith(EXERCISE_PREFIX))
       parts.push(part.title.startsWith("?") ? parseQuestion(part) : parseBeat(part, run, readRun));
+    else if (ending.turn ?? ending.rolePlay)
+      throw new LessonError(lineOf(part.heading), "a scene can have only one “Your turn”");
+    else if (part.directives.some(({ word }) => word === "you"))
+      ending = { turn: null, rolePlay: parseRolePlay(part, setting, readRun) };
+    else ending = { turn: parseExercise(part, run, readRun) };
   if (parts.length === 0) throw new LessonError(line, "the scene has no beats");
   if (parts.slice(0, -1).some((part) => part.type === "beat" && part.sliders))
     throw new LessonError(line, "a toy must be the last beat of its scene");
-  checkPhoneStage(scene.stage, phone.phoneStage, line);
-  const beside = second.finish(line);
-  return {
-    title: section.title,
-    script,
-    ...scene,
-    ...phone,
-    ...marks.values,
-    ...(beside && { beside }),
-    parts,
-    turn,
-  };
-}
-
-function checkPhoneStage(
-  stage: LessonScene["stage"] | undefined,
-  phoneStage: LessonScene["phoneStage"],
-  line: number,
-): void {
-  if (phoneStage && listIds(phoneStage) !== listIds(stage ?? []))
-    throw new LessonError(line, "“stage-phone” must list the same nodes as “stage”");
-}
-
-function listIds(positions: readonly SceneNodePosition[]): string {
-  return positions
-    .map(({ id }) => id)
-    .toSorted()
-    .join(" ");
+  return { title: section.title, ...setting, parts, ...ending };
 }
 
 const EXAM = "Exam questions";

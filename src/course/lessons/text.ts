@@ -140,7 +140,7 @@ function shuffleAnswers(answers: readonly Answer[], question: string): readonly 
 }
 
 /** Parses an answer and its feedback, such as `- [x] *Oslo.* Yes. Both have it.` */
-function parseAnswer(item: Node): Answer {
+export function parseAnswer(item: Node): Answer {
   const [paragraph, ...more] = item.children ?? [];
   const [answer, next, ...rest] = paragraph?.children ?? [];
   if (typeof item.checked !== "boolean" || answer?.type !== "emphasis" || !next)

@@ -3,6 +3,7 @@ import type { SceneLesson } from "../../sdk/teaching/scenes.ts";
 
 export type {
   Beat,
+  Decision,
   Html,
   LessonScene,
   Highlight,
@@ -10,6 +11,7 @@ export type {
   PseudocodeLine,
   Question,
   ResultSource,
+  RolePlay,
   Slider,
   SceneLesson,
   ScenePart,

@@ -15,7 +15,16 @@ import { Attempt } from "../../sdk/teaching/attempt.ts";
 import { matchesClaim } from "../../sdk/teaching/claims.ts";
 import { formatEvent } from "../../sdk/view/run-text.ts";
 import { formatDuration } from "../../sim/time.ts";
-import { FIGURES, type SceneLesson, type SceneRun, type Task } from "../../sdk/teaching/scenes.ts";
+import { detourScene, mainScene } from "../../sdk/teaching/role-play.ts";
+import {
+  FIGURES,
+  type Beat,
+  type LessonScene,
+  type RolePlay,
+  type SceneLesson,
+  type SceneRun,
+  type Task,
+} from "../../sdk/teaching/scenes.ts";
 import { findStopTimes, splitIntoSegments, type StopEvent } from "../../sdk/teaching/stops.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
 import { unflaggedViolations } from "./flags.ts";
@@ -213,6 +222,8 @@ export function testScenes(scenario: LessonScenario): void {
       },
     );
 
+    if (scene.rolePlay) testRolePlay(scene.rolePlay);
+
     // The remaining tests apply only to scenes with an exercise.
     if (turn === null) return;
     const attempt = async (task: Task, lines: readonly string[]) => {
@@ -320,6 +331,39 @@ export function testScenes(scenario: LessonScenario): void {
       const status = await attempt(turn, lines);
       expect(status).toMatchObject({ forbidden: null, met: null, hint: number - 1 });
     });
+  });
+}
+
+function testRolePlay(rolePlay: RolePlay): void {
+  const { decisions, you } = rolePlay;
+  /** Plays a scene's beat, and returns the events that happen during it, as text. */
+  const eventsIn = async (scene: LessonScene, beat: number): Promise<string[]> => {
+    const segment = splitIntoSegments(scene).findLast(({ first }) => first <= beat)!;
+    const run = await play(segment.script);
+    const stops = findStopTimes(segment, eventsOf(run));
+    const times = [segment.opens, ...stops.flat(), run.time];
+    expect(times, "time only moves forward").toEqual(times.toSorted((a, b) => a - b));
+    const { nodes, metrics } = run.scenario;
+    const { light, board = scene.board } = scene.parts[beat] as Beat;
+    const named = [you, ...(light?.nodes ?? []), ...(scene.stage ?? []).map(({ id }) => id)];
+    expect(nodes.map(({ id }) => id)).toEqual(expect.arrayContaining(named));
+    if (board) expect([...FIGURES, ...metrics.map(({ id }) => id)]).toContain(board.figure);
+    const own = beat - segment.first;
+    const from = stops.slice(0, own).flat().at(-1) ?? segment.opens;
+    return run
+      .events(1, run.world.lastEvent)
+      .filter(({ time }) => time > from && time <= stops[own]!.at(-1)!)
+      .map((event) => formatEvent(event, run.scenario));
+  };
+  const outcomes = decisions.flatMap(({ choices }, i) =>
+    choices.flatMap((choice) => (choice.event ? { ...choice, number: i + 1 } : [])),
+  );
+  test.each(outcomes)("in decision $number, the run really does $text", async (choice) => {
+    const events = await (choice.right
+      ? eventsIn(mainScene(rolePlay), 2 * choice.number - 1)
+      : eventsIn(detourScene(rolePlay, choice)!, 0));
+    const isFound = events.some((event) => matchesClaim(event, choice.event!));
+    expect(isFound, `the outcome has only:\n${events.join("\n")}`).toBe(true);
   });
 }
 

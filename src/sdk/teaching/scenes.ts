@@ -148,6 +148,8 @@ export interface LessonScene extends SceneRun {
   /** The scene's narrated steps (beats) and questions, in order. */
   readonly parts: readonly ScenePart[];
   readonly turn: Exercise | null;
+  /** Takes the place of an exercise. */
+  readonly rolePlay?: RolePlay;
 }
 
 export interface SceneNodePosition {
@@ -341,4 +343,37 @@ export interface Exercise extends Task {
   readonly done: Html;
   /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */
   readonly figures?: readonly string[];
+}
+
+/** How a scene is drawn and which run it starts with. */
+export type Setting = Omit<LessonScene, "title" | "parts" | "turn" | "rolePlay" | "skipped">;
+
+/** What a beat plays and shows, without its text. */
+export type Step = Omit<Beat, "type" | "caption" | "watch" | "texts" | "skipped">;
+
+/** An activity in which the learner makes one node's decisions, and the run shows what the protocol really does. */
+export interface RolePlay {
+  readonly task: Html;
+  /** The ID of the node that the learner plays. */
+  readonly you: NodeId;
+  /** What the learner needs to know in order to decide. */
+  readonly briefing: Html;
+  readonly setting: Setting;
+  readonly decisions: readonly Decision[];
+  /** The explanation shown after the last decision. */
+  readonly done: Html;
+}
+
+export interface Decision {
+  readonly ask: string;
+  /** Plays up to the moment before the node decides. */
+  readonly lead: Step;
+  readonly choices: readonly Choice[];
+}
+
+export interface Choice extends Answer {
+  /** What follows. The right choice continues the run. A wrong one has its own run, or else it plays nothing. */
+  readonly outcome: Step;
+  /** The event in the outcome that shows that the node made this choice, as the CLI prints it. */
+  readonly event?: string;
 }

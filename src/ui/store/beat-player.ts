@@ -60,7 +60,7 @@ export class BeatPlayer {
     if (isCurrent()) await this.session.state.getState().second?.run.stopAt(time);
     if (!plays || part.type !== "beat" || !isCurrent()) return;
     this.session.state.setState({ moving: true });
-    await wait(WATCH_LEAD);
+    if (part.watch !== "") await wait(WATCH_LEAD);
     // A toy starts its loop once this step has settled.
     if (part.sliders || !isCurrent()) return;
     let at = 0;

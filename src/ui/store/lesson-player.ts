@@ -24,11 +24,13 @@ import {
   beatAt,
   CARD,
   formatPosition,
+  hasTurn,
   nearestPosition,
   positionOf,
   stepFrom,
   type Position,
 } from "./scene-positions.ts";
+import type { RolePlayer } from "./role-player.ts";
 import { SceneRuns } from "./scene-runs.ts";
 import { predictionId } from "./stars.ts";
 import { ToyPlayer } from "./toy-player.ts";
@@ -38,6 +40,8 @@ export class LessonPlayer {
   readonly state: StoreApi<LessonPlayerState>;
   readonly toy: ToyPlayer;
   readonly exercise: ExercisePlayer;
+  /** Plays role-plays. It loads when the first one starts. */
+  role: RolePlayer | null = null;
   readonly #session: LessonSession;
   readonly #runs: SceneRuns;
   readonly #beats: BeatPlayer;
@@ -107,7 +111,7 @@ export class LessonPlayer {
     if (!lesson || lesson === state.lesson) return;
     const position = nearestPosition(lesson, { scene: state.scene, part: state.part });
     const moves = position.scene !== state.scene || position.part !== state.part;
-    const endsExercise = state.exercise !== null && !lesson.scenes[state.scene]?.turn;
+    const endsExercise = (state.exercise ?? state.role) && !hasTurn(lesson, state.scene);
     if (endsExercise) this.lab.notifications.toast("This level doesn’t have that exercise.");
     this.state.setState({ lesson, answer: null });
     if (state.exercise && !endsExercise) this.state.setState(position);
@@ -146,7 +150,7 @@ export class LessonPlayer {
     this.#lectureScenes = part?.type === "lesson" ? part.scenes : undefined;
     const exercise = at?.endsWith(EXERCISE) ? Number.parseInt(at) - 1 : -1;
     // The child's story has only some of the exercises.
-    if (source.scenes[exercise]?.turn && !this.#trackOf(source).scenes[exercise]?.turn) {
+    if (hasTurn(source, exercise) && !hasTurn(this.#trackOf(source), exercise)) {
       this.#source = null;
       this.lab.page.setState({ level: "student" });
       this.#source = source;
@@ -160,7 +164,7 @@ export class LessonPlayer {
       ...(!known && position),
       ...((present || !known || Object.keys(captions).length > 0) && { playList, captions }),
     });
-    if (lesson.scenes[exercise]?.turn) return this.goToExercise(exercise);
+    if (hasTurn(lesson, exercise)) return this.goToExercise(exercise);
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     await this.#moveTo(position, play === false ? "end" : "play");
@@ -186,13 +190,14 @@ export class LessonPlayer {
 
   /** Returns the URL hash of the current position, with any captions. A lecturer's link also includes the presentation settings. */
   link(audience: "lecturer" | "class"): string {
-    const { id, lesson, scene, part, playList, captions, exercise } = this.state.getState();
+    const { id, lesson, scene, part, playList, captions, exercise, role } = this.state.getState();
     if (id === null || !lesson) return this.lab.loader.address;
     const { presenter: present, level, lecture, embed } = this.lab.page.getState();
     const at = formatPosition(lesson, { scene, part });
-    const hash = exercise
-      ? linkToExercise(id, scene + 1)
-      : linkToScene(id, scene === CARD.scene && !embed ? null : at);
+    const hash =
+      (exercise ?? role)
+        ? linkToExercise(id, scene + 1)
+        : linkToScene(id, scene === CARD.scene && !embed ? null : at);
     if (audience === "class") return withPresentation(hash, { captions });
     const framed = embed ? `${hash}&embed=1&theme=${embed.theme}` : hash;
     return withPresentation(framed, {
@@ -237,11 +242,12 @@ export class LessonPlayer {
    * Otherwise moves to the next step or question.
    */
   async next(): Promise<void> {
-    const { lesson, moving, answer, scene, part } = this.state.getState();
+    const { lesson, moving, answer, role, scene, part } = this.state.getState();
     if (!lesson || !this.#source) return;
+    if (this.role?.isUnsolved) return this.role.next();
     const here = this.#session.part;
     if (moving) return this.#moveTo({ scene, part }, "end");
-    if (here?.type === "question" && answer === null) return this.reveal();
+    if (here?.type === "question" && answer === null && !role) return this.reveal();
     if (this.atEndOfScene) this.#finish(scene);
     return this.#step(1);
   }
@@ -302,8 +308,23 @@ export class LessonPlayer {
       const part = this.state.getState().lesson!.scenes[scene]!.parts.length - 1;
       await this.#moveTo({ scene, part }, "end");
       const isStillThere = this.#source === source && this.state.getState().scene === scene;
-      if (isStillThere) await this.exercise.start();
+      if (isStillThere) await this.startTurn();
     });
+  }
+
+  /** Starts the scene's exercise or role-play, or starts it over. */
+  async startTurn(): Promise<void> {
+    const { lesson, scene } = this.state.getState();
+    const rolePlay = lesson?.scenes[scene]?.rolePlay;
+    if (!rolePlay) return this.exercise.start();
+    const isCurrent = this.#session.interrupt();
+    const load = () => import("./role-player.ts");
+    const { RolePlayer } = await loadReporting(this.lab.page, "Couldn’t load the exercise.", load);
+    this.role ??= new RolePlayer(this.#session, this.#beats, () =>
+      this.#report("complete", { scene: this.state.getState().scene + 1, what: "exercise" }),
+    );
+    this.toy.cancel();
+    if (isCurrent()) await this.role.start(rolePlay);
   }
 
   /** Highlights these nodes on the opening card. An empty list shows all nodes normally. */
@@ -315,7 +336,8 @@ export class LessonPlayer {
   }
 
   choose(option: number): void {
-    const { answer } = this.state.getState();
+    const { answer, role } = this.state.getState();
+    if (role) return void this.role!.choose(option);
     const here = this.#session.part;
     if (here?.type !== "question" || answer?.shown || here.answers[option] === undefined) return;
     if (answer === null || !here.answers[answer.option]!.right) this.#answer(here, option, false);
@@ -367,7 +389,7 @@ export class LessonPlayer {
     this.#runs.forget();
     this.lab.playbackControls.pause();
     if (this.state.getState().exercise) void this.lab.attempts.follow(null);
-    this.state.setState({ moving: false, exercise: null, toy: null });
+    this.state.setState({ moving: false, exercise: null, role: null, toy: null });
   }
 
   /** Moves to a position. That counts as an opening until the playhead is in place, but not while the beat plays. */
@@ -403,6 +425,7 @@ export class LessonPlayer {
       ...position,
       answer: null,
       exercise: null,
+      role: null,
       toy: isToy ? (kept ?? { values: {}, paused }) : null,
       moving: false,
       settled: false,

@@ -51,6 +51,15 @@ export interface LessonPlayerState extends Position {
   readonly playList: boolean;
   /** The lecturer's captions, which replace the lesson's during a presentation. */
   readonly captions: Captions;
+  /** The role-play in progress, or null if there is none. */
+  readonly role: {
+    /** The index of the current decision. After the last one, it's the number of decisions. */
+    readonly decision: number;
+    /** For each decision so far, the indexes of the choices that the learner has tried, in order. */
+    readonly tried: readonly (readonly number[])[];
+    /** The index of the choice whose outcome or reply is on the screen, or null while the question is. */
+    readonly choice: number | null;
+  } | null;
   /** Whether the exercise's run will start without the learner pressing Play. */
   readonly startsItself: boolean;
   /** The exercise in progress, or null if there is none. */
@@ -110,6 +119,7 @@ export class LessonSession {
     settled: false,
     answer: null,
     exercise: null,
+    role: null,
     playList: false,
     captions: {},
   }));

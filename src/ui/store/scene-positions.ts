@@ -28,6 +28,11 @@ const END = "end";
 /** The position of the opening card, where every lesson starts. */
 export const CARD: Position = { scene: -1, part: 0 };
 
+/** Returns whether a scene ends with “Your turn,” which is an exercise or a role-play. */
+export function hasTurn({ scenes }: SceneLesson, scene: number): boolean {
+  return Boolean(scenes[scene]?.turn ?? scenes[scene]?.rolePlay);
+}
+
 /** Returns every position that the lesson visits, in order, from the opening card to the summary. */
 function allPositions({ scenes }: SceneLesson): readonly Position[] {
   const visited = scenes.flatMap(({ parts }, scene) =>

@@ -18,7 +18,7 @@ export function predictionId({ scene, part }: Position): string {
 /** Lists the stars that a track of the lesson `id` offers, in order, and says which ones `done` has earned. */
 export function starsOf(id: string, { scenes }: SceneLesson, done: readonly Done[]): Star[] {
   const own = doneIn(done, id);
-  return scenes.flatMap(({ parts, turn, skipped }, scene) => {
+  return scenes.flatMap(({ parts, turn, rolePlay, skipped }, scene) => {
     const star = (what: Star["what"], key: string): Star => ({
       what,
       scene,
@@ -29,6 +29,8 @@ export function starsOf(id: string, { scenes }: SceneLesson, done: readonly Done
         ? [star("prediction", predictionId({ scene, part }))]
         : [],
     );
-    return skipped ? [] : [...questions, ...(turn ? [star("turn", String(scene + 1))] : [])];
+    return skipped
+      ? []
+      : [...questions, ...((turn ?? rolePlay) ? [star("turn", String(scene + 1))] : [])];
   });
 }

@@ -27,11 +27,11 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
       const { exercise, settled } = player.state.getState();
       // A stray arrow key must not discard an exercise in progress.
       const trying = exercise !== null && !exercise.status?.met;
-      if (trying && key.startsWith("Arrow")) return;
+      if ((trying || player.role?.isUnsolved) && key.startsWith("Arrow")) return;
       const actions: Readonly<Record<string, () => void>> = {
         a: () => void player.again(),
         ...(!embed && { f: () => lab.page.setState({ presenter: true, selected: null }) }),
-        ...(settled && { t: () => void player.exercise.start() }),
+        ...(settled && { t: () => void player.startTurn() }),
         ...(trying && { " ": () => void player.exercise.toggle() }),
       };
       const action = Object.hasOwn(actions, key) ? actions[key] : undefined;

@@ -2,20 +2,15 @@ import { ChevronLeft, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { useLab, usePage, usePhase, useRun } from "../../components/lab-context.ts";
-import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { useTap } from "../../components/use-tap.ts";
 import { assignedTask } from "../../store/assigned-task.ts";
-import { CARD } from "../../store/scene-positions.ts";
+import { CARD, hasTurn } from "../../store/scene-positions.ts";
 import styles from "./SceneCaption.module.css";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 import { StarBurst } from "./Stars.tsx";
+import { ExerciseTimeline, RolePlayControls } from "./turn-parts.ts";
 import { Text } from "./Text.tsx";
-
-// The timeline comes with the exercise's card, which has usually loaded by the time that the exercise starts.
-const ExerciseTimeline = lazy(() =>
-  import("./ExerciseCard.tsx").then((file) => ({ default: file.ExerciseTimeline })),
-);
 
 interface SceneCaptionProps {
   /** The presenter's buttons, or null if the lesson isn't being presented. */
@@ -26,16 +21,22 @@ interface SceneCaptionProps {
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const tap = useTap();
   const player = useLessonPlayer();
-  const { lesson, scene, part, settled, answer, exercise, toy } = useStore(player.state);
+  const { lesson, scene, part, settled, answer, exercise, role, toy } = useStore(player.state);
   const loading = usePage((page) => page.staged === null);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
   if (exercise) return <ExerciseControls />;
+  if (role)
+    return (
+      <LazyBoundary>
+        <RolePlayControls />
+      </LazyBoundary>
+    );
   const here = parts?.[part];
   const awaitsAnswer = here?.type === "question" && answer === null;
   const finished = scene >= lesson.scenes.length;
   const watch = !settled && here?.type === "beat" ? here.watch : undefined;
-  const offersExercise = player.atEndOfScene && lesson.scenes[scene]?.turn;
+  const offersExercise = player.atEndOfScene && hasTurn(lesson, scene);
   const next = tap(() => player.next());
   return (
     <div className={styles.under}>
@@ -83,7 +84,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
             className={styles.turn}
             disabled={loading}
             aria-keyshortcuts="T"
-            onClick={tap(() => player.exercise.start())}
+            onClick={tap(() => player.startTurn())}
           >
             Your turn <kbd aria-hidden="true">T</kbd>
           </button>

@@ -13,9 +13,10 @@ import { Text } from "./Text.tsx";
 import { useFit } from "./use-fit.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 import { usePaneScroll } from "./use-pane-scroll.ts";
-import { countScenes } from "../../store/scene-positions.ts";
+import { countScenes, hasTurn } from "../../store/scene-positions.ts";
 import { BeatText, EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
+import { TurnCard } from "./turn-parts.ts";
 import { Toy } from "./Toy.tsx";
 import { withoutPraise } from "./without-praise.ts";
 import { usePage } from "../../components/lab-context.ts";
@@ -25,9 +26,6 @@ import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 
 const EndOfLesson = lazy(() =>
   import("./EndOfLesson.tsx").then((file) => ({ default: file.EndOfLesson })),
-);
-const ExerciseCard = lazy(() =>
-  import("./ExerciseCard.tsx").then((file) => ({ default: file.ExerciseCard })),
 );
 
 interface ScenePaneProps {
@@ -43,15 +41,16 @@ interface ScenePaneProps {
  */
 export function ScenePane({ brief, notes }: ScenePaneProps) {
   const player = useLessonPlayer();
-  const { id, lesson, scene, part, exercise } = useStore(player.state);
+  const { id, lesson, scene, part, ...state } = useStore(player.state);
+  const inTurn = (state.exercise ?? state.role) !== null;
   const level = usePage((page) => page.level);
   const presenter = usePage((page) => page.presenter);
   const pane = useRef<HTMLElement>(null);
-  const current = usePaneScroll(pane, [lesson && id, scene, part, level, exercise !== null].join());
+  const current = usePaneScroll(pane, [lesson && id, scene, part, level, inTurn].join());
   useFit(pane, brief && lesson !== null);
   if (!lesson) return <aside className={styles.pane} />;
   const here = lesson.scenes[scene]?.parts[part];
-  const beat = !exercise && here?.type === "beat" ? here : null;
+  const beat = !inTurn && here?.type === "beat" ? here : null;
   return (
     <aside
       ref={pane}
@@ -61,7 +60,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       aria-label="Explanation"
       data-brief={brief && beat !== null}
     >
-      {here && !exercise && !presenter && (
+      {here && !inTurn && !presenter && (
         <EarlierText lesson={lesson} scene={scene} part={part} level={level} />
       )}
       <div ref={current} className={styles.current}>
@@ -99,15 +98,16 @@ interface CurrentPartProps extends ScenePaneProps {
 
 function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
   const player = useLessonPlayer();
-  const { id, scene, exercise, settled } = useStore(player.state);
+  const { id, scene, settled, ...state } = useStore(player.state);
+  const inTurn = (state.exercise ?? state.role) !== null;
   const level = usePage((page) => page.level);
   const isEmbedded = usePage((page) => page.embed !== null);
-  const { title, turn } = lesson.scenes[scene]!;
+  const { title } = lesson.scenes[scene]!;
   const { number, total } = countScenes(lesson, scene);
   return (
     <>
-      {(exercise || here.type === "beat") && notes}
-      {exercise ? null : here.type === "question" ? (
+      {(inTurn || here.type === "beat") && notes}
+      {inTurn ? null : here.type === "question" ? (
         <QuestionCard question={here} />
       ) : (
         <>
@@ -124,17 +124,17 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           </div>
         </>
       )}
-      {!exercise && <SceneLegend />}
-      {!exercise && <Figures />}
-      {!exercise && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
-      {turn && (exercise || (player.atEndOfScene && !brief)) && (
+      {!inTurn && <SceneLegend />}
+      {!inTurn && <Figures />}
+      {!inTurn && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
+      {hasTurn(lesson, scene) && (inTurn || (player.atEndOfScene && !brief)) && (
         <LazyBoundary>
-          <ExerciseCard key={scene} exercise={turn} />
+          <TurnCard key={scene} />
         </LazyBoundary>
       )}
-      {exercise && <SceneLegend />}
-      {exercise && <NodePeek acts={false} />}
-      {exercise && <Figures />}
+      {inTurn && <SceneLegend />}
+      {state.exercise && <NodePeek acts={false} />}
+      {inTurn && <Figures />}
       {level === "expert" && !brief && !isEmbedded && id !== null && !isCustomLesson(id) && (
         <p className={styles.reference}>
           <a href={linkToReference(id)}>Deep dive</a>

@@ -34,8 +34,8 @@ test("dragging a slider is one move", () => {
 test("a move is described in the words of its button or its message", () => {
   const rows = [
     { id: 1, type: "send", node: "c1", peer: "n1", message: 7, label: "request" },
-    { id: 2, type: "intervention", node: null, message: 7, expert: "You crashed n1." },
-  ] as TraceRow[];
+    { id: 2, type: "intervention", node: null, message: 7, label: "", expert: "You crashed n1." },
+  ].map((row) => row as TraceRow);
   const exercise = {
     requests: [{ client: "c1", label: "Look", line: "client c1 read x" }],
     timers: [{ timer: "gossip", label: "Tell a friend" }],

@@ -1,0 +1,98 @@
+import { Check, Lightbulb, RotateCcw } from "lucide-react";
+import { useEffect, useRef } from "react";
+import { useStore } from "zustand";
+import { useTap } from "../../components/use-tap.ts";
+import styles from "./RolePlay.module.css";
+import bar from "./SceneCaption.module.css";
+import { StarBurst } from "./Stars.tsx";
+import { Text } from "./Text.tsx";
+import { useLessonPlayer } from "./use-lesson-player.ts";
+import { useRoleOnCanvas } from "./use-role-on-canvas.ts";
+
+/** Shows a role-play's question and choices right under the canvas, and then the reply to the learner's choice. */
+export function RolePlayControls() {
+  const tap = useTap();
+  const player = useLessonPlayer();
+  const { lesson, scene, role, settled } = useStore(player.state);
+  const rolePlay = lesson?.scenes[scene]?.rolePlay;
+  const decision = role ? rolePlay?.decisions[role.decision] : undefined;
+  const isAsking = player.role?.isAsking === true;
+  useRoleOnCanvas(rolePlay?.you, decision);
+  const buttons = useRef<HTMLDivElement>(null);
+  // The button that had the focus is gone after each step, so Tab would otherwise start over at the top of the page.
+  useEffect(() => {
+    if (!buttons.current?.contains(document.activeElement))
+      buttons.current?.focus({ preventScroll: true });
+  }, [role, settled]);
+  if (!role || !rolePlay) return null;
+  const chosen = role.choice === null ? undefined : decision?.choices[role.choice];
+  const outcome = !decision
+    ? "solved"
+    : chosen && settled
+      ? chosen.right
+        ? "right"
+        : "failed"
+      : undefined;
+  return (
+    <div className={bar.under}>
+      <div className={styles.prompt} data-outcome={outcome}>
+        {outcome === "right" && <Check aria-hidden="true" />}
+        {outcome === "failed" && <Lightbulb aria-hidden="true" />}
+        <div role="status" aria-busy={!settled}>
+          {!decision ? (
+            <>
+              Solved!
+              <StarBurst />
+            </>
+          ) : !chosen ? (
+            settled && decision.ask
+          ) : settled ? (
+            <Text html={chosen.reply} />
+          ) : (
+            `You chose: ${chosen.text}`
+          )}
+        </div>
+      </div>
+      <div
+        ref={buttons}
+        tabIndex={-1}
+        role="group"
+        aria-label="Choices"
+        className={`${bar.steps} ${styles.choices}`}
+      >
+        {!decision ? (
+          <>
+            <button type="button" className={bar.again} onClick={tap(() => player.startTurn())}>
+              <RotateCcw aria-hidden="true" />
+              Play again
+            </button>
+            <button type="button" className={bar.next} onClick={tap(() => player.next())}>
+              Next
+            </button>
+          </>
+        ) : isAsking && settled ? (
+          decision.choices.map(({ text }, i) => (
+            <button
+              key={text}
+              type="button"
+              className={styles.choice}
+              disabled={role.tried.at(-1)!.includes(i)}
+              onClick={tap(() => player.role!.choose(i))}
+            >
+              <kbd aria-hidden="true">{i + 1}</kbd>
+              {text}
+            </button>
+          ))
+        ) : (
+          <button
+            type="button"
+            className={settled ? bar.next : bar.back}
+            onClick={tap(() => player.role!.next())}
+          >
+            {!settled ? "Skip ahead" : chosen?.right ? "Continue" : "Try again"}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
