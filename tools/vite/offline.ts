@@ -21,7 +21,7 @@ import { standaloneScript } from "./standalone-script.ts";
 const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
   "ui/features/scenes/figures/Diagram.tsx",
-  "ui/features/scenes/TurnCard.tsx",
+  "ui/features/scenes/Turn.tsx",
   "ui/store/role-player.ts",
   "sdk/teaching/attempt.ts",
   "ui/store/exercise-moves.ts",

@@ -186,6 +186,8 @@ export class LessonPlayer {
     this.#source = source;
     this.state.setState({ lesson: this.#trackOf(source), answer: null, ...position });
     if (position) await this.#moveTo(position, "end");
+    // A role-play ends, because its decisions may have changed.
+    else if (this.state.getState().role) await this.restore();
   }
 
   /** Returns the URL hash of the current position, with any captions. A lecturer's link also includes the presentation settings. */

@@ -35,7 +35,7 @@ export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
             <li key={i} data-made={isMade} aria-current={i === role.decision ? "step" : undefined}>
               <b aria-hidden="true">{isMade ? <Check /> : i + 1}</b>
               <div>
-                {isMade ? ask : i === role.decision ? "Your call…" : `Decision ${i + 1}`}
+                {tried.length > 0 ? ask : i === role.decision ? "Your call…" : `Decision ${i + 1}`}
                 <p>
                   {tried.map(({ text, right }) =>
                     right ? <strong key={text}>{text}</strong> : <s key={text}>{text}</s>,

@@ -16,7 +16,7 @@ import { usePaneScroll } from "./use-pane-scroll.ts";
 import { countScenes, hasTurn } from "../../store/scene-positions.ts";
 import { BeatText, EarlierText } from "./EarlierText.tsx";
 import { OpeningCard } from "./OpeningCard.tsx";
-import { TurnCard } from "./turn-parts.ts";
+import { LazyTurn } from "./LazyTurn.tsx";
 import { Toy } from "./Toy.tsx";
 import { withoutPraise } from "./without-praise.ts";
 import { usePage } from "../../components/lab-context.ts";
@@ -128,9 +128,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
       {!inTurn && <Figures />}
       {!inTurn && here.type === "beat" && here.sliders && <Toy sliders={here.sliders} />}
       {hasTurn(lesson, scene) && (inTurn || (player.atEndOfScene && !brief)) && (
-        <LazyBoundary>
-          <TurnCard key={scene} />
-        </LazyBoundary>
+        <LazyTurn key={scene} part="card" />
       )}
       {inTurn && <SceneLegend />}
       {state.exercise && <NodePeek acts={false} />}

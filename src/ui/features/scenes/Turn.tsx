@@ -1,17 +1,22 @@
 import { useStore } from "zustand";
 import { ExerciseCard } from "./ExerciseCard.tsx";
+import { ExerciseControls } from "./ExerciseControls.tsx";
 import { RolePlayCard } from "./RolePlayCard.tsx";
+import { RolePlayControls } from "./RolePlayControls.tsx";
 import styles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
-export { ExerciseTimeline } from "./ExerciseTimeline.tsx";
-export { RolePlayControls } from "./RolePlayControls.tsx";
+export interface TurnProps {
+  /** The card goes in the pane, and the controls go under the canvas. */
+  readonly part: "card" | "controls";
+}
 
-/** Previews the scene's exercise or role-play, and shows it in full once it has started. */
-export function TurnCard() {
+/** Shows a part of the scene's exercise or role-play. Until that has started, the card is a preview. */
+export function Turn({ part }: TurnProps) {
   const { lesson, scene, exercise, role } = useStore(useLessonPlayer().state);
   const { turn, rolePlay } = lesson?.scenes[scene] ?? {};
+  if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
   if (rolePlay && role) return <RolePlayCard rolePlay={rolePlay} role={role} />;
   return (

@@ -1,0 +1,107 @@
+import { ChevronLeft, Lightbulb, Pause, Play, RotateCcw } from "lucide-react";
+import { useStore } from "zustand";
+import { useLab, usePhase, useRun } from "../../components/lab-context.ts";
+import { useTap } from "../../components/use-tap.ts";
+import { assignedTask } from "../../store/assigned-task.ts";
+import { ExerciseTimeline } from "./ExerciseTimeline.tsx";
+import styles from "./SceneCaption.module.css";
+import { StarBurst } from "./Stars.tsx";
+import { Text } from "./Text.tsx";
+import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
+
+/** The controls for an exercise, where the learner plays, pauses, and restarts the run. Also reports success or failure. */
+export function ExerciseControls() {
+  const lab = useLab();
+  const tap = useTap();
+  const player = useLessonPlayer();
+  const { id, lesson, scene, exercise, startsItself } = useStore(player.state);
+  const { status = null, isShown, began = 0 } = exercise ?? {};
+  const { ends = Infinity, hints, forecast } = lesson?.scenes[scene]?.turn ?? {};
+  const child = useIsChildTrack();
+  const late = useRun(({ time }) => time > ends);
+  // On a phone, the forecast is often out of view, so its next event takes the place of the prompt.
+  const upcoming = useRun(({ time }) =>
+    time > began && !status?.actions ? forecast?.find(({ at }) => at > time) : undefined,
+  );
+  const playing = usePhase() === "playing";
+  const isAssigned = useStore(assignedTask, (task) => task?.id === id && task.scene === scene + 1);
+  const met = status?.met != null;
+  const failed = !met && (late || status?.rejected === true);
+  const acted = failed && status !== null && status.actions > 0;
+  const hint = failed && status?.hint != null ? hints?.[status.hint] : undefined;
+  const message = (): string => {
+    if (met) return "Solved!";
+    if (acted) return "That didn’t work. Try again.";
+    if (failed) return "Make your move before time runs out. Try again.";
+    if (isShown) return "Here’s one solution. Watch what it changes.";
+    if (upcoming) return `Coming up: ${upcoming.text}`;
+    if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
+    if (status?.actions && !child)
+      return startsItself ? "The run is about to start." : "Make another move, or press Play.";
+    if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
+    return "Act now, or drag the timeline to your moment.";
+  };
+  return (
+    <div className={styles.under}>
+      <div className={styles.outcome} data-outcome={met ? "solved" : failed ? "failed" : undefined}>
+        {failed && <Lightbulb aria-hidden="true" />}
+        <div role="status">
+          {hint ? <Text html={hint.text} /> : message()}
+          {met && !isShown && <StarBurst />}
+        </div>
+      </div>
+      <div className={styles.time} data-done={met}>
+        <ExerciseTimeline />
+      </div>
+      <div className={styles.steps}>
+        <button type="button" className={styles.back} onClick={tap(() => player.restore())}>
+          <ChevronLeft aria-hidden="true" />
+          Back to lesson
+        </button>
+        {failed ? (
+          !isAssigned && (
+            <button
+              type="button"
+              className={styles.again}
+              onClick={tap(() => player.exercise.showSolution())}
+            >
+              Show solution
+            </button>
+          )
+        ) : (
+          <button
+            type="button"
+            className={styles.again}
+            onClick={tap(() => player.exercise.start())}
+          >
+            <RotateCcw aria-hidden="true" />
+            Try again
+          </button>
+        )}
+        {met ? (
+          <button type="button" className={styles.next} onClick={tap(() => player.next())}>
+            Next
+          </button>
+        ) : failed ? (
+          <button
+            type="button"
+            className={styles.next}
+            onClick={tap(() => player.exercise.goBack())}
+          >
+            <RotateCcw aria-hidden="true" />
+            {acted ? "Rewind" : "Try again"}
+          </button>
+        ) : (
+          <button
+            type="button"
+            className={styles.next}
+            onClick={tap(() => lab.playbackControls.toggle())}
+          >
+            {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
+            {playing ? "Pause" : "Play"}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
