@@ -61,7 +61,7 @@ export const merge = defineMetric<Merge | null>({
         title: "Message",
         fields: fieldsOf(stamp, own),
         tone: "leader",
-        link: { sign: "vs.", text: "max" },
+        link: { sign: "vs." },
       },
       { title: `${to} after`, fields: result, tone: "follower", link: { sign: "to" } },
     ];
