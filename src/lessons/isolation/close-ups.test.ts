@@ -53,19 +53,9 @@ test("Bob’s report contradicts itself only at read committed", () => {
   });
 });
 
-test("one shared document keeps a doctor on call", () => {
-  expect(figureAt("9-two-documents", 2, "documents")).toMatchObject({
-    rows: [{ cards: [{}, {}] }],
-    severity: "bad",
-  });
-  expect(figureAt("9-one-document", 2, "documents")).toMatchObject({
-    rows: [{ cards: [{ stamp: "bob rejected" }] }],
-    severity: "good",
-  });
-});
-
 test("serializable aborts a transaction in every schedule that overlaps", () => {
-  expect(figureAt("8-orders", 4, "orders")).toMatchObject({
+  const run = play(scenario, "set isolation serializable; set clients sign-off", 4);
+  expect(figureOf(run, "orders")).toMatchObject({
     below: "0 of 20 go wrong. Aborts (↻): 18.",
   });
 });

@@ -14,7 +14,6 @@ import {
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import {
-  documents,
   levels,
   precedence,
   report,
@@ -87,7 +86,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, ward, snapshots, precedence, report, documents, levels],
+  metrics: [anomalies, orders, schedule, ward, snapshots, precedence, report, levels],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),

@@ -1,19 +1,17 @@
-/** Close-ups of the ward's dinners, Bob's report, “first committer wins,” the precedence graph, documents, and levels. */
+/** Close-ups of the ward's dinners, Bob's report, “first committer wins,” the precedence graph, and levels. */
 import {
   defineChecks,
   figureMetric,
   nodeSelectors,
   valueColor,
   type Card,
-  type Cards,
   type NodeId,
   type TableCell,
   type Token,
-  type World,
 } from "#sdk";
 import type { Database } from "./database.ts";
-import { DOCTORS, documentOf, INITIAL } from "./settings.ts";
-import { inkOf, misses, versionAt, type Values } from "./store.ts";
+import { DOCTORS, INITIAL } from "./settings.ts";
+import { inkOf, misses, type Values } from "./store.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -193,7 +191,7 @@ export const precedence = figureMetric("precedence", (world) => {
     from: from!,
     to: to!,
     label: by(from!).some(({ reads }) => reads.includes(to!))
-      ? `${from} saw ${to} on`
+      ? `${from} read before ${to} left`
       : "read before write",
     conflict: isCycle,
   }));
@@ -214,48 +212,6 @@ export const precedence = figureMetric("precedence", (world) => {
   };
 });
 
-/** Draws each document that holds a doctor's status as one card. `rejected` is whose update last failed. */
-function drawDocuments(rejected: NodeId | null, world: World): Cards | null {
-  const store = stores.getContext(stores.one(world));
-  if (!store) return null;
-  const sheets = DOCTORS.map((id) => documentOf(id, store)).filter(
-    ([first], i) => first === DOCTORS[i],
-  );
-  const isOn = (id: string) => versionAt(store, id).value === "on";
-  const cards = sheets.map((ids, i): Card => ({
-    title: `Document ${i + 1}`,
-    emblem: "memo",
-    ...(ids.some((id) => id === rejected) && {
-      stamp: `${rejected} rejected`,
-      severity: "warning",
-    }),
-    fields: ids.map((label) => ({
-      label,
-      text: isOn(label) ? "on call" : "at home",
-      severity: isOn(label) ? "good" : "warning",
-    })),
-  }));
-  const isCovered = DOCTORS.some(isOn);
-  return {
-    type: "cards",
-    title: "What’s stored",
-    rows: [{ cards }],
-    below: isCovered ? "The ward has a doctor." : "No one is on call!",
-    severity: isCovered ? "good" : "bad",
-  };
-}
-
-export const documents = defineMetric<NodeId | null>({
-  id: "documents",
-  current: true,
-  start: () => null,
-  on: {
-    log: { refused: (_, { by }) => by, committed: (last, { by }) => (by === last ? null : last) },
-  },
-  read: () => [],
-  figure: drawDocuments,
-});
-
 const ANOMALIES = ["dirty read", "lost update", "write skew", "phantom", "non-repeatable read"];
 
 /** The anomalies that each of this database's levels allows. */
@@ -267,20 +223,19 @@ export const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   serializable: [],
 };
 
-/** Lists what can still go wrong at each level, from the weakest to the strongest. */
+const HEADINGS = ["dirty\nread", "lost\nupdate", "write\nskew", "phantom", "non-rep.\nread"];
+
+/** Shows which anomalies can happen at each level. */
 export const levels = figureMetric("levels", () => ({
   type: "table",
-  title: "What can still go wrong at each level",
-  rows: Object.entries(ALLOWED).map(([level, allowed]) => {
-    const cell: TableCell =
-      allowed.length === 0
-        ? { text: "nothing", tone: "client" }
-        : {
-            text: allowed
-              .map((name, i) => (i % 2 === 1 ? ", " : i > 0 ? ",\n" : "") + name)
-              .join(""),
-            tone: "traitor",
-          };
-    return { label: level.replace("-", " "), cells: [cell] };
-  }),
+  title: "Can it happen at this level?",
+  rows: [
+    { label: "", cells: HEADINGS.map((text) => ({ text })) },
+    ...Object.entries(ALLOWED).map(([level, allowed]) => ({
+      label: level.replace("-isolation", "").replace("-", " "),
+      cells: ANOMALIES.map((name): TableCell =>
+        allowed.includes(name) ? { text: "yes", tone: "traitor" } : { text: "no", tone: "client" },
+      ),
+    })),
+  ],
 }));
