@@ -53,7 +53,7 @@ const result = (tone: Tone): MessageStyle<Reply | ForwardReply> => ({
         ? "refused"
         : "outcome unknown",
   varies: ({ result: { outcome, value } }) =>
-    outcome === "ok" ? carrying(value) : { glyph: "cross" },
+    outcome === "ok" ? carrying(value) : { glyph: "cross", tone: "candidate" },
 });
 
 const styles: MessageStyles<StoreMessage> = {
