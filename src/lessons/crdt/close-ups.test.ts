@@ -8,9 +8,11 @@ test("a duplicate state changes nothing", () => {
   });
 });
 
-test.each(["groupings", "orders"])("both %s give three likes", (id) => {
+test("both orders give three likes", () => {
   const row = { cards: [{}, {}, { title: "3 ♥", tokens: [{ text: "n1=2" }, { text: "n2=1" }] }] };
-  expect(figureOf(play(scenario, "3-any-order.txt", 1.95), id)).toMatchObject({ rows: [row, row] });
+  expect(figureOf(play(scenario, "3-any-order.txt", 1.95), "orders")).toMatchObject({
+    rows: [row, row],
+  });
 });
 
 test("concurrent letters stay after the letters that they followed", () => {

@@ -209,10 +209,6 @@ function lawOf(id: string, title: string, ways: readonly (readonly (readonly Nod
 }
 
 export const laws = [
-  lawOf("groupings", "Two groupings, one result", [
-    [["n1", "n2"], ["n3"]],
-    [["n1"], ["n2", "n3"]],
-  ]),
   lawOf("orders", "Two orders, one result", [
     [["n2"], ["n1"]],
     [["n1"], ["n2"]],
