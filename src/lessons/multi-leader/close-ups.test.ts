@@ -28,7 +28,7 @@ test("the union brings back the nuts", () => {
 
 test("the conflict rate comes with the latest pair of concurrent writes", () => {
   expect(figureOf(play(scenario, "8-toy.txt", 10), "conflicts")).toMatchObject({
-    title: "10 leaders, 1 s apart",
+    title: "10 leaders, 1 s delay",
     rows: [{ cards: [{ title: expect.stringMatching(/^Trip \d+$/), fields: [{}, {}] }, {}] }],
   });
 });

@@ -172,7 +172,7 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
       },
     ];
     const note = fault !== null && { below: formulaNote(fault) };
-    return { type: "cards", title: `${n} leaders, ${delay} s apart`, rows: [{ cards }], ...note };
+    return { type: "cards", title: `${n} leaders, ${delay} s delay`, rows: [{ cards }], ...note };
   },
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
