@@ -3,7 +3,7 @@ import { figureMetric, type Card, type Token } from "#sdk";
 
 const STALE: Token = { emblem: "spiral-calendar", text: "A stale day" };
 const DRIVERS: Token = { emblem: "minibus", text: "Two drivers" };
-const CAKE: Token = { emblem: "birthday-cake", text: "Cake on Sat" };
+const CAKE: Token = { emblem: "birthday-cake", text: "Missing cause" };
 const DIVERGED: Token = { emblem: "broken-heart", text: "Never agree" };
 
 const model = (title: string, ...tokens: Token[]): Card => ({

@@ -19,6 +19,9 @@ const TOPICS = new Map([
 ]);
 const topicOf = (key = "x") => TOPICS.get(key) ?? key;
 
+/** Returns whether a key is part of the party’s plan. Other lessons use these stores for other keys. */
+export const isPartyKey = (key: string): boolean => TOPICS.has(key);
+
 const isClaim = (value: string) => value === "Yes" || value === "No";
 
 /** Names a written value. A claim on the van needs its owner's name. */

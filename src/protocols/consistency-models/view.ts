@@ -35,7 +35,7 @@ import type {
 import { isSequencer, type OrderContext, type OrderDisk } from "./ordered-state.ts";
 import type { Store, StoreContext, StoreDisk } from "./state.ts";
 import { REPLICA } from "./selectors.ts";
-import { answerOf, labelOf, pictureOf, questionOf, requestOf } from "./party.ts";
+import { answerOf, isPartyKey, labelOf, pictureOf, questionOf, requestOf } from "./party.ts";
 
 const replica = { role: "replica", tone: "follower", shape: "circle" } as const;
 const blocked = { role: "replica", tone: "candidate", shape: "dashed" } as const;
@@ -54,13 +54,11 @@ interface StoreStyle<C, D, M extends Message> {
 /** A replica has room for one picture per key. */
 const PICTURES = 2;
 
-/** Creates the renderers for a store's replicas and clients. */
-function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
-  stateStyles,
-  messages,
-  view,
-  diskFields,
-}: StoreStyle<C, D, M>): Readonly<Record<string, NodeRenderer>> {
+/** Creates the renderers for a store's replicas and clients. A replica with nothing to report names its `model`. */
+function renderersOf<C extends D, D extends StoreDisk, M extends Message>(
+  model: string,
+  { stateStyles, messages, view, diskFields }: StoreStyle<C, D, M>,
+): Readonly<Record<string, NodeRenderer>> {
   const styled = createMessageRenderer(messages);
   const message: NodeRenderer["message"] = (sent, isBrief) => {
     const view = styled(sent, isBrief);
@@ -102,7 +100,8 @@ function renderersOf<C extends D, D extends StoreDisk, M extends Message>({
       message,
       view(context) {
         const { rows: buffered, ...own } = view?.(context) ?? {};
-        return { ...own, ...contents(context, buffered) };
+        const isParty = Object.keys(context.copies).some(isPartyKey);
+        return { ...(isParty && { caption: model }), ...own, ...contents(context, buffered) };
       },
       down: (disk) => contents(disk),
     }),
@@ -249,8 +248,8 @@ interface StoreView {
   readonly legend: readonly LegendEntry[];
 }
 
-const ordered: StoreView = {
-  renderers: renderersOf(orderStyle),
+const ordered = (model: string): StoreView => ({
+  renderers: renderersOf(model, orderStyle),
   legend: createLegend(
     [
       { sequencer: { ...sequencer, legend: "sequencer: orders operations" } },
@@ -259,23 +258,22 @@ const ordered: StoreView = {
     ],
     orderStyle.messages,
   ),
-};
-const gossip = renderersOf(gossipStyle);
+});
 const { Update } = gossipStyle.messages;
 
 export const styles: Readonly<Record<Store, StoreView>> = {
-  strong: ordered,
-  sequential: ordered,
+  strong: ordered("linearizable"),
+  sequential: ordered("sequential"),
   causal: {
-    renderers: renderersOf(causalStyle),
+    renderers: renderersOf("causal", causalStyle),
     legend: createLegend([causalStyle.stateStyles, { client }], causalStyle.messages),
   },
   eventual: {
-    renderers: gossip,
+    renderers: renderersOf("eventual", gossipStyle),
     legend: createLegend([gossipStyle.stateStyles, { client }], gossipStyle.messages),
   },
   weak: {
-    renderers: gossip,
+    renderers: renderersOf("weak", gossipStyle),
     legend: createLegend([gossipStyle.stateStyles, { client }], { Update }),
   },
 };
