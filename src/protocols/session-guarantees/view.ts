@@ -55,16 +55,11 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `saw #2`. */
+/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `A #2`. */
 function ticketsOf(session: Session) {
-  const entries = Object.entries(join(needs(session, "read"), needs(session, "write")));
-  // Tickets that share the row are narrower.
-  const [own, seen] = entries.length > 1 ? ["my #", "saw "] : ["wrote #", "saw #"];
-  return entries
+  return Object.entries(join(needs(session, "read"), needs(session, "write")))
     .toSorted(([, a], [, b]) => a - b)
-    .map(([id, counter]) => ({
-      text: `${session.write[id] === counter ? own : seen}${counter}`,
-    }));
+    .map(([id, counter]) => ({ text: `${id} #${counter}` }));
 }
 
 const PICTURES = { day: "balloons", cake: "cake", band: "drum" } as const;
