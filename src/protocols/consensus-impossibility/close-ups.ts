@@ -113,7 +113,7 @@ export const standoff = figureMetric("standoff", ({ settings }) => {
   const [wait, delay] = [waitOf(settings) / MILLISECOND, hostileDelay(settings) / MILLISECOND];
   const amount = (ms: number) => ({
     tokens: [{ text: `${ms} ms` }],
-    meter: { value: ms, max: LONG_WAIT },
+    meter: { value: ms, max: Math.max(LONG_WAIT, wait, delay) },
   });
   const cards: Card[] = [
     {
