@@ -47,3 +47,14 @@ test("the tree counts the rows that a repair sent", () => {
     title: expect.stringMatching(/2 rows sent$/) as string,
   });
 });
+
+test.each([
+  [2.07, ["502", "031", "ddd"]],
+  [2.55, ["285", "c94"]],
+  [4.17, ["971", "faf", "99d", "571"]],
+  [5.07, ["29e", "407", "6aa"]],
+])("at %f s, the tree has the hashes that the role-play quotes", (seconds, quoted) => {
+  const figure = figureOf(play(scenario, "3-you-search.txt", seconds), "one-tree");
+  const boxes = figure?.type === "hashes" ? figure.levels.flat() : [];
+  expect(boxes.flatMap(({ hashes }) => hashes)).toEqual(expect.arrayContaining(quoted));
+});

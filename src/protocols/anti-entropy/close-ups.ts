@@ -15,7 +15,7 @@ import {
 import { rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
 import { hashAt, shortHash } from "./merkle.ts";
-import { CHECKSUM, GRACE, isIntact, wins, type Row } from "./rows.ts";
+import { CHECKSUM, GRACE, isIntact, rowOf, wins, type Row } from "./rows.ts";
 import { LETTERS, shapeOf } from "./table.ts";
 import type { logEvents } from "./text.ts";
 
@@ -91,17 +91,19 @@ function cardOf(
 ): Card {
   if (!row) return { title, value: "nothing", state: "open" };
   const { value, at } = row;
-  const text = at === other?.at ? "same time" : other && at > other.at ? "later" : "earlier";
-  const fields = other ? [{ label: "written", text }] : [];
+  const fields = other ? [{ label: "written at", text: `${(at / SECOND).toFixed(1)} s` }] : [];
   const card = { title, epoch: valueColor(value ?? "gone"), fields };
   if (value === null) {
     const meter = { value: at + GRACE - time, max: GRACE };
     return { ...card, emblem: "headstone", value: "deleted", ...(!isDecided && { meter }) };
   }
   const isCaught = ruleOn(settings, CHECKSUM) && !isIntact(row);
-  const checksum = { label: "checksum", text: "wrong", severity: "bad" } as const;
-  const emblem = EMBLEMS.get(value) ?? "white-question-mark";
-  return { ...card, emblem, value, ...(isCaught && { fields: [checksum] }) };
+  const checksums = [
+    { label: "checksum", text: shortHash(row.checksum >>> 0) },
+    { label: "hash now", text: shortHash(rowOf(value, at).checksum >>> 0), severity: "bad" },
+  ] as const;
+  const emblem = EMBLEMS.get(value) ?? (isIntact(row) ? "house" : "white-question-mark");
+  return { ...card, emblem, value, ...(isCaught && { fields: checksums }) };
 }
 
 /** The two copies before the latest step, and the two that a repair last chose between. */
@@ -180,6 +182,8 @@ export const hashing = figureMetric("hashing", (world) => {
 
 interface Race {
   readonly deleted: Micros;
+  /** Whether the tombstone has reached another replica, which makes a late repair harmless. */
+  readonly hasSpread?: true;
   /** When repairs began after the delete, and which replica began each one. */
   readonly repairs: readonly { readonly from: Micros; readonly by: NodeId }[];
 }
@@ -193,6 +197,8 @@ export const race = defineMetric<Race | null>({
     log: {
       written: (state, { key, value }, { time }) =>
         key === "f" && value === null ? { deleted: time, repairs: [] } : state,
+      stored: (state, { key, value }) =>
+        state && key === "f" && value === null ? { ...state, hasSpread: true } : state,
     },
     deliver: {
       Hashes: (state, { level }, { time, peer }) =>
@@ -205,20 +211,20 @@ export const race = defineMetric<Race | null>({
   figure(state, { time }) {
     const { deleted = time, repairs = [] } = state ?? {};
     const purge = deleted + GRACE;
+    const late = state?.hasSpread ? ("plain" as const) : ("traitor" as const);
     const spansOf = (id: NodeId) =>
       repairs
         .filter(({ by }) => by === id)
         .map(({ from }) => ({
           from,
           to: from + SECOND / 2,
-          tone: from < purge ? ("client" as const) : ("traitor" as const),
+          tone: from < purge ? ("client" as const) : late,
         }));
     return {
       type: "times",
       title: "Does a repair come in time?",
       from: deleted,
       to: purge + GRACE,
-      stopwatch: true,
       lines: [
         {
           label: "Tombstone",

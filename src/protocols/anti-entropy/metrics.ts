@@ -194,7 +194,7 @@ const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlin
           return {
             hashes: hashes.map(shortHash),
             differs: new Set(hashes).size > 1,
-            compared: isCompared,
+            compared: isCompared && owners.length > 1,
           };
         }),
       );

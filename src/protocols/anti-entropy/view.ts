@@ -87,7 +87,7 @@ const message: NodeRenderer["message"] = (sent, isBrief) => {
   const name = CUSTOMERS.get(key);
   if (!name) return view;
   if (f === "write") return { ...view, label: `${name} moved to ${formatValue(value)}` };
-  return { ...view, label: f === "read" ? `Where’s ${name}?` : `delete ${name}` };
+  return { ...view, label: f === "read" ? `${name}’s address?` : `delete ${name}` };
 };
 
 const stateStyles = {
