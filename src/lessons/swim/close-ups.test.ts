@@ -51,7 +51,7 @@ test("six messages tell the six other running members about a suspicion", () => 
 
 test("the timeline says what a timeout costs", () => {
   expect(figureOf(play(scenario, "3-crash.txt", 12), "opinions")).toMatchObject({
-    below: "The group waited 6.3 s for n6.",
+    below: "The last player dropped n6 after 6.3 s.",
   });
   expect(figureOf(play(scenario, "5-too-long.txt", 12), "opinions")).toMatchObject({
     below: "n2 is dropped by mistake.",

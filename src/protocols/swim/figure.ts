@@ -128,7 +128,7 @@ function outcomeOf(about: NodeId, { truth, anyone, everyone }: Omit<Opinions, "a
     return `${about} is dropped by mistake.`;
   const [now, verdict] = [truth.at(-1), everyone.at(-1)];
   if (now?.text === "crashed" && verdict?.text === "failed" && verdict.from >= now.from)
-    return `The group waited ${((verdict.from - now.from) / SECOND).toFixed(1)} s for ${about}.`;
+    return `The last player dropped ${about} after ${((verdict.from - now.from) / SECOND).toFixed(1)} s.`;
   const isCleared =
     anyone.at(-1)?.text === "alive" && anyone.some(({ text }) => text === "suspected");
   return isCleared ? `${about} stays in the group.` : "";

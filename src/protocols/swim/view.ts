@@ -87,7 +87,9 @@ function signOf({ member, status, incarnation }: Update): string {
 
 /** Formats an update for the canvas, where an incarnation looks like a member's badge. */
 const labelOf = ({ member, status, incarnation }: Update): string =>
-  `${member} ${{ alive: `alive #${incarnation}`, suspect: "suspected", confirm: "out" }[status]}`;
+  status === "confirm"
+    ? `${member} out`
+    : `${member} ${status === "alive" ? "alive" : "suspected"} #${incarnation}`;
 
 // ── A member ──────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -216,7 +218,7 @@ function statusLineOf({
   // The row of news shows the fee, unless there is worse news.
   const hasNews = Object.values(members).some(({ status }) => status !== "alive");
   if (life > 1) return { ...(hasNews && { caption: "paid $20 again" }), severity: "bad" };
-  return incarnation > 0 ? { caption: "said “I’m alive!”" } : {};
+  return incarnation > 0 ? { caption: "said “I’m alive!”", severity: "good" } : {};
 }
 
 /** Returns a cell for each member that is suspected or declared failed. */
