@@ -31,7 +31,12 @@ test("the club’s cards hold its 15 helicopters", () => {
 
 test("the timeline marks a lost heartbeat", () => {
   expect(figureOf(play(scenario, "7-one-loss.txt", 31.95), "timeline")).toMatchObject({
-    lines: [{}, { marks: expect.arrayContaining([expect.objectContaining({ text: "✗" })]) }, {}],
+    lines: [
+      {},
+      { marks: expect.arrayContaining([expect.objectContaining({ text: "✗" })]) },
+      {},
+      {},
+    ],
   });
 });
 

@@ -13,7 +13,7 @@ import {
   mistakesEnd,
 } from "../../protocols/failure-detection/invariants.ts";
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
-import { timeline } from "../../protocols/failure-detection/timeline.ts";
+import { heard, timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
 
 /** More nodes than this would overlap in a circle. */
@@ -79,7 +79,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  metrics: [alarms, timeline, forecast, odds, gaps, suspicion, club],
+  metrics: [alarms, timeline, heard, forecast, odds, gaps, suspicion, club],
   presets,
   board: { figure: "timeline", side: "below" },
   legend,

@@ -1,6 +1,6 @@
 /** A timeline of what n2 is really doing, which of its heartbeats reach n1, and what n1 concludes. */
 import { defineChecks, SECOND, type Micros, type Timeline } from "#sdk";
-import { members } from "./machine.ts";
+import { members, timeoutOf } from "./machine.ts";
 
 const SHOWN = 10 * SECOND;
 /** The empty time to the right of the playhead, which keeps the newest span inside the figure. */
@@ -27,6 +27,8 @@ function continued(spans: Spans, text: keyof typeof TONES, time: Micros): Spans 
   const ended = spans.slice(-KEPT).map((span) => ({ ...span, to: span.to ?? time }));
   return [...ended, { from: time, to: null, text, tone: TONES[text] }];
 }
+
+const isHeartbeat = ({ text }: Lines["marks"][number]) => text === "♥";
 
 const marked = (lines: Lines, mark: Lines["marks"][number]): Lines => ({
   ...lines,
@@ -55,9 +57,17 @@ export const timeline = defineChecks().defineMetric<Lines>({
       : { ...lines, truth, opinion };
   },
   read: () => [],
-  figure({ truth, opinion, marks }, { time }) {
+  figure({ truth, opinion, marks }, { time, nodes: [n1] }) {
     const from = Math.max(0, time + MARGIN - SHOWN);
     const visible = (spans: Spans): Spans => spans.filter(({ to }) => (to ?? time) > from);
+    const watcher = members.getContext(n1!);
+    const last = marks.findLast(isHeartbeat)?.at;
+    const wait: Spans[number][] = [];
+    if (watcher && last !== undefined) {
+      const timeout = timeoutOf(watcher, watcher.watches[0]!);
+      const text = `${(timeout / SECOND).toFixed(1)} s`;
+      wait.push({ from: last, to: Math.min(last + timeout, from + SHOWN), text, tone: "plain" });
+    }
 
     return {
       type: "times",
@@ -67,7 +77,34 @@ export const timeline = defineChecks().defineMetric<Lines>({
       lines: [
         { label: "n2 is", spans: visible(truth) },
         { label: "n1 hears", spans: [], marks: marks.filter(({ at }) => at >= from) },
-        { label: "n1 thinks", spans: visible(opinion) },
+        { label: "Timeout", spans: visible(wait) },
+        { label: "n1’s guess", spans: visible(opinion) },
+      ],
+    };
+  },
+});
+
+/** Shows only what n1 can know: when n2's heartbeats arrived, and how long it has been since the last one. */
+export const heard = defineChecks().defineMetric<readonly Micros[]>({
+  id: "heard",
+  start: () => [],
+  on: {
+    deliver: (times, { node, peer, time }) =>
+      node === "n1" && peer === "n2" ? [...times.slice(-KEPT), time] : times,
+  },
+  read: () => [],
+  figure(times, { time }) {
+    const from = Math.max(0, time + MARGIN - SHOWN);
+    const marks = times.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
+    const silence = { from: times.at(-1) ?? 0, to: null, text: "?", tone: "leader" } as const;
+    return {
+      type: "times",
+      title: "All that n1 knows about n2",
+      from,
+      to: from + SHOWN,
+      lines: [
+        { label: "Heartbeats", spans: [], marks },
+        { label: "Silence", spans: [silence] },
       ],
     };
   },
