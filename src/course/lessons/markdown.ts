@@ -82,11 +82,12 @@ function displayFormulas() {
 
 export function renderHtml(children: readonly Node[]): Html {
   const tree = html.runSync({ type: "root", children } as never);
-  // Use a nonbreaking space between a number and its unit.
-  return html
-    .stringify(tree as never)
-    .trim()
-    .replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0");
+  return bindUnits(html.stringify(tree as never).trim());
+}
+
+/** Puts a nonbreaking space between each number and its unit. */
+export function bindUnits(text: string): string {
+  return text.replaceAll(/(?<=\d) (?=%|m?s\b)/g, "\u00A0");
 }
 
 export function textOf(node: Node): string {

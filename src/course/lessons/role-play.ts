@@ -2,6 +2,7 @@
 import type { Choice, Decision, RolePlay, Setting } from "../../sdk/teaching/scenes.ts";
 import { LessonError } from "./error.ts";
 import {
+  bindUnits,
   hasLabel,
   lineOf,
   parseDirectives,
@@ -62,7 +63,11 @@ function parseDecision(section: Section, setting: Setting, runs: ReadRun): Decis
   if (choices.filter(({ right }) => right).length !== 1)
     throw new LessonError(line, "exactly one choice must be correct; mark it with [x]");
   checkLength("question", section.title, line);
-  return { ask: section.title, lead: parseStep(section, line, setting.opens, runs), choices };
+  return {
+    ask: bindUnits(section.title),
+    lead: parseStep(section, line, setting.opens, runs),
+    choices,
+  };
 }
 
 /** Parses an answer that has directives between its label and its reply. */

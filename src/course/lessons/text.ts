@@ -3,6 +3,7 @@ import type { Answer, Beat, Exercise, Question } from "../../sdk/teaching/scenes
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
+  bindUnits,
   hasLabel,
   lineOf,
   renderHtml,
@@ -56,7 +57,7 @@ function parseWatch(paragraph: Node, limit: number): string {
       lineOf(paragraph),
       `a Watch line needs 1 to ${limit} words, but this one has ${words}`,
     );
-  return watch;
+  return bindUnits(watch);
 }
 
 /** Parses a `timers` directive, such as `gossip = Tell a friend | retry = Try again`. @throws LessonError */

@@ -157,6 +157,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     ? sceneFilter.of(cast, manifest, run)
     : { manifest, nodes: run.nodes, network: run.network };
   const { playing } = lab.playbackControls;
+  const decisive = playing ? undefined : staged?.decisiveEvent;
   const flagged = flaggedVerdicts(run, staged?.flags)[0]?.result;
   const nodes = withWrongAnswers(
     visible.nodes,
@@ -179,10 +180,13 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     packets: run.packets,
     dropped:
       playing || (staged ? since : cast) === null ? run.dropped : droppedSince(run, since ?? -1),
-    ...(!playing && since !== null && { trails: trailsSince(run, since, staged?.decisiveEvent) }),
+    ...(!playing && since !== null && { trails: trailsSince(run, since, decisive) }),
     busy: staged?.busy?.[shown.live === lab.live ? 0 : 1],
     showsAllLinks: staged?.exercise?.picksLinks,
     isExercise: staged?.exercise !== undefined,
+    deciding: decisive
+      ? run.rows.all.findLast(({ id, node }) => id <= decisive && node)?.node
+      : null,
     caption: run.caption,
     selected: page.selected,
     pointed: shown.live === lab.live ? toCanvasTarget(run, highlighted) : highlighted,

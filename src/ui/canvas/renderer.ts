@@ -208,7 +208,7 @@ export class Renderer {
       !carriers.has(mark.id) &&
       !mark.inFlood &&
       !isStalled(mark) &&
-      isMessageHighlighted(scene.highlight, mark) &&
+      deservesLabel(scene, mark) &&
       (!scene.playing || mark.waits !== null || mark.duration / scene.speed >= READING_TIME);
     return placePills(
       new Pen(this.screen, palette),
@@ -378,6 +378,15 @@ export class Renderer {
       if (boxesOverlap(repaintBox(other), box)) this.nodes.paint(ctx, other.id, renderFrame);
     ctx.restore();
   }
+}
+
+/** With more messages than this in a solved exercise, labeling them all would bury the result. */
+const FEW_MESSAGES = 3;
+
+/** Returns whether a message is part of what the picture is about. */
+function deservesLabel({ highlight, deciding, packets }: Scene, mark: Mark): boolean {
+  const isBeside = deciding && packets.size > FEW_MESSAGES && mark.waits === null;
+  return isBeside ? mark.from === deciding : isMessageHighlighted(highlight, mark);
 }
 
 /** Hides the moving messages that are passing behind one of the boxes. */
@@ -634,7 +643,7 @@ function collectTags({
   const chosen = new Set<number>();
   for (const target of [scene.pointed, scene.selected])
     if (target?.type === "message") chosen.add(target.id);
-  const lit = marks.filter((mark) => isMessageHighlighted(scene.highlight, mark));
+  const lit = marks.filter((mark) => deservesLabel(scene, mark));
   const tags = plan.layout.dots
     ? []
     : queueTags(lit, scene.packets.values(), scene.network, time, scene.nameOf);

@@ -77,6 +77,8 @@ export interface Scene {
   readonly showsAllLinks?: boolean | undefined;
   /** Whether the learner is playing an exercise, where no step picks the messages that matter. */
   readonly isExercise?: boolean;
+  /** In a solved exercise, the ID of the node at which the goal was met. */
+  readonly deciding?: string | null | undefined;
   /** The link directions that the lesson's step uses, such as `n1>n2`. If it's set, other links may be left out. */
   readonly busy?: ReadonlySet<string> | undefined;
   /** Whether drawing a partition line subdivides the existing groups instead of replacing them. */

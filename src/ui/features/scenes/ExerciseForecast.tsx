@@ -32,6 +32,7 @@ export function ExerciseForecast() {
       return text === null ? [] : { at: move.at, text, state: "move" as const, mark };
     }),
   ].toSorted((a, b) => a.at - b.at);
+  if (items.every(({ state }) => state === "move")) return null;
   const title = isSolved
     ? "What happened"
     : moves.length > 0

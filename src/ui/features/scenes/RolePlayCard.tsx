@@ -1,6 +1,7 @@
 import { Check, ChevronLeft } from "lucide-react";
 import type { RolePlay } from "../../../lessons/catalog/lesson-scenes.ts";
 import { Button } from "../../components/Button.tsx";
+import { usePage } from "../../components/lab-context.ts";
 import type { LessonPlayerState } from "../../store/lesson-session.ts";
 import exercise from "./Exercise.module.css";
 import styles from "./RolePlay.module.css";
@@ -17,6 +18,7 @@ interface RolePlayCardProps {
 export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
   const player = useLessonPlayer();
   const { task, briefing, decisions, done } = rolePlay;
+  const hasFigure = usePage(({ staged }) => (staged?.figures.length ?? 0) > 0);
   const isSolved = role.decision === decisions.length;
   return (
     <section className={exercise.exercise} aria-label="Your turn">
@@ -27,14 +29,14 @@ export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
         </div>
       )}
       <Solved html={isSolved ? done : null} />
-      <ol className={styles.decisions} aria-label="Your decisions">
+      <ol className={styles.decisions} aria-label="Your decisions" data-compact={hasFigure}>
         {decisions.map(({ ask, choices }, i) => {
           const tried = (role.tried[i] ?? []).map((choice) => choices[choice]!);
           const isMade = tried.at(-1)?.right === true;
           return (
             <li key={i} data-made={isMade} aria-current={i === role.decision ? "step" : undefined}>
               <b aria-hidden="true">{isMade ? <Check /> : i + 1}</b>
-              <div>
+              <div className={hasFigure ? "hidden" : undefined}>
                 {tried.length > 0 ? ask : i === role.decision ? "Your call…" : `Decision ${i + 1}`}
                 <p>
                   {tried.map(({ text, right }) =>
