@@ -74,12 +74,12 @@ test("the timeline shows Alice's whole wait above the shards'", () => {
   });
 });
 
-test("a hedge has its own bar, and the slow leaf's bar keeps growing", () => {
+test("a hedge has its own bar, and its response ends the shard's bar", () => {
   expect(figureOf(play(scenario, "5-hedge.txt", 1.7), "timeline")).toMatchObject({
     lines: [
       {},
       {},
-      { spans: [{ to: null, text: "hedge won" }] },
+      { spans: [{ to: 1_550_000, text: "via hedge" }] },
       {},
       { spans: [{ from: 1_350_000, to: 1_550_000, text: "1 query" }] },
     ],

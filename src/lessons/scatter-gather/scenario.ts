@@ -86,7 +86,7 @@ function withServers(count: number) {
       hedged: "asked a friend",
       "best hits": "best books",
       Hedge: "Friend",
-      "hedge won": "a friend was faster",
+      "via hedge": "a friend helped",
       query: "question",
       queries: "questions",
       deadline: "time’s up",

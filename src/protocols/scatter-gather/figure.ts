@@ -71,7 +71,7 @@ const emptySearch = ({ settings }: World): Search => ({
 
 const secondsOf = (time: Micros): number => Number((time / SECOND).toFixed(2));
 
-/** Returns the wait for a shard's first replica, which continues even after a hedge has won. */
+/** Returns the wait for a shard, which ends with the first response from either replica. */
 function spansOf(
   { began: from, ended, responses, originals }: Search,
   shard: number,
@@ -84,7 +84,7 @@ function spansOf(
   if (!response && ended !== null) return [{ from, to: ended, ...bad, text: "missing" }];
   if (response?.countedTwice) return [{ from, to: response.at, ...bad, text: "counted twice" }];
   if (response && response.at !== to)
-    return [{ from, to, ...color, state: "open", text: "hedge won" }];
+    return [{ from, to: response.at, ...color, text: "via hedge" }];
   const style = (to ?? now) - from > STALL ? bad : color;
   return to === null
     ? [{ from, to, ...style, state: "open" }]
