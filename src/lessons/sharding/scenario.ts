@@ -26,6 +26,7 @@ import {
   modulo,
   pandaShards,
   scan,
+  shardLoads,
 } from "../../protocols/sharding/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
@@ -138,6 +139,7 @@ export const scenario = lesson({
     panda,
     scan,
     heat,
+    shardLoads,
     pandaLine,
     pandaShards,
     hashing,
@@ -148,8 +150,8 @@ export const scenario = lesson({
   ],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],
-  // The extra keys let a move split the hot range or the range scan, or just miss them.
-  keys: [...keys, "423", "426", "25", "50", "75", "125"],
+  // The extra keys let a move split the hot range or the salted keys, or just miss them.
+  keys: [...keys, "425", "430", "25", "50", "75", "125"],
   timers: ["serviceTime", "nextPoll", "pollTimeout", "resend", "nextBatch", ...clientTimers],
   faults: { ...DEFAULT_FAULTS, stall: true },
   renderers,

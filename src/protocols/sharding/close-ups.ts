@@ -90,7 +90,7 @@ export const modulo = figureMetric("modulo", () => ({
   title: "Divide by N, and keep the remainder",
   rows: [4, 5].map((n): CardRow => ({
     label: `N = ${n}`,
-    cards: [423, 424, 425, 426].map((key): Card => {
+    cards: [423, 424, 425, 426, 427].map((key): Card => {
       const owner = `s${(key % n) + 1}`;
       const moves = key % n !== key % 4;
       return {
@@ -287,6 +287,18 @@ function heatMap(loads: Loads, world: World): Bars | null {
   };
 }
 
+/** Compares the shards' shares of the latest batch of reads. */
+function loadBars({ reads }: Loads, world: World): Bars | null {
+  const names = shards.names(world);
+  if (names.length > MAX_CARDS) return null;
+  const total = sum(Object.values(reads)) || 1;
+  const bars = names.map((id): Bar => {
+    const value = Math.round((100 * (reads[id] ?? 0)) / total);
+    return { label: id, value, text: `${value}%`, epoch: colorOf(id) };
+  });
+  return { type: "bars", title: "Who gets the reads?", direction: "rows", max: 100, bars };
+}
+
 /** Says how many machines' worth of work the shards do, once that is known. */
 function worthOf(loads: Loads, world: World): string {
   const factor = capacityOf(loads, world);
@@ -355,6 +367,7 @@ function everyShard(loads: Loads, world: World): Cards {
 }
 
 export const heat = { ...capacity, id: "heat", read: () => [], plots: () => [], figure: heatMap };
+export const shardLoads = { ...heat, id: "loads", figure: loadBars };
 export const pandaLine = {
   ...capacity,
   id: "line",
