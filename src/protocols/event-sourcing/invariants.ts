@@ -27,7 +27,7 @@ function checkProjection(event: EventId, world: World): Violation | null {
   const fold = balanceOf(log.slice(0, version));
   const text =
     version > log.length ? verdicts.unsaved(version) : verdicts.differs(version, balance, fold);
-  return violated({ ...text, nodes: [VIEW, STORE], events: [event] });
+  return violated({ ...text, nodes: [VIEW], events: [event] });
 }
 
 const projectionIsFold = defineInvariant<null>({
