@@ -49,7 +49,7 @@ test("the first two of three deliveries share a card", () => {
 
 test.each([
   [4.15, { state: "open" }, { state: "open" }],
-  [4.97, { stamp: "admitted too" }, { stamp: "turned away" }],
+  [4.97, { stamp: "sneaks in" }, { stamp: "turned away" }],
 ])("at %d s, the door checks only the tickets that were sent", (seconds, byEmail, byOrder) => {
   expect(figureAt("4-ack-lost", seconds, "door")).toMatchObject({
     rows: [{ cards: [{}, byEmail] }, { cards: [{}, byOrder] }],

@@ -222,13 +222,13 @@ export const door = storyMetric("door", ({ job, done }) => {
       if (i === 0) return { ...ticket, stamp: "admitted" };
       return isIdempotent
         ? { ...ticket, link: { sign: "=" }, severity: "good", stamp: "turned away" }
-        : { ...ticket, link: { sign: "≠" }, severity: "bad", stamp: "admitted too" };
+        : { ...ticket, link: { sign: "≠" }, severity: "bad", stamp: "sneaks in" };
     }),
   });
   return {
     type: "cards",
     title: "Two ways to number a ticket",
-    rows: [row("By email", false), row("By order", true)],
+    rows: [row("New number", false), row("Same number", true)],
   };
 });
 
