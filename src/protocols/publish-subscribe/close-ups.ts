@@ -144,7 +144,7 @@ export const savedIds = defineMetric<readonly (Entry & { readonly node: NodeId }
   figure(tries) {
     if (tries.length === 0) return null;
     const idOf = ({ offset, key }: Entry): Token => ({
-      text: `${offset} ${key}`,
+      text: `${offset}: ${key}`,
       epoch: valueColor(key),
     });
     const link = { sign: "to" } as const;

@@ -144,7 +144,7 @@ const cellOf = ({ key, offset, partition }: Entry, settled: boolean): Cell => ({
 });
 
 /** Numbers a coupon while there is room, so that one customer's two orders don't look like a duplicate. */
-const ticketOf = ({ key, offset }: Entry) => ({ text: offset > 99 ? key : `${offset} ${key}` });
+const ticketOf = ({ key }: Entry) => ({ text: key });
 
 function statusOf(
   { group, claims, batch, recent, commit, join }: Consumer,
@@ -188,7 +188,7 @@ const subscriber = createRenderer<Subscriber>({
   room: { cells: 1 },
   ...shared,
   view: ({ recent }) => ({
-    caption: recent.length > 0 ? "listening" : "no events received",
+    caption: recent.length > 0 ? "listening" : "nothing to show",
     cells: recent.map((entry) => cellOf(entry, true)),
   }),
 });
