@@ -117,12 +117,17 @@ export const histories = defineChecks().defineMetric<
     const cards = servers.contexts(world).map((server): Card => {
       const fields = COMPARED.map((seat) => ({ label: `Seat ${seat}`, ...saleOf(server, seat) }));
       const missed = lost.filter(({ to }) => to === server.id).map(({ seat }) => seat);
+      const isCaughtUp = missed.every((seat) => {
+        const { text } = saleOf(server, seat);
+        return leader !== undefined && text === saleOf(leader, seat).text;
+      });
+      const what = missed.length === 1 ? `seat ${missed[0]}` : `${missed.length} sales`;
       return {
         title: server.id,
         tone: server.id === leader?.id ? "leader" : "follower",
         fields,
         ...(missed.length > 0 && {
-          stamp: missed.length === 1 ? `missed seat ${missed[0]}` : `missed ${missed.length} sales`,
+          stamp: isCaughtUp ? "caught up" : `missed ${what}`,
           severity: fields.some(({ severity }) => severity === "bad") ? "bad" : "warning",
         }),
       };
