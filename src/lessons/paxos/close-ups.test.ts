@@ -26,13 +26,11 @@ test("a proposer adopts the highest report, unless that rule is off", () => {
 });
 
 test("promises close ballot 1 before fig has a majority", () => {
-  expect(stamps(closeUp("history", "6-highest-ballot", 1.6)).slice(0, 6)).toEqual([
-    undefined,
-    "promised 2",
-    "promised 2",
-    "promised 3",
-    "chosen",
-    "chosen",
+  const { rows } = closeUp("history", "6-highest-ballot", 1.6);
+  expect(rows.map(({ cards }) => cards.map((card) => card?.stamp ?? card?.value))).toEqual([
+    ["fig", "too late", "too late", "–"],
+    ["too late", "kiwi", "kiwi", "kiwi"],
+    ["kiwi", "kiwi", "–", "kiwi"],
   ]);
 });
 

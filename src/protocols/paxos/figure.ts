@@ -106,7 +106,7 @@ export const overlap: typeof ballots = {
   },
 };
 
-/** Draws the last three ballots as cards. An acceptor that left a ballot behind shows the promise that closed it. */
+/** Draws the last three ballots as cards. A ballot is too late for an acceptor that promised a higher one. */
 export const history: typeof ballots = {
   ...ballots,
   id: "history",
@@ -117,27 +117,25 @@ export const history: typeof ballots = {
     function cardOf(number: Ballot, title: NodeId): Card {
       const row = rows.get(number)!;
       const value = row.get(title);
-      if (typeof value === "string") {
-        const isChosen =
-          [...row.values()].filter((it) => it === value).length >= majority(names.length);
-        return {
-          title,
-          value,
-          epoch: valueColor(value),
-          ...(isChosen && { severity: "good", stamp: "chosen" }),
-        };
-      }
+      if (typeof value === "string") return { title, value, epoch: valueColor(value) };
       const later = numbers.find((other) => other > number && rows.get(other)!.has(title));
       return later === undefined
         ? { title, value: "–", state: "open" }
-        : { title, emblem: "no-entry", state: "idle", stamp: `promised ${later}` };
+        : { title, emblem: "no-entry", state: "idle", stamp: "too late" };
+    }
+    function resultOf(number: Ballot): Card {
+      const values = [...rows.get(number)!.values()].filter((value) => value !== null);
+      const card: Card = { title: "Chosen", link: { sign: "to" } };
+      return values.length >= majority(names.length)
+        ? { ...card, value: values[0]!, epoch: valueColor(values[0]!), state: "current" }
+        : { ...card, value: "–", state: "open" };
     }
     return {
       type: "cards",
       title: "Who accepted what?",
       rows: numbers.map((number) => ({
         label: `Ballot ${number}`,
-        cards: names.map((id) => cardOf(number, id)),
+        cards: [...names.map((id) => cardOf(number, id)), resultOf(number)],
       })),
     };
   },
