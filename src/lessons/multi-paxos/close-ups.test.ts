@@ -19,15 +19,6 @@ test("a slot’s card says whether it’s a gap, chosen, or chosen twice", () =>
   ]);
 });
 
-test("the sales pile up behind slot 200 until it’s resent", () => {
-  expect(closeUp("jam", "6-both-lost", 1.615).rows[0]!.cards).toMatchObject([
-    { title: "199 applied" },
-    { title: "Slot 200", stamp: "gap" },
-    { title: "495 blocked" },
-  ]);
-  expect(stamps(closeUp("jam", "6-both-lost", 1.7))[1]).toBe("next");
-});
-
 test("a slot that a quorum has accepted is chosen, even if no server knows that", () => {
   expect(stamps(closeUp("logs", "4-no-op", 1.5))[2]).toBe("chosen");
 });

@@ -28,7 +28,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
-import { ballots, jam, logs, overlap, trips } from "../../protocols/multi-paxos/close-ups.ts";
+import { ballots, logs, overlap, trips } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
 import { serverNode } from "../../protocols/multi-paxos/machine.ts";
@@ -184,7 +184,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, ballots, jam, overlap, trips],
+  metrics: [...metrics, staleReads, logs, ballots, overlap, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

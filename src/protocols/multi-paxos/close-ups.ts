@@ -1,4 +1,4 @@
-/** Close-ups of the log's slots, their cost in round trips, the sales that a gap blocks, and two quorums. */
+/** Close-ups of the log's slots, their cost in round trips, and two quorums. */
 import {
   figureMetric,
   ruleOn,
@@ -8,15 +8,13 @@ import {
   type Token,
   type World,
 } from "#sdk";
-import { entryAt, lastSlot, waiting, type Entry } from "./log.ts";
+import { entryAt, lastSlot, type Entry } from "./log.ts";
 import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
 import { shortName } from "./view.ts";
 
 const SLOTS_SHOWN = 3;
 /** The most servers that a card has a line for. A larger cluster gets dots. */
 const MAX_LISTED = 5;
-/** The number of sales that one picture in a pile stands for. */
-const PER_PICTURE = 100;
 
 /** Returns what each server has on disk, even if it's down. */
 const disksIn = (world: World) =>
@@ -124,42 +122,6 @@ export const ballots = figureMetric("ballots", (world) => {
       : { ...card, stamp: "older" };
   });
   return { type: "cards", title: "What each server accepted for slot 1", rows: [{ cards }] };
-});
-
-/** Returns two lines of pictures, which fill up as the number of sales grows. */
-const pile = (emblem: string, sales: number, tokensPerLine: number): Card => ({
-  tokensPerLine,
-  tokens: Array.from({ length: 2 * tokensPerLine }, (_, i) => ({
-    emblem,
-    ...(i >= Math.round(sales / PER_PICTURE) && { state: "open" }),
-  })),
-});
-
-/** Shows how far the leader has applied its log, and the chosen slots that are waiting behind the next one. */
-export const jam = figureMetric("jam", (world) => {
-  const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
-  const [{ applied }, blocked] = [log.machine, waiting(log)];
-  const cards: Card[] = [
-    { title: `${applied} applied`, ...pile("seat", applied, 4), severity: "good" },
-    {
-      title: `Slot ${applied + 1}`,
-      link: { sign: "from" },
-      ...(blocked > 0
-        ? { emblem: "construction", severity: "bad", stamp: "gap" }
-        : { emblem: "inbox-tray", stamp: "next" }),
-    },
-    {
-      title: `${blocked} blocked`,
-      link: { sign: blocked > 0 ? "broken" : "from" },
-      ...pile("admission-tickets", blocked, 3),
-      ...(blocked > 0 ? { severity: "warning" } : { state: "idle" }),
-    },
-  ];
-  return {
-    type: "cards",
-    title: `Each seat or ticket is ${PER_PICTURE} sales`,
-    rows: [{ cards }],
-  };
 });
 
 /** Outlines the servers that accepted slot 1 in the first ballot, and those that have promised a later one. */
