@@ -64,7 +64,7 @@ export function trailsSince(
       tone,
       sentAt: sentAt.get(message) ?? time,
       arrivedAt: time,
-      isOnly: causes.length === 0 && directions.get(`${peer}>${node}`)!.length === 1,
+      isOnly: directions.get(`${peer}>${node}`)!.length === 1,
       ...(carries !== undefined && { value: carries }),
     }));
   known.set(rows, { key, trails });

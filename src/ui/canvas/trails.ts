@@ -191,6 +191,7 @@ export function drawTrails(pen: Pen, frame: RenderFrame, occupied: readonly Box[
   if (frame.scene.quiet) return [];
   // Numbers would mislead if any message were missing from the picture, as when a retry is labeled “1st.”
   const isNumbered =
+    !frame.scene.isExercise &&
     drawn.length === frame.scene.trails?.length &&
     drawn.every(({ trail }) => trail.isOnly) &&
     ghosts.length === 0 &&

@@ -44,7 +44,7 @@ test("a move is described in the words of its button or its message", () => {
   expect(lines.map((line) => describeMove(step(1, line, 2), exercise, rows))).toEqual([
     "c1: Look",
     "n2: Tell a friend",
-    "You dropped “request” from c1 to n1.",
+    "You dropped a message from c1 to n1 (request).",
     "You crashed n1.",
   ]);
   expect(describeMove(step(9, "crash n1"), exercise, rows)).toBeNull();

@@ -39,7 +39,7 @@ export function movesAmong(all: Interventions, setup: Interventions): readonly M
 const MESSAGE_VERBS: Readonly<Record<string, string>> = {
   drop: "dropped",
   duplicate: "duplicated",
-  deliver: "delivered",
+  deliver: "hurried",
 };
 
 /** Describes a move in the words of the exercise's own controls. Returns null if the run hasn't reached it yet. */
@@ -56,8 +56,11 @@ export function describeMove(
     (verb === "fire" ? timers.find(({ timer }) => timer === detail)?.label : undefined);
   if (label !== undefined) return `${subject}: ${label}`;
   const sent = rows.find(({ message, node }) => `m${message}` === subject && node !== null);
+  // The label isn't quoted, because IDs in quotation marks don't get display names.
   if (sent && verb in MESSAGE_VERBS)
-    return `You ${MESSAGE_VERBS[verb]} “${sent.label}” from ${sent.node} to ${sent.peer}.`;
+    return `You ${MESSAGE_VERBS[verb]} a message from ${sent.node} to ${sent.peer} (${sent.label}).`;
   const [, from, to] = /^cut (\w+)-(\w+)$/.exec(text) ?? [];
-  return from ? `You cut the link between ${from} and ${to}.` : row.expert;
+  if (from) return `You cut the link between ${from} and ${to}.`;
+  // The event log's sentences can have bold markers, but this list is plain text.
+  return row.expert.replaceAll("**", "");
 }
