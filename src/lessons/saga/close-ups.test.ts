@@ -41,7 +41,11 @@ test("the saga log survives the crash, with the hotel’s step unfinished", () =
 });
 
 test("a hotel that forgets cancellations doesn't note one", () => {
-  expect(figureAt("7-challenge", 2.7, "bill")).toHaveProperty("rows.1.cards.1.title", "C2: $0");
+  const script =
+    "rule remember-cancel off; set failures 0; set workload off; latency all 100ms; " +
+    "at 1s client c1 book; at 1.31s delay m4 1.8s; at 1.71s drop m5; at 2.11s drop m6";
+  const bill = figureOf(play(scenario, script, 2.7), "bill");
+  expect(bill).toHaveProperty("rows.1.cards.1.title", "C2: $0");
 });
 
 test("every trip gets one picture", () => {
