@@ -94,7 +94,7 @@ export const fence = defineChecks<typeof logEvents>().defineMetric<Check | null>
     const cards: Card[] = [
       {
         title: `${client}’s ${value === undefined ? "read" : "write"}`,
-        emblem: "ticket",
+        emblem: "locked",
         value: `#${token}`,
         epoch: valueColor(String(token)),
         severity: isAccepted ? "good" : "bad",
