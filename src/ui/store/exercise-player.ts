@@ -90,9 +90,9 @@ export class ExercisePlayer {
       if (id !== null && exercise?.status?.met && !exercise.isShown)
         progress.done({ lesson: id, what: "turn", id: String(scene + 1) });
     });
-    lab.live.subscribe(({ time, packets }) => {
-      this.#setPace(time);
-      this.#showLinks(packets);
+    lab.live.subscribe((run) => {
+      this.#setPace(run.time);
+      this.#showLinks(run);
       this.#stopIfOver();
     });
   }
@@ -187,15 +187,20 @@ export class ExercisePlayer {
       .manifest!.nodes.some((node) => node.id === id && node.kind === "client");
 
   /** A scene hides the links that its clients don't use, but an attempt can use others. This adds them to the canvas. */
-  #showLinks(packets: Run["packets"]): void {
+  #showLinks({ packets, rows, time }: Run): void {
     const { playing } = this;
     const { staged } = this.session.lab.page.getState();
     if (!playing || !staged?.places) return;
     const isShown = (id: string): boolean => playing.cast.includes(id);
-    const added = [...packets.values()]
-      .filter(({ from, to }) => !staged.ways.has(`${from}>${to}`) && [from, to].every(isShown))
-      .filter(({ from, to }) => [from, to].some(this.#isClient))
-      .flatMap(({ from, to }) => [`${from}>${to}`, `${to}>${from}`]);
+    // A jump along the timeline skips messages, so a paused run looks at its whole history.
+    const used = this.session.lab.playbackControls.playing
+      ? [...packets.values()].map(({ from, to }) => `${from}>${to}`)
+      : waysBetween(rows.all, -1, time);
+    const added = used
+      .filter((way) => !staged.ways.has(way))
+      .map((way) => way.split(">"))
+      .filter((ends) => ends.every(isShown) && ends.some(this.#isClient))
+      .flatMap(([from, to]) => [`${from}>${to}`, `${to}>${from}`]);
     if (added.length === 0) return;
     const ways = new Set([...staged.ways, ...added]);
     this.session.lab.page.setState({ staged: { ...staged, ways } });

@@ -35,7 +35,7 @@ test("a move is described in the words of its button or its message", () => {
   const rows = [
     { id: 1, type: "send", node: "c1", peer: "n1", message: 7, label: "request" },
     { id: 2, type: "intervention", node: null, message: 7, label: "", expert: "You crashed n1." },
-  ].map((row) => row as TraceRow);
+  ].map((row: object) => row as TraceRow);
   const exercise = {
     requests: [{ client: "c1", label: "Look", line: "client c1 read x" }],
     timers: [{ timer: "gossip", label: "Tell a friend" }],
