@@ -69,6 +69,8 @@ const PAIR = ["n1", "n2"] as const;
 const EMBLEMS = new Map([
   ["Rome", "classical-building"],
   ["Oslo", "snow-capped-mountain"],
+  ["Bern", "castle"],
+  ["Nice", "beach-with-umbrella"],
 ]);
 
 type Copies = readonly (Row | undefined)[];
