@@ -105,11 +105,13 @@ for (const lesson of LESSONS) {
       read(reader, scenes, (caption) => expectLegibleBeat(page, `on a laptop: ${caption}`)));
 
     if (SAMPLE.includes(lesson))
-      await test.step("the child's story can be read to the end", async () => {
+      await test.step("the child's story can be read to the end, and is legible", async () => {
         await reader.setLevel("Like I’m five");
         await reader.button("Restart lesson").click();
         await reader.text.focus();
-        await read(reader, scenes.child!);
+        await read(reader, scenes.child!, (caption) =>
+          expectLegibleBeat(page, `for a child: ${caption}`),
+        );
         await reader.setLevel("Student");
       });
 
@@ -152,7 +154,7 @@ for (const lesson of LESSONS) {
       }
     });
 
-    await test.step("every exercise is legible before and after its solution", async () => {
+    await test.step("every exercise is legible at its start, after a mistake, and when solved", async () => {
       for (const screen of ["phone", "laptop"] as const) {
         await page.setViewportSize(SCREENS[screen]);
         for (const [s, { turn }] of scenes.scenes.entries()) {
@@ -164,11 +166,39 @@ for (const lesson of LESSONS) {
           await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
           await page.evaluate(() => window.netsplit.ready);
           await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
+          const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
+          if (wrong && screen === "phone") {
+            await reader.attempt(wrong.tries[0]!, turn.ends);
+            await expect(reader.button("Rewind")).toBeVisible();
+            await expectLegibleBeat(page, `failed exercise ${s + 1} on a phone`);
+            await reader.text.focus();
+            await page.keyboard.press("t");
+            await expect(reader.button("Play")).toBeVisible();
+            await page.evaluate(() => window.netsplit.ready);
+          }
           await reader.solve(turn);
           await expectLegibleBeat(page, `solved exercise ${s + 1} on a ${screen}`);
         }
         await reader.button("Back to lesson").click();
         await expect(reader.button("Your turn")).toBeVisible();
+      }
+    });
+
+    await test.step("every role-play can be finished, and is legible at each step", async () => {
+      for (const screen of ["phone", "laptop"] as const) {
+        await page.setViewportSize(SCREENS[screen]);
+        for (const [s, { rolePlay }] of scenes.scenes.entries()) {
+          if (!rolePlay) continue;
+          await page.evaluate(
+            (hash) => (location.hash = hash),
+            `#/${lesson}?scene=${s + 1}.exercise`,
+          );
+          await reader.playRole(rolePlay, (step) =>
+            expectLegibleBeat(page, `role-play ${s + 1} on a ${screen}, ${step}`),
+          );
+          await page.evaluate((hash) => (location.hash = hash), `#/${lesson}?scene=start`);
+          await reader.waitForBeat(scenes.opening.caption);
+        }
       }
     });
     expect(lab.consoleErrors).toEqual([]);

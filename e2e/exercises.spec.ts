@@ -1,6 +1,7 @@
 /** Tests the “Your turn” exercises in lessons. */
 import { expect, test } from "@playwright/test";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
+import { parseScriptTime } from "../src/ui/store/scripts.ts";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { LESSONS } from "./pages/lessons.ts";
@@ -284,4 +285,61 @@ test("an exercise offers only its listed choices, and says when a level lacks it
   await page.getByRole("radio", { name: "Like I’m five" }).check();
   await expect(page.getByText("This level doesn’t have that exercise.")).toBeVisible();
   await expect(tools).toBeHidden();
+});
+
+test("the forecast picks a moment, and crosses out what a move prevents", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/multi-paxos?scene=3.exercise");
+  const copy = reader.text.getByRole("button", { name: "booking reaches C" });
+  const timeline = page.getByRole("slider", { name: "Time" });
+  const cutAndFinish = async (): Promise<void> => {
+    await page.locator("[data-link=n1-n3]").click();
+    await expect(reader.text).toContainText("You cut the link between A and C.");
+    const { width, height } = (await timeline.boundingBox())!;
+    await timeline.dragTo(timeline, {
+      targetPosition: { x: width + 4, y: height / 2 },
+      sourcePosition: { x: width / 2, y: height / 2 },
+      force: true,
+    });
+  };
+
+  await copy.click();
+  await expect(copy).toHaveAccessibleName(/\(happened\)$/);
+  await expect(reader.caption).toHaveText("Coming up: Alice’s seat is confirmed.");
+  await cutAndFinish();
+  await expect(reader.caption).toContainText("Cut it sooner.");
+  expect(await axeViolations(page)).toEqual([]);
+
+  // A move in the past replaces the later one, and the exercise's own crash still happens.
+  await timeline.press("Home");
+  await timeline.press("ArrowLeft");
+  await expect(page.getByRole("timer")).toHaveText(/^1\.00\ss$/);
+  await cutAndFinish();
+  await expect(reader.caption).toHaveText("Solved!");
+  await expect(copy).toHaveAccessibleName(/\(didn’t happen\)$/);
+  await expect(reader.text.getByRole("button", { name: "You cut" })).toHaveCount(1);
+  await expect(reader.text.getByRole("button", { name: "A crashes. (happened)" })).toBeVisible();
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a client that hasn't spoken yet has links to click", async ({ page }) => {
+  await page.goto("./#/multi-paxos?scene=3.exercise");
+  await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
+  await expect(page.locator("[data-link*=c2]").first()).toBeAttached();
+});
+
+test("a message that is dropped before the run starts is marked as lost", async ({ page }) => {
+  const [first] = LESSONS.flatMap((id) =>
+    scenesOf(id).scenes.flatMap(({ turn }, i) => {
+      const [, at, move] = /^at (\S+) (drop m\d+)$/.exec(turn?.solution[0] ?? "") ?? [];
+      return at && parseScriptTime(at) === turn!.opens ? { id, scene: i + 1, move: move! } : [];
+    }),
+  );
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#/${first!.id}?scene=${first!.scene}.exercise`);
+  await expect(new Reader(page).button("Play")).toBeVisible();
+  await page.evaluate((line) => window.netsplit.do(line), first!.move);
+  await expect.poll(async () => (await measureDrawing(page)).texts.join()).toContain("Lost");
 });

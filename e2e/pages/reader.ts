@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { readLessonFile } from "../../tools/vite/lessons.ts";
 import type { PageState } from "../../src/ui/app/page-object.ts";
-import type { Exercise, SceneLesson } from "../../src/sdk/teaching/scenes.ts";
+import type { Exercise, RolePlay, SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 import { createRename } from "../../src/sim/text/rename.ts";
 
 /** Parses a lesson's `lesson.md` and returns its scenes. */
@@ -95,21 +95,49 @@ export class Reader {
     }
   }
 
-  /** Enters the open exercise's solution, and moves to the moment at which playback would stop. */
-  async solve({ solution, ends, afterWin }: Exercise): Promise<void> {
+  /** Enters moves in the open exercise, and goes to just after `ends`, in simulated µs. */
+  async attempt(moves: readonly string[], ends: number): Promise<void> {
     await this.page.evaluate(
       async ([script, end]) => {
         await window.netsplit.do(script);
         await window.netsplit.seek(end);
       },
-      [solution.join("; "), ends + 1] as const,
+      [moves.join("; "), ends + 1] as const,
     );
+  }
+
+  /** Enters the open exercise's solution, and moves to the moment at which playback would stop. */
+  async solve({ solution, ends, afterWin }: Exercise): Promise<void> {
+    await this.attempt(solution, ends);
     await expect(this.caption).toHaveText("Solved!");
     if (afterWin === undefined) return;
     // Playing past the end makes the page go back to it.
     await this.page.evaluate(() => window.netsplit.play());
     await this.page.waitForFunction(() => !window.netsplit.state().playing);
     await this.page.evaluate(() => window.netsplit.ready);
+  }
+
+  /**
+   * Plays the open role-play to its end with the keyboard, including each wrong choice that has a run of its own.
+   *
+   * @param atStep Called with a description whenever the picture has settled.
+   */
+  async playRole({ decisions }: RolePlay, atStep: (step: string) => Promise<void>): Promise<void> {
+    const bar = this.page.getByRole("group", { name: "Choices" });
+    for (const [d, { ask, choices }] of decisions.entries()) {
+      const detours = choices.filter(({ right, outcome }) => !right && outcome.run);
+      for (const choice of [...detours, choices.find(({ right }) => right)!]) {
+        await expect(bar.getByRole("button")).toHaveCount(choices.length);
+        await this.waitForBeat(ask);
+        await atStep(`decision ${d + 1}`);
+        await this.page.keyboard.press(String(choices.indexOf(choice) + 1));
+        await expect(bar).toHaveText(choice.right ? "Continue" : "Try again");
+        await expect(this.page.locator("[data-loading-figure]")).toHaveCount(0);
+        await atStep(`after “${choice.text}” in decision ${d + 1}`);
+        await this.page.keyboard.press("Space");
+      }
+    }
+    await expect(this.caption).toHaveText("Solved!");
   }
 
   /** Returns the sorted IDs of the nodes on the canvas. A node that is in two runs is listed once. */

@@ -1,0 +1,77 @@
+/** Tests role-plays, in which the learner makes one node's decisions. `every-lesson.spec.ts` plays all of them. */
+import { expect, test } from "@playwright/test";
+import { measureDrawing } from "./pages/drawing.ts";
+import { Lab } from "./pages/lab.ts";
+import { LESSONS } from "./pages/lessons.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const BOB = "./#/causal-broadcast?scene=4.exercise";
+
+test("a wrong choice shows its consequence, and the right ones earn a star", async ({ page }) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const choose = (name: string) =>
+    page.getByRole("group", { name: "Choices" }).getByRole("button", { name }).click();
+  await page.goto(BOB);
+
+  // A wrong choice that has no run of its own leaves the others open.
+  await choose("Hold it back");
+  await expect(reader.caption).toContainText("nothing to wait for");
+  await expect(reader.button("Hold it back")).toBeDisabled();
+  expect(await axeViolations(page)).toEqual([]);
+  await choose("Deliver it");
+  await choose("Continue");
+
+  await expect(reader.caption).toContainText("Here comes “Where?”");
+  const before = await lab.state();
+  await choose("Deliver it");
+  await expect(page.getByText("Violated: “Causal delivery”")).toBeVisible();
+  await choose("Try again");
+  await expect(reader.button("Hold it back")).toBeVisible();
+  expect((await lab.state()).hash).toBe(before.hash);
+  await choose("Hold it back");
+  await expect(reader.button("Continue")).toBeVisible();
+  expect((await measureDrawing(page)).texts).toContain("held: Where?");
+
+  for (const name of ["Continue", "Two", "Continue", "“Where?”"]) await choose(name);
+  await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
+  await choose("Continue");
+  await expect(reader.caption).toHaveText("Solved!");
+  await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+  await choose("Next");
+  await expect(reader.text.getByText("Scene 5 of")).toBeAttached();
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a role-play ends when the learner goes back or switches to the child's story", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  const reader = new Reader(page);
+  const choices = page.getByRole("group", { name: "Choices" });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(BOB);
+  await reader.button("Back to lesson").click();
+  await expect(choices).toHaveCount(0);
+  await reader.button("Your turn").click();
+  await expect(reader.button("Hold it back")).toBeVisible();
+  await reader.setLevel("Like I’m five");
+  await expect(choices).toHaveCount(0);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+test("a click on a node makes the choice that names it", async ({ page }) => {
+  const [first] = LESSONS.flatMap((id) =>
+    scenesOf(id).scenes.flatMap(({ rolePlay }, i) => {
+      const { text } = rolePlay?.decisions[0]!.choices.find(({ right }) => right) ?? {};
+      const node = rolePlay?.setting.stage?.find((position) => position.id === text);
+      return node ? { id, scene: i + 1, node: node.id } : [];
+    }),
+  );
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`./#/${first!.id}?scene=${first!.scene}.exercise`);
+  await expect(page.getByRole("group", { name: "Choices" }).locator("kbd").first()).toBeVisible();
+  await new Lab(page).node(first!.node).click();
+  await expect(new Reader(page).button("Continue")).toBeVisible();
+});
