@@ -173,7 +173,7 @@ for (const lesson of LESSONS) {
             await expectLegibleBeat(page, `failed exercise ${s + 1} on a phone`);
             await reader.text.focus();
             await page.keyboard.press("t");
-            await expect(reader.button("Play")).toBeVisible();
+            await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
             await page.evaluate(() => window.netsplit.ready);
           }
           await reader.solve(turn);

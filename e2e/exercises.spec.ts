@@ -318,7 +318,7 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await expect(page.getByRole("timer")).toHaveText(/^1\.00\ss$/);
   await cutAndFinish();
   await expect(reader.caption).toHaveText("Solved!");
-  await expect(copy).toHaveAccessibleName(/\(didn’t happen\)$/);
+  await expect(copy).toHaveAccessibleName(/\(didn’t happen then\)$/);
   await expect(reader.text.getByRole("button", { name: "You cut" })).toHaveCount(1);
   await expect(reader.text.getByRole("button", { name: "A crashes. (happened)" })).toBeVisible();
   expect(lab.consoleErrors).toEqual([]);

@@ -10,7 +10,7 @@ const ROUNDING = 1_000;
 /** Only the latest moves are listed, so that the list stays short. */
 const MAX_MOVES = 4;
 
-const SPOKEN = { upcoming: "", happened: " (happened)", prevented: " (didn’t happen)" };
+const SPOKEN = { upcoming: "", happened: " (happened)", prevented: " (didn’t happen then)" };
 
 /**
  * Lists what will happen in an exercise, with the learner's moves in between. An event that a move prevents is crossed
@@ -59,6 +59,9 @@ export function ExerciseForecast() {
           </li>
         ))}
       </ol>
+      {forecast.some(({ state }) => state === "prevented") && (
+        <p>Crossed-out events didn’t happen, or not at that time.</p>
+      )}
     </div>
   );
 }
