@@ -20,9 +20,9 @@ test("the later update is marked, and its meter counts the fans who have it", ()
   });
 });
 
-test("the cost cards count the rounds that it took to reach Quinn", () => {
-  expect(figureOf(play(scenario, "1-one-tells-one.txt", 6), "spread")).toMatchObject({
-    rows: [{ cards: [{ value: "20 of 20" }, { value: "8" }, {}] }],
+test("the cost cards keep counting rounds after the news reaches Quinn in round 8", () => {
+  expect(figureOf(play(scenario, "1-one-tells-one.txt", 5.8), "spread")).toMatchObject({
+    rows: [{ cards: [{ value: "20 of 20" }, { value: "9" }, {}] }],
   });
 });
 

@@ -213,7 +213,8 @@ export const spreading: VisualMetric<Spread> = {
   figure(state, world) {
     const { known, sent } = state.census;
     const all = world.nodes.length;
-    const rounds = state.census.newest ? (state.rounds ?? roundsBegun(state, world)) : 0;
+    // Gossip continues after everyone has heard, so both counters keep running.
+    const rounds = state.census.newest ? roundsBegun(state, world) : 0;
     const cards: Card[] = [
       {
         title: "Heard",
@@ -224,7 +225,7 @@ export const spreading: VisualMetric<Spread> = {
       { title: "Rounds", emblem: "stopwatch", value: String(rounds) },
       { title: "Messages", emblem: "envelope", value: String(sent) },
     ];
-    return { type: "cards", title: "What did the news cost?", rows: [{ cards }] };
+    return { type: "cards", title: "The cost so far", rows: [{ cards }] };
   },
   plots: (state, world) => [spreadOf(state, world), residuesBy(state.residues, world)],
 };
