@@ -50,11 +50,12 @@ function promisesCard(disks: Disks, world: World): Card {
         },
   );
   const leader = disks.find(({ leads, promised }) => leads && promised === ballot);
+  const outbid = disks.find(({ leads, promised }) => leads && promised < ballot);
   return {
     title,
     tone: "leader",
     ...perServer(disks, tokens),
-    stamp: leader ? `${leader.id} leads` : "no leader",
+    stamp: leader ? `${leader.id} leads` : outbid ? `${outbid.id} is outbid` : "no leader",
   };
 }
 
