@@ -35,7 +35,7 @@ export function parseRolePlay(section: Section, scene: Setting, runs: ReadRun): 
     { you: (rest) => void (you = rest) },
   );
   if (setting.stage && !setting.stage.some(({ id }) => id === you))
-    throw new LessonError(line, `“you ${you}” must name one of the nodes on the stage`);
+    throw new LessonError(line, `“you ${you}” must name one of the nodes in “stage”`);
   const end = section.body.findIndex((node) => hasLabel(node, SOLVED_LABEL));
   if (end < 0) throw new LessonError(line, `a role-play ends with a **${SOLVED_LABEL}** paragraph`);
   const body = section.body.slice(0, end);

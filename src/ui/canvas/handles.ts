@@ -435,7 +435,7 @@ function describe(button: HTMLElement, { action, pressed }: Handle): void {
 }
 
 function positionButton(button: HTMLElement, { at, width, height, angle }: Handle): void {
-  button.style.setProperty("--left", `${(at.x - width / 2).toFixed(1)}px`);
+  button.style.left = `${(at.x - width / 2).toFixed(1)}px`;
   button.style.top = `${(at.y - height / 2).toFixed(1)}px`;
   button.style.width = `${width.toFixed(1)}px`;
   button.style.height = `${height.toFixed(1)}px`;

@@ -36,8 +36,7 @@ export function ExerciseControls() {
     if (isShown) return "Here’s one solution. Watch what it changes.";
     if (upcoming) return `Coming up: ${upcoming.text}`;
     if (playing) return child ? "Here we go!" : "Running. You can act at any time.";
-    if (status?.actions && !child)
-      return startsItself ? "The run is about to start." : "Make another move, or press Play.";
+    if (status?.actions && !child) return "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
     return "Act now, or drag the timeline to your moment.";
   };

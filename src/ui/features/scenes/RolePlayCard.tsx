@@ -1,4 +1,5 @@
 import { Check, ChevronLeft } from "lucide-react";
+import { useStore } from "zustand";
 import type { RolePlay } from "../../../lessons/catalog/lesson-scenes.ts";
 import { Button } from "../../components/Button.tsx";
 import { usePage } from "../../components/lab-context.ts";
@@ -18,6 +19,7 @@ interface RolePlayCardProps {
 export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
   const player = useLessonPlayer();
   const { task, briefing, decisions, done } = rolePlay;
+  const settled = useStore(player.state, (state) => state.settled);
   const hasFigure = usePage(({ staged }) => (staged?.figures.length ?? 0) > 0);
   const isSolved = role.decision === decisions.length;
   return (
@@ -31,7 +33,10 @@ export function RolePlayCard({ rolePlay, role }: RolePlayCardProps) {
       <Solved html={isSolved ? done : null} />
       <ol className={styles.decisions} aria-label="Your decisions" data-compact={hasFigure}>
         {decisions.map(({ ask, choices }, i) => {
-          const tried = (role.tried[i] ?? []).map((choice) => choices[choice]!);
+          // A choice isn't marked as right or wrong until its outcome has played.
+          const tried = (role.tried[i] ?? [])
+            .filter((choice) => settled || i !== role.decision || choice !== role.choice)
+            .map((choice) => choices[choice]!);
           const isMade = tried.at(-1)?.right === true;
           return (
             <li key={i} data-made={isMade} aria-current={i === role.decision ? "step" : undefined}>
