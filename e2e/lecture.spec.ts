@@ -101,7 +101,7 @@ test("a CP and AP comparison stops at AP's stale read, survives a reload, and ca
 test("the steps in the teaching notes play in order to the end of the lesson", async ({ page }) => {
   const reader = new Reader(page);
   await page.goto("./#/quorum/sheet");
-  await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(7);
+  await expect(page.getByRole("img", { name: /QR code for scene/ })).toHaveCount(8);
   await page.getByRole("link", { name: "Present these steps" }).click();
   await reader.waitForBeat("Alice saves Oslo, but Bob still ships her order to Rome.");
   await page.goto(`${page.url().replace("scene=1.1", "scene=5.3")}&caption.7.1=Look+at+n4`);

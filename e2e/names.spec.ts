@@ -37,10 +37,11 @@ test("nodes show the level's names, and commands accept them @fast", async ({ pa
 test("a child gets no student's figure, and controls use the story's words", async ({ page }) => {
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/cap?scene=8.2");
+  await page.goto("./#/cap?scene=8.1");
   await expect(page.getByText("Request timeline")).toBeVisible();
   await reader.setLevel("Like I’m five");
   await expect(page.getByText("Request timeline")).toBeHidden();
+  await page.evaluate(() => (location.hash = "#/cap?scene=8.2"));
   await expect.poll(async () => (await measureDrawing(page)).texts).toContain("Meet at Park!");
 
   await visit(page, "#/circuit-breaker?scene=3.3");
