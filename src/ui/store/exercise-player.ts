@@ -137,7 +137,7 @@ export class ExercisePlayer {
     // to the side.
     const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     const { time: began, rows, branches } = lab.live.getState();
-    const setup = branches.find(({ current }) => current)!.interventions;
+    const setup = branches.find(({ current }) => current)?.interventions ?? [];
     const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
     lab.page.setState({
       staged: {

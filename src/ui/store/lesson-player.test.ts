@@ -18,7 +18,7 @@ const OTHER = "scenario primary-backup\nseed 2\n";
 const beat = (caption: string, to: number, run: Beat["run"] = null): Beat => ({
   type: "beat",
   caption,
-  watch: "",
+  watch: "Look.",
   run,
   moves: [{ to: { at: to }, pace: null }],
   light: null,
