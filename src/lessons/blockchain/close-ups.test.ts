@@ -43,10 +43,3 @@ test("the shop's block 2 pays the shop, and later Mallory", () => {
     { value: "1" },
   ]);
 });
-
-test("Mallory outmines all of the honest miners together", () => {
-  expect(cardsAt("7-more-than-half", 1.07, "power")).toMatchObject([
-    { value: "49%" },
-    { value: "51%", stamp: "faster" },
-  ]);
-});

@@ -19,7 +19,6 @@ import {
   editedBlock,
   ledger,
   lottery,
-  power,
   takings,
   winnings,
 } from "../../protocols/nakamoto/close-ups.ts";
@@ -145,7 +144,6 @@ export const scenario = lesson({
     "Only a hash below 0100 wins.": "It takes two zeros in front to win.",
     "Hash power (top) and blocks won (bottom)": "More dice, more pages",
     previous: "last page",
-    "Who has the hash power?": "Who has the most dice?",
     "Honest miners": "The friends",
     "emblem pick": "game-die",
     nonce: "try",
@@ -178,7 +176,6 @@ export const scenario = lesson({
     editedBlock,
     winnings,
     takings,
-    power,
   ],
   // The guarantees assume that messages arrive in time, so the random tests don't cut links. Only the user does.
   faults: { ...DEFAULT_FAULTS, cut: false, partition: false, loss: 0.1 },

@@ -16,7 +16,6 @@ import type { Block } from "./messages.ts";
 import { honestShare, type PeerContext } from "./peer.ts";
 import { hashOf, isWinner, losingTicket, winningTicket } from "./puzzle.ts";
 import { honestChains, MINER, shops } from "./selectors.ts";
-import { shareIn } from "./settings.ts";
 import type { logEvents } from "./text.ts";
 import { inkOf, takesBack } from "./view.ts";
 
@@ -128,27 +127,6 @@ export const winnings = figureMetric("winnings", (world) => {
     });
   const rows = [0, 1].map((row) => ({ cards: columns.map((column) => column[row]!) }));
   return { type: "cards", title: "Hash power (top) and blocks won (bottom)", rows };
-});
-
-/** Compares the honest miners' combined hash power with the attacker's. */
-export const power = figureMetric("power", ({ settings }) => {
-  const share = shareIn(settings);
-  const side = (title: string, fraction: number): Card => ({
-    title,
-    value: `${Math.round(100 * fraction)}%`,
-    emblem: "pick",
-    meter: { value: fraction, max: 1, threshold: 0.5 },
-  });
-  const cards: Card[] = [
-    { ...side("Honest miners", 1 - share), tone: "follower" },
-    {
-      ...side("mallory", share),
-      tone: "traitor",
-      link: { sign: share === 0.5 ? "=" : share > 0.5 ? "<" : ">" },
-      ...(share > 0.5 && { severity: "bad", stamp: "faster" }),
-    },
-  ];
-  return { type: "cards", title: "Who has the hash power?", rows: [{ cards }] };
 });
 
 /** Shows the last three blocks of the shop's chain, and who gets the coin in each. */
