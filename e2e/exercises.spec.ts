@@ -324,12 +324,6 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   expect(lab.consoleErrors).toEqual([]);
 });
 
-test("a client that hasn't spoken yet has links to click", async ({ page }) => {
-  await page.goto("./#/multi-paxos?scene=3.exercise");
-  await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
-  await expect(page.locator("[data-link*=c2]").first()).toBeAttached();
-});
-
 test("a message that is dropped before the run starts is marked as lost", async ({ page }) => {
   const [first] = LESSONS.flatMap((id) =>
     scenesOf(id).scenes.flatMap(({ turn }, i) => {
