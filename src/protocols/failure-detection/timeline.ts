@@ -99,7 +99,7 @@ export const heard = defineChecks().defineMetric<readonly Micros[]>({
     const silence = { from: times.at(-1) ?? 0, to: null, text: "?", tone: "leader" } as const;
     return {
       type: "times",
-      title: "All that n1 knows about n2",
+      title: "Everything n1 knows about n2",
       from,
       to: from + SHOWN,
       lines: [

@@ -42,12 +42,12 @@ export function trailsSince(
   const sentAt = new Map<number, number>();
   for (const row of rows.all) if (row.type === "send") sentAt.set(row.message, row.time);
   const causes = decisive > 0 ? causesOf(rows.all, decisive, since) : [];
-  const led = ({ id, label, time }: TraceRow): boolean =>
+  const isCause = ({ id, label, time }: TraceRow): boolean =>
     id <= decisive &&
     causes.some((cause) => cause.label === label && time >= sentAt.get(causes.at(-1)!.message)!);
   for (const row of rows.all) {
     if (row.type !== "deliver" || row.id > event || row.time <= since) continue;
-    if (causes.length > 0 && !led(row)) continue;
+    if (causes.length > 0 && !isCause(row)) continue;
     const direction = `${row.peer}>${row.node}`;
     if (!directions.get(direction)?.push(row)) directions.set(direction, [row]);
   }

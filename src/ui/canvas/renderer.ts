@@ -383,10 +383,10 @@ export class Renderer {
 /** With more messages than this in a solved exercise, labeling them all would bury the result. */
 const FEW_MESSAGES = 3;
 
-/** Returns whether a message is part of what the picture is about. */
+/** Returns whether a message gets a label. In a crowded, solved exercise, only the deciding node's messages do. */
 function deservesLabel({ highlight, deciding, packets }: Scene, mark: Mark): boolean {
-  const isBeside = deciding && packets.size > FEW_MESSAGES && mark.waits === null;
-  return isBeside ? mark.from === deciding : isMessageHighlighted(highlight, mark);
+  const isCrowded = deciding && packets.size > FEW_MESSAGES && mark.waits === null;
+  return isCrowded ? mark.from === deciding : isMessageHighlighted(highlight, mark);
 }
 
 /** Hides the moving messages that are passing behind one of the boxes. */
