@@ -24,7 +24,7 @@ const MOCKING = [
   "src/ui/store/lesson-player.test.ts",
   "src/workshop/workloads/undecided.test.ts",
 ];
-const SLOW = "{src,tools}/**/*.slow.test.ts";
+const SLOW = "{src,tools}/**/*.slow.test.{ts,tsx}";
 const NOT_TESTS = ["tools/template/**", "**/node_modules/**"];
 
 export default defineConfig({

@@ -4,6 +4,7 @@
  */
 import { expect, test, type Page } from "@playwright/test";
 import type { SceneLesson } from "../src/sdk/teaching/scenes.ts";
+import { findUnreachableMoves } from "./pages/illustrations.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { expectLegible, expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
@@ -166,6 +167,7 @@ for (const lesson of LESSONS) {
           await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
           await page.evaluate(() => window.netsplit.ready);
           await expectLegibleBeat(page, `the start of exercise ${s + 1} on a ${screen}`);
+          if (turn.shows) expect.soft(await findUnreachableMoves(page, turn)).toEqual([]);
           const wrong = turn.hints.find(({ type, tries }) => type !== "reject" && tries[0]);
           if (wrong && screen === "phone") {
             await reader.attempt(wrong.tries[0]!, turn.ends);

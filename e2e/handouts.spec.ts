@@ -26,7 +26,7 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   // A step shows the canvas, or else close-ups in its place.
   for (const one of await pictures(page).all()) {
     const canvas = one.locator("[data-canvas] > svg", { hasText: "Alice" });
-    const instead = one.locator("[data-close-up]:not([data-board] *)");
+    const instead = one.locator(":is([data-close-up], [data-illustration]):not([data-board] *)");
     await expect(canvas.or(instead).first()).toBeAttached();
   }
   const stage = picture(page, "2.2").locator("[inert] > div");

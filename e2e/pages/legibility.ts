@@ -1,6 +1,7 @@
 /** Asserts that all the text on the canvas can be read. */
 import { expect, type Page } from "@playwright/test";
 import { measureDrawing } from "./drawing.ts";
+import { findIllustrationProblems } from "./illustrations.ts";
 
 export const SCREENS = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 /** A system with more nodes than this is drawn as dots. */
@@ -51,9 +52,12 @@ function findCloseUpProblems(page: Page): Promise<string[]> {
   }, MIN_FONT);
 }
 
-/** Fails the test, without ending it, if a close-up is too large for its place or has a broken picture. */
+/** Fails the test, without ending it, if a close-up or an illustration is hard to read or has a broken picture. */
 export async function expectLegibleCloseUps(page: Page, where: string): Promise<void> {
   await expect
-    .soft(async () => expect(await findCloseUpProblems(page)).toEqual([]), where)
+    .soft(async () => {
+      expect(await findCloseUpProblems(page)).toEqual([]);
+      expect(await findIllustrationProblems(page)).toEqual([]);
+    }, where)
     .toPass({ timeout: 10_000, intervals: [50, 100, 250] });
 }

@@ -269,6 +269,7 @@ export type {
   TreeBlock,
   Waterfall,
 } from "./view/figure.ts";
+export type { Illustration } from "./view/illustration.ts";
 export type { Bar, Bars, Card, CardRow, Cards, Token } from "./view/close-up.ts";
 export { mapLayout, type City } from "./view/cities.ts";
 export type { ClockCorrection, StoredRow, Tape, ThreadPool } from "./view/parts.ts";

@@ -296,6 +296,27 @@ export const LAYERS = [
     packages: "any",
     except: [...REACT, "zustand", "xstate"],
   },
+  // This test draws every illustration from real runs.
+  {
+    name: "illustration test",
+    files: /^ui\/illustrations\/[^/]+\.test\.tsx$/,
+    imports: [...FRAMEWORK, "catalog", "lesson tests", "illustration kit", "messages", "lesson"],
+    packages: REACT,
+  },
+  {
+    name: "illustration kit",
+    files: /^ui\/illustrations\/kit\//,
+    imports: ["messages", "canvas"],
+    packages: ["react"],
+  },
+  // A drawing gets its facts from the worker, so it needs only their types.
+  {
+    name: "illustration",
+    files: /^ui\/illustrations\//,
+    imports: ["illustration kit"],
+    types: ["protocol", "lesson"],
+    packages: ["react"],
+  },
   {
     name: "components",
     files: /^ui\/components\//,
@@ -316,6 +337,7 @@ export const LAYERS = [
       "design",
       "workshop content",
       "playground",
+      "illustration kit",
       "store",
       "components",
     ],

@@ -59,6 +59,7 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     { name: "components", test: (id) => COMPONENTS.includes(id) },
     { name: "page", test: (id) => id === MAIN },
     { name: "canvas", test: (id) => id === CANVAS },
+    { name: "illustration-kit", test: /\/src\/ui\/illustrations\/kit\// },
     { name: "offline", test: (id) => id === source("ui/features/offline/start-offline.ts") },
   ];
   return list.map((group, i) => ({ ...group, priority: list.length - i }));

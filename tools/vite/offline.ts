@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { Plugin, Rolldown } from "vite";
 import { isHashed, SITE_FILES, type SiteFiles } from "../../src/loading/site-files.ts";
 import {
+  chunksOf,
   chunkWith,
   contentsOf,
   digest,
@@ -21,6 +22,7 @@ import { standaloneScript } from "./standalone-script.ts";
 const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
   "ui/features/scenes/figures/Diagram.tsx",
+  "ui/features/scenes/figures/Illustrated.tsx",
   "ui/features/scenes/Turn.tsx",
   "ui/store/role-player.ts",
   "sdk/teaching/attempt.ts",
@@ -132,12 +134,29 @@ function offlineFiles(bundle: Rolldown.OutputBundle): Map<string, string | Uint8
   return new Map([...built, ...copied].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Returns the path of every emblem that a chunk of simulation code could name. The paths that don't exist are harmless. */
+/** Returns the path of every emblem that a drawing or a chunk of simulation code could name. The paths that don't exist are harmless. */
 export function emblemsNamedBy(file?: EmittedFile & { readonly code?: string }): string[] {
-  if (!file?.moduleIds?.some((id) => /[\\/]src[\\/](protocols|lessons[\\/].*scenario)/.test(id)))
+  if (
+    !file?.moduleIds?.some((id) =>
+      /[\\/]src[\\/](protocols|lessons[\\/].*scenario|ui[\\/]illustrations)/.test(id),
+    )
+  )
     return [];
   const words = [...(file.code ?? "").matchAll(/(?<=["'`])[a-z\d-]+(?=["'`])/g)].map(String);
   return [...new Set(words)].map((name) => `emblems/${name}.svg`);
+}
+
+/** Returns the chunk of every drawing that a chunk of simulation code names as an illustration. */
+export function drawingsNamedBy(
+  file: (EmittedFile & { readonly code?: string }) | undefined,
+  drawings: ReadonlyMap<string, string>,
+): string[] {
+  if (!file?.moduleIds?.some((id) => /[\\/]src[\\/](protocols|lessons[\\/].*scenario)/.test(id)))
+    return [];
+  const names = [...(file.code ?? "").matchAll(/(?<=["'`])[a-z\d-]+\/[a-z\d-]+(?=["'`])/g)].map(
+    String,
+  );
+  return [...new Set(names)].flatMap((name) => drawings.get(name) ?? []);
 }
 
 function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
@@ -150,8 +169,17 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
   const practice = chunkWith(bundle, PRACTICE.page);
   const lab = chunkWith(bundle, LAB.page);
   const engine = [...contents.keys()].filter((path) => path.endsWith(".lzma"));
+  const drawings = new Map(
+    chunksOf(bundle).flatMap(({ moduleIds, fileName }) =>
+      moduleIds.flatMap((id) => {
+        const name = /\/src\/ui\/illustrations\/([^/]+\/[^/]+)\.tsx$/.exec(id)?.[1];
+        return name === undefined ? [] : [[name, fileName] as const];
+      }),
+    ),
+  );
   const needs = (path: string): number[] => [
     ...indexesOf([...directImports(bundle, path), ...emblemsNamedBy(bundle[path])]),
+    ...indexesOf(drawingsNamedBy(bundle[path], drawings)),
     ...(path === lab ? parts(LAB.parts) : []),
     ...(path === practice ? parts(PRACTICE.parts) : []),
     ...(path === workshop ? [...parts(WORKSHOP.parts), ...indexesOf(engine)] : []),

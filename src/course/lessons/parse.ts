@@ -228,7 +228,7 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
   const goals: TaskEvent[] = [];
   const never: TaskEvent[] = [];
   const where: string[] = [];
-  let figures: Pick<Exercise, "figures"> = {};
+  let figures: Pick<Exercise, "figures" | "shows"> = {};
   let timers: Exercise["timers"] = [];
   let requests: Exercise["requests"];
   const choices: NonNullable<Exercise["choices"]>[number][] = [];
@@ -246,7 +246,9 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
     timers: (rest, at) => void (timers = parseTimers(rest, at)),
     requests: (rest, at) => void (requests = parseRequests(rest, at)),
     ...drawing.handlers,
-    figure: (rest) => void (figures = { figures: rest.split(" ") }),
+    figure: (rest) =>
+      void (figures = { ...figures, figures: rest === "none" ? [] : rest.split(" ") }),
+    show: (rest) => void (figures = { ...figures, shows: rest === "stage" ? null : rest }),
     run: (name, at) => void (script = runNamed(name, at, runs)),
     opens: (rest, at) => void (opens = duration(rest, at)),
     tools: (rest) => void (tools = rest.split(/,\s*/)),

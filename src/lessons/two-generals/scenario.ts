@@ -2,14 +2,10 @@
 import { lesson, MILLISECOND, DEFAULT_FAULTS, formatSpan, numberOf } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/two-generals/text.ts";
-import {
-  contradiction,
-  ladder,
-  messengers,
-  proofSteps,
-  views,
-} from "../../protocols/two-generals/close-ups.ts";
-import { battle, lastNights, tally } from "../../protocols/two-generals/metrics.ts";
+import { ladder } from "../../protocols/two-generals/close-ups.ts";
+import { proofSteps } from "../../protocols/two-generals/proof.ts";
+import { valley } from "../../protocols/two-generals/valley.ts";
+import { lastNights, tally } from "../../protocols/two-generals/metrics.ts";
 import {
   allArrive,
   coordinatedAttack,
@@ -42,16 +38,7 @@ export const scenario = lesson({
   rules,
   monitors: [coordinatedAttack, onlyTheLast, allArrive],
   // Only three nights fit in the lab on a phone.
-  metrics: [
-    tally,
-    lastNights("recent", 3),
-    battle,
-    ladder,
-    views,
-    ...proofSteps,
-    contradiction,
-    messengers,
-  ],
+  metrics: [tally, lastNights("recent", 3), valley, ladder, ...proofSteps],
   faults: { ...DEFAULT_FAULTS, drift: 0 },
   presets: [
     {
@@ -83,18 +70,8 @@ export const scenario = lesson({
     marched: "at play",
     "Victory!": "Whee!",
     "wiped out": "Thump!",
-    army: "morning",
-    "The city": "The park",
     "It takes both armies": "It takes two",
-    falls: "fun",
-    holds: "no fun",
     captured: "stuck",
-    "emblem castle": "playground-slide",
-    "emblem fire": "playground-slide",
-    "emblem tent": "house",
-    "emblem trophy": "partying-face",
-    "emblem skull": "crying-face",
-    "emblem person-running": "envelope",
     "Acknowledgments (k)": "Answer planes",
   },
   board: { figure: "recent", side: "below" },

@@ -15,7 +15,6 @@ import {
   type TableRow,
   type World,
   type Micros,
-  type NodeId,
   type StepView,
 } from "#sdk";
 import type { logEvents } from "./text.ts";
@@ -118,47 +117,6 @@ export const lastNights = (id: string, shown: number, draw = tableOf) =>
     read: () => [],
     figure: ({ nights }, world) => (nights.length === 0 ? null : draw(nights, world)),
   });
-
-interface Battle extends Dawn {
-  /** Who attacked at the latest dawn. The list is cleared when the next plan is sent. */
-  readonly attackers: readonly NodeId[];
-}
-
-/** Draws the city between the two armies, with the result of the battle. */
-export const battle = defineMetric<Battle>({
-  id: "battle",
-  start: () => ({ ...BEFORE_DAWN, attackers: [] }),
-  on: {
-    log: {
-      planned: (state) => ({ ...state, attackers: [] }),
-      ...atDawn<Battle, never>((state, { attackers }) => ({ ...state, attackers })),
-    },
-  },
-  read: () => [],
-  figure({ attackers }, { nodes }) {
-    const isWon = attackers.length === nodes.length;
-    const [left, right] = nodes.map(({ spec: { id } }): Card => {
-      const title = `${id}’s army`;
-      if (!attackers.includes(id)) return { title, emblem: "tent", stamp: "in camp" };
-      return isWon
-        ? { title, emblem: "trophy", severity: "good", stamp: "Victory!" }
-        : { title, emblem: "skull", severity: "bad", stamp: "wiped out" };
-    }) as [Card, Card];
-    const [fromLeft, fromRight] = nodes.map(({ spec }) => attackers.includes(spec.id));
-    const city: Card = {
-      title: "The city",
-      emblem: isWon ? "fire" : "castle",
-      tone: "candidate",
-      link: { sign: fromLeft ? "to" : "vs." },
-      ...(attackers.length > 0 && { stamp: isWon ? "falls" : "holds" }),
-    };
-    return {
-      type: "cards",
-      title: "It takes both armies",
-      rows: [{ cards: [left, city, { ...right, link: { sign: fromRight ? "from" : "vs." } }] }],
-    };
-  },
-});
 
 /** The nights under one setting. Nights that the formula doesn't cover are counted separately. */
 export interface Tried extends Probabilities {

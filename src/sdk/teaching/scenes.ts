@@ -341,6 +341,8 @@ export interface Exercise extends Task {
   readonly flags?: readonly string[];
   /** The explanation shown after the learner solves it. */
   readonly done: Html;
+  /** The figure to show instead of the canvas, or null for the canvas. By default, it depends on the tools. */
+  readonly shows?: string | null;
   /** The figures to show next to the exercise. Defaults to the scene's main figure (`shows`). */
   readonly figures?: readonly string[];
 }

@@ -6,6 +6,7 @@
 import type { NodeId } from "../../sim/behavior.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { Bars, Cards } from "./close-up.ts";
+import type { Illustration } from "./illustration.ts";
 import type { Severity } from "./parts.ts";
 import type { Tone } from "./view.ts";
 
@@ -15,6 +16,7 @@ export type Figure =
   | Table
   | Cards
   | Bars
+  | Illustration
   | Timelines
   | Intervals
   | Spacetime

@@ -68,6 +68,23 @@ export interface TermColor {
   readonly edge: string;
 }
 
+/** The colors of people and animals, which are the same in both themes. */
+export const CHARACTER_COLORS: Pick<Palette, "skin" | "hair" | "face" | "coats"> = {
+  skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644", "#a8704a", "#f6d3b6", "#f0cfae", "#cf9566"],
+  hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d", "#26201f", "#a8482a", "#e3bb5e", "#4a3226"],
+  face: "#222222",
+  coats: {
+    brown: "#a9744f",
+    tan: "#cfa36b",
+    cream: "#fbf3e4",
+    gray: "#aab0b8",
+    orange: "#ee9440",
+    yellow: "#f7d95c",
+    green: "#7cc36a",
+    pink: "#f4b3bd",
+  },
+};
+
 const TONES: Readonly<Record<Tone, string>> = {
   // The page's `--leader` is dark enough for text, which makes it brown as a fill or a line.
   leader: "--term-2",
@@ -118,19 +135,7 @@ export function readPalette(element: HTMLElement, dark: boolean): Palette {
     shadow: mix(paper, "#000", dark ? 0.45 : 0.09),
     good: read("--holds"),
     warning: read("--leader"),
-    skin: ["#f2c9a5", "#b9794f", "#e0a87c", "#9a6644", "#a8704a", "#f6d3b6", "#f0cfae", "#cf9566"],
-    hair: ["#5a3825", "#2b2826", "#b5651d", "#34343d", "#26201f", "#a8482a", "#e3bb5e", "#4a3226"],
-    face: "#222222",
-    coats: {
-      brown: "#a9744f",
-      tan: "#cfa36b",
-      cream: "#fbf3e4",
-      gray: "#aab0b8",
-      orange: "#ee9440",
-      yellow: "#f7d95c",
-      green: "#7cc36a",
-      pink: "#f4b3bd",
-    },
+    ...CHARACTER_COLORS,
     surface,
     raised: read("--raised"),
     line,

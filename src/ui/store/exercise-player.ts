@@ -134,8 +134,10 @@ export class ExercisePlayer {
     if (!isCurrent()) return;
     const { shows, board, flags } = lesson!.scenes[scene]!;
     // Some scenes show a figure in place of the canvas. If the exercise requires clicking the canvas, move that figure
-    // to the side.
-    const beside = task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
+    // to the side, unless the exercise says what to show.
+    const beside =
+      task.shows === undefined &&
+      task.tools.some((tool) => !OFF_CANVAS_TOOLS.has(tool.split(" ")[0]!));
     const { time: began, rows, branches } = lab.live.getState();
     const setup = branches.find(({ current }) => current)?.interventions ?? [];
     const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
@@ -154,7 +156,7 @@ export class ExercisePlayer {
           showsConditions: task.tools.includes("latency"),
         },
         light: null,
-        shows: beside ? null : shows,
+        shows: beside ? null : task.shows === undefined ? shows : task.shows,
         board: task.board === undefined ? board : task.board,
         flags: task.flags ?? flags,
         figures: task.figures ?? (beside && shows !== null ? [shows] : []),

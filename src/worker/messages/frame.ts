@@ -31,6 +31,7 @@ export type {
   Waterfall,
 } from "../../sdk/view/figure.ts";
 export type { Bars, Card, CardLink, Cards, Token } from "../../sdk/view/close-up.ts";
+export type { Illustration } from "../../sdk/view/illustration.ts";
 export type { Animal, Face } from "../../sdk/view/faces.ts";
 export type {
   Body,

@@ -90,7 +90,7 @@ export function drawCharacter(
   });
   pen.at({ x: body.x + head.x, y: body.y + head.y }, head.scale, () => {
     const mood: Mood = asleep ? "asleep" : "happy";
-    if (face !== "girl" && face !== "boy") return drawAnimal(pen, ANIMALS[face], asleep);
+    if (face !== "girl" && face !== "boy") return drawAnimalHead(pen, face, asleep);
     pen.at({ x: 0, y: 22 }, 0.95, () => drawHead(pen, lookOf(name, face)!, mood));
   });
   // On an empty sign, the name moves down, away from the badge. On a small one, that's also below the head.
@@ -116,7 +116,9 @@ export function drawCharacter(
   });
 }
 
-function drawAnimal(pen: Pen, features: Features, asleep: boolean): void {
+/** Draws an animal's head, which has a radius of 20, around the origin. */
+export function drawAnimalHead(pen: Pen, animal: Animal, asleep: boolean): void {
+  const features = ANIMALS[animal];
   const { coats, edge, face } = pen.palette;
   const { ears, mouth, eyes, horns, whiskers } = features;
   const fur = { fill: coats[features.coat], stroke: edge };

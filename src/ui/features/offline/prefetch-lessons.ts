@@ -40,7 +40,8 @@ async function prefetch(lab: Lab, lesson: string, prepareCanvas: PrepareCanvas):
   const rest = withImports(site, [...(site.lessons[lesson] ?? []), ...site.lessonParts]);
   await keepTrying(() => keep([...new Set([...opening, ...rest])]));
   const emblems = opening.flatMap((path) => /^emblems\/(.+)\.svg$/.exec(path)?.[1] ?? []);
-  await preloadFigures();
+  await preloadFigures(lesson);
+  await preloadFigures(next);
   await prepareCanvas(emblems);
   performance.mark("netsplit:prefetched");
 }

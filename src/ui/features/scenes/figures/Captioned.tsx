@@ -1,4 +1,4 @@
-import type { Figure } from "../../../../worker/messages/frame.ts";
+import type { Figure, Illustration } from "../../../../worker/messages/frame.ts";
 import { ChildWords } from "../../../components/ChildWords.tsx";
 import { lazy } from "../../../components/lazy.tsx";
 import { BarChart } from "./BarChart.tsx";
@@ -9,7 +9,7 @@ import { isCanvasFigure, type CanvasFigure } from "./canvas-figure.ts";
 
 const Diagram = lazy(() => import("./Diagram.tsx").then((file) => ({ default: file.Diagram })));
 
-/** Shows a figure with its title. Renders nothing for a figure that is drawn on the canvas. */
+/** Shows a figure with its title. Renders nothing for an illustration, or for a figure that is drawn on the canvas. */
 export function Captioned({
   figure,
   className,
@@ -17,7 +17,7 @@ export function Captioned({
   readonly figure: Figure | null;
   readonly className: string | undefined;
 }) {
-  return figure === null || isCanvasFigure(figure) ? null : (
+  return figure === null || isCanvasFigure(figure) || figure.type === "illustration" ? null : (
     <figure className={className}>
       <ChildWords>
         <figcaption>{figure.title}</figcaption>
@@ -31,7 +31,7 @@ export function Captioned({
   );
 }
 
-function renderFigure(figure: Exclude<Figure, CanvasFigure>) {
+function renderFigure(figure: Exclude<Figure, CanvasFigure | Illustration>) {
   switch (figure.type) {
     case "table":
       return <Cells figure={figure} />;

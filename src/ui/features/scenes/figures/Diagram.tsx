@@ -9,7 +9,10 @@ import { Spacetime } from "./Spacetime.tsx";
 import { Spans } from "./Spans.tsx";
 import type { CanvasFigure } from "./canvas-figure.ts";
 
-type DiagramFigure = Exclude<Figure, CanvasFigure | { readonly type: "table" | "cards" | "bars" }>;
+type DiagramFigure = Exclude<
+  Figure,
+  CanvasFigure | { readonly type: "table" | "cards" | "bars" | "illustration" }
+>;
 
 /** Draws the less common types of figure, which load separately from tables and close-ups. */
 export function Diagram({ figure }: { readonly figure: DiagramFigure }) {

@@ -6,8 +6,11 @@ const NamedFigure = lazy(() =>
   import("./NamedFigure.tsx").then((file) => ({ default: file.NamedFigure })),
 );
 
-/** Loads the code that draws figures. Rejects if it's lost. */
-export const preloadFigures = (): Promise<void> => NamedFigure.fetch();
+/** Loads the code that draws a lesson's figures. Rejects if it's lost. */
+export async function preloadFigures(lesson: string): Promise<void> {
+  await NamedFigure.fetch();
+  await (await import("./NamedFigure.tsx")).preloadIllustrations(lesson);
+}
 
 /** Shows a figure once the code that draws figures has loaded. */
 export function LazyFigure(props: NamedFigureProps) {

@@ -1,0 +1,131 @@
+/** Checks the illustrations on a page, as the browser has laid them out. */
+import type { Page } from "@playwright/test";
+import type { Exercise } from "../../src/sdk/teaching/scenes.ts";
+
+/** Returns a sentence for each text that is under 13 px, cut off, overlapped, covered, or crossed by a line. */
+export function findIllustrationProblems(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const intersect = (a: DOMRect, b: DOMRect): boolean =>
+      a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+    const opacityOf = (element: Element | null): number =>
+      element instanceof SVGElement
+        ? Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement)
+        : 1;
+    const pictures = [...document.querySelectorAll<SVGSVGElement>("svg[data-illustration]")];
+    const problems = pictures
+      .filter((picture) => picture.checkVisibility())
+      .flatMap((picture) => {
+        const frame = picture.getBoundingClientRect();
+        const parts = [
+          ...picture.querySelectorAll<SVGGraphicsElement>(
+            "text, image, rect, circle, ellipse, path, line, polyline, polygon",
+          ),
+        ]
+          .filter(
+            (element) =>
+              !element.closest("defs, clipPath, mask, pattern") && opacityOf(element) > 0.2,
+          )
+          .map((element, order) => ({
+            element,
+            order,
+            box: element.getBoundingClientRect(),
+            style: getComputedStyle(element),
+          }));
+        const texts = parts
+          .filter(({ element }) => element.tagName === "text" && element.textContent.trim() !== "")
+          .map((part) => {
+            const { a, b } = part.element.getScreenCTM()!;
+            const size = Number.parseFloat(part.style.fontSize) * Math.hypot(a, b);
+            // A line of text has blank space above and below its letters.
+            const { x, y, width, height } = part.box;
+            const ink = new DOMRect(x + 1, y + 0.24 * height, width - 2, 0.56 * height);
+            return { ...part, size, ink, name: `“${part.element.textContent}”` };
+          });
+        const touch = ({ element, style, box }: (typeof parts)[number], point: DOMPoint) => {
+          if (!(element instanceof SVGGeometryElement))
+            return intersect(box, new DOMRect(point.x, point.y, 0.1, 0.1)) ? "fill" : null;
+          const local = point.matrixTransform(element.getScreenCTM()!.inverse());
+          // A wide stroke, such as a road, is a background.
+          if (style.stroke !== "none" && element.isPointInStroke(local))
+            return Number.parseFloat(style.strokeWidth) < 14 ? "line" : "fill";
+          return style.fill !== "none" &&
+            Number(style.fillOpacity) > 0.2 &&
+            element.isPointInFill(local)
+            ? "fill"
+            : null;
+        };
+        const found = texts.flatMap(({ ink, size, name, order }) => {
+          const padded = new DOMRect(ink.x - 8, ink.y - 8, ink.width + 16, ink.height + 16);
+          const near = parts.filter(
+            (part) => part.element.tagName !== "text" && intersect(padded, part.box),
+          );
+          const culprits: string[] = [];
+          for (let x = ink.left; x < ink.right; x += 3)
+            for (const y of [ink.top + 1, ink.top + ink.height / 2, ink.bottom - 1]) {
+              const point = new DOMPoint(x, y);
+              const top = near.findLast((part) => touch(part, point));
+              if (top && top.order > order) culprits.push("covered");
+              else if (top && touch(top, point) === "line") culprits.push("crossed by a line");
+            }
+          const isInside =
+            ink.left >= frame.left &&
+            ink.right <= frame.right &&
+            ink.top >= frame.top &&
+            ink.bottom <= frame.bottom;
+          return [
+            ...(Math.round(size) < 13 ? [`the font is ${Math.round(size)} px`] : []),
+            ...(isInside ? [] : [`${name} is cut off`]),
+            ...culprits.slice(0, 1).map((what) => `${name} is ${what}`),
+            ...texts
+              .filter((other) => other.order > order && intersect(ink, other.ink))
+              .map((other) => `${name} overlaps ${other.name}`),
+          ];
+        });
+        if (/NaN|undefined|\[object/.test(picture.outerHTML)) found.push("a value is missing");
+        return found.map((problem) => `${picture.dataset["illustration"]}: ${problem}`);
+      });
+    return [...new Set(problems)];
+  });
+}
+
+/** The moves that the learner makes beside the picture. */
+const IN_PANE = /^(client|lie|rule|set) /;
+const ON_NODE = /^(?:crash|restart|pause|resume|fire) (\S+)/;
+const ON_LINK = /^(?:cut|heal|stall) ([^\s>-]+)[>-](\S+)$/;
+
+/**
+ * Returns a sentence for each move in the open exercise's solution that its illustration has no button for. A move on a
+ * message counts only if it's the first one, and the run is put back at its start after checking it.
+ */
+export async function findUnreachableMoves(
+  page: Page,
+  { solution, opens }: Exercise,
+): Promise<string[]> {
+  const has = async (selector: string) => (await page.locator(`#stage ${selector}`).count()) > 0;
+  const missing: string[] = [];
+  for (const [i, step] of solution.entries()) {
+    const [, amount, unit, move = step] = /^at ([\d.]+)(m?s) (.+)$/.exec(step) ?? [];
+    if (IN_PANE.test(move)) continue;
+    const [, node] = ON_NODE.exec(move) ?? [];
+    const [, a, b] = ON_LINK.exec(move) ?? [];
+    let isReachable = false;
+    if (node) isReachable = await has(`[data-subject="node ${node}"]`);
+    else if (a)
+      isReachable = await has(
+        `:is([data-subject="link ${a} ${b}"], [data-subject="link ${b} ${a}"])`,
+      );
+    else if (/^(drop|deliver|duplicate) /.test(move)) {
+      if (i > 0) continue;
+      const time = amount ? Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) : opens;
+      await page.evaluate((to) => window.netsplit.seek(to), time);
+      const button = page.locator('#stage [data-subject^="message"][role=button]').first();
+      isReachable = await button.waitFor({ state: "attached", timeout: 5_000 }).then(
+        () => true,
+        () => false,
+      );
+      await page.evaluate((to) => window.netsplit.seek(to), opens);
+    }
+    if (!isReachable) missing.push(`the picture has no way to “${move}”`);
+  }
+  return missing;
+}

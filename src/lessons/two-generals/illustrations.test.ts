@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("Bob marches alone after his ack is captured", () => {
+  expect(figureOf(play(scenario, "2-the-confirmation-is-lost.txt", 2.6), "valley")).toMatchObject({
+    facts: { attackers: ["g2"], captures: [{ number: 1 }] },
+  });
+});
+
+test("a new night clears the road and the battlefield", () => {
+  expect(figureOf(play(scenario, "4-four-nights.txt", 5.01), "valley")).toMatchObject({
+    facts: { night: 3, attackers: null, captures: [] },
+  });
+});
+
+test("the chain of nights forces Bob to attack without a plan", () => {
+  const both = [true, true];
+  expect(figureOf(play(scenario, "4-four-nights.txt", 8.6), "contradiction")).toMatchObject({
+    facts: {
+      nights: [
+        { sameFor: null, attacks: both },
+        { sameFor: 0, attacks: both },
+        { sameFor: 1, attacks: both },
+        { sameFor: 0, attacks: both },
+        { night: null, sameFor: 1, attacks: [false, true] },
+      ],
+    },
+  });
+});

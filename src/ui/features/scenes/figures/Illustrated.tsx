@@ -1,0 +1,115 @@
+import { createElement, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import type { Illustration } from "../../../../worker/messages/frame.ts";
+import { usePage } from "../../../components/lab-context.ts";
+import { lazy } from "../../../components/lazy.tsx";
+import {
+  SurroundingsContext,
+  type Drawing,
+  type Size,
+} from "../../../illustrations/kit/drawing.ts";
+import type { Run } from "../../../store/run.ts";
+import { drawingLoaders } from "./drawings.ts";
+import styles from "./Illustrated.module.css";
+import { fitSize } from "./illustration-size.ts";
+import { travelersOf } from "./travelers.ts";
+import { usePageSurroundings } from "./use-surroundings.ts";
+
+interface IllustratedProps {
+  readonly figure: Illustration;
+  readonly run: Run;
+}
+
+const components = new Map(
+  [...drawingLoaders].map(([name, load]) => [
+    name,
+    lazy(async () => {
+      const drawing = await load();
+      return { default: (props: IllustratedProps) => <Frame drawing={drawing} {...props} /> };
+    }),
+  ]),
+);
+
+/** Loads the drawings in a lesson's folder. Rejects if one is lost. */
+export async function preloadDrawings(lesson: string): Promise<void> {
+  const own = [...components].filter(([name]) => name.startsWith(`${lesson}/`));
+  await Promise.all(own.map(([, component]) => component.fetch()));
+}
+
+/** Shows an illustration with its title. It suspends until the drawing has loaded, and throws if there is none. */
+export function Illustrated(props: IllustratedProps): ReactNode {
+  const component = components.get(props.figure.name);
+  if (!component) throw new Error(`There is no illustration named “${props.figure.name}.”`);
+  return createElement(component, props);
+}
+
+function Frame({
+  drawing,
+  figure,
+  run,
+}: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
+  const [ref, room] = useRoom();
+  const [surroundings, deciding] = usePageSurroundings(run);
+  const since = usePage((page) => page.staged?.since) ?? run.time;
+  const { size, scale } = fitSize(drawing.sizes, room);
+  const [width, height] = size;
+  const { facts } = figure;
+  const props = {
+    facts,
+    width,
+    height,
+    time: run.time,
+    messages: travelersOf(run, since),
+    deciding,
+  };
+  return (
+    <figure ref={ref} className={styles.figure}>
+      <figcaption>{figure.title}</figcaption>
+      <svg
+        // Another size has other coordinates, so its parts shouldn't glide there.
+        key={size.join()}
+        data-illustration={figure.name}
+        role="group"
+        aria-label={drawing.describe(props)}
+        viewBox={`0 0 ${width} ${height}`}
+        width={Math.floor(width * scale)}
+        height={Math.floor(height * scale)}
+      >
+        <SurroundingsContext value={surroundings}>
+          <drawing.Picture {...props} />
+        </SurroundingsContext>
+      </svg>
+    </figure>
+  );
+}
+
+/** Away from the stage, a picture gets at most this fraction of the window's height. */
+const PANE_SHARE = 0.36;
+
+/** Measures the room that the picture has, in CSS pixels, without the title and the margins. */
+function useRoom() {
+  const ref = useRef<HTMLElement>(null);
+  const [room, setRoom] = useState<Size>([0, 0]);
+  useLayoutEffect(() => {
+    const figure = ref.current!;
+    const title = figure.querySelector("figcaption")!;
+    const box = figure.closest<HTMLElement>("[data-key-figure]");
+    const update = (): void => {
+      const style = getComputedStyle(figure);
+      const sum = (...lengths: string[]) =>
+        lengths.reduce((total, one) => total + parseFloat(one), 0);
+      // A box that grows with its content, as on a phone, has only a limit.
+      const tallest = box
+        ? parseFloat(getComputedStyle(box).maxHeight) - 2 || box.clientHeight
+        : PANE_SHARE * innerHeight;
+      setRoom([
+        figure.clientWidth - sum(style.paddingLeft, style.paddingRight),
+        tallest - title.offsetHeight - sum(style.paddingTop, style.paddingBottom, style.rowGap),
+      ]);
+    };
+    update();
+    const observer = new ResizeObserver(update);
+    for (const element of [figure, title, box]) if (element) observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [ref, room] as const;
+}

@@ -1,0 +1,89 @@
+/** Connects an illustration to the page: its display names, its run, and the open exercise or role-play. */
+import { useContext, useEffect, useReducer } from "react";
+import { useStore } from "zustand";
+import { namesAt } from "../../../../worker/messages/names.ts";
+import { siteUrl } from "../../../components/address.ts";
+import { useLab, usePage } from "../../../components/lab-context.ts";
+import { NamesContext } from "../../../components/names-context.ts";
+import type { Subject, Surroundings } from "../../../illustrations/kit/drawing.ts";
+import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
+import { isCut } from "../../../store/scripts.ts";
+import type { Run } from "../../../store/run.ts";
+import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
+import { useLessonPlayer } from "../use-lesson-player.ts";
+
+let ruler: CanvasRenderingContext2D | undefined;
+let family = "";
+
+function measureText(text: string, size: number, weight: number): number {
+  ruler ??= document.createElement("canvas").getContext("2d")!;
+  family ||= getComputedStyle(document.body).fontFamily;
+  const font = `${weight} ${size}px ${family}`;
+  if (ruler.font !== font) ruler.font = font;
+  return ruler.measureText(text).width;
+}
+
+/** Renders the component again when a font has loaded, because text then has other widths. */
+function useFontChanges(): void {
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    document.fonts.addEventListener("loadingdone", rerender);
+    return () => document.fonts.removeEventListener("loadingdone", rerender);
+  }, []);
+}
+
+/** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
+export function usePageSurroundings(run: Run): [Surroundings, deciding: string | null] {
+  useFontChanges();
+  const rename = useContext(NamesContext);
+  const manifest = usePage((page) => page.manifest);
+  const level = usePage((page) => page.level);
+  const staged = usePage((page) => page.staged);
+  const lab = useLab();
+  const player = useLessonPlayer();
+  const { lesson, scene, role, settled } = useStore(player.state);
+  const rolePlay = role ? lesson?.scenes[scene]?.rolePlay : undefined;
+  const isAsking = player.role?.isAsking === true;
+  const offered = isAsking && settled ? (rolePlay?.decisions[role!.decision]?.choices ?? []) : [];
+  const names = namesAt(manifest, level);
+  const isForChild = level === "five";
+  const you = rolePlay?.you ?? null;
+  const nodes = withWrongAnswers(
+    run.nodes,
+    wrongAnswersIn(run, staged ? (staged.flags ?? []) : null),
+  );
+  const actionOn = (subject: Subject): ReturnType<Surroundings["actionOn"]> => {
+    const label = subject.type === "choice" ? subject.label : subject.type === "node" && subject.id;
+    const choice = offered.findIndex(({ text }) => text === label);
+    if (label && choice >= 0 && !role!.tried.at(-1)!.includes(choice))
+      return { label: `Choose ${label}`, run: () => void player.role!.choose(choice) };
+    const { playing } = player.exercise;
+    // Beside the canvas, a picture isn't the place for moves.
+    if (!playing || subject.type === "choice" || !staged?.shows) return null;
+    const moves = describeMoves(movesFor(subject, run, playing));
+    if (moves === null) return null;
+    const name =
+      subject.type === "link"
+        ? `Link from ${subject.from} to ${subject.to}`
+        : subject.type === "node"
+          ? subject.id
+          : `Message ${run.packets.get(subject.id)?.view.label}`;
+    return {
+      label: `${name}: ${moves}`,
+      run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
+    };
+  };
+  const surroundings: Surroundings = {
+    measure: (text, size, weight = 680) => measureText(rename(text), size, weight),
+    nameOf: (id) => names?.nameOf(id) ?? id,
+    faceOf: (id) => names?.faceOf?.(id),
+    nodeOf: (id) => nodes.get(id),
+    emblemUrl: (name) =>
+      siteUrl(`emblems/${(isForChild && manifest?.childNames?.[`emblem ${name}`]) || name}.svg`),
+    isForChild,
+    you,
+    isCut: (from, to) => isCut(run, from, to),
+    actionOn,
+  };
+  return [surroundings, isAsking ? you : null];
+}

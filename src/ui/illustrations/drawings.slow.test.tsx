@@ -1,0 +1,107 @@
+/** Draws every illustration at every size, at many moments of its lesson's runs and of a run with faults. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import type { Illustration, LessonScenario } from "#sdk";
+import { play } from "../../lessons/testing/play.ts";
+import { readFigures } from "../../sdk/view/read-metrics.ts";
+import type { Run } from "../../sim/run.ts";
+import { SurroundingsContext, type Drawing, type Surroundings } from "./kit/drawing.ts";
+
+const scenarios = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
+  import: "scenario",
+});
+const drawings = import.meta.glob<Drawing<unknown>>(["./*/*.tsx", "!./kit/*"], {
+  import: "default",
+});
+const folders = readdirSync("src/ui/illustrations").filter((name) =>
+  existsSync(`src/lessons/${name}/runs`),
+);
+
+/** The moments to draw, as fractions of a run. */
+const MOMENTS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 1];
+/** Long runs are cut off here, in simulated µs. */
+const LONGEST = 12_000_000;
+
+const surroundingsFor = (isForChild: boolean): Surroundings => ({
+  measure: (text, size) => 0.55 * size * text.length,
+  nameOf: (id) => id,
+  faceOf: () => (isForChild ? "owl" : undefined),
+  nodeOf: () => undefined,
+  isCut: () => isForChild,
+  actionOn: () => null,
+  emblemUrl(name) {
+    expect(existsSync(`public/emblems/${name}.svg`), `the emblem “${name}”`).toBe(true);
+    return name;
+  },
+  isForChild,
+  you: null,
+});
+
+async function expectToDraw(
+  { name, facts }: Illustration,
+  time: number,
+  where: string,
+  isForChild: boolean,
+): Promise<void> {
+  const drawing = await drawings[`./${name}.tsx`]?.();
+  if (!drawing) throw new Error(`There is no drawing named “${name}.”`);
+  for (const [width, height] of drawing.sizes) {
+    const props = { facts, width, height, time, messages: [], deciding: null };
+    const markup = renderToStaticMarkup(
+      <SurroundingsContext value={surroundingsFor(isForChild)}>
+        <svg aria-label={drawing.describe(props)}>
+          <drawing.Picture {...props} />
+        </svg>
+      </SurroundingsContext>,
+    );
+    const at = markup.search(/NaN|undefined|Infinity|\[object|(width|height| r)="-\d/);
+    const broken = at < 0 ? undefined : markup.slice(Math.max(0, at - 60), at + 20);
+    expect(broken, `${name}, ${width} wide, in ${where}`).toBeUndefined();
+  }
+}
+
+/** Returns a lesson's runs by name. In the last ones, a node is down from the start or crashes a little later. */
+async function* runsOf(
+  lesson: string,
+): AsyncGenerator<readonly [string, Run<LessonScenario>, end: number]> {
+  const load = (id: string) => scenarios[`/src/lessons/${id}/scenario.ts`]!();
+  for (const file of readdirSync(`src/lessons/${lesson}/runs`).filter((name) =>
+    name.endsWith(".txt"),
+  )) {
+    const script = readFileSync(`src/lessons/${lesson}/runs/${file}`, "utf8");
+    const scenario = await load(/^scenario (\S+)/m.exec(script)?.[1] ?? lesson);
+    const [, amount = "5", unit = "s"] = /^until ([\d.]+)(m?s)/m.exec(script) ?? [];
+    const end = Math.min(LONGEST, Number(amount) * (unit === "s" ? 1e6 : 1e3));
+    yield [file, play(scenario, `../../${lesson}/runs/${file}`, 0), end];
+  }
+  const scenario = await load(lesson);
+  for (const { id } of [...scenario.nodes.slice(0, 2), scenario.nodes.at(-1)!])
+    for (const script of [`crash ${id}`, `at 1.3s crash ${id}; at 4s restart ${id}`])
+      yield [script, play(scenario, script, 0), 6_000_000];
+}
+
+test.each(folders)("%s", async (lesson) => {
+  const seen = new Set<string>();
+  const drawn = new Set<string>();
+  for await (const [label, run, end] of runsOf(lesson))
+    for (const moment of MOMENTS) {
+      run.seek(Math.round(moment * end));
+      for (const figure of Object.values(readFigures(run.scenario, run.world))) {
+        if (figure?.type !== "illustration" || seen.has(JSON.stringify(figure))) continue;
+        seen.add(JSON.stringify(figure));
+        drawn.add(`./${figure.name}.tsx`);
+        await expectToDraw(figure, run.time, `${label} at ${run.time} µs`, seen.size % 3 === 0);
+      }
+    }
+  const own = Object.keys(drawings).filter((path) => path.startsWith(`./${lesson}/`));
+  expect(
+    own.filter((path) => !drawn.has(path)),
+    "drawings that no run uses",
+  ).toEqual([]);
+});
+
+test("every folder of drawings belongs to a lesson", () => {
+  const owners = new Set(Object.keys(drawings).map((path) => path.split("/")[1]));
+  expect([...owners].filter((owner) => !folders.includes(owner!))).toEqual([]);
+});

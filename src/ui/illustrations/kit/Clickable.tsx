@@ -1,0 +1,50 @@
+/** The parts of a picture that the learner can click, in an exercise or a role-play. */
+import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
+import { useSurroundings, type Subject } from "./drawing.ts";
+import styles from "./kit.module.css";
+
+interface ClickableProps {
+  readonly subject: Subject;
+  /** The clickable area, from its top left corner. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+  readonly children?: ReactNode;
+}
+
+/** Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. */
+export function Clickable({ subject, children, ...area }: ClickableProps) {
+  const action = useSurroundings().actionOn(subject);
+  const act = ({ currentTarget }: MouseEvent<Element> | KeyboardEvent<Element>): void => {
+    const { left, top, width, height } = currentTarget.getBoundingClientRect();
+    action!.run({ x: left + width / 2, y: top + height / 2 });
+  };
+  const button = action && {
+    role: "button",
+    tabIndex: 0,
+    "aria-label": action.label,
+    className: styles.clickable,
+    onClick(event: MouseEvent<Element>): void {
+      // A message can be inside its link's area.
+      event.stopPropagation();
+      act(event);
+    },
+    onKeyDown(event: KeyboardEvent<Element>): void {
+      if (event.key !== "Enter" && event.key !== " ") return;
+      event.preventDefault();
+      event.stopPropagation();
+      act(event);
+    },
+  };
+  return (
+    <g data-subject={Object.values(subject).join(" ")} {...button}>
+      {action && (
+        <rect {...area} rx={10} className={styles.target}>
+          <title>{action.label}</title>
+        </rect>
+      )}
+      {children}
+    </g>
+  );
+}

@@ -1,0 +1,80 @@
+/** What a drawing gets from the page, and what it gives back. */
+import { createContext, useContext, type ReactNode } from "react";
+import type { Face, NodeFrame } from "../../../worker/messages/frame.ts";
+
+/** A width and a height, in the drawing's units. A unit is at least one CSS pixel. */
+export type Size = readonly [width: number, height: number];
+
+/** A message that is on its way, or that has ended since the step began. */
+export interface Traveler {
+  readonly id: number;
+  readonly from: string;
+  readonly to: string;
+  readonly fate: "flying" | "arrived" | "lost";
+  /** The label and the payload that the canvas shows. */
+  readonly label: string;
+  readonly value: string | undefined;
+  /** How far it has come, from 0 to 1. */
+  readonly progress: number;
+}
+
+export interface PictureProps<Facts> {
+  readonly facts: Facts;
+  /** The one of the drawing's sizes that fits. */
+  readonly width: number;
+  readonly height: number;
+  /** The time at the playhead, in simulated µs. The facts change only with events, so smooth motion needs this. */
+  readonly time: number;
+  /** The messages that have ended, in order, and then the ones in flight. */
+  readonly messages: readonly Traveler[];
+  /** In a role-play, the learner's node, until they have made the current choice. Hide what that node can't know. */
+  readonly deciding: string | null;
+}
+
+export interface Drawing<Facts> {
+  /** The sizes at which the picture can be drawn. The page uses the one that suits its place. */
+  readonly sizes: readonly [Size, ...Size[]];
+  /** Returns a sentence or two for screen readers, with the same facts as the picture. */
+  describe(props: PictureProps<Facts>): string;
+  /** Returns SVG elements. */
+  Picture(this: void, props: PictureProps<Facts>): ReactNode;
+}
+
+/** Something that a click can act on. A `choice` has the label that it has in `lesson.md`. */
+export type Subject =
+  | { readonly type: "node"; readonly id: string }
+  | { readonly type: "link"; readonly from: string; readonly to: string }
+  | { readonly type: "message"; readonly id: number }
+  | { readonly type: "choice"; readonly label: string };
+
+/** What the kit's parts need to know about the page. */
+export interface Surroundings {
+  /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
+  measure(this: void, text: string, size: number, weight?: number): number;
+  nameOf(this: void, id: string): string;
+  /** Returns a node's face in the child's story. */
+  faceOf(this: void, id: string): Face | undefined;
+  /** Returns what the canvas shows of a node, such as its `status` and its `view`. */
+  nodeOf(this: void, id: string): NodeFrame | undefined;
+  emblemUrl(this: void, name: string): string;
+  /** Whether the picture is part of the child's story. */
+  readonly isForChild: boolean;
+  /** The learner's node, throughout a role-play. */
+  readonly you: string | null;
+  /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */
+  isCut(this: void, from: string, to: string): boolean;
+  /** Returns what a click on the subject does right now, if anything. `at` is where a menu may open, in the window. */
+  actionOn(
+    this: void,
+    subject: Subject,
+  ): { readonly label: string; run(at: { x: number; y: number }): void } | null;
+}
+
+export const SurroundingsContext = createContext<Surroundings | null>(null);
+
+/** Returns the page's state. Throws outside an illustration. */
+export function useSurroundings(): Surroundings {
+  const surroundings = useContext(SurroundingsContext);
+  if (!surroundings) throw new Error("The kit’s parts must be drawn inside an illustration.");
+  return surroundings;
+}

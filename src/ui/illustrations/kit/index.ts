@@ -1,0 +1,21 @@
+/** Everything that a drawing may use. docs/illustrations.md explains how. */
+export { along, Arrow, type Point } from "./Arrow.tsx";
+export { At } from "./At.tsx";
+export { Head, Machine, Person, Speech, type Mood } from "./Characters.tsx";
+export { Clickable } from "./Clickable.tsx";
+export {
+  color,
+  EDGE,
+  FAINT,
+  hueOf,
+  SCENERY,
+  shade,
+  SHADOW,
+  SURFACE,
+  tint,
+  type Hue,
+} from "./colors.ts";
+export { useSurroundings, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
+export { Link } from "./Link.tsx";
+export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
+export { Bubble, Chip, Text } from "./Text.tsx";

@@ -1,0 +1,78 @@
+import {
+  color,
+  SURFACE,
+  EDGE,
+  Envelope,
+  Head,
+  Mark,
+  SCENERY,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+interface MessengerProps {
+  readonly hue: Hue;
+  /** 1 to run to the right, and -1 to run to the left. */
+  readonly direction: number;
+  readonly isCaptured?: boolean;
+}
+
+/** Draws a runner with a note, standing on the origin. In the child's story, it's a paper airplane. */
+export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
+  const { isForChild } = useSurroundings();
+  const outline = { stroke: EDGE, strokeWidth: 2 };
+  return (
+    <>
+      <g transform={`scale(${direction} 1)`}>
+        {isForChild ? (
+          <path
+            d="M-18 -32 L20 -22 L-14 -10 L-9 -21 Z M-9 -21 L20 -22"
+            {...outline}
+            style={{ fill: tint(hue, 0.4) }}
+          />
+        ) : (
+          <>
+            <path
+              d={isCaptured ? "M-3 0 V-14 M3 0 V-14" : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"}
+              fill="none"
+              {...outline}
+            />
+            <rect
+              x={-6}
+              y={-27}
+              width={13}
+              height={16}
+              rx={5}
+              {...outline}
+              style={{ fill: tint(hue, 0.75) }}
+            />
+            <Head x={1} y={-35} size={19} look={5} mood={isCaptured ? "sad" : "neutral"} />
+            {!isCaptured && <Envelope x={17} y={-22} size={18} hue={hue} />}
+          </>
+        )}
+      </g>
+      {isCaptured && !isForChild && (
+        <g {...outline}>
+          <path d="M-16 0 V-46 M-6 0 V-46 M8 0 V-46 M18 0 V-46" strokeWidth={1.6} />
+          <path d="M-19 -50 H21 V-45 H-19 Z M-19 -2 H21 V3 H-19 Z" style={{ fill: SCENERY.wood }} />
+        </g>
+      )}
+      {isCaptured && <Mark kind="cross" x={20} y={isForChild ? -32 : -48} size={17} />}
+    </>
+  );
+}
+
+/** Draws the barrier on a cut road, standing on the origin. */
+export function Roadblock() {
+  return (
+    <g stroke={EDGE} strokeWidth={1.8}>
+      <path d="M-20 0 L-14 -30 L-8 0 M8 0 L14 -30 L20 0" fill="none" />
+      <rect x={-28} y={-30} width={56} height={13} rx={2} style={{ fill: SURFACE }} />
+      <path
+        d="M-22 -17 l8 -13 h9 l-8 13 Z M-3 -17 l8 -13 h9 l-8 13 Z"
+        style={{ fill: color("bad") }}
+      />
+    </g>
+  );
+}
