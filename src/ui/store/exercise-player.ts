@@ -43,7 +43,7 @@ export interface Playing {
  * Adds every link of each client that has used none so far. An exercise's run hasn't been played yet, so a client that
  * only speaks later would otherwise look disconnected, and its links couldn't be clicked.
  */
-function withLoneClientsLinked(
+export function withLoneClientsLinked(
   ways: ReadonlySet<string>,
   cast: readonly { readonly id: string }[],
   isClient: (id: string) => boolean,

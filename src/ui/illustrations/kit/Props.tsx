@@ -1,4 +1,6 @@
 /** Small objects that many pictures need. Each is centered on its place. */
+import type { SyntheticEvent } from "react";
+import { readSvg } from "../../../loading/download.ts";
 import { At, type Place } from "./At.tsx";
 import { color, EDGE, shade, SURFACE, tint, type Hue } from "./colors.ts";
 import { useSurroundings } from "./drawing.ts";
@@ -83,9 +85,28 @@ export function Emblem({ name, size = 32, ...place }: Sized & { readonly name: s
   const href = useSurroundings().emblemUrl(name);
   return (
     <At {...place}>
-      <image href={href} x={-size / 2} y={-size / 2} width={size} height={size} />
+      <image
+        key={href}
+        href={href}
+        onError={reload}
+        x={-size / 2}
+        y={-size / 2}
+        width={size}
+        height={size}
+      />
     </At>
   );
+}
+
+/** Hides an emblem that was lost, and shows it once another download succeeds. */
+function reload({ currentTarget: { href, style } }: SyntheticEvent<SVGImageElement>): void {
+  style.visibility = "hidden";
+  if (href.baseVal.startsWith("data:")) return;
+  const show = (url: string): void => {
+    href.baseVal = url;
+    style.visibility = "";
+  };
+  readSvg(href.baseVal).then(show, () => undefined);
 }
 
 interface Area {

@@ -82,8 +82,8 @@ function Frame({
   );
 }
 
-/** Away from the stage, a picture gets at most this fraction of the window's height. */
-const PANE_SHARE = 0.36;
+/** Away from the stage, a picture gets at most this height, in CSS pixels. */
+const MAX_HEIGHT = 420;
 
 /** Measures the room that the picture has, in CSS pixels, without the title and the margins. */
 function useRoom() {
@@ -100,7 +100,7 @@ function useRoom() {
       // A box that grows with its content, as on a phone, has only a limit.
       const tallest = box
         ? parseFloat(getComputedStyle(box).maxHeight) - 2 || box.clientHeight
-        : PANE_SHARE * innerHeight;
+        : MAX_HEIGHT;
       setRoom([
         figure.clientWidth - sum(style.paddingLeft, style.paddingRight),
         tallest - title.offsetHeight - sum(style.paddingTop, style.paddingBottom, style.rowGap),

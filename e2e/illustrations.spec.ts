@@ -1,0 +1,95 @@
+/** Tests playing in an illustration. `every-lesson.spec.ts` measures all of them. */
+import { expect, test, type Page } from "@playwright/test";
+import { findIllustrationProblems } from "./pages/illustrations.ts";
+import { Lab } from "./pages/lab.ts";
+import { Reader } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const valley = (page: Page) => page.locator('[data-illustration="two-generals/valley"]');
+const road = (page: Page) => valley(page).getByRole("button", { name: /^Link from Alice to Bob/ });
+
+/** Opens the first exercise at the moment when Bob's ack is on the road. */
+async function openAmbush(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/two-generals?scene=1.exercise");
+  await expect(road(page)).toBeVisible();
+  await page.evaluate(() => window.netsplit.seek(1_700_000));
+  await expect(valley(page)).toContainText("ack 1");
+}
+
+async function expectAmbush(page: Page): Promise<void> {
+  await expect(valley(page)).toContainText("ack 1 captured");
+  await page.evaluate(() => window.netsplit.play());
+  await expect(new Reader(page).caption).toHaveText("Solved!");
+  await expect(valley(page)).toHaveAccessibleName("Bob attacks alone, and that army is wiped out.");
+}
+
+test("a click in the picture makes a move", async ({ page }) => {
+  const lab = new Lab(page);
+  await openAmbush(page);
+  expect(await axeViolations(page)).toEqual([]);
+  await road(page).click();
+  await expectAmbush(page);
+  expect(lab.consoleErrors).toEqual([]);
+});
+
+for (const key of ["Enter", "Space"])
+  test(`${key} makes a move in the picture`, async ({ page }) => {
+    await openAmbush(page);
+    await road(page).focus();
+    await page.keyboard.press(key);
+    await expectAmbush(page);
+  });
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test("a tap in the picture makes a move", async ({ page }) => {
+    await openAmbush(page);
+    await road(page).tap();
+    await expectAmbush(page);
+  });
+});
+
+test("a role-play hides what the learner can't know, and takes a choice from the picture", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/two-generals?scene=3.exercise");
+  await expect(reader.button("Stay in camp")).toBeVisible();
+  await expect(valley(page)).toContainText("ack 1 lost?");
+  await expect(valley(page)).not.toContainText("plan lost?");
+  await reader.button("Stay in camp").click();
+  await expect(valley(page)).toContainText("plan lost?");
+  for (const name of ["Continue", "March", "Continue", "March, like before", "Continue"])
+    await page.getByRole("group", { name: "Choices" }).getByRole("button", { name }).click();
+  await valley(page).getByRole("button", { name: "Choose Alice" }).click();
+  await expect(reader.caption).toContainText("She sends the last message now");
+});
+
+test("a handout has the illustrations", async ({ page }) => {
+  await page.goto("./#/teach/handouts");
+  await page.getByRole("link", { name: "Two generals" }).click();
+  await expect(page.getByRole("button", { name: "Print" })).toBeEnabled({ timeout: 90_000 });
+  await expect(page.locator("main").locator(valley(page)).first()).toBeVisible();
+});
+
+test("the measurement notices text that is small, cut off, overlapped, covered, or crossed", async ({
+  page,
+}) => {
+  await page.setContent(`<svg data-illustration="test" width="300" height="200" font-size="14">
+    <text x="10" y="20" font-size="9">small</text><text x="280" y="20">outside</text>
+    <text x="10" y="60">under</text><text x="20" y="60">over</text>
+    <text x="10" y="100">hidden</text><rect x="0" y="85" width="40" height="20" />
+    <path d="M30 120 V150" stroke="black" stroke-width="4" /><text x="10" y="140">crossed</text>
+    <path d="M30 160 V190" stroke="black" /><rect y="160" width="90" height="30" fill="white" />
+    <text x="10" y="180">backed</text></svg>`);
+  expect(await findIllustrationProblems(page)).toEqual([
+    "test: the font is 9 px",
+    "test: “outside” is cut off",
+    "test: “under” overlaps “over”",
+    "test: “hidden” is covered",
+    "test: “crossed” is crossed by a line",
+  ]);
+});
