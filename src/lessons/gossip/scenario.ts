@@ -1,7 +1,7 @@
 /** A fully connected cluster of up to 1,000 nodes that spread an update by gossip. */
 import { lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
-import { announcements, AVATARS, cities, states } from "../../protocols/epidemic/close-ups.ts";
-import { groups, infections, latestRound } from "../../protocols/epidemic/figure.ts";
+import { illustrations } from "../../protocols/epidemic/crowd.ts";
+import { groups, infections } from "../../protocols/epidemic/figure.ts";
 import { everyoneHears, nothingForgotten } from "../../protocols/epidemic/invariants.ts";
 import { spreading } from "../../protocols/epidemic/metrics.ts";
 import { members, LINK_CONDITIONS } from "../../protocols/epidemic/nodes.ts";
@@ -11,7 +11,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { positionsFor } from "./positions.ts";
 import { faultPresets } from "./presets.ts";
-import { childWords, FANS, parameters, rules } from "./text.ts";
+import { AVATARS, childWords, FANS, parameters, rules } from "./text.ts";
 
 const namesFrom = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
@@ -42,7 +42,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [everyoneHears, nothingForgotten],
-  metrics: [spreading, groups, infections, states, cities, latestRound, announcements],
+  metrics: [spreading, groups, infections, ...illustrations],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,

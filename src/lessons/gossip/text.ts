@@ -137,6 +137,30 @@ export const presetTexts = {
 export const FANS =
   "Ava Ben Cleo Dev Eva Finn Gia Hal Jo Ken Lia Max Pia Quinn Rae Sam Tia Uri Val Wes".split(" ");
 
+/** Each member's profile picture, in the order of the IDs. */
+export const AVATARS = [
+  "woman-red-hair-light",
+  "man-beard-medium-dark",
+  "woman-dark",
+  "man-medium",
+  "woman-blonde-hair-light",
+  "man-red-hair-light",
+  "girl-medium",
+  "old-man-medium-light",
+  "person-medium-light",
+  "man-bald-dark",
+  "woman-with-headscarf-medium",
+  "man-blonde-hair-medium-light",
+  "old-woman-medium-dark",
+  "girl-light",
+  "woman-white-hair-medium",
+  "boy-dark",
+  "woman-medium-dark",
+  "boy-light",
+  "woman-medium-light",
+  "man-wearing-turban-medium",
+];
+
 /** The child's words for labels on the canvas and the controls. */
 export const childWords = {
   "no news": "?",
@@ -145,10 +169,6 @@ export const childWords = {
   Rome: "School",
   "Wrong city": "Hasn’t heard",
   "Where is everyone going?": "Who knows what?",
-  "When was it written, and how far has it spread?": "Which news is newer?",
-  "The life of a rumor": "What is everyone doing?",
-  "fans miss the show": "kids never find out",
-  "fan misses the show": "kid never finds out",
   "emblem man-beard-medium-dark": "boy-dark",
   "emblem man-bald-dark": "boy-dark",
   "emblem old-man-medium-light": "boy-light",
@@ -164,6 +184,12 @@ export const childWords = {
   infective: "calling",
   removed: "playing",
   partition: "storm",
+  "Not yet": "Waiting",
+  Round: "Turn",
+  "No news": "Hasn’t heard",
+  written: "from",
+  wasted: "didn’t help",
+  compared: "notes",
   "have the update": "know the news",
   "Who has the update, round by round": "Who knows the news, call by call",
   "newly informed": "just heard",

@@ -10,14 +10,12 @@ import {
   type Micros,
   type NodeId,
   type Series,
-  type Tone,
   type VisualMetric,
   type World,
 } from "#sdk";
 import { fitAfter, settingIn, startFit, type Fit } from "./assumptions.ts";
 import { startCensus, takeCensus, type Census } from "./census.ts";
-import { AVATARS } from "./close-ups.ts";
-import { RUMOR, type News } from "./messages.ts";
+import type { News } from "./messages.ts";
 import { modelCurve } from "./published.ts";
 import { limitIn, toneOf } from "./state.ts";
 import { configIn, newsOf } from "./selectors.ts";
@@ -52,39 +50,6 @@ export const infections: VisualMetric<Infection | null> = {
     }
     return { type: "arrows", arrows: [...arrows.values()] };
   },
-};
-
-interface Round {
-  readonly number: number;
-  readonly arrows: readonly { readonly from: NodeId; readonly to: NodeId; readonly tone: Tone }[];
-}
-
-/**
- * Draws an arrow for each update that a small cluster sent in its latest round. The arrow turns gray if the receiver
- * already had the update, and red if it was lost. A question in pull mode is orange.
- */
-export const latestRound: VisualMetric<Round> = {
-  id: "round",
-  start: () => ({ number: 0, arrows: [] }),
-  observe(before, { events }, world) {
-    if (world.nodes.length > AVATARS.length) return before;
-    const number = Math.floor(world.time / configIn(world).round);
-    let state = before;
-    const draw = (from: NodeId, to: NodeId, tone: Tone) => {
-      const others = state.arrows.filter((arrow) => arrow.from !== from || arrow.to !== to);
-      state = { number, arrows: [...(number === state.number ? others : []), { from, to, tone }] };
-    };
-    for (const { type, data, node, peer } of events)
-      if (type === "log" && (data.name === "heard" || data.name === "caught-up"))
-        draw((data.data as { readonly from: NodeId }).from, node!, "candidate");
-      else if (type === "send" && data.message.type === RUMOR) draw(node!, peer!, "candidate");
-      else if (type === "send" && data.message.type === "Ask") draw(node!, peer!, "leader");
-      else if (type === "deliver" && data.message.type === RUMOR) draw(peer!, node!, "plain");
-      else if (type === "drop" && data.message.type === RUMOR) draw(node!, peer!, "traitor");
-    return state;
-  },
-  read: () => [],
-  figure: ({ arrows }) => ({ type: "arrows", arrows }),
 };
 
 /** The number of rounds in the expected curve. */

@@ -6,7 +6,6 @@ import {
   publishedSeries,
   computedValue,
   formulaNote,
-  type Card,
   type Micros,
   type Plot,
   type VisualMetric,
@@ -209,23 +208,6 @@ export const spreading: VisualMetric<Spread> = {
         },
       ),
     ];
-  },
-  figure(state, world) {
-    const { known, sent } = state.census;
-    const all = world.nodes.length;
-    // Gossip continues after everyone has heard, so both counters keep running.
-    const rounds = state.census.newest ? roundsBegun(state, world) : 0;
-    const cards: Card[] = [
-      {
-        title: "Heard",
-        value: `${known} of ${all}`,
-        meter: { value: known, max: all },
-        severity: known === all ? "good" : "warning",
-      },
-      { title: "Rounds", emblem: "stopwatch", value: String(rounds) },
-      { title: "Messages", emblem: "envelope", value: String(sent) },
-    ];
-    return { type: "cards", title: "The cost so far", rows: [{ cards }] };
   },
   plots: (state, world) => [spreadOf(state, world), residuesBy(state.residues, world)],
 };

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Crowd } from "../../protocols/epidemic/crowd.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const crowdAt = (run: string, seconds: number): Crowd =>
+  (figureOf(play(scenario, run, seconds), "crowd") as Illustration<Crowd>).facts;
+
+test("three of the fourth round's eight messages are wasted", () => {
+  const calls = crowdAt("1-one-tells-one.txt", 3.45).calls.filter(({ round }) => round === 4);
+  expect(calls).toHaveLength(8);
+  expect(calls.filter(({ result }) => result === "wasted")).toHaveLength(3);
+});
+
+test("a dead rumor is the end only if anti-entropy is off", () => {
+  expect(crowdAt("4-enough.txt", 4.85).isOver).toBe(true);
+  expect(crowdAt("5-cut-off.txt", 7.05).isOver).toBe(false);
+});
+
+test("Cleo's lost message is recorded from its sender to its receiver", () => {
+  expect(crowdAt("6-nobody-is-needed.txt", 2.3).calls.at(-1)).toMatchObject({
+    from: "n3",
+    to: "n15",
+    result: "lost",
+  });
+});
+
+test("the count doubles at first, and the last fan hears in round 8", () => {
+  expect(figureOf(play(scenario, "1-one-tells-one.txt", 5.4), "stragglers")).toMatchObject({
+    facts: { informed: [1, 2, 4, 8, 13, expect.any(Number), 19, 19, 20] },
+  });
+});

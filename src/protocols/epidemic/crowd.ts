@@ -1,0 +1,218 @@
+/** Collects the facts for the pictures of the fans: what each one knows, who told whom, and how fast the news spread. */
+import {
+  defineChecks,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type VisualMetric,
+  type World,
+} from "#sdk";
+import { RUMOR, type EpidemicMessage } from "./messages.ts";
+import { configIn, isInfective, newsOf, newsOnDisk } from "./selectors.ts";
+import { ANTI_ENTROPY, limitIn, type EpidemicContext } from "./state.ts";
+import { valueOf, type logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+
+/** The most fans that a picture has room for. */
+const MAX_FANS = 20;
+/** The most calls and rounds that are remembered. */
+const MAX_CALLS = 200;
+const MAX_ROUNDS = 19;
+
+interface Announcement {
+  readonly city: string;
+  readonly written: Micros;
+}
+
+export interface Fan {
+  readonly id: NodeId;
+  readonly news: Announcement | null;
+  readonly state: "susceptible" | "infective" | "removed" | "down";
+  /** The number of wasted messages in a row. */
+  readonly wasted: number;
+}
+
+export interface Audience {
+  readonly fans: readonly Fan[];
+  /** When the newest update was written, or null before the first one. */
+  readonly newest: Micros | null;
+  /** Whether no one is spreading the update, and anti-entropy is off. */
+  readonly isOver: boolean;
+}
+
+/** A message that has ended. */
+export interface Call {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly round: number;
+  readonly result: "news" | "repair" | "wasted" | "lost" | "asked";
+  readonly city: string | null;
+}
+
+export interface Crowd extends Audience {
+  readonly calls: readonly Call[];
+  /** Which calls to draw: this round's, every one that brought news, or this round's calls to and from `focus`. */
+  readonly view: "round" | "trail" | "focus";
+  readonly focus: NodeId | null;
+  /** When round 0 starts, and how long a round lasts. */
+  readonly start: Micros;
+  readonly period: Micros;
+  /** The number of wasted messages after which a fan stops, or null if fans never do. */
+  readonly k: number | null;
+}
+
+function roundIn(world: World): number {
+  const { start, round } = configIn(world);
+  return Math.floor((world.time - start) / round);
+}
+
+function audienceIn({ nodes, settings }: World): Audience {
+  const fans = nodes.map((node): Fan => {
+    const isDown = node.status === "crashed";
+    const news = isDown ? newsOnDisk(node) : newsOf(node.state);
+    const member = (node.state as { readonly context: EpidemicContext } | undefined)?.context;
+    const running = !news ? "susceptible" : isInfective(node.state) ? "infective" : "removed";
+    return {
+      id: node.spec.id,
+      news: news && { city: valueOf(news), written: news.at },
+      state: isDown ? "down" : running,
+      wasted: !member || member.informedPeer ? 0 : member.contacts,
+    };
+  });
+  const times = fans.flatMap(({ news }) => news?.written ?? []);
+  const isQuiet = times.length > 0 && fans.every(({ state }) => state !== "infective");
+  return {
+    fans,
+    newest: times.length > 0 ? Math.max(...times) : null,
+    isOver: isQuiet && !ruleOn(settings, ANTI_ENTROPY),
+  };
+}
+
+/** Records what came of each message that carried an update, or that asked for a missing one. */
+const recorder: Omit<VisualMetric<readonly Call[]>, "id" | "figure"> = {
+  start: () => [],
+  observe(calls, { events }, world) {
+    if (world.nodes.length > MAX_FANS) return calls;
+    const logged = (name: string) =>
+      events.some(({ type, data }) => type === "log" && data.name === name);
+    const ended = events.flatMap(({ type, data, node, peer }): Call[] => {
+      if (type !== "deliver" && type !== "drop") return [];
+      const { type: kind, news } = data.message as EpidemicMessage;
+      const about = { round: roundIn(world), city: news && valueOf(news) };
+      if (type === "drop")
+        return kind === RUMOR ? [{ ...about, from: node!, to: peer!, result: "lost" }] : [];
+      const call = { ...about, from: peer!, to: node! };
+      if (logged("heard")) return [{ ...call, result: "news" }];
+      if (logged("caught-up")) return [{ ...call, result: "repair" }];
+      if (kind === RUMOR) return [{ ...call, result: "wasted" }];
+      return kind === "Ask" && !news ? [{ ...call, result: "asked" }] : [];
+    });
+    return ended.length === 0 ? calls : [...calls, ...ended].slice(-MAX_CALLS);
+  },
+  read: () => [],
+};
+
+const crowdMetric = (
+  id: string,
+  view: Crowd["view"],
+  focus: NodeId | null = null,
+): VisualMetric<readonly Call[]> => ({
+  ...recorder,
+  id,
+  figure(calls, world): Illustration<Crowd> | null {
+    if (world.nodes.length > MAX_FANS) return null;
+    const { start, round: period } = configIn(world);
+    const k = limitIn(world.settings);
+    return {
+      type: "illustration",
+      name: "gossip/crowd",
+      title: "Who has heard?",
+      facts: { ...audienceIn(world), calls, view, focus, start, period, k },
+    };
+  },
+});
+
+export interface Doubling {
+  readonly first: NodeId;
+  readonly calls: readonly Call[];
+}
+
+const doubling: VisualMetric<readonly Call[]> = {
+  ...recorder,
+  id: "doubling",
+  figure: (calls, world): Illustration<Doubling> => ({
+    type: "illustration",
+    name: "gossip/doubling",
+    title: "Everyone who knows tells one more",
+    facts: { first: configIn(world).first, calls: calls.filter(({ round }) => round <= 4) },
+  }),
+};
+
+export interface Venues extends Audience {
+  /** The latest two updates, oldest first. */
+  readonly updates: readonly Announcement[];
+}
+
+const venues = defineMetric<readonly Announcement[]>({
+  id: "venues",
+  current: true,
+  start: () => [],
+  on: {
+    log: {
+      news(updates, _, { node }, world) {
+        const news = newsOf(world.node(node).state)!;
+        return [...updates, { city: valueOf(news), written: news.at }].slice(-2);
+      },
+    },
+  },
+  read: () => [],
+  figure: (updates, world): Illustration<Venues> | null =>
+    world.nodes.length > MAX_FANS
+      ? null
+      : {
+          type: "illustration",
+          name: "gossip/venues",
+          title: "Where is everyone going?",
+          facts: { ...audienceIn(world), updates },
+        },
+});
+
+export interface Rounds {
+  readonly total: number;
+  /** How many members had the first update after each round, from round 0 to the latest change. */
+  readonly informed: readonly number[];
+}
+
+const rounds = defineMetric<readonly number[]>({
+  id: "stragglers",
+  start: () => [1],
+  on: {
+    log: {
+      heard(informed, { number, origin }, _, world) {
+        const round = roundIn(world);
+        if (number > 1 || origin !== configIn(world).first || round > MAX_ROUNDS) return informed;
+        const last = informed.at(-1)!;
+        return [...Array.from({ length: round }, (_, i) => informed[i] ?? last), last + 1];
+      },
+    },
+  },
+  read: () => [],
+  figure: (informed, { nodes }): Illustration<Rounds> => ({
+    type: "illustration",
+    name: "gossip/rounds",
+    title: "Who has the update, round by round",
+    facts: { total: nodes.length, informed },
+  }),
+});
+
+export const illustrations = [
+  crowdMetric("crowd", "round"),
+  crowdMetric("trail", "trail"),
+  crowdMetric("ava", "focus", "n1"),
+  crowdMetric("pia", "focus", "n13"),
+  doubling,
+  venues,
+  rounds,
+];

@@ -1,0 +1,93 @@
+/** A fan with a phone, whose screen shows what the fan knows. */
+import type { Audience, Fan } from "../../../../protocols/epidemic/crowd.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  hueOf,
+  Mark,
+  Person,
+  SCENERY,
+  SHADOW,
+  SURFACE,
+  tint,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+
+/** Picks a look for each fan. Even looks are women, and odd ones are men. */
+const LOOKS = [0, 1, 2, 3, 4, 5, 6, 7, 4, 3, 0, 5, 6, 2, 4, 3, 2, 7, 0, 1];
+
+export const lookFor = (id: string): number => LOOKS[Number(id.slice(1)) - 1] ?? 0;
+
+export function moodFor({ news, state }: Fan, { newest, isOver }: Audience): Mood {
+  if (state === "down") return "asleep";
+  if (news && news.written === newest) return "happy";
+  if (isOver) return "sad";
+  return newest === null || news ? "neutral" : "worried";
+}
+
+interface FanProps {
+  readonly fan: Fan;
+  readonly audience: Audience;
+  readonly size: number;
+  /** Hides the fan's state, which the learner's node can't know. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
+export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
+  const { you } = useSurroundings();
+  const { id, news } = fan;
+  const state = isHidden ? "susceptible" : fan.state;
+  const hue = news && !isHidden && state !== "down" ? hueOf(news.city) : "gray";
+  const isTelling = state === "infective";
+  const mood = isHidden ? "neutral" : moodFor(fan, audience);
+  const look = isTelling ? "solid" : state === "removed" ? "soft" : "open";
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-0.62 * size}
+      y={-0.6 * size}
+      width={1.24 * size}
+      height={1.1 * size + 18}
+    >
+      <ellipse cy={size / 2} rx={size / 2} ry={size / 9} style={{ fill: SHADOW }} />
+      <At scale={isTelling ? 1 : 0}>
+        <circle r={0.68 * size} style={{ fill: SCENERY.sun }} />
+      </At>
+      <At opacity={state === "down" ? 0.5 : 1}>
+        <Person id={id} look={lookFor(id)} mood={mood} shirt={hue} size={size} />
+      </At>
+      <At x={0.47 * size} y={isTelling ? -0.2 * size : 0.2 * size} scale={size / 50}>
+        <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+          <rect x={-6} y={-10} width={12} height={20} rx={3} style={{ fill: SURFACE }} />
+          <rect
+            x={-4}
+            y={-7.5}
+            width={8}
+            height={13}
+            style={{ stroke: "none", fill: hue === "gray" ? tint("gray", 0.4) : color(hue) }}
+          />
+        </g>
+        {isTelling && (
+          <path
+            d="M-5 -14 q5 -4 10 0 M-8 -18 q8 -7 16 0"
+            strokeWidth={2}
+            style={{ fill: "none", stroke: color(hue) }}
+          />
+        )}
+      </At>
+      {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
+      <Chip
+        y={size / 2 + 6}
+        text={you === id ? "You" : id}
+        hue={mood === "sad" ? "bad" : hue}
+        look={look}
+        size={13}
+      />
+    </Clickable>
+  );
+}

@@ -1,0 +1,119 @@
+/** One column per round, with the fans who know at the bottom and the stragglers on top. */
+import type { Rounds } from "../../../protocols/epidemic/crowd.ts";
+import {
+  At,
+  color,
+  Head,
+  hueOf,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const KNOWS = hueOf("Oslo");
+
+/** Returns the number of columns that push usually needs, so that the columns don't move. */
+const usualFor = (total: number): number => (total <= 20 ? 9 : total <= 100 ? 13 : 19);
+
+/** Draws a labeled bracket under the rounds of one phase. */
+function Phase(props: { from: number; to: number; y: number; text: string; hue: typeof KNOWS }) {
+  const { from, to, y, text, hue } = props;
+  return (
+    <g>
+      <path
+        d={`M${from + 4} ${y} v7 H${to - 4} v-7`}
+        strokeWidth={3}
+        style={{ fill: "none", stroke: color(hue) }}
+      />
+      <Text x={(from + to) / 2} y={y + 30} text={text} hue={hue} size={to - from > 250 ? 16 : 13} />
+    </g>
+  );
+}
+
+function Picture({ facts: { total, informed }, width, height }: PictureProps<Rounds>) {
+  const [isTall, isWide] = [height > 250, width > 500];
+  const left = isWide ? 76 : 6;
+  const step = (width - left - 6) / Math.max(usualFor(total), informed.length);
+  const [top, bottom] = [26, height - (isTall ? 100 : 42)];
+  const unit = (bottom - top) / total;
+  const half = informed.findIndex((count) => 2 * count > total);
+  const turn = left + step * (half + 1);
+  const hasFaces = isTall && total <= 20;
+  const fits = (count: number, round: number) =>
+    8.2 * `${count}`.length < step || (round === informed.length - 1 && count === 0);
+  return (
+    <g>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      {isWide && (
+        <g>
+          <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" />
+          <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} />
+          <Text x={8} y={bottom + 30} text="Round" anchor="start" hue="gray" size={13} />
+        </g>
+      )}
+      {informed.map((count, round) => {
+        const level = bottom - unit * Math.min(count, total);
+        const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
+        const size = isTall ? 17 : 13;
+        return (
+          <At key={round} x={left + step * (round + 0.5)}>
+            <rect {...bar} y={top} height={bottom - top} style={{ fill: tint("orange", 0.25) }} />
+            <rect {...bar} y={level} height={bottom - level} style={{ fill: color(KNOWS) }} />
+            {hasFaces &&
+              Array.from({ length: total }, (_, i) => (
+                <At key={i} opacity={i < count || round >= half ? 1 : 0.45}>
+                  <Head
+                    x={(i % 2 ? 0.18 : -0.18) * step}
+                    y={bottom - unit * (i + 0.5)}
+                    look={i}
+                    mood={i < count ? "happy" : "worried"}
+                    size={1.15 * unit}
+                  />
+                </At>
+              ))}
+            {fits(total - count, round) && (
+              <Text y={14} text={`${total - count}`} hue="orange" size={size} />
+            )}
+            {fits(count, round) && (
+              <Text y={bottom + 12} text={`${count}`} hue={KNOWS} size={size} />
+            )}
+            <Text y={bottom + 31} text={`${round}`} hue="gray" size={13} />
+          </At>
+        );
+      })}
+      {isTall && half > 0 && (
+        <g>
+          <Phase
+            from={left}
+            to={turn}
+            y={bottom + 42}
+            hue={KNOWS}
+            text={"Those who know double\nlog₂ N rounds"}
+          />
+          <Phase
+            from={turn}
+            to={width - 6}
+            y={bottom + 42}
+            hue="orange"
+            text={"About 36% stay missed\nln N rounds"}
+          />
+        </g>
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 170],
+    [360, 170],
+    [360, 115],
+  ],
+  describe: ({ facts }) =>
+    `Of ${facts.total} nodes, this many know after each round: ${facts.informed.join(", ")}.`,
+  Picture,
+} satisfies Drawing<Rounds>;

@@ -1,0 +1,117 @@
+/** The fans in front of the stage that each one believes in. The band plays on only one of them. */
+import type { Venues } from "../../../protocols/epidemic/crowd.ts";
+import {
+  At,
+  Chip,
+  hueOf,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { lookFor, moodFor } from "./parts/Fan.tsx";
+import { School, Snowman, Stage } from "./parts/Venue.tsx";
+
+/** A group of at most this many has its names shown. */
+const MAX_NAMED = 3;
+
+/** Groups the fans by their update, oldest first. The first group has none. */
+function groupsOf({ fans, newest, updates }: Venues) {
+  return [null, ...updates].map((news) => ({
+    news,
+    isOpen: news !== null && news.written === newest,
+    members: fans.filter((fan) => fan.news?.written === news?.written),
+  }));
+}
+
+function Picture({ facts, width, height }: PictureProps<Venues>) {
+  const { isForChild } = useSurroundings();
+  const groups = groupsOf(facts);
+  const isTall = height > 250;
+  const lane = width / groups.length;
+  const horizon = isTall ? 0.49 * height : 0.55 * height;
+  const scale = Math.min(lane / 215, (horizon - (isTall ? 46 : 26)) / 130);
+  const perRow = isTall ? (groups.length > 2 ? 5 : 7) : 10;
+  const gap = (lane - 16) / perRow;
+  const size = Math.min(isTall ? 58 : 36, 1.25 * gap);
+  const people = groups.flatMap(({ members }, g) =>
+    members.map((fan, i) => {
+      const isNamed = isTall && members.length <= MAX_NAMED;
+      const row = Math.floor(i / perRow);
+      const inRow = Math.min(perRow, members.length - row * perRow);
+      const offset = ((i % perRow) - (inRow - 1) / 2) * (isNamed ? lane / 3.3 : gap);
+      const zoom = isNamed ? 1.4 : 1;
+      const y = horizon + size * (0.62 * zoom + row * 0.92);
+      return { fan, isNamed, x: lane * (g + 0.5) + offset, y, size: size * zoom };
+    }),
+  );
+  return (
+    <g>
+      <rect
+        width={width}
+        height={height}
+        rx={14}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.dawn }}
+      />
+      <path
+        d={`M0 ${horizon - 8} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
+        style={{ fill: isForChild ? SURFACE : SCENERY.grass }}
+      />
+      {groups.map(({ news, isOpen, members }, g) => {
+        const hue = news ? hueOf(news.city) : "gray";
+        const Building = !isForChild ? Stage : news?.city === "Oslo" ? Snowman : School;
+        const written =
+          news && groups.length > 2 ? `\nwritten ${(news.written / 1e6).toFixed(1)} s` : "";
+        return (
+          <At key={news?.city ?? "none"} x={lane * (g + 0.5)}>
+            <At y={horizon} scale={scale}>
+              <Building hue={hue} isOpen={isOpen} />
+            </At>
+            <Chip
+              y={horizon - 130 * scale - (isTall ? 22 : 12)}
+              text={`${news?.city ?? (groups.length > 2 ? "No news" : "Wrong city")}: ${members.length}${isTall ? written : ""}`}
+              hue={hue}
+              look={isOpen ? "solid" : "soft"}
+              size={isTall && lane > 300 ? 20 : 13}
+            />
+          </At>
+        );
+      })}
+      {people.map(({ fan, isNamed, x, y, size: tall }) => {
+        const mood = moodFor(fan, facts);
+        return (
+          <At key={fan.id} x={x} y={y}>
+            <Person
+              id={fan.id}
+              look={lookFor(fan.id)}
+              mood={mood}
+              shirt={fan.news ? hueOf(fan.news.city) : "gray"}
+              size={tall}
+            />
+            {isNamed && <Text y={tall / 2 + 12} text={fan.id} />}
+            {isNamed && mood === "sad" && !isForChild && (
+              <Chip y={tall / 2 + 34} text="−$80" hue="bad" look="solid" size={13} />
+            )}
+          </At>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    groupsOf(facts)
+      .map(({ news, members }) => `${news?.city ?? "Wrong city"}: ${members.length}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Venues>;
