@@ -28,7 +28,8 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
-import { ballots, logs, overlap, trips } from "../../protocols/multi-paxos/close-ups.ts";
+import { airport, belts, duel, trips } from "../../protocols/multi-paxos/airport.ts";
+import { logs } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
 import { serverNode } from "../../protocols/multi-paxos/machine.ts";
@@ -169,6 +170,10 @@ export const scenario = lesson({
     accepted: "written",
     "two values": "mix-up",
     Logs: "Lists",
+    Chart: "Rides",
+    "not chosen": "not yet",
+    "Each log fills its own seating chart": "Three lists, and who gets each ride",
+    "Each server’s log": "The three lists",
     "hasn’t heard the result": "not sure yet",
     "no-op": "skip",
     gap: "blank",
@@ -184,7 +189,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, ballots, overlap, trips],
+  metrics: [...metrics, staleReads, logs, airport, belts, duel, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

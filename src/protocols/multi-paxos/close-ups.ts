@@ -1,15 +1,7 @@
-/** Close-ups of the log's slots, their cost in round trips, and two quorums. */
-import {
-  figureMetric,
-  ruleOn,
-  valueColor,
-  type Card,
-  type Outline,
-  type Token,
-  type World,
-} from "#sdk";
+/** The lab's close-up of the log's last slots. */
+import { figureMetric, ruleOn, valueColor, type Card, type Token, type World } from "#sdk";
 import { entryAt, lastSlot, type Entry } from "./log.ts";
-import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
+import { EMPTY, PHASE_1, phase2Quorum, servers } from "./state.ts";
 import { shortName } from "./view.ts";
 
 const SLOTS_SHOWN = 3;
@@ -97,89 +89,5 @@ export const logs = figureMetric("logs", (world) => {
     type: "cards",
     title: "Logs (? = hasn’t heard the result)",
     rows: [{ cards: [promisesCard(disks, world), ...slots] }],
-  };
-});
-
-/** Shows each server's entry for slot 1 with its ballot, and marks the one that a new leader must adopt. */
-export const ballots = figureMetric("ballots", (world) => {
-  const entries = disksIn(world).map(({ id, log }) => ({
-    id,
-    entry: entryAt(log, 1),
-    isDown: world.node(id).status === "crashed",
-  }));
-  const highest = Math.max(
-    ...entries.map(({ entry, isDown }) => (isDown ? 0 : (entry?.ballot ?? 0))),
-  );
-  const cards = entries.slice(0, MAX_LISTED).map(({ id, entry, isDown }): Card => {
-    if (!entry) return { title: id, value: "–", state: "open" };
-    const card: Card = {
-      title: id,
-      value: shortName(entry.command),
-      tokens: [{ text: `ballot ${entry.ballot}`, epoch: entry.ballot }],
-    };
-    if (isDown) return { ...card, state: "idle", stamp: "down" };
-    return entry.ballot === highest
-      ? { ...card, severity: "good", stamp: "highest" }
-      : { ...card, stamp: "older" };
-  });
-  return { type: "cards", title: "What each server accepted for slot 1", rows: [{ cards }] };
-});
-
-/** Outlines the servers that accepted slot 1 in the first ballot, and those that have promised a later one. */
-export const overlap = figureMetric("overlap", (world) => {
-  const disks = disksIn(world);
-  // A new leader copies the entry from a promise, so it wasn't in the quorum that chose it.
-  const stored = disks.flatMap(({ id, log, leads, promised }) => {
-    const entry = entryAt(log, 1);
-    return entry && !(leads && promised > entry.ballot) ? [{ id, ...entry }] : [];
-  });
-  const first = stored.toSorted((a, b) => a.ballot - b.ballot)[0];
-  if (!first) return null;
-  const accepted = stored.filter(({ ballot }) => ballot === first.ballot);
-  const promised = disks.filter((disk) => disk.promised > first.ballot);
-  const outlines: Outline[] = [
-    {
-      nodes: accepted.map(({ id }) => id),
-      label: `${accepted.length} accepted ${shortName(first.command)}`,
-      tone: "write",
-      incomplete: accepted.length < phase2Quorum(world.settings),
-    },
-    {
-      nodes: promised.map(({ id }) => id),
-      // The candidate’s status line counts its promises.
-      label: "",
-      tone: "read",
-      incomplete: promised.length < phase1Quorum(world.settings),
-    },
-  ];
-  return { type: "outlines", outlines: outlines.filter(({ nodes }) => nodes.length > 0) };
-});
-
-/** Compares the phases that the leader's first slots took with the two that plain Paxos takes for each. */
-export const trips = figureMetric("trips", (world) => {
-  const { log } = disksIn(world).find(({ leads }) => leads) ?? EMPTY;
-  const entries = [1, 2].flatMap((slot) => entryAt(log, slot) ?? []);
-  const row = (label: string, prepares: (i: number) => boolean) => {
-    const cards = entries.map(({ command }, i): Card => ({
-      title: shortName(command),
-      epoch: valueColor(shortName(command)),
-      tokens: [
-        { text: "phase 1", tone: "candidate", ...(!prepares(i) && { state: "gone" }) },
-        { text: "phase 2", tone: "leader" },
-      ],
-      tokensPerLine: 1,
-      ...(i > 0 && { link: { sign: "+" } }),
-    }));
-    const total = entries.length + entries.filter((_, i) => prepares(i)).length;
-    const sum: Card = { title: "Trips", value: String(total), link: { sign: "=" } };
-    return { label, cards: [...cards, sum] };
-  };
-  return {
-    type: "cards",
-    title: "Round trips between servers",
-    rows: [
-      row("Paxos", () => true),
-      row("Multi-Paxos", (i) => entries[i]!.ballot !== entries[i - 1]?.ballot),
-    ],
   };
 });

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Airport, Booking, Duel } from "../../protocols/multi-paxos/airport.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsOf = <Facts>(id: string, script: string, seconds: number) =>
+  (figureOf(play(scenario, `${script}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test("a slot is a gap, chosen, or chosen twice", () => {
+  expect(factsOf<Airport>("airport", "4-gap", 1.45).verdicts).toEqual([
+    "gap",
+    "chosen",
+    null,
+    null,
+  ]);
+  expect(factsOf<Airport>("airport", "1-no-phase-1", 3.05).verdicts[0]).toBe("two values");
+});
+
+test("the second booking skips phase 1", () => {
+  expect(factsOf<Booking[]>("trips", "2-one-phase-1", 2.3).map(({ isFirst }) => isFirst)).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test("only the last ballot of a duel gets a quorum", () => {
+  const { attempts, quorum } = factsOf<Duel>("duel", "6-duel", 3);
+  expect(attempts.filter(({ acceptors }) => acceptors.length >= quorum)).toEqual([attempts.at(-1)]);
+});

@@ -1,0 +1,156 @@
+/** Collects the facts for the pictures of the logs at the airport, of round trips, and of a duel. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  ruleOn,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { entryAt, lastSlot, type Log } from "./log.ts";
+import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
+import type { logEvents } from "./text.ts";
+import { SEATS, shortName } from "./view.ts";
+
+/** How many servers, slots, and ballots the pictures have room for. */
+const [DESKS, SLOTS, BALLOTS] = [5, 4, 8];
+
+export interface Bag {
+  readonly name: string;
+  readonly ballot: number;
+  /** Whether its server knows that it's chosen. */
+  readonly isKnown: boolean;
+}
+
+export interface Desk {
+  readonly id: NodeId;
+  readonly role: "leader" | "candidate" | "follower" | "down";
+  /** The ballot that it has promised, or 0 if it has promised none. */
+  readonly promised: number;
+  /** Its entries for the first few slots. */
+  readonly bags: readonly (Bag | null)[];
+  readonly applied: number;
+  readonly chart: readonly { readonly seat: string; readonly passenger: string | null }[];
+}
+
+export type Verdict = "chosen" | "not chosen" | "gap" | "two values" | null;
+
+export interface Airport {
+  readonly desks: readonly Desk[];
+  readonly verdicts: readonly Verdict[];
+  readonly quorums: readonly [phase1: number, phase2: number];
+  /** Whether the picture has the passengers and the seating charts, or only the logs. */
+  readonly hasPassengers: boolean;
+}
+
+/** Returns what is true of a slot, whether or not any server knows it. */
+function verdictOn(slot: number, logs: readonly Log[], quorum: number): Verdict {
+  const entries = logs.flatMap((log) => entryAt(log, slot) ?? []);
+  const chosen = entries.filter(
+    ({ chosen: isKnown, ballot }) =>
+      isKnown || entries.filter((other) => other.ballot === ballot).length >= quorum,
+  );
+  if (new Set(chosen.map(({ command }) => command.id)).size > 1) return "two values";
+  if (chosen.length > 0 || logs.some(({ machine }) => machine.applied >= slot)) return "chosen";
+  if (logs.some((log) => !entryAt(log, slot) && lastSlot(log) > slot)) return "gap";
+  return entries.length > 0 ? "not chosen" : null;
+}
+
+function airportIn(world: World, hasPassengers: boolean): Illustration<Airport> {
+  const nodes = servers.all(world);
+  const logs = nodes.map((node) => servers.contextOrDisk(node).log ?? EMPTY.log);
+  const slots = Array.from({ length: SLOTS }, (_, i) => i + 1);
+  const desks = nodes.slice(0, DESKS).map((node, i): Desk => {
+    const { applied, store } = logs[i]!.machine;
+    const role = (["leader", "candidate"] as const).find((name) => node.stateName.startsWith(name));
+    return {
+      id: node.spec.id,
+      role: node.status === "crashed" ? "down" : (role ?? "follower"),
+      promised: ruleOn(world.settings, PHASE_1) ? (servers.contextOrDisk(node).promised ?? 0) : 0,
+      bags: slots.map((slot) => {
+        const entry = entryAt(logs[i]!, slot);
+        return (
+          entry && { name: shortName(entry.command), ballot: entry.ballot, isKnown: entry.chosen }
+        );
+      }),
+      applied,
+      chart: SEATS.map((seat) => ({
+        seat,
+        passenger: seat in store ? formatValue(store[seat]) : null,
+      })),
+    };
+  });
+  const quorums = [phase1Quorum(world.settings), phase2Quorum(world.settings)] as const;
+  const verdicts = slots.map((slot) => verdictOn(slot, logs, quorums[1]));
+  return {
+    type: "illustration",
+    name: "multi-paxos/airport",
+    title:
+      hasPassengers && nodes.length <= 3
+        ? "Each log fills its own seating chart"
+        : "Each server’s log",
+    facts: { desks, verdicts, quorums, hasPassengers },
+  };
+}
+
+export const airport = figureMetric("airport", (world) => airportIn(world, true));
+export const belts = figureMetric("belts", (world) => airportIn(world, false));
+
+export interface Booking {
+  readonly name: string;
+  /** Whether it's the first command of its ballot, which had to wait for phase 1. */
+  readonly isFirst: boolean;
+}
+
+/** Lists the leader's first two commands, to compare their round trips with those of plain Paxos. */
+export const trips = figureMetric("trips", (world): Illustration<readonly Booking[]> => {
+  const leader = airportIn(world, false).facts.desks.find(({ role }) => role === "leader");
+  const bags = leader?.bags.slice(0, 2).filter((bag) => bag !== null) ?? [];
+  return {
+    type: "illustration",
+    name: "multi-paxos/trips",
+    title: "Round trips between the leader and its followers",
+    facts: bags.map(({ name, ballot }, i) => ({ name, isFirst: ballot !== bags[i - 1]?.ballot })),
+  };
+});
+
+export interface Attempt {
+  readonly ballot: number;
+  readonly owner: NodeId;
+  /** The servers that accepted slot 1 in this ballot. */
+  readonly acceptors: readonly NodeId[];
+}
+
+export interface Duel {
+  readonly attempts: readonly Attempt[];
+  readonly quorum: number;
+}
+
+export const duel = defineChecks<typeof logEvents>().defineMetric<readonly Attempt[]>({
+  id: "duel",
+  start: () => [],
+  on: {
+    log: {
+      preparing: (attempts, { ballot }, { node }) => [
+        ...attempts.slice(1 - BALLOTS),
+        { ballot, owner: node, acceptors: [] },
+      ],
+      accepted: (attempts, { ballot, slot }, { node }) =>
+        slot > 1
+          ? attempts
+          : attempts.map((one) =>
+              one.ballot === ballot && !one.acceptors.includes(node)
+                ? { ...one, acceptors: [...one.acceptors, node] }
+                : one,
+            ),
+    },
+  },
+  read: () => [],
+  figure: (attempts, { settings }): Illustration<Duel> => ({
+    type: "illustration",
+    name: "multi-paxos/duel",
+    title: "Who accepted slot 1 in each ballot?",
+    facts: { attempts, quorum: phase2Quorum(settings) },
+  }),
+});

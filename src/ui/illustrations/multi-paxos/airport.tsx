@@ -1,0 +1,302 @@
+/** The servers' logs as aligned baggage belts, each leading to that server's seating chart. */
+import type { Airport, Desk, Verdict } from "../../../protocols/multi-paxos/airport.ts";
+import {
+  At,
+  Chip,
+  color,
+  Crown,
+  hueOf,
+  Link,
+  Machine,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { inkOf } from "./parts/hues.ts";
+import { Belt, Cabin, Suitcase } from "./parts/Luggage.tsx";
+import { Terminal } from "./parts/Terminal.tsx";
+import { Quorums, Wires } from "./parts/Wires.tsx";
+
+const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
+  chosen: "good",
+  "not chosen": "gray",
+  gap: "warning",
+  "two values": "bad",
+};
+
+/** Returns the edges of the picture's columns and rows. A strip under the canvas has only the logs. */
+function layoutOf({ facts, width, height }: PictureProps<Airport>) {
+  const [isWide, isStrip, isCrowded] = [width > 500, height < 200, facts.desks.length > 3];
+  const hasCharts = facts.hasPassengers && !isStrip && !isCrowded;
+  const terminal = facts.hasPassengers && !isStrip ? (isWide ? 92 : 58) : 0;
+  const server = isStrip ? (isWide ? 90 : 20) : isWide ? 188 : 46;
+  const serverWidth = isWide ? 72 : 54;
+  const [left, right] = [
+    server + serverWidth + 6,
+    width - (hasCharts ? (isWide ? 122 : 84) : isStrip ? server : 8),
+  ];
+  const slots = isWide || facts.verdicts[3] ? 4 : 3;
+  const top = terminal + (isStrip ? 18 : isWide ? 36 : 44);
+  const bottom = height - (isStrip ? 20 : 26);
+  const pitch = (bottom - top) / facts.desks.length;
+  const yOf = (row: number) => top + (row + 0.5) * pitch;
+  return {
+    isWide,
+    isStrip,
+    isCrowded,
+    hasCharts,
+    terminal,
+    server,
+    serverWidth,
+    left,
+    right,
+    slots,
+    top,
+    bottom,
+    pitch,
+    yOf,
+    span: (right - left) / slots,
+  };
+}
+
+interface RowProps {
+  readonly desk: Desk;
+  readonly layout: ReturnType<typeof layoutOf>;
+  /** Whether the viewer can't know what this server holds. */
+  readonly isHidden: boolean;
+  /** For each slot, the ballot that beats a rival value, if there is one. */
+  readonly winners: readonly (number | null)[];
+}
+
+/** Draws a server, its log, and its chart, around their vertical center. */
+function Row({
+  desk: { id, role, promised, bags, applied, chart },
+  layout,
+  isHidden,
+  winners,
+}: RowProps) {
+  const { isForChild } = useSurroundings();
+  const { server, serverWidth, left, right, span, pitch, slots, isWide } = layout;
+  const bag = Math.min(52, pitch - (pitch < 50 ? 9 : 20));
+  const x = server + serverWidth / 2;
+  const hue =
+    role === "down"
+      ? "gray"
+      : isHidden || role === "follower"
+        ? "blue"
+        : role === "leader"
+          ? "orange"
+          : "purple";
+  const leads = role === "leader" && !isHidden;
+  return (
+    <>
+      {layout.isStrip ? (
+        <>
+          <Chip x={x} text={id} hue={hue} width={40} />
+          {leads && <Crown x={server - 6} size={22} />}
+        </>
+      ) : (
+        <Machine
+          id={id}
+          x={x}
+          width={serverWidth}
+          height={Math.min(58, pitch - 6)}
+          hue={hue}
+          isLeader={leads && !layout.isCrowded}
+        >
+          {!isHidden && !isForChild && pitch > 44 && (
+            <Text text={promised > 0 ? `ballot ${promised}` : isWide ? role : ""} size={13} />
+          )}
+        </Machine>
+      )}
+      {leads && layout.isCrowded && <Crown x={server + 4} y={10 - pitch / 2} size={24} />}
+      <At opacity={role === "down" ? 0.55 : 1}>
+        <At x={left} y={bag / 2 - 3}>
+          <Belt width={right - left} applied={isHidden ? 0 : applied * span} />
+        </At>
+        {bags.slice(0, slots).map((one, i) => (
+          <At key={i} x={left + (i + 0.5) * span} y={-4}>
+            {isHidden ? (
+              <Mark kind="unknown" />
+            ) : (
+              one && (
+                <Suitcase
+                  bag={one}
+                  hasBallots={promised > 0}
+                  width={span - (isWide ? 14 : 5)}
+                  height={bag}
+                />
+              )
+            )}
+            {!isHidden && role !== "down" && one?.ballot === winners[i] && (
+              <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
+            )}
+          </At>
+        ))}
+        {layout.hasCharts && !isHidden && (
+          <At x={right + 5}>
+            <Cabin chart={chart} width={isWide ? 110 : 77} height={Math.min(72, pitch - 8)} />
+          </At>
+        )}
+      </At>
+    </>
+  );
+}
+
+/** While a server runs phase 1, finds the highest ballot in each slot where the running servers hold different values. */
+function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
+  const running = desks.filter(({ role }) => role !== "down");
+  return verdicts.map((_, i) => {
+    const bags = running.flatMap((desk) => desk.bags[i] ?? []);
+    const isContested = new Set(bags.map(({ name }) => name)).size > 1;
+    return isContested && running.some(({ role }) => role === "candidate")
+      ? Math.max(...bags.map(({ ballot }) => ballot))
+      : null;
+  });
+}
+
+function Picture(props: PictureProps<Airport>) {
+  const { facts, width, height, messages, deciding } = props;
+  const { isForChild, isCut } = useSurroundings();
+  const layout = layoutOf(props);
+  const { isWide, isStrip, isCrowded, terminal, server, left, right, span, top, bottom, yOf } =
+    layout;
+  const { desks } = facts;
+  const rowOf = (id: string) => desks.findIndex((desk) => desk.id === id);
+  const isRunning = (id: string) => desks[rowOf(id)]?.role !== "down";
+  const news = messages
+    .map((one) => ({ ...one, value: one.value && inkOf(one.value) }))
+    .filter(
+      ({ label, fate, from, to }) =>
+        !label.startsWith("heartbeat") &&
+        (fate === "flying" || (isRunning(from) && isRunning(to))) &&
+        (deciding === null || from === deciding || to === deciding),
+    );
+  const internal = news.filter(({ from, to }) => rowOf(from) >= 0 && rowOf(to) >= 0);
+  const hasReported = (id: string) =>
+    internal.some(
+      ({ from, label, fate }) => from === id && fate === "flying" && label.startsWith("promise"),
+    );
+  const headline = !isWide || isCrowded ? internal.at(-1) : undefined;
+  const column = { facts, x: server, yOf };
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {terminal > 0 && <Terminal width={width} height={terminal} />}
+      {facts.verdicts.slice(0, layout.slots).map((truth, i) => {
+        const verdict = deciding === null ? truth : null;
+        const hue = verdict ? VERDICT_HUES[verdict] : "gray";
+        return (
+          <At key={i} x={left + (i + 0.5) * span}>
+            <rect
+              x={2 - span / 2}
+              y={top - 18}
+              width={span - 4}
+              height={height - top + 16}
+              rx={8}
+              style={{ fill: tint(hue, verdict ? 0.2 : 0.06) }}
+            />
+            <Text y={top - 8} text={`Slot ${i + 1}`} size={13} />
+            {verdict && (
+              <Text
+                y={(bottom + height) / 2 - 1}
+                text={verdict === "not chosen" && span < 70 ? "open" : verdict}
+                hue={hue}
+                size={isWide ? 15 : 13}
+              />
+            )}
+          </At>
+        );
+      })}
+      {layout.hasCharts && <Text x={(right + width) / 2} y={top - 8} text="Chart" size={13} />}
+      {!isStrip &&
+        (isCrowded ? (
+          <Quorums {...column} />
+        ) : (
+          <Wires {...column} messages={internal} hasLabels={isWide && !isForChild} />
+        ))}
+      {isCrowded &&
+        desks
+          .slice(1)
+          .map(
+            ({ id }, i) =>
+              isCut(desks[i]!.id, id) && (
+                <path
+                  key={id}
+                  d={`M4 ${yOf(i + 0.5)} H${width - 4}`}
+                  strokeWidth={3}
+                  strokeDasharray="8 7"
+                  style={{ stroke: color("bad") }}
+                />
+              ),
+          )}
+      {desks.map((desk, i) => (
+        <At key={desk.id} y={yOf(i)}>
+          <Row
+            desk={desk}
+            layout={layout}
+            winners={winnersIn(facts)}
+            isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
+          />
+        </At>
+      ))}
+      {terminal > 0 &&
+        news
+          .filter((one) => one.fate === "flying" && !internal.includes(one))
+          .map((one) => {
+            const [client, desk] = rowOf(one.from) < 0 ? [one.from, one.to] : [one.to, one.from];
+            return (
+              <Link
+                key={one.id}
+                a={client}
+                b={desk}
+                from={[client === "c1" ? 55 : width - 55, terminal]}
+                to={[server + layout.serverWidth / 2, yOf(rowOf(desk)) - 24]}
+                messages={[one]}
+                hasLabel={false}
+                isBare
+              />
+            );
+          })}
+      {headline && !isStrip && !isForChild && (
+        <Chip
+          x={isWide ? 8 : width / 2}
+          anchor={isWide ? "start" : "middle"}
+          y={terminal + 13}
+          size={13}
+          hue={
+            headline.fate === "lost"
+              ? "bad"
+              : headline.value === undefined
+                ? "blue"
+                : hueOf(headline.value)
+          }
+          text={`${headline.from} → ${headline.to}${headline.fate === "lost" ? " (lost)" : ""}: ${headline.label}`}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 170],
+    [360, 115],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.desks
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, bags }) => {
+        const entries = bags.flatMap((bag, i) => (bag ? `${bag.name} in slot ${i + 1}` : []));
+        return `${id} has ${entries.join(", ") || "nothing"}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<Airport>;

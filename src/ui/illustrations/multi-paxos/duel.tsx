@@ -1,0 +1,90 @@
+/** A duel as a staircase. Each step is a ballot, with a place for every acceptance that it needs. */
+import type { Duel } from "../../../protocols/multi-paxos/airport.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const STEPS = 8;
+
+function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Duel>) {
+  const isWide = width > 500;
+  const [span, floor] = [(width - 16) / STEPS, height - 30];
+  const lowest = 56 + 26 * quorum;
+  const rise = (floor - lowest - 50) / (STEPS - 1);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Person id="c1" x={0.1 * width} y={0.2 * height} size={0.22 * height} />
+      <Speech id="c1" x={0.1 * width + 0.1 * height} y={0.17 * height} side="right" />
+      <Text x={width / 2} y={height - 15} text={`A ballot needs ${quorum} servers to accept.`} />
+      {attempts.map(({ ballot, owner, acceptors }, i) => {
+        const top = floor - lowest - i * rise;
+        const isChosen = acceptors.length >= quorum;
+        const isOutbid = !isChosen && attempts.some((other) => other.ballot > ballot);
+        const hue = owner === attempts[0]!.owner ? "orange" : "purple";
+        return (
+          <At key={ballot} x={8 + (i + 0.5) * span}>
+            <rect
+              x={1 - span / 2}
+              y={top}
+              width={span - 2}
+              height={floor - top}
+              rx={5}
+              strokeWidth={isChosen ? 4 : 1.5}
+              style={{ fill: tint(hue, 0.22), stroke: isChosen ? color("good") : EDGE }}
+            />
+            <Chip y={top - 15} text={owner} hue={hue} look="solid" size={16} width={32} />
+            <Text y={top + 16} text={isWide ? `ballot ${ballot}` : String(ballot)} size={16} />
+            {Array.from({ length: quorum }, (_, k) => (
+              <Chip
+                key={k}
+                y={floor - 42 - 25 * k}
+                text={acceptors[k] ?? "–"}
+                hue={acceptors[k] ? "cyan" : "gray"}
+                look={acceptors[k] ? "solid" : "open"}
+                width={0.6 * span}
+                size={13}
+              />
+            ))}
+            {(isChosen || isOutbid) &&
+              (isWide ? (
+                <Text
+                  y={floor - 15}
+                  text={isChosen ? "chosen" : "outbid"}
+                  hue={isChosen ? "good" : "bad"}
+                />
+              ) : (
+                <Mark y={floor - 15} kind={isChosen ? "check" : "cross"} />
+              ))}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.attempts
+      .map(
+        ({ ballot, owner, acceptors }) =>
+          `${owner}’s ballot ${ballot} has ${acceptors.length} of ${facts.quorum} acceptances.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Duel>;

@@ -1,0 +1,124 @@
+/** A log's entries as suitcases on a belt, and the seating chart that they fill. */
+import type { Bag, Desk } from "../../../../protocols/multi-paxos/airport.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Head,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { commandHue } from "./hues.ts";
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws a centered entry. It's dashed until its server knows that it's chosen. */
+export function Suitcase({
+  bag,
+  width,
+  height,
+  hasBallots,
+}: Size & { readonly bag: Bag; readonly hasBallots: boolean }) {
+  const { isForChild } = useSurroundings();
+  const hue = commandHue(bag.name);
+  const fill = bag.isKnown ? SURFACE : "var(--ink)";
+  const hasBallot = hasBallots && height >= 32 && !isForChild;
+  const size = height > 44 ? 17 : 13;
+  return (
+    <>
+      {height >= 40 && !isForChild && (
+        <path
+          d={`M-10 ${-height / 2} v-3 q0 -3 3 -3 h14 q3 0 3 3 v3`}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: shade(hue) }}
+        />
+      )}
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={isForChild ? 3 : 8}
+        strokeWidth={2}
+        strokeDasharray={bag.isKnown ? undefined : "5 4"}
+        style={{ fill: bag.isKnown ? shade(hue) : tint(hue), stroke: shade(hue) }}
+      />
+      <Text y={hasBallot ? -0.55 * size : 0} text={bag.name} size={size} fill={fill} />
+      {hasBallot && (
+        <Text
+          y={0.62 * size}
+          text={`${width > 52 ? "ballot " : "b"}${bag.ballot}`}
+          size={13}
+          weight={500}
+          fill={fill}
+        />
+      )}
+    </>
+  );
+}
+
+/** Draws a belt from its left end. It's green under the slots that have been applied. */
+export function Belt({ width, applied }: { readonly width: number; readonly applied: number }) {
+  const rollers = Math.floor(width / 18);
+  return (
+    <>
+      <rect
+        width={width}
+        height={9}
+        rx={4.5}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.metal, stroke: EDGE }}
+      />
+      <rect width={Math.min(width, applied)} height={9} rx={4.5} style={{ fill: color("good") }} />
+      {Array.from({ length: rollers }, (_, i) => (
+        <circle
+          key={i}
+          cx={((i + 0.5) * width) / rollers}
+          cy={4.5}
+          r={2}
+          style={{ fill: SURFACE }}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Draws a server's seating chart as a slice of the cabin, from its left edge and its vertical center. */
+export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
+  const { isForChild } = useSurroundings();
+  const seat = Math.min(height - 23, width / 2 - 14);
+  return (
+    <>
+      <rect
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={isForChild ? 6 : height / 3.5}
+        strokeWidth={2}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      {chart.map(({ seat: label, passenger }, i) => (
+        <At key={label} x={width / 2 + (i - 0.5) * 0.46 * width} y={-7}>
+          <At scale={seat / 40}>
+            <g
+              strokeWidth={1.8}
+              style={{ fill: isForChild ? SCENERY.wood : SCENERY.water, stroke: EDGE }}
+            >
+              <rect x={-16} y={-20} width={32} height={36} rx={10} />
+              <path d="M-21 2 h6 v9 h30 v-9 h6 v17 h-42 Z" />
+            </g>
+            {passenger !== null && <Head id={passenger} mood="neutral" y={-3} size={32} />}
+          </At>
+          <Text y={seat / 2 + 8} text={label} size={13} />
+        </At>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** The airport's window with the plane outside, or the school fair, and the two clients in front of it. */
+import {
+  At,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Speech,
+  SURFACE,
+  Text,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+function Plane() {
+  return (
+    <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+      <path d="M-88 -8 L-100 -40 H-84 L-58 -12 Z" style={{ fill: SCENERY.sun }} />
+      <path d="M-98 -13 H58 Q88 -13 100 6 Q98 16 70 16 H-52 Q-78 12 -98 -13 Z" />
+      <path d="M22 6 L-26 34 H-44 L-16 6 Z" style={{ fill: SCENERY.metal }} />
+      {[-50, -34, -18, -2, 14, 30, 46].map((x) => (
+        <circle key={x} cx={x} cy={-3} r={3.5} strokeWidth={1} style={{ fill: SCENERY.water }} />
+      ))}
+      <path d="M70 -6 h11 l7 7 h-18 Z" strokeWidth={1} style={{ fill: SCENERY.water }} />
+    </g>
+  );
+}
+
+export function Terminal({ width, height }: { readonly width: number; readonly height: number }) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const size = height - 22;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {isWide && (
+        <At x={width / 2} y={height / 2 + 2} scale={height / 100}>
+          {isForChild ? (
+            ["balloon", "tent", "high-speed-train"].map((name, i) => (
+              <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
+            ))
+          ) : (
+            <Plane />
+          )}
+        </At>
+      )}
+      {["c1", "c2"].map((id, i) => (
+        <At key={id} x={width / 2 + (i - 0.5) * (width - (isWide ? 110 : 44))} y={size / 2 + 6}>
+          <Person id={id} size={size} />
+          <Text y={size / 2 + 6} text={id} size={13} />
+          <Speech
+            id={id}
+            x={(0.5 - i) * 0.85 * size}
+            y={2}
+            side={i === 0 ? "right" : "left"}
+            size={isWide ? 15 : 13}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
