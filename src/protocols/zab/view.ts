@@ -33,7 +33,7 @@ function upTo(history: History | null): string {
 const BUYER_INKS: Readonly<Record<NodeId, string>> = { c1: "3", c2: "4" };
 
 /** Returns the value that colors a sale, both in flight and in a history. The crash drill’s sales have no buyer. */
-export const inkOf = ({ request }: Transaction): string => BUYER_INKS[request?.client ?? ""] ?? "0";
+const inkOf = ({ request }: Transaction): string => BUYER_INKS[request?.client ?? ""] ?? "0";
 
 const opening = { glyph: "triangle", tone: "candidate", legend: "new leader" } as const;
 const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { BoxOffice, Takeover } from "../../protocols/zab/box-office.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsOf = <Facts>(id: string, script: string, seconds: number) =>
+  (figureOf(play(scenario, `${script}.txt`, seconds), id) as Illustration<Facts>).facts;
+const office = (script: string, seconds: number) =>
+  factsOf<BoxOffice>("box-office", script, seconds);
+
+test("the front row shows a skipped seat and a seat that was sold twice", () => {
+  expect(office("1-gaps-allowed", 3.97).seats[0]).toEqual({ owners: [], isSkipped: true });
+  expect(office("4-own-history", 4.02).seats[0]!.owners).toEqual(["c1", "c2"]);
+});
+
+test("a lost proposal leaves a gap only if gaps are allowed", () => {
+  expect(office("1-gaps-allowed", 1.15).booths[1]!.gaps).toEqual([1]);
+  expect(office("3-no-gap", 1.15).booths[1]).toMatchObject({
+    gaps: [],
+    sales: [{ state: "lost" }, { state: "refused" }],
+  });
+});
+
+test("a takeover goes through three phases, unless one is turned off", () => {
+  expect(factsOf<Takeover>("takeover", "4-discovery", 3.3).phases).toEqual(["done", "now", "next"]);
+  expect(factsOf<Takeover>("takeover", "5-no-sync", 3.98).phases).toEqual([
+    "done",
+    "skipped",
+    "now",
+  ]);
+});

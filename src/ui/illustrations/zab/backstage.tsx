@@ -1,0 +1,119 @@
+/** A lock as a backstage door. The lowest ticket goes in, and the next one watches it. */
+import type { Ticket } from "../../../protocols/zab/box-office.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const FANS = ["c1", "c2"];
+
+function Picture({ facts, width, height }: PictureProps<readonly Ticket[]>) {
+  const [floor, size] = [0.7 * height, 0.27 * height];
+  /** Where the holder of each number stands. Fans without a ticket wait at the far end. */
+  const places = [0.22 * width, 0.7 * width];
+  const [door, lintel] = [0.17 * width, 0.2 * height];
+  const rope = [0.5 * width, 0.95 * width] as const;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
+      <g strokeWidth={2.5} style={{ stroke: EDGE }}>
+        <rect
+          x={places[0]! - door}
+          y={lintel}
+          width={2 * door}
+          height={floor - lintel}
+          style={{ fill: SCENERY.sun }}
+        />
+        <path
+          d={`M${places[0]! + door} ${lintel} l${0.35 * door} -14 V${floor + 14} l${-0.35 * door} -14 Z`}
+          style={{ fill: SCENERY.wood }}
+        />
+      </g>
+      <Chip x={places[0]!} y={lintel - 22} text="Backstage" hue="purple" look="solid" size={18} />
+      <Emblem
+        name="guitar"
+        x={places[0]! - 0.55 * door}
+        y={lintel + 0.45 * size}
+        size={0.55 * size}
+      />
+      <Emblem
+        name="drum"
+        x={places[0]! + 0.55 * door}
+        y={lintel + 0.45 * size}
+        size={0.55 * size}
+      />
+      {FANS.map((id, i) => {
+        const number = facts.find(({ holder }) => holder === id)?.seat;
+        return (
+          <At key={id} x={number ? places[number - 1]! : (0.66 + 0.2 * i) * width} y={floor}>
+            <Person
+              id={id}
+              y={-0.42 * size}
+              size={size}
+              mood={number === 1 ? "happy" : "neutral"}
+            />
+            <Text y={16} text={id} />
+            {number && (
+              <Chip
+                y={44}
+                text={`lock-${number}`}
+                hue={number === 1 ? "good" : "gray"}
+                look="solid"
+                size={20}
+              />
+            )}
+            {number && <Text y={76} text={number === 1 ? "holds the lock" : "next in line"} />}
+          </At>
+        );
+      })}
+      <path
+        d={`M${rope[0]} ${floor - 44} Q${(rope[0] + rope[1]) / 2} ${floor + 14} ${rope[1]} ${floor - 44}`}
+        strokeWidth={7}
+        style={{ fill: "none", stroke: SCENERY.velvet }}
+      />
+      {rope.map((x) => (
+        <path
+          key={x}
+          d={`M${x - 3} ${floor - 44} a8 8 0 1 1 6 0 v46 h9 v5 h-24 v-5 h9 Z`}
+          strokeWidth={1.5}
+          style={{ fill: SCENERY.sun, stroke: EDGE }}
+        />
+      ))}
+      {facts.length > 1 && (
+        <Arrow
+          from={[places[1]!, floor + 44]}
+          to={[places[0]!, floor + 44]}
+          gap={40}
+          hue="blue"
+          label="watch"
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.map(({ holder, seat }) => `${holder} has lock-${seat}.`).join(" ") ||
+    "No one has a ticket yet.",
+  Picture,
+} satisfies Drawing<readonly Ticket[]>;

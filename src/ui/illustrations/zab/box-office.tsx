@@ -1,0 +1,252 @@
+/** Three ticket booths with their stacks of sales, the wires between them, and the front row that they sell. */
+import type { BoxOffice } from "../../../protocols/zab/box-office.ts";
+import {
+  along,
+  At,
+  Bubble,
+  Chip,
+  Clickable,
+  hueOf,
+  Link,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Booth } from "./parts/Booth.tsx";
+import { FrontRow } from "./parts/FrontRow.tsx";
+
+const CLIENTS = ["c1", "c2"];
+/** The booths that each wire joins. The first wire hangs below the other two. */
+const WIRES = [
+  [0, 2],
+  [0, 1],
+  [1, 2],
+] as const;
+
+const WIDE = { row: [400, 124], top: 178, booth: [170, 174], sag: [34, 80], person: 76 } as const;
+const NARROW = { row: [204, 84], top: 134, booth: [108, 130], sag: [20, 51], person: 48 } as const;
+
+/** Two runs together leave room only for the booths, which then hold four sales. */
+function layoutOf(width: number, height: number) {
+  const full = width > 500 ? WIDE : NARROW;
+  if (height > 250) return { ...full, seats: 3, hasHall: true };
+  return {
+    ...full,
+    top: 18,
+    booth: [full.booth[0], height - 22] as const,
+    seats: 4,
+    hasHall: false,
+  };
+}
+
+const isBetween = ({ from, to }: Traveler, a: string, b: string) =>
+  (from === a && to === b) || (from === b && to === a);
+
+/** Draws a customer beside the front row, with what they last asked or heard. */
+function Customer({
+  id,
+  size,
+  isCheated,
+}: {
+  readonly id: string;
+  readonly size: number;
+  readonly isCheated: boolean;
+}) {
+  const bubble = { y: -size / 2 - 1, size: 13, max: size > 60 ? 130 : 66 };
+  return (
+    <>
+      <Person id={id} size={size} mood={isCheated ? "sad" : undefined} />
+      <Text y={size / 2 + 8} text={id} size={13} />
+      {isCheated ? (
+        <Bubble {...bubble} text="That’s my seat!" hue="bad" />
+      ) : (
+        <Speech id={id} {...bubble} />
+      )}
+    </>
+  );
+}
+
+interface WireProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend: number;
+}
+
+/** Draws a proposal in flight. It's always labeled, because two of them often share a wire. */
+function Proposal({
+  message,
+  wire,
+  isBrief,
+}: {
+  readonly message: Traveler;
+  readonly wire: WireProps;
+  readonly isBrief: boolean;
+}) {
+  const { measure } = useSurroundings();
+  const t = 0.05 + 0.9 * message.progress;
+  const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t, wire.bend);
+  const text = isBrief ? message.label.split(" ").at(-1)! : message.label;
+  const width = measure(text, 13) + 18;
+  return (
+    <At x={x} y={y + 2}>
+      <Clickable
+        subject={{ type: "message", id: message.id }}
+        x={-width / 2}
+        y={-16}
+        width={width}
+        height={32}
+      >
+        <Chip text={text} hue={hueOf(message.value!)} look="solid" size={13} />
+      </Clickable>
+    </At>
+  );
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
+  const { isForChild } = useSurroundings();
+  const { booths } = facts;
+  const { row, top, booth, sag, person, seats, hasHall } = layoutOf(width, height);
+  const isWide = width > 500;
+  const xOf = (i: number) => width / 2 + (i - 1) * (width / 2 - booth[0] / 2 - (isWide ? 26 : 8));
+  const ground = top + booth[1];
+  const clientX = (i: number) => width / 2 + ((i - 0.5) * (width + row[0])) / 2;
+  const isUp = (id: string) => booths.find((one) => one.id === id)?.state !== "down";
+  // A lost proposal leaves its trace in the booth that it was meant for.
+  const shown = messages.filter(
+    ({ label, fate, from, to }) =>
+      label !== "ping" &&
+      (fate === "flying" ||
+        (fate === "arrived" && isUp(from) && isUp(to) && booths.some(({ id }) => id === to))),
+  );
+  const isCompared = booths.some(({ state }) => state === "discovery");
+  const hasReported = (id: string) =>
+    !isCompared || shown.some(({ from, label }) => from === id && label.startsWith("my history"));
+  const isShuttered = (id: string) =>
+    deciding !== null &&
+    id !== deciding &&
+    !(isUp(id) && hasReported(id) && booths.every(({ state }) => state !== "election"));
+  const newest = shown.findLast(({ from, to }) => !CLIENTS.includes(from) && !CLIENTS.includes(to));
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {hasHall && (
+        <>
+          <rect
+            y={ground - 6}
+            width={width}
+            height={height - ground + 6}
+            rx={12}
+            style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
+          />
+          <At x={width / 2}>
+            <FrontRow seats={facts.seats.slice(0, seats)} width={row[0]} height={row[1]} />
+          </At>
+          {CLIENTS.map((id, i) => (
+            <At key={id} x={clientX(i)} y={isWide ? 90 : 77}>
+              <Customer
+                id={id}
+                size={person}
+                isCheated={facts.seats.some(
+                  ({ owners }) => owners.length > 1 && owners.includes(id),
+                )}
+              />
+            </At>
+          ))}
+        </>
+      )}
+      {booths.map((one, i) => (
+        <At key={one.id} x={xOf(i)} y={top}>
+          <Booth
+            booth={one}
+            seats={seats}
+            width={booth[0]}
+            height={booth[1]}
+            isShuttered={isShuttered(one.id)}
+            isCompared={isCompared && !isShuttered(one.id)}
+          />
+        </At>
+      ))}
+      {hasHall &&
+        WIRES.map(([i, j]) => {
+          const [a, b] = [booths[i]!.id, booths[j]!.id];
+          const isOuter = j - i > 1;
+          const inset = isOuter ? -booth[0] / 3 : 6;
+          const own = shown.filter((one) => isBetween(one, a, b));
+          // Near its ends, the outer wire runs too close to the others for a label.
+          const isMidway = own.every(
+            ({ fate, progress }) => fate !== "flying" || Math.abs(progress - 0.5) < 0.25,
+          );
+          const hasRoom = isOuter ? isMidway : isWide || own.some((one) => one === newest);
+          const wire: WireProps = {
+            a,
+            b,
+            from: [xOf(i) + inset, ground + 4],
+            to: [xOf(j) - inset, ground + 4],
+            bend: -sag[isOuter ? 1 : 0],
+          };
+          const proposals = own.filter(
+            ({ fate, value }) => fate === "flying" && value !== undefined,
+          );
+          const isBusy = proposals.length > 0;
+          const rest = own.filter(
+            (one) => !isBusy || (one.fate === "flying" && !proposals.includes(one)),
+          );
+          return (
+            <g key={a + b}>
+              <Link {...wire} messages={rest} hasLabel={hasRoom && !isBusy && !isForChild} />
+              {proposals.map((one) => (
+                <Proposal key={one.id} message={one} wire={wire} isBrief={!isWide} />
+              ))}
+            </g>
+          );
+        })}
+      {hasHall &&
+        CLIENTS.flatMap((client, i) =>
+          booths.map(({ id }, j) => {
+            const own = shown.filter((one) => one.fate === "flying" && isBetween(one, client, id));
+            return (
+              own.length > 0 && (
+                <Link
+                  key={client + id}
+                  a={client}
+                  b={id}
+                  from={[clientX(i), top - (isWide ? 34 : 10)]}
+                  to={[xOf(j), top - 6]}
+                  messages={own}
+                  hasLabel={isWide && !isForChild}
+                />
+              )
+            );
+          }),
+        )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    facts.booths
+      .map(({ id, sales, gaps }) => {
+        const held = sales.filter(({ state }) => state === "stored" || state === "applied");
+        const list = held
+          .map(({ seat, buyer }) => `seat ${seat} for ${buyer ?? "someone"}`)
+          .join(", ");
+        return `${id} has ${list || "nothing"}${gaps.length > 0 ? ", with a gap" : ""}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<BoxOffice>;

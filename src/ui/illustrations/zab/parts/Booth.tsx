@@ -1,0 +1,231 @@
+/** A server as a ticket booth, whose sales are stacked so that each one rests on the one before it. */
+import type { Booth as Facts, Sale } from "../../../../protocols/zab/box-office.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  FAINT,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+const [AWNING, COUNTER, STRIPES] = [34, 24, 7];
+
+const STATUS: Readonly<Record<string, string>> = {
+  down: "crashed",
+  looking: "no leader",
+  joining: "joining",
+  following: "follower",
+  synchronisation: "synchronizing",
+  broadcast: "leader",
+};
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws one sale, centered. A sale that never made it into the history hangs askew. */
+function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
+  const { isForChild } = useSurroundings();
+  const { state, zxid, buyer } = sale;
+  const hue = hueOf(buyer === "c1" ? "3" : "4");
+  const isMissed = state === "lost" || state === "refused";
+  const hasHead = width > 110 && buyer !== null && !isMissed;
+  const paint = isMissed
+    ? { fill: "none", stroke: color("gray") }
+    : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
+  const name = isForChild ? (buyer ?? "") : `${zxid} ${buyer ?? ""}`;
+  return (
+    <At rotate={state === "refused" ? -5 : 0}>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={5}
+        strokeWidth={isMissed ? 1.2 : 2}
+        strokeDasharray={state === "applied" ? undefined : isMissed ? "1 4" : "6 4"}
+        style={paint}
+      />
+      {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
+      {isMissed ? (
+        <Text text={`${isForChild ? "" : zxid} ${state}`.trim()} size={13} hue="bad" />
+      ) : (
+        <Text
+          x={hasHead ? 15 : 0}
+          text={name}
+          size={width > 110 ? 16 : 13}
+          fill={state === "applied" ? SURFACE : "var(--ink)"}
+        />
+      )}
+    </At>
+  );
+}
+
+/** Draws the hole that a skipped sale leaves. */
+function Gap({ width, height }: Size) {
+  const [x, y] = [width / 2, height / 2];
+  const crack = (side: number) =>
+    `L${side * (x - 12)} ${(-side * y) / 2} L${side * x} 0 L${side * (x - 12)} ${(side * y) / 2}`;
+  return (
+    <>
+      <path
+        d={`M${-x} ${-y} H${x} ${crack(1)} L${x} ${y} H${-x} ${crack(-1)} Z`}
+        strokeWidth={2}
+        style={{ fill: tint("bad", 0.22), stroke: color("bad") }}
+      />
+      <Text text="gap" hue="bad" size={16} />
+    </>
+  );
+}
+
+function Awning({ width, hue }: { readonly width: number; readonly hue: Hue }) {
+  const stripe = (width + 8) / STRIPES;
+  return Array.from({ length: STRIPES }, (_, i) => (
+    <path
+      key={i}
+      d={`M${-width / 2 - 4 + i * stripe} 0 h${stripe} v${AWNING - 9} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
+      strokeWidth={1.2}
+      style={{ fill: tint(hue, i % 2 ? 0.12 : 0.6), stroke: EDGE }}
+    />
+  ));
+}
+
+interface BoothProps extends Size {
+  readonly booth: Facts;
+  readonly seats: number;
+  /** Whether the viewer can't know what this server holds. */
+  readonly isShuttered: boolean;
+  /** Whether discovery is comparing histories, which it does by the epoch that each came from. */
+  readonly isCompared: boolean;
+}
+
+/** Draws a booth with the origin at the top center. */
+export function Booth({ booth, seats, width, height, isShuttered, isCompared }: BoothProps) {
+  const { isForChild, you, nameOf } = useSurroundings();
+  const { id, state, sales, gaps } = booth;
+  const [isDown, leads] = [state === "down", state === "broadcast"];
+  const isRising = ["election", "discovery", "synchronisation"].includes(state);
+  const hue = isDown ? "gray" : leads ? "orange" : isRising ? "purple" : "blue";
+  const [left, floor] = [-width / 2, height - COUNTER];
+  const pitch = (floor - AWNING - 4) / seats;
+  const levelOf = (seat: number) => floor - (seat - 0.5) * pitch - 1;
+  const block = { width: width - 28, height: pitch - 3 };
+  const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
+  const showsSource = isCompared && !isDown && !isForChild;
+  const isCaughtUp = booth.hasCaughtUp && state === "following";
+  const status = showsSource ? source : isCaughtUp ? "caught up" : (STATUS[state] ?? state);
+  return (
+    <>
+      <rect
+        x={left}
+        y={10}
+        width={width}
+        height={floor - 10}
+        strokeWidth={2}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper, stroke: EDGE }}
+      />
+      <Clickable
+        subject={{ type: "choice", label: id === you ? "Mine" : `${nameOf(id)}’s` }}
+        x={left - 8}
+        y={-6}
+        width={width + 16}
+        height={height + 12}
+      >
+        {isShuttered ? (
+          <>
+            {Array.from({ length: 8 }, (_, i) => (
+              <path
+                key={i}
+                d={`M${left} ${AWNING + (i * (floor - AWNING)) / 8} h${width}`}
+                strokeWidth={2}
+                style={{ stroke: FAINT }}
+              />
+            ))}
+            <Mark kind="unknown" y={(AWNING + floor) / 2} size={34} />
+          </>
+        ) : (
+          <At opacity={isDown ? 0.7 : 1}>
+            {Array.from({ length: seats }, (_, i) => (
+              <Text
+                key={i}
+                x={left + 11}
+                y={levelOf(i + 1)}
+                text={String(i + 1)}
+                size={13}
+                hue="gray"
+              />
+            ))}
+            {gaps
+              .filter((seat) => seat <= seats)
+              .map((seat) => (
+                <At key={seat} x={8} y={levelOf(seat)}>
+                  <Gap {...block} />
+                </At>
+              ))}
+            {sales
+              .filter(({ seat }) => seat <= seats)
+              .map((sale) => (
+                <At key={sale.seat} x={8} y={levelOf(sale.seat)}>
+                  <Block sale={sale} {...block} />
+                </At>
+              ))}
+          </At>
+        )}
+      </Clickable>
+      <Awning width={width} hue={hue} />
+      <rect
+        x={left - 4}
+        y={floor}
+        width={width + 8}
+        height={COUNTER}
+        rx={4}
+        strokeWidth={2}
+        style={{ fill: showsSource ? SCENERY.sun : SCENERY.wood, stroke: EDGE }}
+      />
+      <Text y={floor + COUNTER / 2} text={status} size={13} />
+      {isForChild ? (
+        <>
+          <Head id={id} x={left + 20} y={10} size={34} />
+          <Chip x={left + 42} y={13} anchor="start" text={id} hue={hue} look="solid" />
+        </>
+      ) : (
+        <>
+          <Chip
+            x={left + 2}
+            y={13}
+            anchor="start"
+            text={id === you && width > 150 ? `${id} (you)` : id}
+            hue={hue}
+            look="solid"
+            size={16}
+          />
+          {!isShuttered && (
+            <Chip
+              x={-left - 2}
+              y={13}
+              anchor="end"
+              text={`epoch ${booth.promised}`}
+              hue={hue}
+              size={13}
+            />
+          )}
+        </>
+      )}
+      {leads && <Crown x={left + 16} y={-7} size={26} />}
+      {isDown && !isForChild && <Mark kind="cross" x={left + 6} y={floor + COUNTER / 2} />}
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+/** The concert's front row, with the ticket holders in their seats. */
+import type { Seat } from "../../../../protocols/zab/box-office.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+/** Draws a theater seat, or a toy block for a child, with the origin at the middle of its cushion. */
+function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
+  const { isForChild } = useSurroundings();
+  const isWrong = isSkipped || owners.length > 1;
+  const paint = isWrong
+    ? { fill: tint("bad", 0.3), stroke: color("bad") }
+    : { fill: isForChild ? SCENERY.wood : SCENERY.velvet, stroke: EDGE };
+  return (
+    <g strokeWidth={2}>
+      <rect x={-29} y={-54} width={58} height={58} rx={isForChild ? 4 : 18} style={paint} />
+      {!isForChild && (
+        <>
+          <rect x={-30} y={-4} width={60} height={14} rx={5} style={paint} />
+          {[-38, 28].map((x) => (
+            <rect
+              key={x}
+              x={x}
+              y={-18}
+              width={10}
+              height={32}
+              rx={5}
+              style={{ ...paint, fill: SCENERY.wood }}
+            />
+          ))}
+        </>
+      )}
+      {owners.map((id, i) => (
+        <Head
+          key={id}
+          id={id}
+          x={32 * (i - (owners.length - 1) / 2)}
+          y={-24}
+          size={isWrong ? 32 : 38}
+          mood={isWrong ? "sad" : undefined}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface FrontRowProps {
+  readonly seats: readonly Seat[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the seats in front of the curtain, with the origin at the top center. */
+export function FrontRow({ seats, width, height }: FrontRowProps) {
+  const { isForChild } = useSurroundings();
+  const scale = height / 124;
+  const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
+  const folds = Math.round(width / 30);
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={height}
+        rx={8}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
+      />
+      {Array.from({ length: folds }, (_, i) => (
+        <path
+          key={i}
+          d={`M${(i / folds - 0.5) * width} 0 v6 a${width / folds / 2} 11 0 0 0 ${width / folds} 0 v-6 Z`}
+          strokeWidth={1.2}
+          style={{ fill: SCENERY.velvet, stroke: EDGE }}
+        />
+      ))}
+      {width > 300 &&
+        ["guitar", "drum"].map((name, i) => (
+          <Emblem key={name} name={name} x={(i - 0.5) * (width - 48)} y={56} size={40} />
+        ))}
+      {seats.map((seat, i) => {
+        const problem = seat.isSkipped ? "skipped" : seat.owners.length > 1 ? "sold twice" : null;
+        return (
+          <At key={i} x={(i - (seats.length - 1) / 2) * pitch}>
+            <At y={84 * scale} scale={scale}>
+              <Chair seat={seat} />
+            </At>
+            {problem ? (
+              <Chip y={height - 12} text={problem} hue="bad" look="solid" size={13} />
+            ) : (
+              <Text y={height - 12} text={`Seat ${i + 1}`} size={13} />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
