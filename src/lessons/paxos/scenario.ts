@@ -3,8 +3,8 @@
  * result.
  */
 import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
-import { jars, reports } from "../../protocols/paxos/close-ups.ts";
-import { ballots, history, overlap } from "../../protocols/paxos/figure.ts";
+import { pictures } from "../../protocols/paxos/factory.ts";
+import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
 import { acceptances, cost, decided } from "../../protocols/paxos/metrics.ts";
 import { paxosLegend, paxosRenderers, valueRenderers } from "../../protocols/paxos/view.ts";
@@ -40,18 +40,14 @@ export const scenario = lesson({
     "What each acceptor did in each ballot": "What each cook said to each number",
     partition: "wall",
     "Tonight’s 10,000 jars": "The jam",
-    labels: "fruit",
-    jars: "fruit",
-    "emblem ambulance": "nauseated-face",
-    "emblem delivery-truck": "partying-face",
-    "emblem label": "jar",
-    Batch: "The pot",
-    recall: "yuck",
-    "ship it": "yum",
-    Proposal: "Asks for",
+    "The jam factory": "One pot of jam",
+    promised: "at least",
+    chosen: "the winner",
+    Chosen: "The winner",
+    promises: "answers",
     highest: "biggest",
-    adopted: "copied",
-    "own value": "favorite",
+    "backing off": "waiting",
+    nothing: "empty",
     Agreement: "One fruit only",
     "adopt the highest accepted": "go with the slates",
     "Adopt the highest accepted": "Go with the slates",
@@ -62,7 +58,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...consensus, p2c],
-  metrics: [acceptances, cost, decided, ballots, jars, reports, overlap, history],
+  metrics: [acceptances, cost, decided, ballots, ...pictures],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

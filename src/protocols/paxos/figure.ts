@@ -3,7 +3,6 @@ import {
   defineChecks,
   majority,
   valueColor,
-  type Card,
   type NodeId,
   type TableCell,
   type TableRow,
@@ -76,70 +75,6 @@ export const ballots = defineMetric<Ballots>({
     };
   },
 });
-
-/** Outlines the acceptors that chose a value in the lowest ballot, and those that promised the highest one. */
-export const overlap: typeof ballots = {
-  ...ballots,
-  id: "overlap",
-  figure({ rows }, world) {
-    if (rows.size < 2) return null;
-    const [first, last] = [Math.min(...rows.keys()), Math.max(...rows.keys())];
-    const accepted = [...rows.get(first)!].filter(([, value]) => value !== null);
-    if (accepted.length < majority(acceptors.names(world).length)) return null;
-    const outline = (nodes: NodeId[], label: string, tone: "write" | "read") => ({
-      nodes,
-      label,
-      tone,
-      incomplete: nodes.length < majority(acceptors.names(world).length),
-    });
-    return {
-      type: "outlines",
-      outlines: [
-        outline(
-          accepted.map(([id]) => id),
-          `chose ${accepted[0]![1]}`,
-          "write",
-        ),
-        outline([...rows.get(last)!.keys()], `promised ${last}`, "read"),
-      ],
-    };
-  },
-};
-
-/** Draws the last three ballots as cards. A ballot is too late for an acceptor that promised a higher one. */
-export const history: typeof ballots = {
-  ...ballots,
-  id: "history",
-  figure({ rows }, world) {
-    const numbers = [...rows.keys()].toSorted((a, b) => a - b).slice(-3);
-    if (numbers.length === 0) return null;
-    const names = acceptors.names(world);
-    function cardOf(number: Ballot, title: NodeId): Card {
-      const row = rows.get(number)!;
-      const value = row.get(title);
-      if (typeof value === "string") return { title, value, epoch: valueColor(value) };
-      const later = numbers.find((other) => other > number && rows.get(other)!.has(title));
-      return later === undefined
-        ? { title, value: "–", state: "open" }
-        : { title, emblem: "no-entry", state: "idle", stamp: "too late" };
-    }
-    function resultOf(number: Ballot): Card {
-      const values = [...rows.get(number)!.values()].filter((value) => value !== null);
-      const card: Card = { title: "Chosen", link: { sign: "to" } };
-      return values.length >= majority(names.length)
-        ? { ...card, value: values[0]!, epoch: valueColor(values[0]!), state: "current" }
-        : { ...card, value: "–", state: "open" };
-    }
-    return {
-      type: "cards",
-      title: "Who accepted what?",
-      rows: numbers.map((number) => ({
-        label: `Ballot ${number}`,
-        cards: [...names.map((id) => cardOf(number, id)), resultOf(number)],
-      })),
-    };
-  },
-};
 
 /** Returns one cell. A ballot is too late for an acceptor that has promised a higher one. */
 function cellOf(

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Batch, Factory, Rounds } from "../../protocols/paxos/factory.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsOf = <Facts>(id: string, script: string, seconds: number) =>
+  (figureOf(play(scenario, `${script}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test("the labels match the jam only if the acceptors keep their promises", () => {
+  expect(factsOf<Batch>("jars", "9-no-promise", 4.5)).toEqual({ label: "fig", jam: "kiwi" });
+  expect(factsOf<Batch>("jars", "4-a-promise", 4.5)).toEqual({ label: "kiwi", jam: "kiwi" });
+});
+
+test("a value stays chosen even if no one knows it and it’s overwritten", () => {
+  expect(factsOf<Factory>("factory", "5-no-adoption", 2).chosen).toEqual(["fig", "kiwi"]);
+});
+
+test("the majority that chose fig shares an acceptor with the one that answered Bob", () => {
+  const [first, second] = factsOf<Rounds>("overlap", "5-nobody-knows", 1.63).rounds;
+  expect(first!.accepted.filter((id) => second!.promised.includes(id))).toEqual(["a2"]);
+});

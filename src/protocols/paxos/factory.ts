@@ -1,0 +1,217 @@
+/** Collects the facts for the pictures of the jam factory, of its batch, and of the ballots so far. */
+import {
+  defineChecks,
+  majority,
+  type Illustration,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import type { AcceptorDisk } from "./acceptor-state.ts";
+import type { Ballot, Proposal } from "./messages.ts";
+import { binding, type Vote } from "./proposer-state.ts";
+import { acceptors, learners, proposers } from "./selectors.ts";
+import type { logEvents } from "./text.ts";
+
+/** How many acceptors and ballots the pictures have room for. */
+const [ACCEPTORS, ROUNDS] = [5, 3];
+/** How many of the highest ballots are remembered. */
+const REMEMBERED = 32;
+
+export interface Acceptor extends AcceptorDisk {
+  readonly id: NodeId;
+  readonly isDown: boolean;
+  readonly isWriting: boolean;
+}
+
+export interface Proposer {
+  readonly id: NodeId;
+  /** Its state, or `down`. */
+  readonly state: string;
+  readonly wants: string | null;
+  readonly ballot: Ballot;
+  readonly promises: readonly Vote[];
+  /** The reported proposal with the highest ballot. */
+  readonly highest: Proposal | null;
+  readonly proposal: string | null;
+  readonly yeses: number;
+}
+
+/** What the first proposer printed on the labels, and what the second one put in the jars. */
+export interface Batch {
+  readonly label: string | null;
+  readonly jam: string | null;
+}
+
+export interface Factory {
+  readonly acceptors: readonly Acceptor[];
+  /** The proposer on the left, and the one on the right unless the learners are there. */
+  readonly proposers: readonly Proposer[];
+  readonly learners: readonly { readonly id: NodeId; readonly value: string | null }[];
+  /** Every value that a majority has accepted in one ballot, or null if the picture doesn't tell. */
+  readonly chosen: readonly string[] | null;
+  readonly batch: Batch | null;
+  readonly hasBallots: boolean;
+  /** Whether crashed acceptors keep their state to themselves. */
+  readonly hasSecrets: boolean;
+}
+
+/** The acceptors that promised one ballot, and those that accepted its value. */
+export interface Round {
+  readonly ballot: Ballot;
+  readonly value: string | null;
+  readonly promised: readonly NodeId[];
+  readonly accepted: readonly NodeId[];
+}
+
+export interface Rounds {
+  readonly acceptors: readonly NodeId[];
+  readonly rounds: readonly Round[];
+}
+
+interface Records {
+  readonly rounds: readonly Round[];
+  /** The first value that each proposer learned. It acts on that value, so a crash doesn't undo it. */
+  readonly acted: Readonly<Record<NodeId, string>>;
+}
+
+/** Records a promise, or an acceptance if there's a value. */
+function withReply(records: Records, id: NodeId, ballot: Ballot, value: string | null): Records {
+  const old = records.rounds.find((one) => one.ballot === ballot) ?? {
+    ballot,
+    value,
+    promised: [],
+    accepted: [],
+  };
+  const list = value === null ? "promised" : "accepted";
+  const round = { ...old, value: value ?? old.value, [list]: [...new Set([...old[list], id])] };
+  const rounds = [...records.rounds.filter((one) => one !== old), round];
+  return { ...records, rounds: rounds.toSorted((a, b) => a.ballot - b.ballot).slice(-REMEMBERED) };
+}
+
+function proposerOf(node: NodeState): Proposer {
+  const context = proposers.getContext(node);
+  return {
+    id: node.spec.id,
+    state: node.status === "crashed" ? "down" : node.stateName,
+    wants: context?.config.value ?? null,
+    ballot: context?.number ?? 0,
+    promises: context?.promises.slice(0, majority(ACCEPTORS)) ?? [],
+    highest: context ? binding(context) : null,
+    proposal: context?.proposal?.value ?? null,
+    yeses: context?.acceptedBy.length ?? 0,
+  };
+}
+
+function batchIn({ acted }: Records, world: World): Batch {
+  const [printer = "", filler = ""] = proposers.names(world);
+  return { label: acted[printer] ?? null, jam: acted[filler] ?? null };
+}
+
+function factoryIn(records: Records, world: World): Factory {
+  const all = acceptors.all(world);
+  const won = records.rounds.filter(({ accepted }) => accepted.length >= majority(all.length));
+  return {
+    acceptors: all.slice(0, ACCEPTORS).map((node) => {
+      const { promised = 0, accepted = null } = acceptors.contextOrDisk(
+        node,
+      ) as Partial<AcceptorDisk>;
+      return {
+        id: node.spec.id,
+        promised,
+        accepted,
+        isDown: node.status === "crashed",
+        isWriting: node.stateName === "writing",
+      };
+    }),
+    proposers: proposers.all(world).slice(0, 2).map(proposerOf),
+    learners: [],
+    chosen: [...new Set(won.flatMap(({ value }) => value ?? []))],
+    batch: batchIn(records, world),
+    hasBallots: world.settings.parameters["ballots"] !== "hidden",
+    hasSecrets: false,
+  };
+}
+
+const picture = (id: string, figure: (records: Records, world: World) => Illustration<unknown>) =>
+  defineChecks<typeof logEvents>().defineMetric<Records>({
+    id,
+    start: () => ({ rounds: [], acted: {} }),
+    on: {
+      log: {
+        promised: (records, { number }, { node }) => withReply(records, node, number, null),
+        accepted: (records, { number, value }, { node }) => withReply(records, node, number, value),
+        "promise-broken": (records, { number, value }, { node }) =>
+          withReply(records, node, number, value),
+        "round-completed": (records, { value }, { node }) => ({
+          ...records,
+          acted: { [node]: value, ...records.acted },
+        }),
+      },
+    },
+    read: () => [],
+    figure,
+  });
+
+/** Defines a view of the factory, which `change` adapts to a scene's cast. */
+const factory = (id: string, change: (facts: Factory, world: World) => Partial<Factory>) =>
+  picture(id, (records, world) => {
+    const facts = factoryIn(records, world);
+    return {
+      type: "illustration",
+      name: "paxos/factory",
+      title: "The jam factory",
+      facts: { ...facts, ...change(facts, world) },
+    };
+  });
+
+const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
+  acceptors: acceptors.names(world).slice(0, ACCEPTORS),
+  rounds: rounds.slice(-ROUNDS),
+});
+
+export const pictures = [
+  factory("factory", () => ({})),
+  // For a question about whether a value is chosen.
+  factory("factory-unjudged", () => ({ chosen: null })),
+  factory("factory-learners", (facts, world) => ({
+    proposers: facts.proposers.slice(0, 1),
+    learners: learners
+      .all(world)
+      .slice(0, 2)
+      .map((node) => ({
+        id: node.spec.id,
+        value: learners.getContext(node)?.learned?.value ?? null,
+      })),
+    batch: null,
+  })),
+  // The last proposer can't know what is chosen until her own ballot succeeds.
+  factory("factory-carol", (facts, world) => {
+    const carol = proposerOf(proposers.all(world).at(-1)!);
+    const isViolated = facts.chosen!.length > 1;
+    return {
+      proposers: [...facts.proposers.slice(0, 1), carol],
+      chosen: isViolated || carol.state === "done" ? facts.chosen : null,
+      batch: null,
+      hasSecrets: !isViolated,
+    };
+  }),
+  picture("jars", (records, world) => ({
+    type: "illustration",
+    name: "paxos/jars",
+    title: "Tonight’s 10,000 jars",
+    facts: batchIn(records, world),
+  })),
+  picture("history", (records, world) => ({
+    type: "illustration",
+    name: "paxos/shelves",
+    title: "Who accepted what in each ballot?",
+    facts: roundsIn(records, world),
+  })),
+  picture("overlap", (records, world) => ({
+    type: "illustration",
+    name: "paxos/overlap",
+    title: "Two majorities always overlap",
+    facts: roundsIn(records, world),
+  })),
+];

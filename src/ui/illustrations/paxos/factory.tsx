@@ -1,0 +1,273 @@
+/** The jam factory: a proposer on each side, the acceptors between them, and the belt of jars below. */
+import type { Factory } from "../../../protocols/paxos/factory.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  Head,
+  hueOf,
+  Link,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Traveler,
+} from "../kit/index.ts";
+import { Batch } from "./parts/Batch.tsx";
+import { Partner, Station } from "./parts/Cast.tsx";
+import { Fruit } from "./parts/Fruit.tsx";
+
+const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
+
+/** Returns the picture's main measures. Two runs together leave no room for the belt or the notepads. */
+function layoutOf({ facts, width, height }: PictureProps<Factory>) {
+  const [isWide, isShort] = [width > 500, height < 250];
+  const hasBelt = facts.batch !== null && !isShort && facts.acceptors.length <= 3;
+  const floor = height - (hasBelt ? (isWide ? 96 : 80) : 4);
+  const top = isShort ? 4 : isWide ? 36 : 52;
+  const pitch = (floor - top) / facts.acceptors.length;
+  return {
+    isWide,
+    isShort,
+    hasBelt,
+    floor,
+    top,
+    pitch,
+    station: [
+      isWide ? 176 : 98,
+      Math.max(44, Math.min(isWide ? 86 : 60, pitch - (isWide && !isShort ? 16 : 4))),
+    ] as const,
+    side: isWide ? 68 : 44,
+    person: isWide ? 88 : 56,
+    middle: (top + floor) / 2,
+  };
+}
+
+/** Keeps the messages in flight. If there are none, it keeps the last ones to arrive, which have the same label. */
+function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
+  const flying = messages.filter(({ fate }) => fate === "flying");
+  if (flying.length > 0) return flying;
+  const last = messages.findLast(({ fate }) => fate === "arrived");
+  return messages.filter(({ label, fate }) => fate === "arrived" && label === last?.label);
+}
+
+/** Breaks a message's label into short lines. */
+const wrapped = (label: string) =>
+  label.replace(", has", ",\nhas").replace(": promised", ":\npromised");
+
+/** Says what is chosen. No node can see this. */
+function Verdict({ chosen }: { readonly chosen: readonly string[] }) {
+  const hue = chosen.length > 1 ? "bad" : chosen.length > 0 ? "good" : "gray";
+  return (
+    <Chip
+      text={`Chosen: ${chosen.join(" AND ") || "none yet"}`}
+      hue={hue}
+      look={chosen.length > 0 ? "solid" : "open"}
+      size={16}
+    />
+  );
+}
+
+/** Offers the fruits that are choices in the current decision of a role-play, in a row that ends at the origin. */
+function Tray({ pitch }: { readonly pitch: number }) {
+  const { actionOn } = useSurroundings();
+  const offered = ["Kiwi", "Plum", "Fig"].filter((label) => actionOn({ type: "choice", label }));
+  if (offered.length < 3) return null;
+  return offered.map((label, i) => (
+    <At key={label} x={-(i + 0.5) * pitch}>
+      <Clickable
+        subject={{ type: "choice", label }}
+        x={2 - pitch / 2}
+        y={-pitch / 2}
+        width={pitch - 4}
+        height={pitch}
+      >
+        <Fruit value={label.toLowerCase()} y={-7} size={pitch - 24} />
+        <Text y={pitch / 2 - 10} text={label.toLowerCase()} size={13} />
+      </Clickable>
+    </At>
+  ));
+}
+
+function Picture(props: PictureProps<Factory>) {
+  const { facts, width, height, messages, deciding } = props;
+  const { isForChild, you } = useSurroundings();
+  const { acceptors, proposers, learners, batch, chosen, hasBallots } = facts;
+  const { isWide, isShort, hasBelt, floor, top, pitch, station, side, person, middle } =
+    layoutOf(props);
+  const yOf = (row: number) => top + (row + 0.5) * pitch;
+  const ends = [
+    ...proposers.map(({ id }, i) => ({
+      id,
+      sign: i === 0 ? -1 : 1,
+      y: middle - (isShort ? 0 : 0.3 * person),
+      fan: 0.45,
+    })),
+    ...learners.map(({ id }, i) => ({
+      id,
+      sign: 1,
+      y: middle + (i - 0.5) * 1.7 * pitch,
+      fan: 0.1,
+    })),
+  ];
+  const isOn =
+    (id: string) =>
+    ({ from, to }: Traveler) =>
+      from === id || to === id;
+  const news = newsIn(
+    messages.filter(
+      (one) =>
+        one.label !== "any value?" &&
+        ends.some(({ id }) => isOn(id)(one)) &&
+        (deciding === null || isOn(deciding)(one)),
+    ),
+  );
+  // The players of a role-play see the damage, which the partners themselves can't.
+  const isDismayed = you !== null && (chosen?.length ?? 0) > 1;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {hasBelt && (
+        <>
+          <rect
+            y={floor}
+            width={width}
+            height={height - floor}
+            rx={12}
+            style={{ fill: SCENERY.sky }}
+          />
+          {deciding === null ? (
+            <At x={12} y={height - 18}>
+              <Batch batch={batch!} width={width - 16} scale={isWide ? 1.12 : 0.9} />
+            </At>
+          ) : (
+            <Text
+              x={width / 2}
+              y={(floor + height) / 2}
+              text="You can’t see the jars from here."
+              hue="gray"
+              size={16}
+            />
+          )}
+        </>
+      )}
+      {chosen && deciding === null && !isShort && (
+        <At x={width / 2} y={isWide ? 20 : 15}>
+          <Verdict chosen={chosen} />
+        </At>
+      )}
+      {ends.flatMap(({ id, sign, y, fan }) =>
+        acceptors.map((acceptor, row) => (
+          <Link
+            key={id + acceptor.id}
+            a={id}
+            b={acceptor.id}
+            from={[
+              width / 2 + sign * (width / 2 - 2 * side),
+              (fan > 0.2 ? middle : y) + fan * (yOf(row) - middle),
+            ]}
+            to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
+            messages={news.map((one) => ({ ...one, label: wrapped(one.label) }))}
+            hasLabel={isWide && !isShort && fan > 0.2 && !(isForChild && hasBallots)}
+          />
+        )),
+      )}
+      {acceptors.map((acceptor, row) => (
+        <At key={acceptor.id} x={width / 2} y={yOf(row)}>
+          <Station
+            acceptor={acceptor}
+            width={station[0]}
+            height={station[1]}
+            hasBallots={hasBallots}
+            isHidden={
+              (deciding !== null && deciding !== acceptor.id) ||
+              (facts.hasSecrets && acceptor.isDown)
+            }
+          />
+        </At>
+      ))}
+      {proposers.map((proposer, i) => (
+        <At key={proposer.id} x={i === 0 ? side : width - side} y={ends[i]!.y}>
+          <Partner
+            proposer={proposer}
+            size={person}
+            pad={isShort ? 0 : 2 * side - 8}
+            needed={(acceptors.length >> 1) + 1}
+            hasBallots={hasBallots}
+            isHidden={deciding !== null && deciding !== proposer.id}
+            isDismayed={isDismayed}
+          />
+        </At>
+      ))}
+      <At x={width - 4} y={height - (isWide ? 38 : 26)}>
+        <Tray pitch={isWide ? 62 : 42} />
+      </At>
+      {learners.map(({ id, value }, i) => (
+        <At key={id} x={width - side} y={ends[proposers.length + i]!.y}>
+          <Clickable
+            subject={{ type: "node", id }}
+            x={-0.6 * person}
+            y={-0.75 * person}
+            width={1.2 * person}
+            height={1.2 * person}
+          >
+            {isForChild ? (
+              <Head id={id} size={0.6 * person} />
+            ) : (
+              <Emblem name={LEARNER_EMBLEMS[i]!} size={0.75 * person} />
+            )}
+            <Text y={-0.4 * person - 10} text={id} />
+          </Clickable>
+          {value && (
+            <Fruit value={value} x={0.45 * person} y={0.15 * person} size={0.42 * person} />
+          )}
+          <Chip
+            y={0.45 * person + 10}
+            text={value ? `It’s ${value}!` : "?"}
+            hue={value ? "good" : "gray"}
+            size={13}
+          />
+        </At>
+      ))}
+      {!isWide &&
+        !isShort &&
+        !isForChild &&
+        proposers.map(({ id }, i) => {
+          const own = news.filter(isOn(id));
+          const last = own.findLast(({ label }) => label.includes("has")) ?? own.at(-1);
+          return (
+            last && (
+              <Chip
+                key={id}
+                x={i === 0 ? 4 : width - 4}
+                y={48}
+                anchor={i === 0 ? "start" : "end"}
+                text={wrapped(last.label)}
+                hue={last.value === undefined ? "blue" : hueOf(last.value)}
+                size={13}
+              />
+            )
+          );
+        })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.acceptors
+      .filter(
+        ({ id, isDown }) => (deciding === null || deciding === id) && !(facts.hasSecrets && isDown),
+      )
+      .map(({ id, accepted }) => `${id} has accepted ${accepted?.value ?? "nothing"}.`)
+      .join(" ") || "The acceptors’ slates are hidden.",
+  Picture,
+} satisfies Drawing<Factory>;

@@ -1,0 +1,63 @@
+/** A close look at the batch: does the label match the jam? */
+import type { Batch as Facts } from "../../../protocols/paxos/factory.ts";
+import {
+  At,
+  Bubble,
+  Person,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Batch } from "./parts/Batch.tsx";
+
+function Picture({ facts, width, height }: PictureProps<Facts>) {
+  const { isForChild } = useSurroundings();
+  const { label, jam } = facts;
+  const [isWide, isShort] = [width > 500, height < 250];
+  const size = isShort ? 48 : 0.27 * height;
+  const mood = !label || !jam ? "worried" : label === jam ? "happy" : "sad";
+  const partners = [
+    { id: "p1", text: label ? `The labels\nsay ${label}.` : "No labels\nyet.", value: label },
+    { id: "p2", text: jam ? `The jam\nis ${jam}.` : "No jam\nyet.", value: jam },
+  ];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {partners.map(({ id, text, value }, i) => (
+        <At
+          key={id}
+          x={width / 2 + (i - 0.5) * (width - size - (isWide ? 40 : 0))}
+          y={(isShort ? 0.6 : 0.8) * size}
+        >
+          <Person id={id} size={size} mood={mood} />
+          <Bubble
+            x={(0.5 - i) * 0.85 * size}
+            side={i === 0 ? "right" : "left"}
+            text={isForChild ? `${value ?? "Hmm"}!` : text}
+            size={isWide && !isShort ? 22 : 14}
+          />
+        </At>
+      ))}
+      <At x={12} y={height - (isShort ? 20 : 50)}>
+        <Batch
+          batch={facts}
+          width={width - 20}
+          scale={isShort ? (isWide ? 1.55 : 1.25) : isWide ? 2.6 : 1.6}
+        />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    `The labels say ${facts.label ?? "nothing"}, and the jars hold ${facts.jam ?? "nothing"}.`,
+  Picture,
+} satisfies Drawing<Facts>;

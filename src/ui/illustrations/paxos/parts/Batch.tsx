@@ -1,0 +1,159 @@
+/** The jam: a belt of jars with Alice's labels and Bob's filling, or one pot for a child. */
+import type { Batch as Facts } from "../../../../protocols/paxos/factory.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  hueOf,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Fruit } from "./Fruit.tsx";
+
+/** The size of a jar before it's scaled. */
+const JAR = { width: 62, height: 64 };
+
+const OUTCOMES = {
+  waiting: {
+    hue: "gray",
+    emblem: "delivery-truck",
+    text: "Waiting",
+    child: ["thinking-face", "Not yet"],
+  },
+  shipped: {
+    hue: "good",
+    emblem: "delivery-truck",
+    text: "Ship it!",
+    child: ["partying-face", "Yum!"],
+  },
+  recalled: {
+    hue: "bad",
+    emblem: "ambulance",
+    text: "Recall!",
+    child: ["nauseated-face", "Yuck!"],
+  },
+} as const;
+
+/** Draws a jar that stands on the origin. */
+function Jar({ label, jam }: Facts) {
+  return (
+    <>
+      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
+        <rect
+          x={-24}
+          y={-56}
+          width={48}
+          height={56}
+          rx={10}
+          style={{ fill: jam ? tint(hueOf(jam), 0.6) : SURFACE }}
+        />
+        <rect x={-20} y={-63} width={40} height={8} rx={2.5} style={{ fill: SCENERY.metal }} />
+      </g>
+      {jam && <Fruit value={jam} y={label ? -41 : -28} size={label ? 27 : 34} />}
+      {label && (
+        <>
+          <rect
+            x={-21}
+            y={-30}
+            width={42}
+            height={22}
+            rx={3}
+            strokeWidth={2}
+            style={{ fill: SCENERY.paper, stroke: shade(hueOf(label)) }}
+          />
+          <Text y={-19} text={label} hue={hueOf(label)} size={15} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Draws a pot that stands on the origin, with the fruit that each child dropped in. */
+function Pot({ label, jam }: Facts) {
+  return (
+    <>
+      {[label, jam].map(
+        (value, i) =>
+          value &&
+          [14, 38].map((x) => (
+            <Fruit key={`${i} ${x}`} value={value} x={i ? x : -x} y={-48} size={30} />
+          )),
+      )}
+      <g strokeWidth={2} style={{ fill: SCENERY.metal, stroke: EDGE }}>
+        <rect x={-70} y={-32} width={140} height={9} rx={4} />
+        <path d="M-58 -40 h116 v24 q0 16 -16 16 h-84 q-16 0 -16 -16 Z" />
+      </g>
+    </>
+  );
+}
+
+interface BatchProps {
+  readonly batch: Facts;
+  readonly width: number;
+  readonly scale: number;
+}
+
+/** Draws the belt from the origin to the right, with the jars on top and the batch's fate at its end. */
+export function Batch({ batch, width, scale }: BatchProps) {
+  const { isForChild } = useSurroundings();
+  const { label, jam } = batch;
+  const outcome = OUTCOMES[!label || !jam ? "waiting" : label === jam ? "shipped" : "recalled"];
+  const [emblem, text] = isForChild ? outcome.child : [outcome.emblem, outcome.text];
+  const dock = 30 + 56 * scale;
+  const belt = width - dock;
+  const jars = Math.max(1, Math.floor(belt / (JAR.width * scale)));
+  const rollers = Math.floor(belt / 22);
+  return (
+    <>
+      <rect
+        width={belt}
+        height={13}
+        rx={6.5}
+        strokeWidth={2}
+        style={{ fill: isForChild ? SCENERY.wood : SCENERY.metal, stroke: EDGE }}
+      />
+      {isForChild ? (
+        <At x={belt / 2} scale={scale}>
+          <Pot {...batch} />
+        </At>
+      ) : (
+        <>
+          {Array.from({ length: rollers }, (_, i) => (
+            <circle
+              key={i}
+              cx={((i + 0.5) * belt) / rollers}
+              cy={6.5}
+              r={3}
+              style={{ fill: color("gray") }}
+            />
+          ))}
+          {Array.from({ length: jars }, (_, i) => (
+            <At key={i} x={((i + 0.5) * belt) / jars} y={-1} scale={scale}>
+              <Jar {...batch} />
+            </At>
+          ))}
+        </>
+      )}
+      <Emblem
+        name={emblem}
+        x={belt + dock / 2}
+        y={-8 - 0.42 * JAR.height * scale}
+        size={0.85 * JAR.height * scale}
+      />
+      <Chip
+        x={belt + dock / 2}
+        y={5}
+        text={text}
+        hue={outcome.hue}
+        look="solid"
+        size={scale > 1.3 ? 20 : 13}
+      />
+    </>
+  );
+}

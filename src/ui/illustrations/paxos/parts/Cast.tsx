@@ -1,0 +1,237 @@
+/** The proposers with their notepads, and the acceptors with their signs and slates. */
+import type { Acceptor, Proposer } from "../../../../protocols/paxos/factory.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  hueOf,
+  Machine,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Fruit } from "./Fruit.tsx";
+
+/** Draws a ballot as a round sign. */
+function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: number }) {
+  return (
+    <>
+      <circle
+        r={radius}
+        strokeWidth={3.5}
+        style={{ fill: SURFACE, stroke: color(ballot > 0 ? "orange" : "gray") }}
+      />
+      <Text text={ballot > 0 ? String(ballot) : "–"} size={Math.max(13, 1.15 * radius)} />
+    </>
+  );
+}
+
+interface StationProps {
+  readonly acceptor: Acceptor;
+  readonly width: number;
+  readonly height: number;
+  readonly hasBallots: boolean;
+  readonly isHidden: boolean;
+}
+
+/** Draws an acceptor, centered. Its sign has the ballot that it promised, and its slate has what it accepted. */
+export function Station({
+  acceptor: { id, promised, accepted, isWriting },
+  width,
+  height,
+  hasBallots,
+  isHidden,
+}: StationProps) {
+  const room = height - 32;
+  const [isTall, isWide] = [room >= 44, width > 150];
+  const sign = !hasBallots ? 0 : isTall && isWide ? 66 : 32;
+  const slate = width - sign - 10;
+  const left = -width / 2 + sign + 5;
+  const fruit = Math.min(room - 2, isWide ? 36 : 0);
+  const words =
+    accepted &&
+    (!hasBallots
+      ? accepted.value
+      : isWide && isTall
+        ? `${accepted.value}\nballot ${accepted.number}`
+        : `${accepted.number}: ${accepted.value}`);
+  return (
+    <Machine id={id} width={width} height={height}>
+      {isHidden ? (
+        <Mark kind="unknown" size={Math.min(30, room)} />
+      ) : (
+        <>
+          {hasBallots && (
+            <At x={(sign - width) / 2 + 3}>
+              <At y={sign > 40 ? -7 : 0}>
+                <Sign ballot={promised} radius={Math.min(sign > 40 ? 16 : 12, room / 2)} />
+              </At>
+              {sign > 40 && <Text y={19} text="promised" size={13} weight={500} />}
+            </At>
+          )}
+          <rect
+            x={left}
+            y={-room / 2}
+            width={slate}
+            height={room}
+            rx={4}
+            strokeWidth={3}
+            style={{
+              fill: accepted ? tint(hueOf(accepted.value), 0.2) : SCENERY.stone,
+              stroke: SCENERY.wood,
+            }}
+          />
+          {accepted && isWide && (
+            <Fruit value={accepted.value} x={left + 5 + fruit / 2} size={fruit} />
+          )}
+          {words && (
+            <Text x={left + (slate + fruit) / 2} text={words} size={hasBallots ? 13 : 18} />
+          )}
+          {isWriting && <Emblem name="floppy-disk" x={width / 2 - 18} y={-height / 2} size={18} />}
+        </>
+      )}
+    </Machine>
+  );
+}
+
+function statusOf(
+  { state, wants, promises, proposal, yeses }: Proposer,
+  needed: number,
+  hasBallots: boolean,
+): string {
+  if (state === "down") return "crashed";
+  if (state === "backingOff") return "backing off";
+  if (state === "done") return `It’s ${proposal}!`;
+  if (state === "accepting") return `${proposal}: ${yeses} of ${needed}`;
+  return state === "preparing" && hasBallots ? `promises: ${promises.length}` : `wants ${wants}`;
+}
+
+/** Draws the promises that a proposer has collected, from the top center. Once it proposes, the deciding report is marked. */
+function Notepad({
+  proposer: { promises, highest, proposal },
+  width,
+  lines,
+}: {
+  readonly proposer: Proposer;
+  readonly width: number;
+  readonly lines: number;
+}) {
+  const pitch = width > 100 ? 22 : 18;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={lines * pitch + 12}
+        rx={4}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      {[-0.3, -0.1, 0.1, 0.3].map((at) => (
+        <path key={at} d={`M${at * width} -3 v7`} strokeWidth={2.5} style={{ stroke: EDGE }} />
+      ))}
+      {promises.map(({ from, accepted }, i) => (
+        <At key={from} y={8 + (i + 0.5) * pitch}>
+          {accepted && proposal !== null && accepted.number === highest?.number && (
+            <rect
+              x={3 - width / 2}
+              y={1 - pitch / 2}
+              width={width - 6}
+              height={pitch - 2}
+              rx={4}
+              style={{ fill: SCENERY.sun }}
+            />
+          )}
+          <Text
+            x={6 - width / 2}
+            anchor="start"
+            size={13}
+            weight={accepted ? 680 : 500}
+            text={
+              accepted
+                ? `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
+                : `${from}${width > 100 ? " had" : ":"} nothing`
+            }
+          />
+        </At>
+      ))}
+    </>
+  );
+}
+
+interface PartnerProps {
+  readonly proposer: Proposer;
+  /** The person's height. */
+  readonly size: number;
+  /** The notepad's width, or 0 to leave it out. */
+  readonly pad: number;
+  readonly needed: number;
+  readonly hasBallots: boolean;
+  readonly isHidden: boolean;
+  /** Whether the batch is ruined. */
+  readonly isDismayed: boolean;
+}
+
+/** Draws a proposer, who holds up a ballot in one hand and a fruit in the other. */
+export function Partner({
+  proposer,
+  size,
+  pad,
+  needed,
+  hasBallots,
+  isHidden,
+  isDismayed,
+}: PartnerProps) {
+  const { you, nodeOf } = useSurroundings();
+  const { id, state, ballot, proposal, wants } = proposer;
+  const isPaused = nodeOf(id)?.status === "paused";
+  const fruit = state === "accepting" || state === "done" ? proposal : wants;
+  const hand = 0.5 * size;
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-0.7 * size}
+        y={-size / 2 - 22}
+        width={1.4 * size}
+        height={size + 22}
+      >
+        <Person
+          id={id}
+          size={size}
+          mood={isDismayed && state !== "down" ? "sad" : isPaused ? "asleep" : undefined}
+        />
+        <Text y={-size / 2 - 10} text={id === you ? "You" : id} />
+      </Clickable>
+      {!isHidden && (
+        <>
+          {fruit && <Fruit value={fruit} x={hand} y={0.22 * size} size={0.42 * size} />}
+          {hasBallots && ballot > 0 && (
+            <At x={-hand}>
+              <path d={`M0 0 V${0.42 * size}`} strokeWidth={4} style={{ stroke: SCENERY.wood }} />
+              <Sign ballot={ballot} radius={0.19 * size} />
+            </At>
+          )}
+          <Chip
+            y={size / 2 + 11}
+            text={isPaused ? "paused" : statusOf(proposer, needed, hasBallots)}
+            hue={state === "done" ? "good" : "gray"}
+            size={13}
+          />
+          {pad > 0 && hasBallots && proposer.promises.length > 0 && (
+            <At y={size / 2 + 30}>
+              <Notepad proposer={proposer} width={pad} lines={needed} />
+            </At>
+          )}
+        </>
+      )}
+    </>
+  );
+}
