@@ -1,16 +1,11 @@
 /** A SWIM group, in which each member pings one other at a time and piggybacks updates on its messages. */
 import { circleLayout, lesson, DEFAULT_FAULTS, numberOf } from "#sdk";
-import {
-  beliefs,
-  disputeAt,
-  followers,
-  games,
-  informed,
-  load,
-} from "../../protocols/swim/close-ups.ts";
-import { detour, opinions, probes, rumor } from "../../protocols/swim/figure.ts";
+import { beliefs, disputeAt, followers, games, load } from "../../protocols/swim/close-ups.ts";
+import { opinions } from "../../protocols/swim/figure.ts";
 import { accuracy, noFalseSuspicion, strongCompleteness } from "../../protocols/swim/invariants.ts";
 import { failures, firstPings } from "../../protocols/swim/metrics.ts";
+import { outages } from "../../protocols/swim/outages.ts";
+import { tables } from "../../protocols/swim/table.ts";
 import { parameters } from "../../protocols/swim/text.ts";
 import { groupOf, swimLatency, swimTimers } from "../../protocols/swim/nodes.ts";
 import { memberRenderer, swimLegend } from "../../protocols/swim/view.ts";
@@ -24,8 +19,20 @@ const PLAYERS = "Amy Bo Cleo Dev Eva Finn Gia Hal Ivy Jon Kim Lou".split(" ");
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 
 const CHILD_WORDS = {
-  Suspect: "Doubt",
-  Drop: "Cross off",
+  "Who’s still in the game?": "Who’s still awake?",
+  "Which ends first, the silence or the timeout?": "Who speaks up in time?",
+  "Checks per period": "Calls at the same time",
+  SWIM: "One call each",
+  "All-to-all": "Call everyone",
+  "no ack": "no answer",
+  "higher #": "bigger #",
+  "Detected in": "Found out in",
+  "ping-req": "help!",
+  ping: "Awake?",
+  ack: "Yes!",
+  Ping: "Call",
+  Ack: "Answer",
+  frozen: "dreaming",
   dropped: "crossed off",
   timeout: "wait",
   alive: "awake",
@@ -89,15 +96,13 @@ export const scenario = lesson({
     firstPings,
     failures,
     opinions,
-    probes,
     load,
     beliefs,
     disputeAt("n6"),
     games,
-    detour,
-    rumor,
     followers,
-    informed,
+    outages,
+    ...tables,
   ],
   faults: { ...DEFAULT_FAULTS, loss: 0.3, drift: 0, down: 3 },
   timers: swimTimers,

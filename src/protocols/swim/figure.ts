@@ -1,72 +1,9 @@
-/** Figures of probes, of the routes that messages took, and of what the group believes compared with the truth. */
-import {
-  defineChecks,
-  figureMetric,
-  SECOND,
-  type Micros,
-  type NodeId,
-  type Timeline,
-  type Tone,
-  type World,
-} from "#sdk";
+/** A timeline of what the group believes compared with the truth. */
+import { defineChecks, SECOND, type Micros, type NodeId, type Timeline, type World } from "#sdk";
 import { suspicionTimeout } from "./parameters.ts";
-import type { Status, SwimMessage } from "./messages.ts";
-import { believedStatus, getContext } from "./selectors.ts";
+import type { Status } from "./messages.ts";
+import { believedStatus } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
-
-/** Draws an arrow from each member to the target of its latest probe. */
-export const probes = figureMetric("probes", ({ nodes }) => ({
-  type: "arrows",
-  arrows: nodes.flatMap((node) => {
-    const probe = getContext(node)?.probe;
-    return probe ? [{ from: node.spec.id, to: probe.target, tone: "follower" as const }] : [];
-  }),
-}));
-
-interface Arrow {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly tone: Tone;
-}
-
-/** Returns a figure of the latest messages that `toneOf` gives a tone, as arrows. They appear at the event `at`. */
-const routes = (
-  id: string,
-  at: "send" | "deliver",
-  most: number,
-  toneOf: (message: SwimMessage, to: NodeId, arrows: readonly Arrow[]) => Tone | null,
-) => {
-  const add = (arrows: readonly Arrow[], from: NodeId, to: NodeId, message: unknown) => {
-    const tone = toneOf(message as SwimMessage, to, arrows);
-    return tone ? [...arrows, { from, to, tone }].slice(-most) : arrows;
-  };
-  return defineChecks().defineMetric<readonly Arrow[]>({
-    id,
-    current: true,
-    start: () => [],
-    on: {
-      send: (arrows, { node, peer, data }) =>
-        at === "send" ? add(arrows, node, peer, data.message) : arrows,
-      deliver: (arrows, { node, peer, data }) =>
-        at === "deliver" ? add(arrows, peer, node, data.message) : arrows,
-    },
-    read: () => [],
-    figure: (arrows) => ({ type: "arrows", arrows }),
-  });
-};
-
-/** Draws the two hops through each helper of the latest indirect probe, even if its target has crashed. */
-export const detour = routes("detour", "send", 6, (message) =>
-  message.type === "PingReq" || (message.type === "Ping" && message.for !== null) ? "client" : null,
-);
-
-/** Draws who first told each member about a suspicion. */
-export const rumor = routes("rumor", "deliver", 8, ({ updates }, to, arrows) =>
-  updates.some(({ status }) => status === "suspect") &&
-  !arrows.some((arrow) => arrow.to === to || arrow.from === to)
-    ? "candidate"
-    : null,
-);
 
 /** The time axis grows by this much at a time, up to `MAX_SHOWN`. */
 const STEP = 5 * SECOND;

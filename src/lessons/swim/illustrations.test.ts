@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Table } from "../../protocols/swim/table.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("Amy's ping is lost, and each of her three helpers forwards an ack", () => {
+  const figure = figureOf(play(scenario, "2-detour.txt", 2.3), "amy-probes");
+  const { hops } = (figure as Illustration<Table>).facts;
+  expect(hops[0]).toEqual({ from: "n1", to: "n2", kind: "ping", fate: "lost" });
+  const helpers = hops.filter(({ to }) => to === "n1").map(({ from }) => from);
+  expect(helpers.toSorted()).toEqual(["n3", "n5", "n8"]);
+});
+
+test("everyone suspects the crashed player before anyone declares him failed", () => {
+  expect(figureOf(play(scenario, "3-crash.txt", 6.1), "beliefs")).toMatchObject({
+    facts: { holders: Array.from({ length: 7 }, () => ({ status: "suspect" })) },
+  });
+});
+
+test("a refutation beats the older suspicion that arrives after it", () => {
+  expect(figureOf(play(scenario, "4-number.txt", 5.97), "dispute")).toMatchObject({
+    facts: { stories: [{ incarnation: 1 }, { incarnation: 0 }], winner: 0 },
+  });
+});
+
+test("a freeze that outlasts the timeout gets Bo kicked out", () => {
+  expect(figureOf(play(scenario, "5-too-long.txt", 12), "countdowns")).toMatchObject({
+    facts: { outages: [{ member: "n2", kind: "paused", verdict: { isOut: true } }] },
+  });
+});

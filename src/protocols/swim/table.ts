@@ -1,0 +1,185 @@
+/** Collects the facts for the picture of the players' table: every membership list, and the messages that a step is about. */
+import {
+  defineChecks,
+  figureMetric,
+  readMonotonic,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { hostIn, MAX_PLAYERS } from "./close-ups.ts";
+import type { Status, SwimMessage } from "./messages.ts";
+import { suspicionTimeout } from "./parameters.ts";
+import { getContext } from "./selectors.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, SwimMessage>();
+
+export interface Listing {
+  readonly member: NodeId;
+  readonly status: Status;
+  readonly incarnation: number;
+  /** When the suspicion expires, in simulated µs, or null if there is none. */
+  readonly due: Micros | null;
+}
+
+export interface Player {
+  readonly id: NodeId;
+  readonly status: "up" | "paused" | "crashed";
+  /** The membership list, including the player. It's empty after a crash. */
+  readonly list: readonly Listing[];
+  readonly incarnation: number;
+  readonly rejoins: number;
+  /** The target of a probe that has needed helpers and still has no ack. */
+  readonly awaits: NodeId | null;
+}
+
+export interface Hop {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly kind: "ping" | "ping-req" | "ack" | "host" | Status;
+  readonly fate: "flying" | "arrived" | "lost";
+  /** The update that the message brought, if that's what the step is about. */
+  readonly news?: string;
+}
+
+export interface Table {
+  readonly players: readonly Player[];
+  readonly hops: readonly Hop[];
+  /** The members whose messages to each other are drawn while in flight, besides `hops`. */
+  readonly watched: readonly NodeId[];
+  readonly timeout: Micros;
+}
+
+function playersIn({ nodes, time }: World): Player[] {
+  return nodes.map((node) => {
+    const member = getContext(node);
+    const now = readMonotonic(node.clock, time);
+    const probe = member?.probe;
+    const listingOf = (id: NodeId): Listing => {
+      const { status = "alive", incarnation = 0, until = null } = member?.members[id] ?? {};
+      return { member: id, status, incarnation, due: until === null ? null : time + until - now };
+    };
+    return {
+      id: node.spec.id,
+      status: node.status,
+      list: member ? nodes.map(({ spec }) => listingOf(spec.id)) : [],
+      incarnation: member?.incarnation ?? 0,
+      rejoins: Math.max(0, (member?.life ?? 1) - 1),
+      awaits: probe && !probe.answered && probe.asked.length > 0 ? probe.target : null,
+    };
+  });
+}
+
+function tableOf(
+  world: World,
+  hops: readonly Hop[],
+  watched: readonly NodeId[] = [],
+): Illustration<Table> | null {
+  if (world.nodes.length > MAX_PLAYERS) return null;
+  const timeout = suspicionTimeout(world.settings, world.nodes.length);
+  return {
+    type: "illustration",
+    name: "swim/table",
+    title: "Who’s still in the game?",
+    facts: { players: playersIn(world), hops, watched, timeout },
+  };
+}
+
+const KINDS = { Ping: "ping", PingReq: "ping-req", Ack: "ack" } as const;
+
+/** Returns the member whose probe a message belongs to. */
+function proberOf(message: SwimMessage, from: NodeId, to: NodeId): NodeId {
+  if (message.type === "PingReq") return from;
+  return message.for ?? (message.type === "Ping" ? from : to);
+}
+
+interface Probe {
+  readonly seq: number;
+  readonly hops: readonly Hop[];
+}
+
+/** Follows every message of one member's latest probe. */
+function probeMetric(id: string, prober: NodeId, watched: readonly NodeId[] = []) {
+  const record = (probe: Probe, from: NodeId, to: NodeId, sent: unknown, fate: Hop["fate"]) => {
+    const message = sent as SwimMessage;
+    if (proberOf(message, from, to) !== prober) return probe;
+    const starts = fate === "flying" && message.type === "Ping" && from === prober;
+    if (!starts && message.seq !== probe.seq) return probe;
+    const others = starts ? [] : probe.hops.filter((hop) => hop.from !== from || hop.to !== to);
+    return { seq: message.seq, hops: [...others, { from, to, kind: KINDS[message.type], fate }] };
+  };
+  return defineMetric<Probe>({
+    id,
+    current: true,
+    start: () => ({ seq: -1, hops: [] }),
+    on: {
+      send: (probe, { node, peer, data }) => record(probe, node, peer, data.message, "flying"),
+      deliver: (probe, { node, peer, data }) => record(probe, peer, node, data.message, "arrived"),
+      drop: (probe, { node, peer, data }) => record(probe, node, peer, data.message, "lost"),
+    },
+    read: () => [],
+    figure: ({ hops }, world) => tableOf(world, hops, watched),
+  });
+}
+
+/** Adds the message that changed a member's mind. A new piece of news clears the older ones. */
+function tell(hops: readonly Hop[], from: NodeId, to: NodeId, kind: Status, news: string) {
+  const hop: Hop = { from, to, kind, fate: "arrived", news };
+  return [...hops.filter((one) => one.news === news), hop].slice(-MAX_PLAYERS);
+}
+
+/** Follows who told whom the latest piece of news. */
+const rumorMetric = (id: string, watched: readonly NodeId[] = []) =>
+  defineMetric<readonly Hop[]>({
+    id,
+    current: true,
+    start: () => [],
+    on: {
+      log: {
+        "hears-suspicion": (hops, { member, from, incarnation }, { node }) =>
+          tell(hops, from, node, "suspect", `${member} suspected #${incarnation}`),
+        "hears-failure": (hops, { member, from }, { node }) =>
+          tell(hops, from, node, "confirm", `${member} out`),
+        "hears-refutation": (hops, { member, from, incarnation }, { node }) =>
+          tell(hops, from, node, "alive", `${member} alive #${incarnation}`),
+        refutes: (_, { from, incarnation }, { node }) =>
+          tell([], from, node, "suspect", `${node} suspected #${incarnation - 1}`),
+        "takes-back": (hops, { member, from }, { node }) =>
+          tell(hops, from, node, "alive", `${member} is back`),
+      },
+    },
+    read: () => [],
+    figure: (hops, world) => tableOf(world, hops, watched),
+  });
+
+/** Creates a picture that needs no history. */
+const snapshot = (id: string, hopsIn: (world: World) => Hop[], watched: readonly NodeId[] = []) =>
+  figureMetric(id, (world) =>
+    world.nodes.length > MAX_PLAYERS ? null : tableOf(world, hopsIn(world), watched),
+  );
+
+const membersIn = ({ nodes }: World) => nodes.flatMap((node) => getContext(node) ?? []);
+
+export const tables = [
+  probeMetric("amy-probes", "n1"),
+  probeMetric("cleo-probes", "n3", ["n1", "n2", "n3", "n4"]),
+  rumorMetric("rumor"),
+  snapshot("lists", () => []),
+  rumorMetric("late-ack", ["n1", "n2"]),
+  snapshot("finn-hears", () => [], ["n2", "n5", "n6"]),
+  snapshot("pings", (world) =>
+    membersIn(world).flatMap(({ id, probe }): Hop[] =>
+      probe ? [{ from: id, to: probe.target, kind: "ping", fate: "arrived" }] : [],
+    ),
+  ),
+  snapshot("hosts", (world) =>
+    membersIn(world).map((one) => ({
+      from: one.id,
+      to: hostIn(world)(one),
+      kind: "host",
+      fate: "arrived",
+    })),
+  ),
+];

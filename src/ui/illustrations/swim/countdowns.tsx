@@ -1,0 +1,180 @@
+/** A timeline for each silent player, on which the suspicion timeout burns down like a fuse. */
+import type { Outage, Outages } from "../../../protocols/swim/outages.ts";
+import {
+  At,
+  Chip,
+  color,
+  FAINT,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const SECOND = 1_000_000;
+/** The length of the time axis, in seconds. */
+const SPAN = 20;
+const LEFT = 70;
+
+const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
+
+interface TrackProps {
+  readonly outage: Outage;
+  readonly time: number;
+  readonly width: number;
+  /** The distance between the track's three rows. */
+  readonly row: number;
+  readonly xOf: (time: number) => number;
+}
+
+function Track({ outage, time, width, row, xOf }: TrackProps) {
+  const { isForChild } = useSurroundings();
+  const { member, kind, from, to, countdown, verdict } = outage;
+  const isMistake = kind === "paused" && verdict?.isOut === true;
+  const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;
+  const mood = kind === "crashed" ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
+  const result = !verdict
+    ? ""
+    : isMistake
+      ? isForChild
+        ? "Oops, crossed off!"
+        : "Kicked out: −$20"
+      : verdict.isOut
+        ? `Detected in ${seconds(verdict.at - from)}`
+        : "Spoke up in time";
+  return (
+    <g>
+      <Person id={member} x={LEFT / 2} y={-8} size={Math.min(76, 1.6 * row)} mood={mood} />
+      <Text x={LEFT / 2} y={Math.min(38, 0.8 * row) + 4} text={member} />
+      <rect
+        x={xOf(from)}
+        y={-1.35 * row}
+        width={Math.max(0, xOf(to ?? time) - xOf(from))}
+        height={0.7 * row}
+        rx={6}
+        style={{ fill: kind === "paused" ? SCENERY.water : SCENERY.metal }}
+      />
+      <Text
+        x={xOf(from) + 8}
+        y={-row}
+        anchor="start"
+        text={kind === "paused" ? "frozen" : "crashed"}
+      />
+      {countdown && (
+        <g>
+          <path
+            d={`M${xOf(countdown.from)} 0 H${xOf(countdown.to)}`}
+            strokeWidth={9}
+            style={{ stroke: color("orange") }}
+          />
+          <path
+            d={`M${xOf(countdown.from)} 0 H${xOf(burned)}`}
+            strokeWidth={9}
+            style={{ stroke: tint("orange", 0.55) }}
+          />
+          <path
+            d={`M${xOf(countdown.to)} ${-0.6 * row} V${0.35 * row}`}
+            strokeWidth={3}
+            style={{ stroke: color("orange") }}
+          />
+          {verdict ? (
+            <Mark x={xOf(verdict.at)} kind={isMistake ? "cross" : "check"} size={26} />
+          ) : (
+            <Timer
+              x={xOf(burned)}
+              size={24}
+              left={(countdown.to - burned) / (countdown.to - countdown.from)}
+            />
+          )}
+          <Text
+            x={xOf(countdown.from) - 12}
+            y={0.8 * row}
+            anchor="start"
+            hue="orange"
+            size={13}
+            text={`timeout: ${seconds(countdown.to - countdown.from)}`}
+          />
+        </g>
+      )}
+      {verdict && (
+        <Chip
+          x={width - 10}
+          y={0.8 * row}
+          anchor="end"
+          text={result}
+          hue={isMistake ? "bad" : "good"}
+          look="solid"
+          size={width > 500 ? 16 : 13}
+        />
+      )}
+    </g>
+  );
+}
+
+function Picture({ facts, time, width, height }: PictureProps<Outages>) {
+  const xOf = (at: number) => LEFT + (width - LEFT - 22) * Math.min(1, at / SECOND / SPAN);
+  const isTall = height > 250;
+  const track = (height - 26) / (isTall ? 2 : 1);
+  return (
+    <g>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
+      {Array.from({ length: SPAN / 5 + 1 }, (_, i) => (
+        <At key={i} x={xOf(5 * i * SECOND)} y={height - 12}>
+          <path d="M0 -18 v7" strokeWidth={2} style={{ stroke: FAINT }} />
+          <Text text={`${5 * i} s`} hue="gray" size={13} />
+        </At>
+      ))}
+      <path
+        d={`M${LEFT} ${height - 30} H${xOf(time)}`}
+        strokeWidth={3}
+        style={{ stroke: color("gray") }}
+      />
+      {facts.outages.length === 0 && (
+        <At x={xOf(0)} y={0.45 * height}>
+          <path
+            d={`M0 0 H${xOf(facts.timeout) - xOf(0)}`}
+            strokeWidth={9}
+            style={{ stroke: color("orange") }}
+          />
+          <Timer left={1} size={40} />
+          <Text
+            y={36}
+            anchor="start"
+            hue="orange"
+            text={`timeout: ${seconds(facts.timeout)}`}
+            size={18}
+          />
+          <Text y={-44} anchor="start" text="No one is silent yet." size={18} />
+        </At>
+      )}
+      {facts.outages.slice(isTall ? -2 : -1).map((outage, i) => (
+        <At key={outage.member} y={track * (i + 0.53)}>
+          <Track outage={outage} time={time} width={width} row={0.27 * track} xOf={xOf} />
+        </At>
+      ))}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    [
+      `The timeout is ${seconds(facts.timeout)}.`,
+      ...facts.outages.map(
+        ({ member, kind, verdict }) =>
+          `${member} ${kind}${verdict?.isOut ? " and was dropped" : ""}.`,
+      ),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Outages>;

@@ -1,0 +1,13 @@
+import type { Hop } from "../../../../protocols/swim/table.ts";
+import type { Hue } from "../../kit/index.ts";
+
+/** The color of each kind of message, and of each status. */
+export const HUES: Readonly<Record<Hop["kind"], Hue>> = {
+  ping: "blue",
+  "ping-req": "purple",
+  ack: "green",
+  host: "orange",
+  alive: "good",
+  suspect: "warning",
+  confirm: "bad",
+};

@@ -1,0 +1,145 @@
+/** The players on both sides of a long table, each with a membership list. In the child's story, it's a campground. */
+import type { Table } from "../../../protocols/swim/table.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Link,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Campfire, Dice } from "./parts/Centerpiece.tsx";
+import { Messages, type Path } from "./parts/Messages.tsx";
+import { Seat } from "./parts/Seat.tsx";
+
+/** The seats along the far side, and then along the near side. Amy and Bo are far apart, so their link is easy to see. */
+const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
+
+function placesOf({ facts, width, height }: PictureProps<Table>) {
+  const isNarrow = width < 500;
+  const seats = facts.players.length === EIGHT.length ? EIGHT : facts.players.map(({ id }) => id);
+  const perSide = Math.ceil(seats.length / 2);
+  const depth = isNarrow ? 104 : 122;
+  const isFar = (id: string) => seats.indexOf(id) < perSide;
+  const xOf = (id: string) => (width * ((seats.indexOf(id) % perSide) + 0.5)) / perSide;
+  const edgeOf = (id: string): Point => [
+    xOf(id) - (isNarrow ? 0 : 44),
+    isFar(id) ? depth + 6 : height - depth - 6,
+  ];
+  /** A path between neighbors curves into the table. A reply takes a slightly different path than its request. */
+  const pathOf = (sender: string, receiver: string, offset = 1): Path => {
+    const [from, to] = [edgeOf(sender), edgeOf(receiver)];
+    const across = to[0] - from[0];
+    const curve = (0.1 * across + 10 * Math.sign(across)) * (isFar(sender) ? -1 : 1);
+    return {
+      from,
+      to,
+      bend: (isFar(sender) === isFar(receiver) ? curve : 0) + offset * (isNarrow ? 4 : 8),
+    };
+  };
+  return { isNarrow, seats, depth, isFar, xOf, pathOf };
+}
+
+function Picture(props: PictureProps<Table>) {
+  const { facts, width, height, time, deciding } = props;
+  const { isCut, isForChild } = useSurroundings();
+  const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
+  const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
+  const cuts = deciding === null ? pairs.filter(([a, b]) => isCut(a, b)) : [];
+  const isSplit =
+    cuts.length > 0 && pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
+  const crack = Array.from({ length: 25 }, (_, i) => [
+    8 + ((width - 16) * i) / 24,
+    height / 2 + (i % 2 ? 7 : -7),
+  ]);
+  return (
+    <g>
+      <rect
+        width={width}
+        height={height}
+        rx={14}
+        style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
+      />
+      <rect
+        x={6}
+        y={depth}
+        width={width - 12}
+        height={height - 2 * depth}
+        rx={26}
+        strokeWidth={isForChild ? 0 : 2}
+        style={{ fill: isForChild ? SCENERY.sand : SCENERY.wood, stroke: EDGE }}
+      />
+      {!isForChild && (
+        <rect
+          x={13}
+          y={depth + 7}
+          width={width - 26}
+          height={height - 2 * depth - 14}
+          rx={20}
+          style={{ fill: SCENERY.paper }}
+        />
+      )}
+      <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
+        {isForChild ? <Campfire /> : <Dice />}
+      </At>
+      {isSplit && (
+        <g>
+          <polyline
+            points={crack.join(" ")}
+            strokeWidth={5}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+          <Chip x={width - 56} y={height / 2} text="partition" hue="bad" look="solid" />
+        </g>
+      )}
+      {!isSplit &&
+        cuts.map(([a, b]) => <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, 0)} />)}
+      <g pointerEvents="none">
+        <Messages {...props} pathOf={pathOf} />
+      </g>
+      {facts.players.map((player) => {
+        const { id } = player;
+        const isHidden = deciding !== null && deciding !== id;
+        const isAccused = facts.players.some(({ list }) =>
+          list.some(({ member, status }) => member === id && status !== "alive"),
+        );
+        return (
+          <At key={id} x={xOf(id)} y={isFar(id) ? depth / 2 + 3 : height - depth / 2 + 1}>
+            <Seat
+              player={player}
+              isNarrow={isNarrow}
+              isHidden={isHidden}
+              isHost={facts.hops.some(({ kind, to }) => kind === "host" && to === id)}
+              isAccused={isAccused && deciding === null}
+              time={time}
+              timeout={facts.timeout}
+            />
+          </At>
+        );
+      })}
+    </g>
+  );
+}
+
+const WORDS = { suspect: "suspects", confirm: "has dropped" };
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.players
+      .filter(({ id }) => deciding === null || id === deciding)
+      .flatMap(({ id, list }) =>
+        list.flatMap(({ member, status }) =>
+          status === "alive" ? [] : `${id} ${WORDS[status]} ${member}.`,
+        ),
+      )
+      .join(" ") || "The lists say that everyone is alive.",
+  Picture,
+} satisfies Drawing<Table>;
