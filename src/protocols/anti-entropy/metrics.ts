@@ -13,11 +13,12 @@ import {
   type World,
   type NodeId,
 } from "#sdk";
-import { duel, hashing, race, search } from "./close-ups.ts";
 import type { logEvents } from "./text.ts";
 import { hashAt, shortHash } from "./merkle.ts";
 import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
+import { shops } from "./shop.ts";
+import { trees } from "./trees.ts";
 import { wrongReads } from "./wrong-reads.ts";
 import { LARGE, LETTERS, MISSED, shapeOf } from "./table.ts";
 import { customerOf } from "./view.ts";
@@ -159,62 +160,58 @@ interface Walk {
 
 const forget = (walk: Walk): Walk => ({ ...walk, compared: [], shipped: 0 });
 
-/** Creates a figure of the owners' trees. If `isBlind`, it shows only the hashes that the repair has compared. */
-const treeMetric = (id: string, title: string, owners: readonly NodeId[], isBlind = false) =>
-  defineMetric<Walk>({
-    id,
-    current: true,
-    start: () => ({ compared: [], shipped: 0, event: 0 }),
-    on: {
-      log: {
-        written: forget,
-        rotted: forget,
-        purged: forget,
-        shipped: (walk, { to, rows }, { node }) =>
-          inPair(node) && inPair(to) ? { ...walk, shipped: walk.shipped + rows } : walk,
-      },
-      deliver: {
-        Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
-          if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
-          const before = level === 0 ? [] : walk.compared;
-          return { ...walk, compared: [...before, ...hashes.map(([at]) => `${level} ${at}`)] };
-        },
+const TITLE = "Merkle trees of n1 and n2";
+
+/** Draws both trees in the lab, and marks the hashes that the last repair compared. */
+const tree = defineMetric<Walk>({
+  id: "tree",
+  current: true,
+  start: () => ({ compared: [], shipped: 0, event: 0 }),
+  on: {
+    log: {
+      written: forget,
+      rotted: forget,
+      purged: forget,
+      shipped: (walk, { to, rows }, { node }) =>
+        inPair(node) && inPair(to) ? { ...walk, shipped: walk.shipped + rows } : walk,
+    },
+    deliver: {
+      Hashes(walk, { level, hashes }, { node, peer }, { settings }) {
+        if (!inPair(node) || !inPair(peer) || shapeOf(settings).large) return walk;
+        const before = level === 0 ? [] : walk.compared;
+        return { ...walk, compared: [...before, ...hashes.map(([at]) => `${level} ${at}`)] };
       },
     },
-    step: (walk, _, { lastEvent }) => ({ ...walk, event: lastEvent }),
-    read: () => [],
-    figure({ compared, shipped }, world) {
-      const shape = shapeOf(world.settings);
-      if (shape.large) return null;
-      const levels = [0, 1, 2, 3].map((level) =>
-        Array.from({ length: 1 << level }, (_, index) => {
-          const isCompared = compared.includes(`${level} ${index}`);
-          const known = isBlind && !isCompared ? [] : owners;
-          const hashes = known.map((owner) => hashAt(rowsAt(world, owner), shape, level, index));
-          return {
-            hashes: hashes.map(shortHash),
-            differs: new Set(hashes).size > 1,
-            compared: isCompared && owners.length > 1,
-          };
-        }),
-      );
-      const leaves = levels[3]!.map((_, i) =>
-        LETTERS.slice(2 * i, 2 * i + 2)
-          .map(customerOf)
-          .join(" "),
-      );
-      return {
-        type: "hashes",
-        title: shipped > 0 ? `${title} · ${plural(shipped, "{n} row", "{n} rows")} sent` : title,
-        owners,
-        levels,
-        leaves,
-      };
-    },
-  });
+  },
+  step: (walk, _, { lastEvent }) => ({ ...walk, event: lastEvent }),
+  read: () => [],
+  figure({ compared, shipped }, world) {
+    const shape = shapeOf(world.settings);
+    if (shape.large) return null;
+    const levels = [0, 1, 2, 3].map((level) =>
+      Array.from({ length: 1 << level }, (_, index) => {
+        const isCompared = compared.includes(`${level} ${index}`);
+        const hashes = PAIR.map((owner) => hashAt(rowsAt(world, owner), shape, level, index));
+        return {
+          hashes: hashes.map(shortHash),
+          differs: new Set(hashes).size > 1,
+          compared: isCompared,
+        };
+      }),
+    );
+    const leaves = levels[3]!.map((_, i) =>
+      LETTERS.slice(2 * i, 2 * i + 2)
+        .map(customerOf)
+        .join(" "),
+    );
+    return {
+      type: "hashes",
+      title: shipped > 0 ? `${TITLE} · ${plural(shipped, "{n} row", "{n} rows")} sent` : TITLE,
+      owners: PAIR,
+      levels,
+      leaves,
+    };
+  },
+});
 
-const tree = treeMetric("tree", "Merkle trees of n1 and n2", PAIR);
-const oneTree = treeMetric("one-tree", "n1’s tree of hashes", ["n1"]);
-const asked = treeMetric("asked", "What n1 and n2 have compared", PAIR, true);
-
-export const metrics = [traffic, tree, search, duel, wrongReads, hashing, race, oneTree, asked];
+export const metrics = [traffic, tree, wrongReads, ...shops, ...trees];

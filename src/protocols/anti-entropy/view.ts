@@ -29,6 +29,7 @@ const CUSTOMERS = new Map([
   ["e", "Eve"],
   ["f", "Fay"],
   ["m", "Max"],
+  ["n", "Ned"],
 ]);
 
 /** Returns the name of a row's customer, or its key if it isn't in the story. */

@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Shop } from "../../protocols/anti-entropy/shop.ts";
+import type { Trees } from "../../protocols/anti-entropy/trees.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const shopAt = (run: string, seconds: number): Shop =>
+  (figureOf(play(scenario, run, seconds), "shop") as Illustration<Shop>).facts;
+
+const treesAt = (run: string, seconds: number): Trees =>
+  (figureOf(play(scenario, run, seconds), "asked") as Illustration<Trees>).facts;
+
+test("the laptop goes to Rome although Fay entered Oslo", () => {
+  expect(shopAt("1-missed.txt", 2)).toMatchObject({ wanted: "Oslo", shippedTo: "Rome" });
+});
+
+test("an old row beats a purged delete, but not a tombstone", () => {
+  expect(shopAt("5-forgotten.txt", 3.7).reason).toBe("Anything beats an empty spot.");
+  expect(shopAt("5-tombstone.txt", 3.7).reason).toBe("The newer one wins.");
+});
+
+test("with a long interval, every repair comes after the purge", () => {
+  const { deleted, grace, repairs } = shopAt("6-toy.txt", 22).race!;
+  expect(repairs[0]).toBeGreaterThan(deleted + grace);
+});
+
+test("the search compares seven hashes and sends one leaf", () => {
+  expect(treesAt("1-missed.txt", 3.46)).toMatchObject({ checks: { length: 7 }, sent: [2] });
+});
+
+test.each([
+  [2.07, ["502", "031", "ddd"]],
+  [4.17, ["971", "faf", "99d", "571"]],
+  [5.07, ["29e"]],
+])("at %f s, A has the hashes that the role-play quotes", (seconds, quoted) => {
+  const own = treesAt("3-you-search.txt", seconds).levels.flatMap((level) => level.map(([a]) => a));
+  expect(own).toEqual(expect.arrayContaining(quoted));
+});

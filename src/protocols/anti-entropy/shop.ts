@@ -1,0 +1,149 @@
+/** Collects the facts for the picture of the shop: Fay's row at each replica, where her laptop went, and when repairs ran. */
+import {
+  defineChecks,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type Settings,
+  type World,
+} from "#sdk";
+import { rowsAt } from "./invariants.ts";
+import type { ReplicaMessage } from "./machine.ts";
+import { shortHash } from "./merkle.ts";
+import { CHECKSUM, GRACE, isIntact, rowOf, type Row, type Rows } from "./rows.ts";
+import { SMALL } from "./table.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
+
+/** A version of Fay's row. Its value is null if it's a tombstone. */
+export type Version = Pick<Row, "value" | "at">;
+
+export interface Copy extends Version {
+  /** The checksum that was saved with the row, and the hash of what it holds now. It's null while checksums are off. */
+  readonly checksums: readonly [saved: string, now: string] | null;
+}
+
+export interface Race {
+  readonly deleted: Micros;
+  readonly grace: Micros;
+  /** When the tombstone reached a second replica, or null until then. */
+  readonly spread: Micros | null;
+  readonly repairs: readonly Micros[];
+}
+
+interface Story {
+  /** The address that Fay last entered, or null if she deleted it. */
+  readonly wanted: string | null;
+  /** The address that a client has read since then, if any. */
+  readonly shippedTo: string | null;
+  /** The version that one replica last sent to the other. */
+  readonly cargo: Version | null;
+  /** Why the latest version to be copied replaced the one that was there. */
+  readonly reason: string | null;
+  readonly race: Race | null;
+}
+
+export interface Shop extends Story {
+  /** Fay's row at n1 and at n2, or null where there is none. */
+  readonly copies: readonly (Copy | null)[];
+  /** Whether the picture shows the grace period in place of the street. */
+  readonly isTimed: boolean;
+}
+
+const PAIR = ["n1", "n2"];
+
+const copiesIn = (world: World) => PAIR.map((id) => rowsAt(world, id)["f"]);
+
+function reasonFor(winner: Version, loser: Row | undefined, settings: Settings): string {
+  if (!loser) return "Anything beats an empty spot.";
+  if (winner.at !== loser.at) return "The newer one wins.";
+  return ruleOn(settings, CHECKSUM) && !isIntact(loser)
+    ? "It’s a tie, so the intact copy wins."
+    : "It’s a tie, so the alphabet decides.";
+}
+
+function copyOf(row: Row | undefined, settings: Settings): Copy | null {
+  if (!row) return null;
+  const { value, at, checksum } = row;
+  const hashes = [shortHash(checksum >>> 0), shortHash(rowOf(value, at).checksum >>> 0)] as const;
+  return { value, at, checksums: ruleOn(settings, CHECKSUM) ? hashes : null };
+}
+
+/** The story so far, and the two copies before the latest step. */
+type State = Story & { readonly before: readonly (Row | undefined)[] };
+
+const load = (state: State, { rows }: { readonly rows: Rows }): State => ({
+  ...state,
+  cargo: rows["f"] ?? null,
+});
+
+const reopen = (state: State): State => ({ ...state, reason: null });
+
+/** Creates a picture of the shop. It shows the grace period, the checksums, or neither. */
+const shopMetric = (id: string, extra?: "grace" | "checksums") =>
+  defineMetric<State>({
+    id,
+    current: true,
+    start: (world) => ({
+      wanted: SMALL["f"]!.value,
+      shippedTo: null,
+      cargo: null,
+      reason: null,
+      race: null,
+      before: copiesIn(world),
+    }),
+    on: {
+      log: {
+        written(state, { key, value }, { time }) {
+          if (key !== "f") return state;
+          const race =
+            value === null ? { deleted: time, grace: GRACE, spread: null, repairs: [] } : null;
+          return { ...state, wanted: value, shippedTo: null, reason: null, race };
+        },
+        rotted: reopen,
+        purged: reopen,
+        stored(state, row, { node, time }, { settings }) {
+          if (row.key !== "f" || !PAIR.includes(node)) return state;
+          const { race, before } = state;
+          return {
+            ...state,
+            reason: reasonFor(row, before[PAIR.indexOf(node)], settings),
+            race: race && row.value === null ? { ...race, spread: race.spread ?? time } : race,
+          };
+        },
+      },
+      send: { Write: load, Leaves: load },
+      deliver: {
+        ClientReply: (state, { reads, value }) =>
+          reads === "f" ? { ...state, shippedTo: typeof value === "string" ? value : null } : state,
+        Hashes(state, { level }, { time }) {
+          const { race } = state;
+          if (!race || level > 0 || time > race.deleted + 2 * GRACE) return state;
+          return { ...state, race: { ...race, repairs: [...race.repairs, time] } };
+        },
+      },
+    },
+    step(state, _, world) {
+      const before = copiesIn(world);
+      return before.every((row, i) => row === state.before[i]) ? state : { ...state, before };
+    },
+    read: () => [],
+    figure({ wanted, shippedTo, cargo, reason, race }, world): Illustration<Shop> {
+      const copies = copiesIn(world)
+        .map((row) => copyOf(row, world.settings))
+        .map((copy) => (copy && extra !== "checksums" ? { ...copy, checksums: null } : copy));
+      return {
+        type: "illustration",
+        name: "anti-entropy/shop",
+        title: "Where does Fay live?",
+        facts: { wanted, shippedTo, cargo, reason, race, copies, isTimed: extra === "grace" },
+      };
+    },
+  });
+
+export const shops = [
+  shopMetric("shop"),
+  shopMetric("grace", "grace"),
+  shopMetric("checksums", "checksums"),
+];

@@ -1,0 +1,54 @@
+/** The tombstone's grace period as a stretch of safe ground, and each repair as a pin before or after its end. */
+import type { Race } from "../../../../protocols/anti-entropy/shop.ts";
+import { At, color, EDGE, Mark, Text, tint } from "../../kit/index.ts";
+
+interface GraceProps {
+  readonly race: Race | null;
+  readonly time: number;
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+}
+
+export function Grace({ race, time, left, right, y }: GraceProps) {
+  const middle = (left + right) / 2;
+  const xOf = (at: number) =>
+    race
+      ? left + (middle - left) * Math.max(0, Math.min(2, (at - race.deleted) / race.grace))
+      : left;
+  const half = { y: y - 13, width: middle - left, height: 26 };
+  const purge = race ? race.deleted + race.grace : Infinity;
+  const isSafe = race !== null && race.spread !== null;
+  return (
+    <g>
+      <rect x={left} {...half} style={{ fill: tint("good", 0.35) }} />
+      <rect x={middle} {...half} style={{ fill: tint(isSafe ? "gray" : "bad", 0.25) }} />
+      <Text x={(left + middle) / 2} y={y} text="grace period" />
+      <Text x={(middle + right) / 2} y={y} text="purged" />
+      <path d={`M${middle} ${y - 20} v40`} strokeWidth={3} style={{ stroke: EDGE }} />
+      <path
+        d={`M${left} ${y + 16} H${xOf(time)}`}
+        strokeWidth={5}
+        style={{ stroke: color("blue") }}
+      />
+      <At x={xOf(time)} y={y + 32}>
+        <Text text="now" hue="blue" size={13} />
+      </At>
+      <Text
+        x={middle}
+        y={y - 60}
+        text={race?.repairs.length ? "repairs" : "no repair yet"}
+        hue="gray"
+      />
+      {race?.repairs.map((at, i) => {
+        const isLate = at >= purge && !isSafe;
+        return (
+          <At key={i} x={xOf(at)} y={y - 34}>
+            <path d="M0 0 v21" strokeWidth={2} style={{ stroke: color(isLate ? "bad" : "good") }} />
+            <Mark kind={isLate ? "cross" : "check"} />
+          </At>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,83 @@
+/** Fay's row in one replica: an index card, a tombstone, or an empty slot. */
+import type { Copy } from "../../../../protocols/anti-entropy/shop.ts";
+import { At, Chip, color, EDGE, hueOf, SCENERY, Text, useSurroundings } from "../../kit/index.ts";
+import { House } from "./Street.tsx";
+
+export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
+
+interface RecordProps {
+  readonly copy: Copy | null;
+  readonly isHidden: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the row, centered on the origin, in front of the cards of the other customers. */
+export function Record({ copy, isHidden, width, height }: RecordProps) {
+  const { isForChild } = useSurroundings();
+  const [left, top, low] = [-width / 2, -height / 2, height / 2];
+  const card = { x: left, y: top, width, height, rx: 6, strokeWidth: 2 };
+  const paper = { fill: SCENERY.paper, stroke: EDGE };
+  const isBig = width > 140;
+  if (isHidden) return <Text text="?" size={48} hue="gray" />;
+  if (!copy)
+    return (
+      <g>
+        <rect {...card} strokeDasharray="7 7" style={{ fill: "none", stroke: color("gray") }} />
+        <Text text={isForChild ? "Erased" : "No row\nfor Fay"} size={isBig ? 20 : 15} hue="gray" />
+      </g>
+    );
+  const { value, at, checksums } = copy;
+  const stamp = !isForChild && <Text y={low - 13} text={`written ${formatTime(at)}`} size={13} />;
+  if (value === null && !isForChild)
+    return (
+      <g>
+        <path
+          d={`M${left + 4} ${low} V${top + 0.4 * height} C${left + 4} ${top - 0.14 * height} ${-left - 4} ${top - 0.14 * height} ${-left - 4} ${top + 0.4 * height} V${low} Z`}
+          strokeWidth={2.5}
+          style={{ fill: SCENERY.stone, stroke: EDGE }}
+        />
+        <Text y={-0.08 * height} text={"Fay:\ndeleted"} size={isBig ? 24 : 17} />
+        {stamp}
+      </g>
+    );
+  const isCaught = checksums !== null && checksums[0] !== checksums[1];
+  return (
+    <g>
+      <rect
+        {...card}
+        x={left + 8}
+        y={top - 8}
+        width={width - 16}
+        style={{ ...paper, fill: SCENERY.sand }}
+      />
+      <rect {...card} style={paper} />
+      {value === null ? (
+        <Text text="Fay" size={38} isStruck hue="bad" />
+      ) : (
+        <g>
+          <Text
+            y={top + (isBig ? 22 : 14)}
+            text={`Fay: ${value}`}
+            size={isBig ? 26 : 18}
+            hue={hueOf(value)}
+          />
+          {checksums ? (
+            <Chip
+              y={isBig ? 8 : 2}
+              text={`checksum ${checksums[0]}\nhash now ${checksums[1]}`}
+              hue={isCaught ? "bad" : "good"}
+              look={isCaught ? "solid" : "soft"}
+              size={isBig ? 16 : 13}
+            />
+          ) : (
+            <At y={low - 25} scale={(height - (isBig ? 66 : 52)) / 78}>
+              <House city={value} />
+            </At>
+          )}
+        </g>
+      )}
+      {stamp}
+    </g>
+  );
+}

@@ -1,0 +1,102 @@
+/** The street on which Fay's laptop is delivered, to the right house or to the wrong one. */
+import type { Shop } from "../../../../protocols/anti-entropy/shop.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  hueOf,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+/** Draws a house that stands on the origin, in its city's color. */
+export function House({ city }: { readonly city: string }) {
+  const hue = hueOf(city);
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <path d="M18 -56 v-20 h10 v28" style={{ fill: SCENERY.stone }} />
+      <rect x={-34} y={-46} width={68} height={46} style={{ fill: tint(hue, 0.25) }} />
+      <path d="M-43 -44 L0 -78 L43 -44 Z" style={{ fill: color(hue) }} />
+      <path d="M-24 0 v-30 h18 v30 Z" style={{ fill: SCENERY.wood }} />
+      <path d="M6 -34 h18 v18 h-18 Z M15 -34 v18 M6 -25 h18" style={{ fill: SCENERY.sun }} />
+    </g>
+  );
+}
+
+/** Draws a van that stands on the origin and faces left. It carries a laptop, or a gift in the child's story. */
+function Van() {
+  const { isForChild } = useSurroundings();
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: SURFACE }}>
+      <path d="M-18 -8 H-42 V-22 L-33 -34 H-18 Z" style={{ fill: color("orange") }} />
+      <rect x={-18} y={-44} width={58} height={36} rx={3} />
+      {isForChild ? (
+        <path
+          d="M0 -32 h22 v18 h-22 Z M11 -14 v-18 l-7 -7 v7 h14 v-7 l-7 7"
+          style={{ fill: SCENERY.velvet }}
+        />
+      ) : (
+        <path d="M-2 -37 h26 v17 h-26 Z M-2 -20 l-5 5 h36 l-5 -5" style={{ fill: SCENERY.water }} />
+      )}
+      <circle cx={-26} cy={-7} r={7} style={{ fill: SCENERY.metal }} />
+      <circle cx={24} cy={-7} r={7} style={{ fill: SCENERY.metal }} />
+    </g>
+  );
+}
+
+interface StreetProps {
+  readonly facts: Shop;
+  readonly width: number;
+  /** Where the houses stand. The road is below them. */
+  readonly ground: number;
+  readonly scale: number;
+}
+
+export function Street({ facts, width, ground, scale }: StreetProps) {
+  const { wanted, shippedTo, copies } = facts;
+  const isWrong = shippedTo !== null && shippedTo !== wanted;
+  const other = isWrong
+    ? shippedTo
+    : copies.find((copy) => copy?.value && copy.value !== wanted)?.value;
+  const [home, elsewhere] = [0.385 * width, 0.615 * width];
+  const stop = shippedTo === null ? 0.76 * width : isWrong ? elsewhere : home;
+  const sign = ground - 78 * scale - 13;
+  return (
+    <g>
+      {wanted === null ? (
+        <Text x={home} y={ground - 30 * scale} text={"Fay wants\nno address"} size={13} />
+      ) : (
+        <g>
+          <At x={home} y={ground} scale={scale}>
+            <House city={wanted} />
+          </At>
+          <Chip
+            x={home}
+            y={sign}
+            text={`Fay: ${wanted}`}
+            hue={hueOf(wanted)}
+            look="solid"
+            size={13}
+          />
+        </g>
+      )}
+      {other && (
+        <g>
+          <At x={elsewhere} y={ground} scale={scale} opacity={isWrong ? 1 : 0.6}>
+            <House city={other} />
+          </At>
+          <Chip x={elsewhere} y={sign} text={other} hue={isWrong ? "bad" : "gray"} size={13} />
+        </g>
+      )}
+      <At x={stop} y={ground + 42 * scale} scale={0.85 * scale}>
+        <Van />
+        {shippedTo !== null && <Mark kind={isWrong ? "cross" : "check"} x={44} y={-42} size={34} />}
+      </At>
+    </g>
+  );
+}

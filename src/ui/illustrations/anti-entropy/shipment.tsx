@@ -1,0 +1,148 @@
+/** The large table's leaves as crates on shelves, and the truck that carries every crate with a changed row in it. */
+import type { Shipment } from "../../../protocols/anti-entropy/trees.ts";
+import {
+  At,
+  color,
+  EDGE,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const PER_SHELF = 10;
+/** The most changed rows that a crate has room for. */
+const MAX_DOTS = 9;
+
+const count = (n: number): string => n.toLocaleString("en-US");
+const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
+
+function Shelves({ facts, width, height }: PictureProps<Shipment>) {
+  const [pitch, rise] = [(width - 24) / PER_SHELF, 0.115 * height];
+  const [w, h] = [0.82 * pitch, 0.76 * rise];
+  return Array.from({ length: facts.leaves }, (_, i) => {
+    const missed = facts.sent?.missed[i] ?? 0;
+    return (
+      <At
+        key={i}
+        x={12 + pitch * ((i % PER_SHELF) + 0.5)}
+        y={34 + rise * (Math.floor(i / PER_SHELF) + 0.5)}
+      >
+        <rect x={-pitch / 2} y={h / 2} width={pitch} height={5} style={{ fill: SCENERY.wood }} />
+        <rect
+          x={-w / 2}
+          y={-h / 2}
+          width={w}
+          height={h}
+          rx={3}
+          strokeWidth={1.5}
+          style={{ fill: missed > 0 ? tint("orange", 0.55) : SURFACE, stroke: EDGE }}
+        />
+        {!facts.sent && <Text text="?" hue="gray" />}
+        {Array.from({ length: Math.min(MAX_DOTS, missed) }, (_dot, j) => (
+          <circle
+            key={j}
+            cx={0.28 * w * (((j + 1) % 3) - 1)}
+            cy={0.29 * h * (((Math.floor(j / 3) + 1) % 3) - 1)}
+            r={0.11 * h}
+            style={{ fill: color("bad") }}
+          />
+        ))}
+      </At>
+    );
+  });
+}
+
+/** Draws a truck whose trailer could hold the whole table. */
+function Truck({ facts, width, height }: PictureProps<Shipment>) {
+  const [left, length, top, bottom] = [0.04 * width, 0.76 * width, 0.59 * height, 0.8 * height];
+  const share = (facts.sent?.rows ?? 0) / facts.total;
+  const [cab, wheel] = [left + length + 4, 0.04 * height];
+  const trailer = { x: left, y: top, height: bottom - top };
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE }}>
+      <rect {...trailer} width={length} style={{ fill: SURFACE }} />
+      <rect {...trailer} width={length * share} style={{ fill: tint("orange", 0.55) }} />
+      {facts.sent && (
+        <rect
+          {...trailer}
+          width={Math.max(2, length * facts.needed)}
+          style={{ fill: color("bad"), stroke: color("bad") }}
+        />
+      )}
+      <path
+        d={`M${cab} ${bottom} V${top + 14} h${0.09 * width} l${0.06 * width} ${0.09 * height} V${bottom} Z`}
+        style={{ fill: color("blue") }}
+      />
+      <path
+        d={`M${cab + 0.03 * width} ${top + 22} h${0.05 * width} l${0.04 * width} ${0.065 * height} h${-0.09 * width} Z`}
+        style={{ fill: SCENERY.sky }}
+      />
+      {[0.12, 0.22, 0.7, 0.88].map((at) => (
+        <circle
+          key={at}
+          cx={at * width}
+          cy={bottom + wheel / 2}
+          r={wheel}
+          strokeWidth={6}
+          style={{ fill: SCENERY.metal }}
+        />
+      ))}
+    </g>
+  );
+}
+
+function Picture(props: PictureProps<Shipment>) {
+  const { facts, width, height } = props;
+  const { sent, total } = facts;
+  const size = width > 500 ? 17 : 13;
+  return (
+    <g>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M0 ${0.86 * height} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
+        style={{ fill: SCENERY.stone }}
+      />
+      <Text
+        x={width / 2}
+        y={19}
+        size={size}
+        text={`The first ${facts.leaves} leaves, with ${count(facts.perLeaf)} rows each`}
+      />
+      <Shelves {...props} />
+      <Truck {...props} />
+      <Text
+        x={0.04 * width}
+        y={0.545 * height}
+        anchor="start"
+        size={size}
+        hue="bad"
+        text={`Rows that differ: ${percent(facts.needed)}`}
+      />
+      <Text
+        x={0.45 * width}
+        y={0.69 * height}
+        size={1.7 * size}
+        text={sent ? `Sent: ${percent(sent.rows / total)}` : "Sent: ?"}
+      />
+      <Text
+        x={width / 2}
+        y={0.93 * height}
+        size={size}
+        text={`So far: ${count(facts.hashes)} ${facts.hashes === 1 ? "hash" : "hashes"} and ${count(sent?.rows ?? 0)} rows`}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { sent, total, perLeaf } }) =>
+    `With ${count(perLeaf)} rows per leaf, the repair has sent ${percent((sent?.rows ?? 0) / total)} of the table.`,
+  Picture,
+} satisfies Drawing<Shipment>;

@@ -1,0 +1,176 @@
+/** The shop's two replicas with Fay's row in each, and below them her street or the tombstone's grace period. */
+import type { Shop } from "../../../protocols/anti-entropy/shop.ts";
+import {
+  Chip,
+  Link,
+  Machine,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Grace } from "./parts/Grace.tsx";
+import { formatTime, Record } from "./parts/Record.tsx";
+import { Street } from "./parts/Street.tsx";
+
+/** Each replica, and the client that uses it. */
+const SIDES = [
+  ["n1", "c1"],
+  ["n2", "c2"],
+] as const;
+
+const WIDE = {
+  box: [200, 196],
+  top: 20,
+  margin: 22,
+  floor: 228,
+  ground: 384,
+  person: 80,
+  scale: 1,
+} as const;
+const NARROW = {
+  box: [116, 138],
+  top: 12,
+  margin: 7,
+  floor: 158,
+  ground: 292,
+  person: 50,
+  scale: 0.68,
+} as const;
+
+function moodOfFay({ wanted, shippedTo, copies }: Shop): Mood {
+  if (shippedTo !== null) return shippedTo === wanted ? "happy" : "sad";
+  return copies.every((copy) => (copy?.value ?? null) === wanted) ? "happy" : "worried";
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Shop>) {
+  const { isCut, isForChild, nodeOf } = useSurroundings();
+  const isWide = width > 500;
+  const { box, top, margin, floor, ground, person, scale } = isWide ? WIDE : NARROW;
+  const [inner, y] = [margin + box[0], top + box[1] / 2];
+  const mirror = (x: number, side: number) => (side === 0 ? x : width - x);
+  const { cargo, reason } = facts;
+  // A lost message is shown only for as long as its cause lasts, and Fay's row travels with its timestamp.
+  const shown = messages
+    .filter(({ fate, from, to }) =>
+      fate === "lost"
+        ? deciding === null && (isCut(from, to) || nodeOf(to)?.status === "crashed")
+        : fate === "flying",
+    )
+    .map((message) => {
+      if (!cargo || message.from[0] !== message.to[0] || !message.label.includes("Fay"))
+        return message;
+      const stamp = isForChild || message.fate === "lost" ? "" : `, ${formatTime(cargo.at)}`;
+      return {
+        ...message,
+        label: `${cargo.value ?? "deleted"}${stamp}`,
+        value: cargo.value ?? "gone",
+      };
+    });
+  return (
+    <g>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${floor} V14 q0 -14 14 -14 H${width - 14} q14 0 14 14 V${floor} Z`}
+        style={{ fill: SCENERY.wall }}
+      />
+      <rect y={floor - 12} width={width} height={12} style={{ fill: SCENERY.wood }} />
+      <path
+        d={`M0 ${ground} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
+        style={{ fill: facts.isTimed ? SCENERY.grass : SCENERY.stone }}
+      />
+      {facts.isTimed ? (
+        <Grace
+          race={facts.race}
+          time={time}
+          left={0.2 * width}
+          right={0.8 * width}
+          y={ground - 46}
+        />
+      ) : (
+        <g>
+          <path
+            d={`M12 ${height - 14 * scale} H${width - 12}`}
+            strokeWidth={3}
+            strokeDasharray="20 18"
+            style={{ stroke: SURFACE }}
+          />
+          {deciding === null && (
+            <Street facts={facts} width={width} ground={ground} scale={scale} />
+          )}
+        </g>
+      )}
+      {SIDES.map(([replica, client], side) => {
+        const x = mirror(isWide ? 80 : 38, side);
+        const isHidden = deciding !== null && deciding !== replica;
+        return (
+          <g key={replica}>
+            <Machine
+              id={replica}
+              x={mirror(margin + box[0] / 2, side)}
+              y={y}
+              width={box[0]}
+              height={box[1]}
+            >
+              <Record
+                copy={facts.copies[side] ?? null}
+                isHidden={isHidden}
+                width={box[0] - (isWide ? 30 : 12)}
+                height={box[1] - (isWide ? 54 : 44)}
+              />
+            </Machine>
+            <Person
+              id={client}
+              x={x}
+              y={ground - person / 2}
+              size={person}
+              mood={side === 0 && deciding === null ? moodOfFay(facts) : "neutral"}
+            />
+            <Text x={x} y={ground + 11} text={client} />
+            <Link
+              a={client}
+              b={replica}
+              from={[x, ground - person - 6]}
+              to={[x, floor]}
+              messages={shown.filter(({ fate }) => fate === "flying")}
+              hasLabel={isWide}
+            />
+          </g>
+        );
+      })}
+      <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
+      {reason && deciding === null && (
+        <Chip
+          x={width / 2}
+          y={y + (isWide ? 56 : 44)}
+          text={reason}
+          hue="blue"
+          size={isWide ? 16 : 13}
+          max={width - 2 * inner - 18}
+        />
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { copies, shippedTo }, deciding }) =>
+    [
+      ...SIDES.flatMap(([id], side) => {
+        const copy = copies[side];
+        return deciding && deciding !== id
+          ? []
+          : `${id} has ${copy ? (copy.value ?? "a tombstone") : "no row"} for Fay.`;
+      }),
+      ...(shippedTo === null ? [] : [`The delivery goes to ${shippedTo}.`]),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Shop>;

@@ -1,0 +1,244 @@
+/** The Merkle tree over the 16 customers. Each fork has n1's hash, and under it n2's if that is known. */
+import type { Trees } from "../../../protocols/anti-entropy/trees.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Link,
+  Machine,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+type Props = PictureProps<Trees>;
+
+const LEAF_LEVEL = 3;
+
+interface Fork {
+  /** The hashes to show, starting with n1's. */
+  readonly hashes: readonly string[];
+  readonly verdict: "good" | "bad" | null;
+  /** Whether a hash above it matched, so that no one has to look at it. */
+  readonly isSkipped: boolean;
+}
+
+function forkAt(props: Props, level: number, index: number): Fork {
+  const { view, levels, checks } = props.facts;
+  const both = levels[level]![index]!;
+  const judge = ([a, b]: readonly string[]) => (a === b ? "good" : "bad");
+  if (view === "one") return { hashes: [both[0]], verdict: null, isSkipped: false };
+  if (view === "both") return { hashes: both, verdict: judge(both), isSkipped: false };
+  const check = checks.find((one) => one.level === level && one.index === index);
+  const isKnown = props.deciding === null ? check?.hasArrived : check?.from === "n2";
+  if (check && isKnown)
+    return {
+      hashes: check.hashes,
+      verdict: check.hasArrived ? judge(check.hashes) : null,
+      isSkipped: false,
+    };
+  const parent = level > 0 ? forkAt(props, level - 1, index >> 1) : null;
+  return {
+    hashes: view === "mine" ? [both[0]] : [],
+    verdict: null,
+    isSkipped: parent !== null && (parent.isSkipped || parent.verdict === "good"),
+  };
+}
+
+/** Draws a fork's hashes on a plate, or on a leaf at the lowest level. */
+function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: boolean }) {
+  const { hashes, verdict, isSkipped } = fork;
+  const [w, h, r] = isWide ? [37, 22, 20] : [21, 18, 12];
+  const isPair = hashes.length > 1;
+  const fill =
+    verdict === "bad" ? shade("bad") : verdict ? tint("good", 0.3) : isPair ? SCENERY.sun : SURFACE;
+  const ink = verdict === "bad" ? { fill: SURFACE } : {};
+  const paint = { fill, stroke: verdict ? color(verdict) : EDGE };
+  return (
+    <At opacity={isSkipped ? 0.4 : 1}>
+      {isLeaf ? (
+        <path
+          d={`M${-w} ${-h} H${w - r} q${r} 0 ${r} ${r} V${h} H${r - w} q${-r} 0 ${-r} ${-r} Z`}
+          strokeWidth={2}
+          style={paint}
+        />
+      ) : (
+        <rect x={-w} y={-h} width={2 * w} height={2 * h} rx={8} strokeWidth={2} style={paint} />
+      )}
+      {hashes.length === 0 && <Text text={isSkipped ? "skip" : "?"} size={isWide ? 17 : 13} />}
+      {hashes.map((hash, i) => (
+        <Text
+          key={i}
+          y={isPair ? (i - 0.5) * 0.85 * h : 0}
+          text={isPair && isWide ? `n${i + 1} ${hash}` : hash}
+          size={!isWide ? 13 : isPair ? 14 : 20}
+          {...ink}
+        />
+      ))}
+    </At>
+  );
+}
+
+/** Draws the customers' rows under their leaves. A phone has room only for the names. */
+function Rows(props: Props & { readonly top: number }) {
+  const { facts, width, top, deciding } = props;
+  const isWide = width > 500;
+  const showsBoth = facts.view !== "one" && deciding === null && facts.view !== "mine";
+  return facts.rows.map(({ name, cities }, i) => {
+    const leaf = i >> 1;
+    const isSent = facts.sent.includes(leaf);
+    const isOpen = facts.view !== "compared" || isSent;
+    const differs = showsBoth && isOpen && cities[0] !== cities[1];
+    const [w, h] = isWide ? [42, showsBoth ? 62 : 46] : [42, 21];
+    return (
+      <At
+        key={name}
+        x={(width * (leaf + 0.5)) / 8 + (isWide ? 42 * ((i % 2) - 0.5) : 0)}
+        y={top + (isWide ? 0 : 22 * (i % 2))}
+        opacity={forkAt(props, LEAF_LEVEL, leaf).isSkipped ? 0.4 : 1}
+      >
+        <rect
+          x={-w / 2}
+          width={w}
+          height={h}
+          rx={4}
+          strokeWidth={differs ? 3 : 1.5}
+          style={{
+            fill: isSent ? SCENERY.sun : differs ? tint("bad") : SCENERY.paper,
+            stroke: differs ? color("bad") : EDGE,
+          }}
+        />
+        <Text y={11} text={name} size={13} weight={800} />
+        {isWide &&
+          isOpen &&
+          cities
+            .slice(0, showsBoth ? 2 : 1)
+            .map((city, side) => (
+              <Text
+                key={side}
+                y={32 + 17 * side}
+                text={city}
+                size={13}
+                weight={500}
+                hue={differs && !isSent ? "bad" : undefined}
+              />
+            ))}
+      </At>
+    );
+  });
+}
+
+function Picture(props: Props) {
+  const { facts, width, height, messages } = props;
+  const isWide = width > 500;
+  const isAlone = facts.view === "one";
+  const [first, last] = isWide ? [isAlone ? 50 : 108, 334] : [isAlone ? 36 : 82, 244];
+  const place = (level: number, index: number) => ({
+    x: (width * (index + 0.5)) / (1 << level),
+    y: first + ((last - first) * level) / LEAF_LEVEL,
+  });
+  const forks = facts.levels.flatMap((hashes, level) =>
+    hashes.map((_, index) => ({
+      level,
+      index,
+      key: `${level} ${index}`,
+      ...forkAt(props, level, index),
+    })),
+  );
+  /** Returns the label of the role-play's choice that a click on a fork makes. */
+  const labelOf = (level: number, index: number): string => {
+    if (level === 1) return index === 0 ? "Left half" : "Right half";
+    const size = facts.rows.length >> level;
+    return `${facts.rows[size * index]!.name} to ${facts.rows[size * (index + 1) - 1]!.name}`;
+  };
+  const [edge, wire] = isWide ? [96, 46] : [60, 40];
+  return (
+    <g>
+      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${last + 26} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
+        style={{ fill: SCENERY.wood }}
+      />
+      {forks.slice(1).map(({ level, index, key, verdict, isSkipped }) => {
+        const [from, to] = [place(level - 1, index >> 1), place(level, index)];
+        return (
+          <path
+            key={key}
+            d={`M${from.x} ${from.y} Q${to.x} ${from.y} ${to.x} ${to.y}`}
+            strokeWidth={(isWide ? 4 : 2.5) * (4.5 - level)}
+            opacity={isSkipped ? 0.3 : 1}
+            style={{ fill: "none", stroke: verdict === "bad" ? color("bad") : SCENERY.wood }}
+          />
+        );
+      })}
+      {forks.map(({ level, index, key, ...fork }) => (
+        <At key={key} {...place(level, index)}>
+          <Clickable
+            subject={{ type: "choice", label: labelOf(level, index) }}
+            x={-44}
+            y={-28}
+            width={88}
+            height={56}
+          >
+            <Plate fork={fork} isLeaf={level === LEAF_LEVEL} isWide={isWide} />
+          </Clickable>
+          {facts.view === "compared" && fork.verdict === "bad" && level < LEAF_LEVEL && isWide && (
+            <Chip
+              x={44}
+              y={level === 0 ? -20 : 0}
+              anchor="start"
+              text={`${16 >> level} suspects`}
+              hue="bad"
+              size={13}
+            />
+          )}
+        </At>
+      ))}
+      <Rows {...props} top={last + (isWide ? 38 : 34)} />
+      {!isAlone && (
+        <g>
+          {["n1", "n2"].map((id, side) => (
+            <Machine
+              key={id}
+              id={id}
+              kind="database"
+              x={side === 0 ? edge - 28 : width - edge + 28}
+              y={wire}
+              width={54}
+              height={50}
+            />
+          ))}
+          <Link
+            a="n1"
+            b="n2"
+            from={[edge, wire]}
+            to={[width - edge, wire]}
+            messages={messages.filter(
+              ({ fate }) => fate === "flying" || (fate === "lost" && facts.view === "both"),
+            )}
+          />
+        </g>
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: (props) =>
+    `Hashes by level, from the root down: ${props.facts.levels
+      .map((hashes, level) =>
+        hashes.map((_, i) => forkAt(props, level, i).hashes.join(" and ") || "unknown").join(", "),
+      )
+      .join("; ")}.`,
+  Picture,
+} satisfies Drawing<Trees>;
