@@ -180,7 +180,7 @@ export const childWords = {
   "infective: spreading it": "calling",
   "removed: stopped": "playing",
   "has a later update": "has newer news",
-  susceptible: "hasn’t heard",
+  susceptible: "waiting",
   infective: "calling",
   removed: "playing",
   partition: "storm",

@@ -31,21 +31,21 @@ function Picture({ facts, width, height }: PictureProps<Venues>) {
   const { isForChild } = useSurroundings();
   const groups = groupsOf(facts);
   const isTall = height > 250;
-  const lane = width / groups.length;
+  const column = width / groups.length;
   const horizon = isTall ? 0.49 * height : 0.55 * height;
-  const scale = Math.min(lane / 215, (horizon - (isTall ? 46 : 26)) / 130);
+  const scale = Math.min(column / 215, (horizon - (isTall ? 46 : 26)) / 130);
   const perRow = isTall ? (groups.length > 2 ? 5 : 7) : 10;
-  const gap = (lane - 16) / perRow;
+  const gap = (column - 16) / perRow;
   const size = Math.min(isTall ? 58 : 36, 1.25 * gap);
   const people = groups.flatMap(({ members }, g) =>
     members.map((fan, i) => {
       const isNamed = isTall && members.length <= MAX_NAMED;
       const row = Math.floor(i / perRow);
       const inRow = Math.min(perRow, members.length - row * perRow);
-      const offset = ((i % perRow) - (inRow - 1) / 2) * (isNamed ? lane / 3.3 : gap);
+      const offset = ((i % perRow) - (inRow - 1) / 2) * (isNamed ? column / 3.3 : gap);
       const zoom = isNamed ? 1.4 : 1;
       const y = horizon + size * (0.62 * zoom + row * 0.92);
-      return { fan, isNamed, x: lane * (g + 0.5) + offset, y, size: size * zoom };
+      return { fan, isNamed, x: column * (g + 0.5) + offset, y, size: size * zoom };
     }),
   );
   return (
@@ -66,7 +66,7 @@ function Picture({ facts, width, height }: PictureProps<Venues>) {
         const written =
           news && groups.length > 2 ? `\nwritten ${(news.written / 1e6).toFixed(1)} s` : "";
         return (
-          <At key={news?.city ?? "none"} x={lane * (g + 0.5)}>
+          <At key={news?.city ?? "none"} x={column * (g + 0.5)}>
             <At y={horizon} scale={scale}>
               <Building hue={hue} isOpen={isOpen} />
             </At>
@@ -75,7 +75,7 @@ function Picture({ facts, width, height }: PictureProps<Venues>) {
               text={`${news?.city ?? (groups.length > 2 ? "No news" : "Wrong city")}: ${members.length}${isTall ? written : ""}`}
               hue={hue}
               look={isOpen ? "solid" : "soft"}
-              size={isTall && lane > 300 ? 20 : 13}
+              size={isTall && column > 300 ? 20 : 13}
             />
           </At>
         );
