@@ -14,7 +14,9 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
-import { story, waits } from "../../protocols/caching/close-ups.ts";
+import { cafeteria } from "../../protocols/caching/cafeteria.ts";
+import { waits } from "../../protocols/caching/close-ups.ts";
+import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
 import { parameters, rules } from "../../protocols/caching/text.ts";
@@ -22,7 +24,7 @@ import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { KEY } from "../../protocols/caching/messages.ts";
 import { lostWrites } from "../../protocols/caching/lost-writes.ts";
-import { herd, herdCards, hitCards, hits, staleness } from "../../protocols/caching/metrics.ts";
+import { crowd, herd, hits, staleness, thousand } from "../../protocols/caching/metrics.ts";
 import {
   boundedStaleness,
   durable,
@@ -97,6 +99,11 @@ function variantOf({ servers, policy }: Choices) {
       Set: "Chalk",
       lease: "ticket",
       revoked: "too old",
+      dirty: "secret",
+      "on disk": "cook knows",
+      "for under 1 s": "with one kid",
+      "Valid lease": "Good ticket",
+      "The noon rush": "Lunchtime",
       Write: "Change",
       Delete: "Erase",
       query: "question",
@@ -127,7 +134,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [noStaleReads, boundedStaleness, oneLoad, durable, progress],
-  metrics: [herd, hits, staleness, lostWrites, waits, story, herdCards, hitCards],
+  metrics: [herd, hits, staleness, lostWrites, waits, story, cafeteria, crowd, thousand],
   operations: dataOperations,
   keys: [KEY],
   object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },

@@ -21,6 +21,7 @@ import {
   withSample,
   type Annotation,
   type Card,
+  type Illustration,
   type Token,
   type ThinkTime,
   type World,
@@ -28,7 +29,7 @@ import {
   type StepView,
   type VisualMetric,
 } from "#sdk";
-import { ttlIn } from "./cache.ts";
+import { ttlIn, type Cache } from "./cache.ts";
 import { QUERY } from "./database.ts";
 import { staleRead, type logEvents } from "./text.ts";
 import { SINGLE_FLIGHT, type CachingMessage } from "./messages.ts";
@@ -245,24 +246,83 @@ export const hits = defineMetric<Reads>({
   },
 });
 
-/** Returns a metric that draws the same cards without the formula under them, for the lesson's scenes. */
-function withoutFormula<S>(metric: VisualMetric<S>, id: string): VisualMetric<S> {
-  return {
-    ...metric,
-    id,
-    read: () => [],
-    plots: () => [],
-    figure(state, world) {
-      const figure = metric.figure!(state, world);
-      return figure?.type === "cards"
-        ? { type: "cards", title: figure.title, rows: figure.rows }
-        : figure;
-    },
-  };
+export interface Crowd {
+  /** Where each web server's read is: waiting for the database, told to wait, or neither. */
+  readonly places: readonly ("kitchen" | "board" | "hall")[];
+  readonly copy: string | null;
+  readonly queries: number;
 }
 
-export const herdCards = withoutFormula(herd, "herd-cards");
-export const hitCards = withoutFormula(hits, "hit-cards");
+const CROWD = 100;
+const caches = nodeSelectors<Cache>("cache");
+
+interface Rush {
+  /** The queries since the copy last expired, or null until it first does. */
+  readonly queries: number | null;
+  readonly places: Readonly<Record<string, Crowd["places"][number]>>;
+}
+
+const moveTo =
+  (place: Crowd["places"][number]) =>
+  (rush: Rush, _: unknown, { node }: { readonly node: string }): Rush =>
+    (rush.places[node] ?? "hall") === place || Number(node.slice(1)) > CROWD
+      ? rush
+      : { ...rush, places: { ...rush.places, [node]: place } };
+
+/** Draws the stampede for the lesson's scenes. */
+export const crowd = defineMetric<Rush>({
+  id: "crowd",
+  start: () => ({ queries: null, places: {} }),
+  on: {
+    log: { expired: (rush) => ({ ...rush, queries: 0 }) },
+    send: {
+      Query: (rush) => (rush.queries === null ? rush : { ...rush, queries: rush.queries + 1 }),
+    },
+    deliver: {
+      Miss: moveTo("kitchen"),
+      Wait: moveTo("board"),
+      Hit: moveTo("hall"),
+      Row: moveTo("hall"),
+    },
+  },
+  read: () => [],
+  figure({ queries, places }, world): Illustration<Crowd> {
+    const copy = caches.getContext(caches.one(world))?.copy;
+    const servers = nodeSelectors("client").all(world).slice(0, CROWD);
+    return {
+      type: "illustration",
+      name: "caching/crowd",
+      title: "The noon rush",
+      facts: {
+        places: servers.map(({ spec }) => places[spec.id] ?? "hall"),
+        copy: copy ? String(copy.value) : null,
+        queries: queries ?? 0,
+      },
+    };
+  },
+});
+
+/** The hits and the queries per 1,000 reads. */
+export interface Thousand {
+  readonly hits: number;
+  readonly queries: number;
+}
+
+/** Draws the hit rate for the lesson's scenes. */
+export const thousand: VisualMetric<Reads> = {
+  ...hits,
+  id: "thousand",
+  read: () => [],
+  figure(reads): Illustration<Thousand> {
+    const scaled = (count: number): number => Math.round((1_000 * count) / (reads.all || 1));
+    return {
+      type: "illustration",
+      name: "caching/reads",
+      title: "For every 1,000 reads",
+      facts: { hits: scaled(reads.hits), queries: scaled(reads.queries) },
+    };
+  },
+};
 
 interface Staleness {
   readonly writes: readonly Write[];

@@ -1,0 +1,143 @@
+/** Collects the facts for the picture of the cafeteria: who holds which dish and which lease. */
+import {
+  defineChecks,
+  nodeSelectors,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import { LOADING, type Cache } from "./cache.ts";
+import type { Database } from "./database.ts";
+import { LEASE, type CachingMessage, type Lease } from "./messages.ts";
+import type { logEvents } from "./text.ts";
+import type { WebServer } from "./web-server.ts";
+
+export interface Kiosk {
+  readonly id: NodeId;
+  /** The dish that the server is writing, or that it last read or wrote. */
+  readonly dish: string | null;
+  readonly doing: "idle" | "reading" | "writing" | "read" | "wrote";
+  /** The number of its lease, counting from 1, until the cache has seen its answer. */
+  readonly lease: number | null;
+  /** Whether its acknowledged write was lost in a crash. */
+  readonly isLost: boolean;
+}
+
+export interface Cafeteria {
+  readonly kiosks: readonly Kiosk[];
+  readonly copy: string | null;
+  readonly isDirty: boolean;
+  readonly refused: string | null;
+  readonly menu: string;
+  /** The answers that the database has looked up but not yet sent. */
+  readonly answers: readonly Answer[];
+  /** The first valid lease, or null if leases aren't checked. */
+  readonly validFrom: number | null;
+  /** The valid lease that other readers wait for, and until when. */
+  readonly loader: { readonly lease: number; readonly from: Micros; readonly until: Micros } | null;
+}
+
+interface Answer {
+  readonly to: NodeId;
+  readonly dish: string;
+}
+
+interface Notes {
+  readonly issued: number;
+  readonly revoked: number;
+  readonly issuedAt: Micros;
+  readonly held: readonly { readonly by: NodeId; readonly lease: Lease; readonly number: number }[];
+  readonly answers: readonly Answer[];
+  readonly refused: string | null;
+}
+
+const SHOWN = 3;
+const webs = nodeSelectors<WebServer>("client");
+const caches = nodeSelectors<Cache>("cache");
+
+/** Returns the dish on the database's disk. */
+export const dishOn = (disk: Readonly<Record<string, unknown>>): string =>
+  String((disk["row"] as Database["row"] | undefined)?.value);
+
+export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().defineMetric<Notes>({
+  id: "cafeteria",
+  start: () => ({ issued: 0, revoked: 0, issuedAt: 0, held: [], answers: [], refused: null }),
+  on: {
+    send: {
+      Miss: (notes, { lease }, { peer: by, time }) => ({
+        ...notes,
+        issued: notes.issued + 1,
+        issuedAt: time,
+        held: [...notes.held, { by, lease, number: notes.issued + 1 }].slice(-SHOWN),
+        refused: null,
+      }),
+      Row: (notes, _, { peer }) => ({
+        ...notes,
+        answers: notes.answers.filter(({ to }) => to !== peer),
+      }),
+      Hit: (notes) => (notes.refused === null ? notes : { ...notes, refused: null }),
+    },
+    deliver: {
+      Query: (notes, _, { peer: to }, world) => ({
+        ...notes,
+        answers: [...notes.answers, { to, dish: dishOn(world.node("db").disk) }].slice(-SHOWN),
+      }),
+      Set: (notes, { lease }) => ({
+        ...notes,
+        held: notes.held.filter((one) => one.lease !== lease),
+      }),
+    },
+    log: {
+      deleted: (notes) => ({ ...notes, revoked: notes.issued }),
+      refused: (notes, { value }) => ({ ...notes, refused: String(value) }),
+    },
+    crash: (notes, { node }) => (node === "db" ? { ...notes, answers: [] } : notes),
+  },
+  read: () => [],
+  figure({ issued, revoked, issuedAt, held, answers, refused }, world): Illustration<Cafeteria> {
+    const cache = caches.getContext(caches.one(world));
+    const copy = cache?.copy ? String(cache.copy.value) : null;
+    const menu = dishOn(world.node("db").disk);
+    const { policy } = world.settings.parameters;
+    const hasLeases = ruleOn(world.settings, LEASE) && policy === "cache-aside";
+    const kiosks = webs
+      .all(world)
+      .slice(0, SHOWN)
+      .map((node): Kiosk => {
+        const { id } = node.spec;
+        const server = webs.getContext(node);
+        if (!server?.operation)
+          return { id, dish: null, doing: "idle", lease: null, isLost: false };
+        const { operation, last } = server;
+        const isDone = last?.operation === operation;
+        const writes = operation.f === "write";
+        const value = writes ? operation.value : isDone ? last.value : null;
+        const dish = typeof value === "string" ? value : null;
+        const ticket = held.find(({ by, lease }) => by === id && lease === server.lease);
+        return {
+          id,
+          dish,
+          doing: isDone ? (writes ? "wrote" : "read") : writes ? "writing" : "reading",
+          lease: hasLeases && ticket ? ticket.number : null,
+          isLost: policy === "write-back" && isDone && writes && dish !== copy && dish !== menu,
+        };
+      });
+    const isLoading = hasLeases && !!cache?.loader && issued > revoked;
+    return {
+      type: "illustration",
+      name: "caching/cafeteria",
+      title: "What’s for lunch?",
+      facts: {
+        kiosks,
+        copy,
+        isDirty: cache?.copy?.version === null,
+        refused,
+        menu,
+        answers,
+        validFrom: hasLeases && cache ? revoked + 1 : null,
+        loader: isLoading ? { lease: issued, from: issuedAt, until: issuedAt + LOADING } : null,
+      },
+    };
+  },
+});

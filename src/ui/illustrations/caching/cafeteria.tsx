@@ -1,0 +1,236 @@
+/** The cafeteria: the cache is a chalkboard, the database is the kitchen, and the web servers stand in the hall. */
+import type { Cafeteria } from "../../../protocols/caching/cafeteria.ts";
+import { along, Arrow, At, Chip, Clickable, hueOf, Mark, Text, Timer } from "../kit/index.ts";
+import { useSurroundings, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
+import { Chalkboard, Dish, Hall, Kitchen, Ticket } from "./parts/Props.tsx";
+import { WebServer } from "./parts/WebServer.tsx";
+
+type Props = PictureProps<Cafeteria>;
+
+const WIDE = { margin: 24, top: 14, width: 270, height: 178, row: 356, dish: 92, text: 17 };
+const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 252, dish: 46, text: 13 };
+const SECOND = 1e6;
+/** The labels of the acknowledgments that the picture leaves out. */
+const ACKS = ["written", "deleted"];
+
+const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
+
+/** Draws what's written on the chalkboard, with the origin at its center. */
+function Chalk({ facts, width, time }: Props) {
+  const { copy, menu, isDirty, refused, validFrom, loader } = facts;
+  const { nodeOf, isForChild } = useSurroundings();
+  const box = layoutOf(width);
+  const { text: size } = box;
+  const node = nodeOf("cache");
+  if (node?.status === "crashed") return <Mark kind="cross" y={8} size={0.7 * box.dish} />;
+  const timer = isDirty ? undefined : node?.timers[0];
+  const [side, low] = [0.31 * box.width, box.height / 2 - size - 4];
+  const isStale = copy !== menu && !isDirty;
+  const waits = loader && time < loader.until;
+  return (
+    <>
+      {copy && (
+        <At x={-0.15 * box.width}>
+          <Dish dish={copy} size={0.85 * box.dish} y={-0.17 * box.dish} />
+          <Chip
+            y={0.36 * box.dish}
+            text={isDirty ? `dirty ${copy}` : isStale ? `stale ${copy}` : copy}
+            hue={isDirty ? "warning" : isStale ? "bad" : hueOf(copy)}
+            look={isStale || isDirty ? "solid" : "soft"}
+            size={size}
+          />
+        </At>
+      )}
+      {copy && timer && (
+        <At x={side}>
+          <Timer y={-size} size={2.2 * size} left={(timer.due - time) / (timer.due - timer.set)} />
+          {!isForChild && (
+            <Text y={size} size={size} text={`${Math.ceil((timer.due - time) / SECOND)} s`} />
+          )}
+        </At>
+      )}
+      {!copy && !refused && !loader && <Text y={4} text="empty" size={1.4 * size} />}
+      {!copy && loader && (
+        <>
+          <Ticket x={-0.25 * box.width} y={-size} number={loader.lease} />
+          <Text x={0.05 * box.width} y={-size} text="is out" size={size} />
+          <Timer
+            x={side}
+            y={-size}
+            size={2 * size}
+            left={(loader.until - time) / (loader.until - loader.from)}
+          />
+          <Text y={size} text={waits ? "for under 1 s" : "for over 1 s"} size={size} />
+        </>
+      )}
+      {refused && (
+        <At x={copy ? side : 0} y={copy ? box.height / 2 + 12 : 0}>
+          {!copy && <Dish dish={refused} size={0.75 * box.dish} y={-0.17 * box.dish} />}
+          {!copy && <Mark kind="cross" x={0.35 * box.dish} y={-0.3 * box.dish} size={26} />}
+          <Chip y={copy ? 0 : 0.33 * box.dish} text={`${refused} refused`} hue="good" size={size} />
+        </At>
+      )}
+      {validFrom !== null && (
+        <Text y={low + 1} text={`Valid lease: #${validFrom} or up`} size={size} />
+      )}
+    </>
+  );
+}
+
+/** Draws the real menu, and the oldest answer that's waiting to leave the kitchen. */
+function Counter({ facts, width, deciding }: Props) {
+  const box = layoutOf(width);
+  const isCacheDown = useSurroundings().nodeOf("cache")?.status === "crashed";
+  const isHidden = deciding === "cache" || (deciding !== null && (isCacheDown || facts.isDirty));
+  const [answer] = facts.answers;
+  if (isHidden) return <Mark kind="unknown" x={-0.18 * box.width} y={12} size={0.6 * box.dish} />;
+  return (
+    <>
+      <At x={-0.18 * box.width}>
+        <Dish dish={facts.menu} size={box.dish} y={-0.04 * box.dish} />
+        <Chip y={0.58 * box.dish} text={facts.menu} hue={hueOf(facts.menu)} size={box.text} />
+      </At>
+      {answer && (
+        <At x={box.width / 2} y={box.height / 2 + 16}>
+          <Chip
+            x={-0.5 * box.dish}
+            anchor="end"
+            text={`for ${facts.answers.map(({ to }) => to).join(", ")}`}
+            look="open"
+            hue={hueOf(answer.dish)}
+            size={box.text}
+          />
+          <Dish x={-0.24 * box.dish} dish={answer.dish} size={0.5 * box.dish} />
+        </At>
+      )}
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height, messages, deciding } = props;
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const box = layoutOf(width);
+  const isWide = box === WIDE;
+  const board = { x: box.margin, y: box.top, width: box.width, height: box.height };
+  const kitchen = { ...board, x: width - box.margin - box.width };
+  const floor = box.top + box.height;
+  const xOf = (i: number): number => (width * (i + 0.59)) / 3;
+  const door = box.row - (isWide ? 52 : 38);
+  const portOf = (id: string, other: string): Point => {
+    const lane = facts.kiosks.findIndex((one) => one.id === other);
+    if (id !== "cache" && id !== "db")
+      return [xOf(facts.kiosks.findIndex((one) => one.id === id)), door];
+    if (lane < 0) return [id === "db" ? kitchen.x : board.x + box.width, floor - box.height / 2];
+    return id === "db"
+      ? [kitchen.x + box.width * (0.08 + 0.14 * lane), floor + 4]
+      : [board.x + box.width * (0.3 + 0.2 * lane), floor + 4];
+  };
+  const pairOf = ({ from, to }: (typeof messages)[number]) => [from, to].toSorted().join();
+  const known = messages.filter(
+    ({ from, to, label }) =>
+      !ACKS.includes(label) && (!deciding || from === deciding || to === deciding),
+  );
+  const shown = known
+    .filter((one, i) => !known.slice(i + 1).some((later) => pairOf(later) === pairOf(one)))
+    .slice(-2);
+  const middles = shown.map(({ from, to }) => (portOf(from, to)[0] + portOf(to, from)[0]) / 2);
+  const labeled = Math.abs(middles[0]! - middles.at(-1)!) > 125 ? shown : shown.slice(-1);
+  const isRevoked = (lease: number): boolean => !deciding && lease < (facts.validFrom ?? 0);
+  const isSetting = (id: string): boolean =>
+    labeled.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
+  return (
+    <>
+      <Hall width={width} height={height} floor={floor + 12} />
+      <Clickable subject={{ type: "node", id: "cache" }} {...around(board)}>
+        <Chalkboard {...board} isDown={nodeOf("cache")?.status === "crashed"}>
+          <Chalk {...props} />
+        </Chalkboard>
+      </Clickable>
+      <Clickable subject={{ type: "node", id: "db" }} {...around(kitchen)}>
+        <Kitchen
+          {...kitchen}
+          isDown={nodeOf("db")?.status === "crashed"}
+          mood={facts.answers.length > 0 ? "neutral" : "happy"}
+        >
+          <Counter {...props} />
+        </Kitchen>
+      </Clickable>
+      {you === "cache" && (
+        <Chip x={board.x + 28} y={box.top + 12} text="You" hue="blue" look="solid" size={13} />
+      )}
+      {facts.kiosks.map((kiosk, i) => (
+        <At key={kiosk.id} x={xOf(i)} y={box.row}>
+          <WebServer kiosk={kiosk} menu={facts.menu} isWide={isWide} />
+          {kiosk.lease !== null && !isSetting(kiosk.id) && (
+            <Ticket
+              x={isWide ? 66 : 18}
+              y={isWide ? 24 : 36}
+              number={kiosk.lease}
+              isRevoked={isRevoked(kiosk.lease)}
+            />
+          )}
+        </At>
+      ))}
+      {shown.map(({ id, from, to, fate, progress, value }) => (
+        <Arrow
+          key={id}
+          from={portOf(from, to)}
+          to={portOf(to, from)}
+          hue={value ? hueOf(value) : "blue"}
+          width={3.5}
+          isDashed={fate === "flying"}
+          isLost={fate === "lost"}
+          progress={fate === "lost" ? progress : 1}
+        />
+      ))}
+      {labeled.map(({ id, from, to, fate, progress, label, value }) => {
+        const t = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
+        const [x, y] = along(portOf(from, to), portOf(to, from), t);
+        const lease = facts.kiosks.find((one) => one.id === from)?.lease;
+        const size = isWide ? 48 : 30;
+        return (
+          <At key={id} x={x} y={y}>
+            {value && <Dish dish={value} size={size} y={-0.3 * size} />}
+            {(!isForChild || !value) && (
+              <Chip
+                y={value ? 0.36 * size : 0}
+                text={isForChild ? forChild(label) : label}
+                hue={value ? hueOf(value) : "blue"}
+                look="solid"
+                size={isWide ? 16 : 13}
+              />
+            )}
+            {lease && isSetting(from) && (
+              <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Returns an area with room for a click's outline. */
+function around({ x, y, width, height }: Record<"x" | "y" | "width" | "height", number>) {
+  return { x: x - 4, y: y - 4, width: width + 8, height: height + 8 };
+}
+
+const CHILD_LABELS: Readonly<Record<string, string>> = {
+  "get menu": "Lunch?",
+  "query menu": "Lunch?",
+  miss: "Nothing here",
+  "delete menu": "Erase!",
+  wait: "Wait!",
+};
+const forChild = (label: string): string => CHILD_LABELS[label] ?? "OK!";
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    `The cache has ${facts.copy ?? "no copy"}.${deciding ? "" : ` The database has ${facts.menu}.`}`,
+  Picture,
+} satisfies Drawing<Cafeteria>;

@@ -1,0 +1,105 @@
+/** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
+import type { Crowd } from "../../../protocols/caching/metrics.ts";
+import { At, Chip, Emblem, Head, Text, Timer, useSurroundings } from "../kit/index.ts";
+import type { Drawing, PictureProps } from "../kit/index.ts";
+import { Chalkboard, Dish, Hall, Kitchen } from "./parts/Props.tsx";
+
+const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
+/** With more readers than this at the kitchen, it's drawn as swamped. */
+const SWAMPED = 20;
+
+function Picture({ facts: { places, copy, queries }, width, height, time }: PictureProps<Crowd>) {
+  const timer = useSurroundings().nodeOf("cache")?.timers[0];
+  const isTall = height > 300;
+  const box = isTall
+    ? { y: 12, width: 0.38 * width, height: 0.36 * height }
+    : { y: 6, width: Math.max(92, 0.22 * width), height: height - 36 };
+  const margin = isTall ? 0.03 * width : 4;
+  const floor = isTall
+    ? { x: margin, y: box.height + 52, width: width - 2 * margin }
+    : { x: box.width + 12, y: 12, width: width - 2 * box.width - 24 };
+  const depth = height - floor.y - 8;
+  const size = Math.min(floor.width / 17, depth / 7.5);
+  const counts = { hall: 0, board: 0, kitchen: 0 };
+  const heads = places.map((place, i) => {
+    const n = counts[place]++;
+    // A mob is packed into columns from its own side, and everyone else has a fixed spot.
+    const column = size * (0.6 + 0.85 * Math.floor(n / 9) + 0.25 * ((n % 9) % 2));
+    const home = (floor.width * (0.5 + ((i * 7) % 20))) / 20;
+    const x = { hall: home, board: column, kitchen: floor.width - column }[place];
+    const row =
+      place === "hall" ? (Math.floor(i / 20) + 0.3 + 0.4 * (i % 2)) / 5 : ((n % 9) + 0.5) / 9.5;
+    return { place, x: floor.x + x, y: floor.y + depth * row };
+  });
+  const isSwamped = counts.kitchen > SWAMPED;
+  const dish = Math.min(0.4 * box.width, 0.55 * box.height);
+  const label = { y: box.y + box.height + 14, size: isTall && width > 500 ? 20 : 14 };
+  return (
+    <>
+      <Hall width={width} height={height} floor={isTall ? box.height + 22 : 14} />
+      <Chalkboard x={margin} {...box} isDown={false}>
+        {copy ? (
+          <Dish dish={copy} size={dish} x={-0.35 * dish} y={8} />
+        ) : (
+          <Text y={8} text="empty" size={label.size} />
+        )}
+        {copy && timer && (
+          <Timer
+            x={0.7 * dish}
+            y={10}
+            size={0.5 * dish}
+            left={(timer.due - time) / (timer.due - timer.set)}
+          />
+        )}
+      </Chalkboard>
+      <Kitchen
+        x={width - margin - box.width}
+        {...box}
+        isDown={false}
+        mood={isSwamped ? "sad" : queries > 1 ? "worried" : "happy"}
+      >
+        {Array.from({ length: queries > 0 ? Math.min(30, Math.ceil(queries / 4)) : 0 }, (_, i) => (
+          <At
+            key={i}
+            x={box.width * (0.11 * (i % 5) - 0.38)}
+            y={box.height / 2 - 9 - dish * (0.2 + 0.17 * Math.floor(i / 5))}
+            rotate={((i * 37) % 50) - 25}
+          >
+            <Emblem name="receipt" size={0.4 * dish} />
+          </At>
+        ))}
+        {isSwamped && <Emblem name="fire" x={0.08 * box.width} y={4} size={0.6 * dish} />}
+      </Kitchen>
+      {heads.map(({ place, x, y }, i) => (
+        <Head key={i} x={x} y={y} look={i} size={size} mood={MOODS[place]} />
+      ))}
+      {counts.board > 0 && (
+        <Chip
+          x={margin + box.width / 2}
+          {...label}
+          text={`${counts.board} waiting`}
+          hue="warning"
+        />
+      )}
+      <Chip
+        x={width - margin}
+        anchor="end"
+        {...label}
+        text={`${queries} ${queries === 1 ? "query" : "queries"}`}
+        hue={queries > 1 ? "bad" : "good"}
+        look="solid"
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) => `Queries since the copy expired: ${facts.queries}.`,
+  Picture,
+} satisfies Drawing<Crowd>;

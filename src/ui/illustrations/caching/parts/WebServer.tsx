@@ -1,0 +1,76 @@
+import type { Kiosk } from "../../../../protocols/caching/cafeteria.ts";
+import { At, Chip, Clickable, EDGE, Machine, Person, SURFACE } from "../../kit/index.ts";
+import { Text, useSurroundings, type Mood } from "../../kit/index.ts";
+import { Dish } from "./Props.tsx";
+
+interface Props {
+  readonly kiosk: Kiosk;
+  readonly menu: string;
+  readonly isWide: boolean;
+}
+
+/** Draws a web server and the student who uses it, or only a kid in the child's story. */
+export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: Props) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const { status = "up", annotation } = nodeOf(id) ?? {};
+  const isStale = doing === "read" && dish !== menu;
+  const isHurt = isLost || (isStale && annotation === "stale");
+  const isBusy = doing === "reading" || doing === "writing";
+  const calm = isBusy || isStale || !dish ? "neutral" : "happy";
+  const mood: Mood = isHurt ? "sad" : status === "up" ? calm : "worried";
+  const [width, height] = isWide ? [100, 92] : [68, 68];
+  const size = isWide ? 58 : 38;
+  const verb = isForChild ? "" : `${doing} `;
+  const news = isLost ? `${dish} lost!` : isHurt ? `${dish}: wrong!` : `${verb}${dish ?? ""}`;
+  const halted = isForChild ? "frozen" : "paused";
+  const words = status === "paused" ? halted : doing === "idle" ? "" : news.trim();
+  const meal = dish ? <Dish dish={dish} size={size} /> : isBusy && <Text text="?" size={26} />;
+  return (
+    <>
+      {isForChild ? (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-0.8 * width}
+          y={-height / 2 - 4}
+          width={1.5 * width}
+          height={height + 12}
+        >
+          <Person
+            id={id}
+            x={-0.38 * width}
+            size={height}
+            mood={status === "up" ? mood : "asleep"}
+          />
+          <Chip x={-0.38 * width} y={height / 2 - 4} text={id} size={13} />
+          <At x={0.33 * width} y={6}>
+            <circle r={0.6 * size} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+            {meal}
+          </At>
+        </Clickable>
+      ) : (
+        <>
+          <Person
+            look={Number(id.slice(1)) + 2}
+            x={-0.78 * width}
+            y={0.12 * height}
+            size={(isWide ? 0.78 : 0.66) * height}
+            mood={mood}
+          />
+          <Machine id={id} width={width} height={height} hue={isHurt ? "bad" : "green"}>
+            {meal}
+          </Machine>
+        </>
+      )}
+      {words && (
+        <Chip
+          x={isWide ? 0 : -10}
+          y={height / 2 + (isWide ? 33 : 30)}
+          text={isWide || isHurt || status !== "up" ? words : (dish ?? words)}
+          size={isWide ? 15 : 13}
+          hue={isHurt ? "bad" : status === "paused" ? "warning" : "gray"}
+          look={isHurt ? "solid" : "soft"}
+        />
+      )}
+    </>
+  );
+}
