@@ -12,16 +12,7 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
-import {
-  attempts,
-  backlog,
-  breaker,
-  breakers,
-  budgets,
-  herd,
-  traffic,
-  trial,
-} from "../../protocols/circuit-breaker/close-ups.ts";
+import { attempts, herd, store } from "../../protocols/circuit-breaker/store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -61,15 +52,16 @@ export const scenario = lesson({
     "Maximum retries": "Extra airplanes",
     "One shopper’s request": "Mia’s order",
     "queue over time": "pile as time goes by",
-    "New requests": "New orders",
-    "With retries": "All airplanes",
     Goodput: "Happy kids",
     capacity: "what he can cook",
-    "Retry budgets": "Stickers",
     "can’t retry": "all out",
     "emblem shopping-bags": "pancakes",
     "emblem coin": "glowing-star",
     trial: "test",
+    "The big sale": "Pancake day",
+    "no queue": "no pile",
+    queue: "pile",
+    timeout: "too slow",
     Page: "Pancake",
     Closed: "Go",
     Open: "Stop",
@@ -77,7 +69,6 @@ export const scenario = lesson({
     closed: "go",
     open: "stop",
     "half-open": "testing",
-    "emblem ghost": "pancakes",
     workers: "pans",
     "When the retries arrive": "When the airplanes land",
     Breaker: "Break switch",
@@ -95,7 +86,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, attempts, traffic, budgets, breaker, herd, backlog, trial, breakers],
+  metrics: [loadAndGoodput, store, attempts, herd],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

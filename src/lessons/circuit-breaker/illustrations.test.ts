@@ -1,0 +1,16 @@
+/** Tests the facts that the pictures of the store draw at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-four-attempts", 13.05, "tries.length", 4],
+  ["3-the-storm", 18, "queued", 187],
+  ["3-the-storm", 18, "rates.served", 0],
+  ["5-the-breaker-opens", 8.7, "clients.2.breaker", "open"],
+  ["6-one-may-try", 10.13, "clients.0.breaker", "halfOpen"],
+  ["7-all-at-once", 3.13, "herd.slots.length", 9],
+])("%s at %d s has the right %s", (run, time, path, value) => {
+  const figure = figureOf(play(scenario, `${run}.txt`, time), "store");
+  expect(figure).toHaveProperty(`facts.${path}`, value);
+});

@@ -1,0 +1,217 @@
+/** Collects the facts for the pictures of the store: its shoppers, breakers, attempts, and queue. */
+import {
+  contextOf,
+  defineChecks,
+  MILLISECOND,
+  ruleOn,
+  SECOND,
+  slidingWindow,
+  totalsAt,
+  withSample,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type QueueContext,
+  type Request,
+  type Response,
+  type SlidingWindow,
+  type VisualMetric,
+  type World,
+} from "#sdk";
+import { callersIn, serverIn } from "./selectors.ts";
+import { speedOf } from "./server.ts";
+import { BREAKER, RETRY_BUDGET, type CallerConfig, type CallerContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+type Flow = "first" | "retries" | "served";
+
+interface Ending {
+  readonly at: Micros;
+  readonly isOk: boolean;
+}
+
+export interface Client {
+  readonly id: NodeId;
+  /** Its latest requests to end, oldest first. */
+  readonly endings: readonly Ending[];
+  readonly waiting: number;
+  /** `closed`, `open`, or `halfOpen`, or null without a breaker. */
+  readonly breaker: string | null;
+  /** Whether each attempt that the breaker remembers succeeded. */
+  readonly outcomes: readonly boolean[];
+  readonly budget: number | null;
+}
+
+interface Notes {
+  readonly endings: Readonly<Record<NodeId, readonly Ending[]>>;
+  /** The first caller's latest request, and its attempts. */
+  readonly request: string;
+  readonly tries: readonly { readonly sent: Micros; readonly answered?: Micros }[];
+  /** When the first caller's breaker last opened, and how many failures had tripped it. */
+  readonly trip: { readonly at: Micros; readonly failures: number };
+  /** The queue's length at the start of each second, and whether the server was slow then. */
+  readonly past: readonly { readonly length: number; readonly isSlow: boolean }[];
+  /** When the server last reset its connections, and the tenth of a second in which each retry then arrived. */
+  readonly herd: { readonly since: Micros; readonly slots: readonly number[] } | null;
+  readonly flows: Readonly<Record<Flow, SlidingWindow>>;
+}
+
+export interface Store extends Pick<Notes, "tries" | "trip" | "past" | "herd"> {
+  readonly config: CallerConfig;
+  readonly clients: readonly Client[];
+  /** Whether shoppers arrive by themselves. */
+  readonly isBusy: boolean;
+  readonly queued: number;
+  /** Whether each of the first queued attempts is a retry. */
+  readonly queue: readonly boolean[];
+  /** The same for each worker's attempt, or null for an idle worker. */
+  readonly workers: readonly (boolean | null)[];
+  readonly speed: number;
+  /** Per second, over the last four seconds. */
+  readonly rates: Readonly<Record<Flow, number>>;
+}
+
+const FIRST = "c1";
+const MOST = { endings: 3, seconds: 33, queued: 400, slots: 7, retries: 20 };
+const SLOT = 100 * MILLISECOND;
+
+const serverOf = (world: World) => contextOf<QueueContext>(serverIn(world));
+const counted = ({ flows }: Notes, flow: Flow, time: Micros) => ({
+  ...flows,
+  [flow]: withSample(flows[flow], time),
+});
+
+function factsOf({ endings, tries, trip, past, herd, flows }: Notes, world: World): Store {
+  const { settings } = world;
+  const server = serverOf(world);
+  const isBusy = settings.parameters["workload"] !== "off";
+  const config = callersIn(world)[0]!.spec.config as CallerConfig;
+  const clients = callersIn(world).map((node): Client => {
+    const caller = contextOf<CallerContext>(node);
+    return {
+      id: node.spec.id,
+      endings: endings[node.spec.id] ?? [],
+      waiting: caller?.calls.length ?? 0,
+      breaker: caller && ruleOn(settings, BREAKER) ? node.stateName : null,
+      outcomes: caller?.outcomes ?? [],
+      budget: caller && ruleOn(settings, RETRY_BUDGET) ? caller.budget : null,
+    };
+  });
+  const rate = (flow: Flow) => Math.round(totalsAt(flows[flow], world.time).perSecond ?? 0);
+  return {
+    tries,
+    trip,
+    past,
+    herd,
+    config,
+    isBusy,
+    clients: clients.filter((one, i) => isBusy || i === 0 || one.waiting + one.endings.length > 0),
+    queued: server?.queue.length ?? 0,
+    queue: server?.queue.slice(0, MOST.queued).map(({ attempt }) => attempt > 1) ?? [],
+    workers: Array.from({ length: config.workers }, (_, i) => {
+      const job = server?.served[i];
+      return job ? job.attempt > 1 : null;
+    }),
+    speed: speedOf(settings),
+    rates: { first: rate("first"), retries: rate("retries"), served: rate("served") },
+  };
+}
+
+export const store = defineChecks<typeof logEvents, Request | Response>().defineMetric<Notes>({
+  id: "store",
+  current: true,
+  start() {
+    const empty = slidingWindow(4 * SECOND);
+    return {
+      endings: {},
+      request: "",
+      tries: [],
+      trip: { at: 0, failures: 0 },
+      past: [],
+      herd: null,
+      flows: { first: empty, retries: empty, served: empty },
+    };
+  },
+  on: {
+    send: {
+      Request(before, { id, attempt }, { node, time: sent }) {
+        const notes = {
+          ...before,
+          flows: counted(before, attempt > 1 ? "retries" : "first", sent),
+        };
+        if (node !== FIRST) return notes;
+        if (attempt === 1) return { ...notes, request: id, tries: [{ sent }] };
+        return id === notes.request ? { ...notes, tries: [...notes.tries, { sent }] } : notes;
+      },
+    },
+    deliver: {
+      Response(notes, { id, attempt }, { time: answered }) {
+        if (id !== notes.request) return notes;
+        const tries = notes.tries.map((one, i) => (i === attempt - 1 ? { answered, ...one } : one));
+        return { ...notes, tries };
+      },
+      Request(notes, { attempt }, { time }) {
+        const { herd } = notes;
+        if (!herd || attempt === 1 || herd.slots.length >= MOST.retries) return notes;
+        const slot = Math.max(1, Math.round((time - herd.since) / SLOT));
+        return slot > MOST.slots
+          ? notes
+          : { ...notes, herd: { ...herd, slots: [...herd.slots, slot] } };
+      },
+    },
+    return(notes, { node, time: at, data }) {
+      const isOk = data.outcome === "ok";
+      const own = [...(notes.endings[node] ?? []), { at, isOk }].slice(-MOST.endings);
+      const flows = isOk ? counted(notes, "served", at) : notes.flows;
+      return { ...notes, flows, endings: { ...notes.endings, [node]: own } };
+    },
+    log: {
+      opened: (notes, { failures }, { node, time: at }) =>
+        node === FIRST ? { ...notes, trip: { at, failures } } : notes,
+      "still-failing": (notes, _, { node, time: at }) =>
+        node === FIRST ? { ...notes, trip: { ...notes.trip, at } } : notes,
+      reset: (notes, _, { time }) =>
+        notes.herd && time - notes.herd.since <= SLOT
+          ? notes
+          : { ...notes, herd: { since: time, slots: [] } },
+    },
+  },
+  step(notes, _, world) {
+    const { past } = notes;
+    if (past.length >= MOST.seconds || world.time < past.length * SECOND) return notes;
+    const now = { length: serverOf(world)?.queue.length ?? 0, isSlow: speedOf(world.settings) < 1 };
+    const length = Math.min(MOST.seconds, Math.floor(world.time / SECOND) + 1);
+    return { ...notes, past: Array.from({ length }, (__, i) => past[i] ?? now) };
+  },
+  read: () => [],
+  figure: (notes, world): Illustration<Store> => ({
+    type: "illustration",
+    name: "circuit-breaker/store",
+    title: "The big sale",
+    facts: factsOf(notes, world),
+  }),
+});
+
+/** Draws only the attempts of the first caller's latest request. */
+export const attempts: VisualMetric<Notes> = {
+  ...store,
+  id: "attempts",
+  figure: (notes, world): Illustration<Store> => ({
+    type: "illustration",
+    name: "circuit-breaker/attempts",
+    title: "One shopper’s request",
+    facts: factsOf(notes, world),
+  }),
+};
+
+/** Draws only the retries that follow a restart. */
+export const herd: VisualMetric<Notes> = {
+  ...store,
+  id: "herd",
+  figure: (notes, world): Illustration<Store> => ({
+    type: "illustration",
+    name: "circuit-breaker/herd",
+    title: "When the retries arrive",
+    facts: factsOf(notes, world),
+  }),
+};

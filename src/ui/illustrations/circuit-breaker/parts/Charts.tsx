@@ -1,0 +1,205 @@
+/** Charts of one request's attempts, the queue and the traffic, and a herd of retries. */
+import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
+import { At, Chip, color, EDGE, Envelope, FAINT, hueOf, Mark, SCENERY } from "../../kit/index.ts";
+import { Text, tint, useSurroundings, type Hue, type PictureProps } from "../../kit/index.ts";
+
+type Props = PictureProps<Store>;
+
+export const SECOND = 1e6;
+
+/** Returns the color of a first attempt or a retry. */
+export const hueFor = (isRetry: boolean): Hue => hueOf(isRetry ? "retry" : "request");
+
+/** Draws each attempt as a bar that fills until its timeout, with the backoff in between. */
+export function Attempts({ facts: { tries, config }, width, height, time }: Props) {
+  const { timeout } = config;
+  const scale = (width - 24) / (11.5 * SECOND);
+  const xOf = (t: number): number => 12 + scale * (t - (tries[0]?.sent ?? 0));
+  const size = width > 500 ? 17 : 13;
+  const y = 0.38 * height;
+  return (
+    <>
+      <path d={`M8 ${y} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
+      {tries.slice(0, 4).map(({ sent, answered }, i) => {
+        const waited = Math.max(0, (answered ?? time) - sent);
+        const isLate = waited >= timeout;
+        const [text, hue]: [string, Hue] = isLate
+          ? answered
+            ? ["wasted", "bad"]
+            : ["timeout", "warning"]
+          : answered
+            ? ["OK", "good"]
+            : ["waiting", "gray"];
+        const bar = { y: -size, height: 2 * size, rx: 7 };
+        const backoff = i > 0 ? sent - tries[i - 1]!.sent - timeout : 0;
+        const middle = (scale * timeout) / 2;
+        return (
+          <At key={i} x={xOf(sent)} y={y}>
+            <rect
+              {...bar}
+              width={scale * timeout}
+              strokeWidth={2}
+              style={{ fill: tint("gray"), stroke: EDGE }}
+            />
+            <rect
+              {...bar}
+              width={scale * Math.min(timeout, waited)}
+              style={{ fill: color(hueFor(i > 0)) }}
+            />
+            <Text x={middle} y={-2 * size} text={`Try ${i + 1}`} size={size} />
+            {(isLate || answered) && (
+              <Mark x={middle} kind={isLate ? "cross" : "check"} size={1.4 * size} />
+            )}
+            <Chip x={middle} y={2.1 * size} text={text} hue={hue} size={size} />
+            {backoff > 0 && (
+              <>
+                <path
+                  d={`M${-scale * backoff} ${3.3 * size} v5 H0 v-5`}
+                  strokeWidth={2}
+                  style={{ fill: "none", stroke: EDGE }}
+                />
+                <Text
+                  x={(-scale * backoff) / 2}
+                  y={3.3 * size + 15}
+                  text={`wait ${Number((backoff / SECOND).toFixed(1))} s`}
+                  size={13}
+                />
+              </>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Charts the queue over time, next to the attempts per second and the server's capacity. */
+export function Load({ facts, width, height, time }: Props) {
+  const { past, queued, rates, config } = facts;
+  const { isForChild } = useSurroundings();
+  const [left, right, top, base] = [12, 0.54 * width, 26, height - 22];
+  const span = Math.max(24, time / SECOND);
+  const peak = Math.max(80, queued, ...past.map(({ length }) => length));
+  const xOf = (t: number): number => left + ((right - left) * t) / span;
+  const yOf = (length: number): number => base - ((base - top) * length) / peak;
+  const line = [
+    ...past.map(({ length }, t) => `${xOf(t)} ${yOf(length)}`),
+    `${xOf(time / SECOND)} ${yOf(queued)}`,
+  ];
+  const slow = past.flatMap(({ isSlow }, t) => (isSlow ? t : []));
+  const capacity = (config.workers * SECOND) / config.service;
+  const start = 0.6 * width;
+  const unit = (width - start - 10) / Math.max(3 * capacity, rates.first + rates.retries);
+  const bar = (from: number, rate: number, y: number, hue: Hue) => (
+    <rect
+      x={start + unit * from}
+      y={y * height}
+      width={unit * rate}
+      height={0.15 * height}
+      style={{ fill: color(hue) }}
+    />
+  );
+  const hue = queued > (capacity * config.timeout) / SECOND ? "bad" : "blue";
+  return (
+    <>
+      <Text x={left} y={13} text="s1’s queue over time" anchor="start" size={13} />
+      {slow.length > 0 && (
+        <>
+          <rect
+            x={xOf(slow[0]!)}
+            y={top}
+            width={xOf(slow.length) - left}
+            height={base - top}
+            style={{ fill: SCENERY.dawn }}
+          />
+          <Text x={xOf(slow[0]! + slow.length / 2)} y={top + 9} text="slow" size={13} />
+        </>
+      )}
+      <path
+        d={`M${left} ${base} L${line.join(" L")} V${base} Z`}
+        strokeWidth={2.5}
+        style={{ fill: tint(hue, 0.4), stroke: color(hue) }}
+      />
+      <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      {!isForChild &&
+        [8, 16, 24].map((t) => (
+          <Text key={t} x={xOf(t)} y={base + 12} text={`${t} s`} size={13} hue="gray" />
+        ))}
+      <Text
+        x={start}
+        y={13}
+        anchor="start"
+        size={13}
+        text={isForChild ? "Airplanes" : `${rates.first} new + ${rates.retries} retries/s`}
+      />
+      {bar(0, rates.first, 0.22, hueFor(false))}
+      {bar(rates.first, rates.retries, 0.22, hueFor(true))}
+      <path
+        d={`M${start + unit * capacity} ${0.19 * height} v${0.22 * height}`}
+        strokeWidth={3}
+        style={{ stroke: EDGE }}
+      />
+      <Text
+        x={start + unit * capacity}
+        y={0.48 * height}
+        size={13}
+        text={isForChild ? "his limit" : `capacity: ${capacity}`}
+      />
+      <Text
+        x={start}
+        y={0.68 * height}
+        anchor="start"
+        size={13}
+        hue={rates.served > 0 ? "good" : "bad"}
+        text={`Goodput: ${rates.served}${isForChild ? "" : "/s"}`}
+      />
+      {bar(0, rates.served, 0.77, "good")}
+    </>
+  );
+}
+
+const SLOTS = [1, 2, 3, 4, 5, 6, 7];
+
+/** Stacks up the retries that arrive in each tenth of a second. */
+export function Herd({ facts: { herd, config }, width, height }: Props) {
+  const { isForChild } = useSurroundings();
+  const base = height - 24;
+  const pitch = (base - 6) / 9;
+  const line = base - config.workers * pitch;
+  return (
+    <>
+      <path d={`M8 ${base} H${width - 8}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      <path
+        d={`M8 ${line} H${width - 8}`}
+        strokeWidth={2}
+        strokeDasharray="5 6"
+        style={{ stroke: FAINT }}
+      />
+      <Text x={10} y={line - 11} anchor="start" text={`${config.workers} workers`} />
+      {SLOTS.map((slot) => {
+        const count = herd?.slots.filter((one) => one === slot).length ?? 0;
+        return (
+          <At key={slot} x={(width * (slot - 0.5)) / SLOTS.length} y={base}>
+            {Array.from({ length: Math.min(9, count) }, (_, i) => (
+              <Envelope
+                key={i}
+                y={-pitch * (i + 0.6)}
+                size={1.7 * pitch}
+                hue={i < config.workers ? hueFor(true) : "bad"}
+              />
+            ))}
+            {count > 0 && (
+              <Text
+                x={pitch + 8}
+                y={-pitch * (Math.min(9, count) - 0.4)}
+                text={String(count)}
+                size={14}
+              />
+            )}
+            {!isForChild && <Text y={13} text={`0.${slot} s`} size={13} hue="gray" />}
+          </At>
+        );
+      })}
+    </>
+  );
+}

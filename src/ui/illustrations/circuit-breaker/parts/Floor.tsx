@@ -1,0 +1,140 @@
+/** What stands on the store's floor: shoppers, a breaker's switch, and the server's warehouse. */
+import type { Client, Store } from "../../../../protocols/circuit-breaker/store.ts";
+import { At, Chip, color, EDGE, Emblem, Machine, Mark, Person, SCENERY } from "../../kit/index.ts";
+import { SURFACE, Text, tint, useSurroundings } from "../../kit/index.ts";
+import { hueFor, SECOND } from "./Charts.tsx";
+import { STATES } from "./States.tsx";
+
+const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
+/** How long a shopper stays after the request ends, while others are waiting. */
+const LINGER = 2 * SECOND;
+
+interface ShoppersProps {
+  readonly client: Client;
+  readonly room: number;
+  readonly size: number;
+  readonly time: number;
+}
+
+/** Draws a client's latest shoppers, lined up to the left of the origin. */
+export function Shoppers({ client: { id, endings, waiting }, room, size, time }: ShoppersProps) {
+  const recent = endings.filter(({ at }) => waiting === 0 || time - at < LINGER);
+  const ended = recent
+    .slice(waiting > 0 ? 1 - room : -room)
+    .map(({ isOk }) => (isOk ? "check" : "cross"));
+  const kinds = [
+    ...ended,
+    ...Array.from({ length: Math.min(waiting, room) }, () => "waiting" as const),
+  ];
+  return kinds.slice(0, room).map((kind, i) => (
+    <At key={i} x={-0.74 * size * (i + 0.5)}>
+      <Person look={3 * Number(id.slice(1)) + i} size={size} mood={MOODS[kind]} />
+      <Mark kind={kind} y={0.4 * size} size={Math.min(30, 0.42 * size)} />
+    </At>
+  ));
+}
+
+/** Draws a breaker as a knife switch whose hinge is at the origin. */
+export function Switch({ state, length }: { state: string; length: number }) {
+  const { hue } = STATES[state as keyof typeof STATES];
+  return (
+    <>
+      <rect
+        x={-6}
+        y={-6}
+        width={length + 12}
+        height={14}
+        rx={5}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <At rotate={state === "open" ? -42 : state === "closed" ? 0 : -17}>
+        <path d={`M0 0 H${length}`} strokeWidth={7} style={{ stroke: color(hue) }} />
+      </At>
+      {[0, length].map((x) => (
+        <circle key={x} cx={x} r={4.5} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+      ))}
+    </>
+  );
+}
+
+/** How many queued attempts fit inside the warehouse, in a sale and on a quiet day. The rest spill out. */
+const ROOM = { busy: 190, quiet: 24 };
+
+/** Draws the server, with its queue as a pile of parcels next to its workers. The origin is its center. */
+export function Warehouse({
+  facts,
+  width,
+  height,
+}: {
+  facts: Store;
+  width: number;
+  height: number;
+}) {
+  const { queue, queued, workers, speed, config, isBusy } = facts;
+  const { nodeOf, isForChild } = useSurroundings();
+  const isPaused = nodeOf(config.server)?.status === "paused";
+  const bench = Math.min(0.22 * width, (height - 34) / workers.length);
+  const [across, tall] = [width - bench - 14, height - 58];
+  const columns = Math.round(
+    across / Math.sqrt((across * tall) / (isBusy ? ROOM.busy : ROOM.quiet)),
+  );
+  const cell = across / columns;
+  const inside = columns * Math.floor(tall / cell);
+  const [left, floor] = [5 - width / 2, height / 2 - 16];
+  const square = (column: number, row: number): string =>
+    `M${left + cell * column} ${floor - cell * row}h${cell - 1}v${1 - cell}h${1 - cell}Z`;
+  const parcel = (i: number): string => {
+    if (i < inside) return square(columns - 1 - (i % columns), Math.floor(i / columns));
+    const n = i - inside;
+    const layer = Math.floor((Math.sqrt(8 * n + 1) - 1) / 2);
+    const row = n - (layer * (layer + 1)) / 2;
+    return layer * cell > 0.75 * Math.min(width, height) ? "" : square(row - layer - 1.6, row);
+  };
+  const isOverloaded = queued > (speed * workers.length * config.timeout) / config.service;
+  const size = width > 200 ? 16 : 13;
+  return (
+    <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
+      {[false, true].map((isRetry) => (
+        <path
+          key={String(isRetry)}
+          d={queue.map((one, i) => (one === isRetry ? parcel(i) : "")).join("")}
+          strokeWidth={1}
+          style={{ fill: tint(hueFor(isRetry), 0.55), stroke: color(hueFor(isRetry)) }}
+        />
+      ))}
+      {workers.map((job, i) => (
+        <At key={i} x={width / 2 - bench / 2 - 4} y={((height - 30) * (i - 1.5)) / workers.length}>
+          <circle
+            r={0.46 * bench}
+            strokeWidth={2}
+            style={
+              job === null
+                ? { fill: SCENERY.stone }
+                : { fill: tint(hueFor(job), 0.5), stroke: color(hueFor(job)) }
+            }
+          />
+          <At opacity={job === null ? 0.4 : 1}>
+            <Emblem name={isForChild ? "cooking" : "gear"} size={0.7 * bench} />
+          </At>
+        </At>
+      ))}
+      <At x={left + across / 2} y={29 - height / 2}>
+        {isPaused ? (
+          <>
+            <Text text={isForChild ? "asleep" : "paused"} size={size} />
+            <Emblem name="sleeping-face" y={0.3 * tall} size={0.4 * Math.min(across, tall)} />
+          </>
+        ) : (
+          <Chip
+            text={queued === 0 ? "no queue" : `queue: ${queued}`}
+            hue={isOverloaded ? "bad" : "gray"}
+            look={isOverloaded ? "solid" : "soft"}
+            size={size}
+          />
+        )}
+        {speed < 1 && <Emblem name="snail" y={0.35 * tall} size={0.3 * tall} />}
+      </At>
+    </Machine>
+  );
+}

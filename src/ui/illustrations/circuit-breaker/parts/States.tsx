@@ -1,0 +1,113 @@
+import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
+import { Arrow, At, color, FAINT, SURFACE, Text, Timer, tint } from "../../kit/index.ts";
+import { Envelope, useSurroundings, type PictureProps } from "../../kit/index.ts";
+import { SECOND } from "./Charts.tsx";
+
+export const STATES = {
+  closed: { name: "Closed", hue: "good" },
+  open: { name: "Open", hue: "bad" },
+  halfOpen: { name: "Half-open", hue: "warning" },
+} as const;
+
+/** Draws the first client's breaker as a state machine, with all four of its transitions. */
+export function States({ facts, width, height, time, deciding }: PictureProps<Store>) {
+  const { clients, trip, config } = facts;
+  const { breaker, outcomes } = clients[0]!;
+  const { isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const half = isWide ? 64 : 37;
+  const [closed, open, halfOpen] = [half + 10, width / 2, width - half - 10];
+  const [top, low] = [isWide ? 26 : 22, height - (isWide ? 34 : 30)];
+  const [upper, lower] = [top + 0.42 * (low - top), low - 7];
+  const trips = isWide ? upper : lower - 6;
+  const size = isWide ? 15 : 13;
+  const pitch = isWide ? 20 : 13;
+  // An open breaker has cleared its outcomes, so the dots keep showing the count that opened it.
+  const dots = Array.from({ length: config.window }, (_, i) =>
+    breaker === "closed" ? outcomes[i] : i < config.window - trip.failures,
+  );
+  const space = isWide ? " " : "\n";
+  const label = (x: number, y: number, text: string) => (
+    <Text x={x} y={y} text={text} size={size} />
+  );
+  return (
+    <>
+      <Text
+        x={10}
+        y={12}
+        anchor="start"
+        size={13}
+        text={isForChild ? "c1’s switch" : `c1’s last ${config.window} attempts`}
+      />
+      {Object.entries(STATES).map(([state, { name, hue }], i) => (
+        <At key={state} x={[closed, open, halfOpen][i]!} y={top}>
+          <rect
+            x={-half}
+            width={2 * half}
+            height={low - top}
+            rx={14}
+            strokeWidth={state === breaker ? 4 : 2}
+            style={
+              state === breaker
+                ? { fill: tint(hue, 0.25), stroke: color(hue) }
+                : { fill: SURFACE, stroke: FAINT }
+            }
+          />
+          <Text
+            y={size}
+            text={name}
+            size={isWide ? 18 : 13}
+            hue={state === breaker ? undefined : "gray"}
+          />
+        </At>
+      ))}
+      <At x={closed} y={low - 1.9 * pitch} opacity={breaker === "closed" ? 1 : 0.45}>
+        {dots.map((isOk, i) => (
+          <circle
+            key={i}
+            cx={pitch * ((i % 5) - 2)}
+            cy={pitch * Math.floor(i / 5)}
+            r={0.4 * pitch}
+            style={{ fill: isOk === undefined ? FAINT : color(isOk ? "good" : "bad") }}
+          />
+        ))}
+      </At>
+      {breaker === "open" && (
+        <Timer
+          x={open}
+          y={low - 1.15 * pitch}
+          size={1.5 * pitch}
+          hue="bad"
+          left={1 - (time - trip.at) / config.sleepWindow}
+        />
+      )}
+      {breaker === "halfOpen" && <Envelope x={halfOpen} y={low - 1.3 * pitch} size={1.8 * pitch} />}
+      <Arrow from={[closed + half, trips]} to={[open - half, trips]} gap={4} hue="bad" />
+      {label(
+        (closed + open) / 2,
+        trips - (isWide ? 13 : 21),
+        `${config.threshold * config.window} of ${config.window}${space}fail`,
+      )}
+      <Arrow
+        from={[open + half, upper - 6]}
+        to={[halfOpen - half, upper - 6]}
+        gap={4}
+        hue="warning"
+      />
+      {label(
+        (open + halfOpen) / 2,
+        upper - 19,
+        isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
+      )}
+      <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
+      {label((open + halfOpen) / 2, lower - 13, deciding ? "?" : "trial fails")}
+      <path
+        d={`M${halfOpen} ${low} v22 H${closed}`}
+        strokeWidth={2.5}
+        style={{ fill: "none", stroke: color("good") }}
+      />
+      <Arrow from={[closed, low + 22]} to={[closed, low + 2]} hue="good" />
+      {label(open, low + 12, deciding ? "?" : "trial succeeds")}
+    </>
+  );
+}

@@ -1,0 +1,160 @@
+/** The store: shoppers wait at each client, whose wire runs through its breaker to the server's warehouse. */
+import type { Store } from "../../../protocols/circuit-breaker/store.ts";
+import { At, Chip, Emblem, Link, Machine, Panel, SCENERY, Text } from "../kit/index.ts";
+import { useSurroundings, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Attempts, Herd, Load } from "./parts/Charts.tsx";
+import { Shoppers, Switch, Warehouse } from "./parts/Floor.tsx";
+import { STATES, States } from "./parts/States.tsx";
+
+const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 20 };
+const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
+
+/** Draws the chart that explains this run. */
+function Chart(props: PictureProps<Store>) {
+  const { clients, herd, isBusy } = props.facts;
+  const { breaker, endings, waiting } = clients[0]!;
+  if (breaker !== null) return <States {...props} />;
+  if (herd || (!isBusy && clients.length > 1))
+    return (
+      <>
+        <Text x={10} y={14} anchor="start" text="When the retries arrive" />
+        <Herd {...props} />
+      </>
+    );
+  return isBusy || endings.length + waiting > 1 ? <Load {...props} /> : <Attempts {...props} />;
+}
+
+function Picture(props: PictureProps<Store>) {
+  const { facts, width, time, messages } = props;
+  const { clients, config, isBusy } = facts;
+  const { isForChild, nodeOf } = useSurroundings();
+  const box = width > 500 ? WIDE : NARROW;
+  const hasDesk = props.height > 300;
+  const height = hasDesk ? props.height - box.desk - 8 : props.height;
+  const pitch = height / clients.length;
+  const wire = box.client + box.box;
+  const dock = width - box.server - 6;
+  const shoppers = Math.max(1, ...clients.map(({ waiting, endings }) => waiting + endings.length));
+  const room = isBusy || shoppers > 1 || clients.length > 1 ? box.shoppers : 1;
+  const person = Math.min(pitch - 10, 120, box.client / (0.74 * room) - 2);
+  // A paused server's attempts wait at the end of their link.
+  const isPaused = nodeOf(config.server)?.status === "paused";
+  const held = messages.filter(
+    ({ to, fate, progress }) =>
+      isPaused && to === config.server && fate === "flying" && progress > 0.9,
+  );
+  const moving = messages.filter((one) => !held.includes(one));
+  const piled = {
+    ...facts,
+    queued: facts.queued + held.length,
+    queue: [...facts.queue, ...held.map(({ value }) => value === "retry")],
+  };
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {clients.map(({ id }, i) => (
+        <rect
+          key={id}
+          x={4}
+          y={pitch * (i + 0.5) + 0.4 * person}
+          width={dock}
+          height={pitch / 2 - 0.4 * person}
+          rx={5}
+          style={{ fill: SCENERY.sand }}
+        />
+      ))}
+      <At x={dock + box.server / 2} y={height / 2}>
+        <Warehouse facts={piled} width={box.server} height={height - 14} />
+      </At>
+      {clients.map((client, i) => {
+        const { id, breaker, budget, waiting } = client;
+        const start = wire + (breaker ? box.lever + 20 : 2);
+        const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
+        const isQuiet = !isBusy || breaker === "halfOpen";
+        return (
+          <At key={id} y={pitch * (i + 0.5)}>
+            <At x={box.client - 2}>
+              <Shoppers client={client} room={room} size={person} time={time} />
+            </At>
+            <Link
+              a={id}
+              b={config.server}
+              from={[start, 0]}
+              to={[dock, 0]}
+              messages={
+                isBusy || breaker
+                  ? moving.filter(
+                      ({ fate }, n) =>
+                        fate === "flying" || (fate === "lost" && n > moving.length - 6),
+                    )
+                  : moving
+              }
+              hasLabel={isQuiet && !isForChild && box === WIDE}
+            />
+            <Machine
+              id={id}
+              x={box.client + box.box / 2}
+              width={box.box}
+              height={Math.min(pitch - 8, 66)}
+              hue={waiting > 15 ? "bad" : "green"}
+            >
+              <Text text={`${waiting} waiting`} size={box === WIDE ? 15 : 13} />
+            </Machine>
+            {breaker && (
+              <At x={wire + 10}>
+                <Switch state={breaker} length={box.lever} />
+              </At>
+            )}
+            {state && hasDesk && (
+              <Chip
+                x={wire + 4}
+                y={20}
+                anchor="start"
+                text={state.name}
+                hue={state.hue}
+                size={13}
+              />
+            )}
+            {budget !== null && !breaker && (
+              <At x={wire + 4 + box.coin / 2} y={-24}>
+                {Array.from({ length: config.saved }, (_, n) => (
+                  <At key={n} x={1.05 * box.coin * n} opacity={n + 1 <= budget ? 1 : 0.2}>
+                    <Emblem name="coin" size={box.coin} />
+                  </At>
+                ))}
+                {budget < 1 && (
+                  <Chip
+                    x={-box.coin / 2}
+                    y={44}
+                    anchor="start"
+                    text="can’t retry"
+                    hue="warning"
+                    size={13}
+                  />
+                )}
+              </At>
+            )}
+          </At>
+        );
+      })}
+      {hasDesk && (
+        <At y={height + 7}>
+          <Panel x={1} y={0} width={width - 2} height={box.desk} />
+          <Chart {...props} facts={piled} height={box.desk} />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { queued, clients } }) =>
+    `Attempts in the queue: ${queued}. Requests waiting at c1: ${clients[0]!.waiting}.`,
+  Picture,
+} satisfies Drawing<Store>;
