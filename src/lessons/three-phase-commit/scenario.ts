@@ -15,7 +15,6 @@ import {
   bookingClient,
   type BookingClientConfig,
 } from "../../protocols/two-phase-commit/client.ts";
-import { party } from "../../protocols/two-phase-commit/close-ups.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator as twoPhaseCoordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import {
@@ -35,11 +34,7 @@ import {
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import {
-  majorityCount,
-  stateDiagram,
-  terminationRule,
-} from "../../protocols/three-phase-commit/close-ups.ts";
+import { rounds, stateDiagram, street } from "../../protocols/three-phase-commit/illustrations.ts";
 import { coordinator } from "../../protocols/three-phase-commit/coordinator.ts";
 import { parameters, rules } from "../../protocols/three-phase-commit/text.ts";
 import { presetTexts } from "./text.ts";
@@ -157,7 +152,15 @@ export const scenario = lesson({
     abortable: "hold on",
     committable: "ready",
     "all yes": "ready",
-    Backup: "Helper",
+    "pre-abort #4": "hold on",
+    "pre-commit #0": "get ready",
+    "pre-abort": "hold on",
+    "vote yes": "promise",
+    "vote no": "say no",
+    initial: "start",
+    "your state?": "ready?",
+    "0 committable": "no one is ready",
+    "1 committable": "one is ready",
     "a majority": "two shops",
     Protocol: "Plan",
     "2PC": "2 calls",
@@ -168,17 +171,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
-  metrics: [
-    outcome,
-    messagesPerCommit,
-    cost,
-    locks,
-    mixedOutcomes,
-    stateDiagram,
-    terminationRule,
-    majorityCount,
-    party,
-  ],
+  metrics: [outcome, messagesPerCommit, cost, locks, mixedOutcomes, stateDiagram, street, rounds],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,

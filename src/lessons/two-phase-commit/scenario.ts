@@ -23,7 +23,6 @@ import {
   bookingClient,
   type BookingClientConfig,
 } from "../../protocols/two-phase-commit/client.ts";
-import { ballot, logs, party } from "../../protocols/two-phase-commit/close-ups.ts";
 import type { CoordinatorConfig } from "../../protocols/two-phase-commit/coordinator-state.ts";
 import { coordinator } from "../../protocols/two-phase-commit/coordinator.ts";
 import { atomicCommitment } from "../../protocols/two-phase-commit/invariants.ts";
@@ -45,6 +44,8 @@ import type { ParticipantConfig } from "../../protocols/two-phase-commit/partici
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
+import { replicas, street, twoWorlds } from "../../protocols/two-phase-commit/street.ts";
+import { lockTimes, rounds } from "../../protocols/two-phase-commit/timeline.ts";
 import { commitLegend, commitRenderers } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
@@ -122,9 +123,11 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
       messagesPerCommit,
       locks,
       mixedOutcomes,
-      ballot,
-      party,
-      logs,
+      street,
+      twoWorlds,
+      replicas,
+      rounds,
+      lockTimes,
     ],
   } satisfies LessonVariant;
 }

@@ -1,0 +1,111 @@
+/** Collects the facts for the street, the state diagram, and the sequence diagram. */
+import {
+  figureMetric,
+  MILLISECOND,
+  nodeSelectors,
+  type Illustration,
+  type NodeState,
+  type World,
+} from "#sdk";
+import { COORDINATOR, PARTICIPANT } from "../two-phase-commit/selectors.ts";
+import { streetOf, type Shop, type Street, type Tally } from "../two-phase-commit/street.ts";
+import { sequenceMetric } from "../two-phase-commit/timeline.ts";
+import type { Coordinator } from "./coordinator.ts";
+import type { Participant, Progress } from "./participant.ts";
+import { isEnough, needsQuorum, PROTOCOLS } from "./termination.ts";
+
+export interface States {
+  readonly shops: readonly Shop[];
+  readonly isTwoPhase: boolean;
+}
+
+const participants = nodeSelectors<Participant>(PARTICIPANT);
+const coordinators = nodeSelectors<Coordinator>(COORDINATOR);
+
+const isTwoPhase = ({ settings }: World): boolean =>
+  settings.parameters["protocol"] === PROTOCOLS.two;
+
+/** Gives a prepared shop its three-phase state. With quorums, its record has the number of the attempt. */
+function withStance(shop: Shop, node: NodeState, world: World): Shop {
+  const isBackup = Boolean(participants.getContext(node)?.started);
+  if (shop.lock === null) return { ...shop, isBackup };
+  const { stance = "uncertain", accepted } = (node.disk["progress"] ?? {}) as Partial<Progress>;
+  const number = needsQuorum(world.settings) ? ` #${accepted}` : "";
+  const warning = (stance === "committable" ? "pre-commit" : "pre-abort") + number;
+  return {
+    ...shop,
+    isBackup,
+    state: stance,
+    record: stance === "uncertain" ? shop.record : warning,
+  };
+}
+
+/** Compares a number of answers with a majority, if the protocol needs one. */
+function countOf(heard: number, world: World): string | null {
+  const all = participants.all(world).length;
+  if (!needsQuorum(world.settings)) return null;
+  return `${heard} of ${all}: ${isEnough(world.settings, heard, all) ? "enough" : "too few"}`;
+}
+
+/** Returns the states that the best-informed running backup has collected, or null if there is no backup. */
+function backupTally(shops: readonly Shop[], world: World): Tally | null {
+  const size = ({ reports }: Participant) => Object.keys(reports).length;
+  const [backup] = participants
+    .all(world)
+    .flatMap((node) => participants.getContext(node) ?? [])
+    .filter(({ started }) => Boolean(started))
+    .toSorted((a, b) => size(b) - size(a));
+  if (!backup) return null;
+  const answers = shops.map(({ id }) => backup.reports[id]?.stance ?? null);
+  const isOver = backup.entries.at(-1)?.status !== "yes";
+  const rule = `${answers.filter((answer) => answer === "committable").length} committable`;
+  const count = `${size(backup)} of ${participants.all(world).length} replied`;
+  return {
+    owner: backup.id,
+    title: `${backup.id} asked`,
+    answers,
+    verdict: needsQuorum(world.settings) ? count : isOver ? rule : null,
+  };
+}
+
+function threePhaseStreet(world: World): Street {
+  const plain = { ...streetOf(world), hasPeers: true };
+  if (isTwoPhase(world)) return plain;
+  const shops = plain.shops.map((shop) => withStance(shop, world.node(shop.id), world));
+  const coordinator = coordinators.one(world);
+  const hasPreCommitted = Boolean(coordinator.disk["preCommitted"]);
+  const acks = hasPreCommitted ? coordinators.getContext(coordinator)?.acks : undefined;
+  const replies: Tally | undefined = acks && {
+    owner: coordinator.spec.id,
+    title: "Replies",
+    answers: shops.map(({ id }) => (acks.includes(id) ? "got it" : null)),
+    verdict: countOf(acks.length, world),
+  };
+  return {
+    ...plain,
+    shops,
+    log: hasPreCommitted ? plain.log.toSpliced(1, 0, "pre-commit") : plain.log,
+    tally: backupTally(shops, world) ?? replies ?? plain.tally,
+  };
+}
+
+export const street = figureMetric("street", (world): Illustration<Street> => ({
+  type: "illustration",
+  name: "three-phase-commit/street",
+  title: "A room, a cake, and a band",
+  facts: threePhaseStreet(world),
+}));
+
+export const stateDiagram = figureMetric("states", (world): Illustration<States> => ({
+  type: "illustration",
+  name: "three-phase-commit/states",
+  title: "Where does each one stand?",
+  facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
+}));
+
+export const rounds = sequenceMetric("rounds", 600 * MILLISECOND, (facts) => ({
+  type: "illustration",
+  name: "three-phase-commit/sequence",
+  title: "Messages in each phase",
+  facts,
+}));

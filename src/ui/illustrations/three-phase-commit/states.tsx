@@ -1,0 +1,125 @@
+/** A participant's state diagram, drawn as a board game with one piece for each shop. */
+import type { Shop, ShopState } from "../../../protocols/two-phase-commit/street.ts";
+import type { States } from "../../../protocols/three-phase-commit/illustrations.ts";
+import {
+  Arrow,
+  At,
+  color,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Good, hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
+
+type Move = readonly [from: ShopState, to: ShopState, label: string];
+
+const TWO_PHASES: readonly Move[] = [
+  ["free", "prepared", "vote yes"],
+  ["free", "aborted", "vote no"],
+  ["prepared", "aborted", "abort"],
+  ["prepared", "committed", "commit"],
+];
+const THREE_PHASES: readonly Move[] = [
+  ["free", "uncertain", "vote yes"],
+  ["free", "aborted", "vote no"],
+  ["uncertain", "aborted", "abort"],
+  ["uncertain", "committable", "pre-commit"],
+  ["committable", "aborted", "abort"],
+  ["committable", "committed", "commit"],
+];
+/** The column of each state in the top row. “Aborted” is below the second one. */
+const COLUMNS: Partial<Record<ShopState, number>> = { free: 0, committable: 2, committed: 3 };
+
+/** Returns the space on which a shop's piece stands. */
+const spaceOf = ({ state }: Shop): ShopState =>
+  state === "in doubt" ? "prepared" : state === "abortable" ? "uncertain" : state;
+
+function Picture({ facts: { shops, isTwoPhase }, width, height }: PictureProps<States>) {
+  const [isTall, isNarrow] = [height > 250, width < 500];
+  const moves = isTwoPhase ? TWO_PHASES : THREE_PHASES;
+  const spaces = [...new Set(moves.flatMap(([from, to]) => [from, to]))];
+  const radius = isTall ? (isNarrow ? 31 : 47) : 0.17 * height;
+  const [top, bottom] = isTall ? [0.3 * height, 0.73 * height] : [radius + 22, height - radius - 3];
+  const margin = isNarrow ? 42 : 64;
+  const placeOf = (state: ShopState): Point => [
+    margin + ((width - 2 * margin) * (COLUMNS[state] ?? 1)) / 3,
+    state === "aborted" ? bottom : top,
+  ];
+  const isSplit = shops.some(({ isMissing }) => isMissing);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      {moves.map(([from, to, label]) => (
+        <Arrow
+          key={from + to}
+          from={placeOf(from)}
+          to={placeOf(to)}
+          gap={radius + 2}
+          width={isTall ? 3.5 : 2.5}
+          hue={hueOfWord(to)}
+          isDashed={from === "committable" && to === "aborted"}
+          labelAt={0.48}
+          label={!isNarrow && (isTall || to !== "aborted" || from === "free") ? label : undefined}
+        />
+      ))}
+      {spaces.map((state) => {
+        const [x, y] = placeOf(state);
+        const isFinal = state === "aborted" || state === "committed";
+        const hue = isSplit && isFinal ? "bad" : hueOfWord(state);
+        const name =
+          state === "aborted"
+            ? ({ x: radius + 8, y: 0.5 * radius, anchor: "start" } as const)
+            : { y: -radius - 12 };
+        return (
+          <At key={state} x={x} y={y}>
+            <circle
+              r={radius}
+              strokeWidth={isFinal ? 5 : 2}
+              style={{ fill: tint(hue, 0.16), stroke: color(hue) }}
+            />
+            <Text
+              {...name}
+              text={state === "free" ? "initial" : state}
+              hue={hue}
+              size={isNarrow ? 13 : isTall ? 19 : 15}
+            />
+          </At>
+        );
+      })}
+      {shops.map((shop, i) => {
+        const [x, y] = placeOf(spaceOf(shop));
+        const group = shops.filter((other) => spaceOf(other) === spaceOf(shop));
+        const angle =
+          (2 * Math.PI * group.indexOf(shop)) / group.length +
+          (group.length === 2 ? Math.PI / 2 : 0);
+        const [reach, size] =
+          group.length === 1 ? [0, 1.25 * radius] : [0.46 * radius, 0.78 * radius];
+        return (
+          <At key={shop.id} x={x - reach * Math.sin(angle)} y={y - reach * Math.cos(angle)}>
+            <Good index={i} size={size} isFaded={shop.isDown} />
+            {shop.isDown && <Mark kind="cross" x={size / 2} y={size / 3} size={16} />}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 180],
+    [370, 330],
+    [360, 170],
+    [360, 130],
+  ],
+  describe: ({ facts }) =>
+    facts.shops
+      .map(({ id, state, isDown }) => `${id} is ${isDown ? "down and " : ""}${state}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<States>;

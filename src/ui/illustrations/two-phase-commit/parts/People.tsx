@@ -1,0 +1,190 @@
+/** The coordinator at a desk, the list of answers, and the clients. */
+import type { Street, Tally } from "../../../../protocols/two-phase-commit/street.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  Clickable,
+  EDGE,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { Good, hueOfWord } from "./Goods.tsx";
+import { DESK_HEIGHT, layoutOf } from "./layout.ts";
+import { Countdown, LogSlip } from "./Storefront.tsx";
+
+export const COORDINATOR = "tm";
+export const CLIENT = "c1";
+const SECOND_CLIENT = "c2";
+
+export function Desk({ facts, width, height, deciding, time }: PictureProps<Street>) {
+  const { you, isForChild } = useSurroundings();
+  const { desk, deskWidth, person, isFull, isNarrow } = layoutOf(width, height);
+  const isHidden = deciding !== null && deciding !== COORDINATOR;
+  const isDown = facts.isDown && !isHidden;
+  const isRuined = deciding === null && facts.shops.some(({ isMissing }) => isMissing);
+  const half = deskWidth / 2;
+  const isLarge = isFull && !isNarrow;
+  const records = facts.log.slice(isLarge && facts.log.length < 3 ? -2 : -1).join(", ");
+  const last = facts.log.at(-1) ?? "";
+  const isYou = you === COORDINATOR && isLarge;
+  const status = isDown && !isForChild ? " down" : isYou ? " (you)" : "";
+  return (
+    <At x={desk[0]} y={desk[1]}>
+      <Clickable
+        subject={{ type: "node", id: COORDINATOR }}
+        x={-half - 5}
+        y={-0.9 * person}
+        width={deskWidth + 10}
+        height={0.9 * person + DESK_HEIGHT + 4}
+      >
+        {(isFull || !isNarrow) && (
+          <>
+            <At y={-0.44 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
+              <Person
+                id={COORDINATOR}
+                look={3}
+                size={person}
+                mood={isDown ? "asleep" : isRuined ? "worried" : "neutral"}
+              />
+            </At>
+            <At x={0.62 * half} y={-0.26 * person}>
+              {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
+              {!isHidden && last === "started" && (
+                <Countdown id={COORDINATOR} time={time} size={0.42 * person} />
+              )}
+              {!isDown && !isHidden && isLarge && facts.log.length > 1 && (
+                <Bubble x={-24} y={-18} side="right" text={last} hue={hueOfWord(last)} />
+              )}
+            </At>
+            <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
+          </>
+        )}
+        <rect
+          x={-half}
+          width={deskWidth}
+          height={DESK_HEIGHT}
+          rx={5}
+          strokeWidth={2}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
+        />
+        <Text
+          y={13}
+          text={COORDINATOR + status}
+          hue={isDown ? "bad" : undefined}
+          size={isLarge ? 15 : 13}
+        />
+        <At y={37}>
+          <LogSlip text={isHidden ? "?" : records || "empty"} width={deskWidth - 8} />
+        </At>
+      </Clickable>
+    </At>
+  );
+}
+
+/** Draws the answers that a coordinator or a backup has collected, with the origin at the top center. */
+export function Clipboard({
+  tally,
+  isNarrow,
+}: {
+  readonly tally: Tally;
+  readonly isNarrow: boolean;
+}) {
+  const [width, row, size] = isNarrow ? [118, 21, 13] : [168, 28, 15];
+  const height = row * (tally.answers.length + (tally.verdict ? 2 : 1)) + 8;
+  return (
+    <>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect x={-width / 2} width={width} height={height} rx={6} style={{ fill: SCENERY.paper }} />
+        <rect x={-18} y={-5} width={36} height={8} rx={3} style={{ fill: SCENERY.metal }} />
+      </g>
+      <Text y={0.5 * row + 4} text={tally.title} size={size} />
+      {tally.answers.map((answer, i) => (
+        <At key={i} y={(i + 1.5) * row + 3}>
+          <Good index={i} x={0.62 * row - width / 2} size={row - 4} />
+          {answer ? (
+            <Text x={0.5 * row} text={answer} hue={hueOfWord(answer)} size={size} />
+          ) : (
+            <path
+              d={`M-14 4 h${0.42 * width}`}
+              strokeWidth={1.5}
+              strokeDasharray="2 5"
+              style={{ stroke: EDGE }}
+            />
+          )}
+        </At>
+      ))}
+      {tally.verdict && (
+        <Chip y={height - 0.5 * row - 2} text={tally.verdict} look="solid" hue="ink" size={13} />
+      )}
+    </>
+  );
+}
+
+/** Draws the client, next to a table with the parts of her party that are booked. */
+export function Client({ facts, width, height, deciding }: PictureProps<Street>) {
+  const { client, person, isFull, isNarrow } = layoutOf(width, height);
+  const isRuined = deciding === null && facts.shops.some(({ isMissing }) => isMissing);
+  const isComplete = facts.shops.every(({ state }) => state === "committed");
+  const isWaiting = useSurroundings().nodeOf(CLIENT)?.waitingSince !== undefined;
+  const isTiny = isNarrow && !isFull;
+  const bubble = isTiny
+    ? ({ x: 22, side: "right" } as const)
+    : { y: -person / 2 - 1, shift: isNarrow ? 24 : 8 };
+  return (
+    <At x={client[0]} y={client[1]}>
+      <Clickable
+        subject={{ type: "node", id: CLIENT }}
+        x={-person / 2}
+        y={-person / 2}
+        width={person}
+        height={person + 18}
+      >
+        <Person
+          id={CLIENT}
+          size={person}
+          mood={deciding ? "neutral" : isRuined ? "sad" : isComplete ? "happy" : undefined}
+        />
+        {!isTiny && <Text y={person / 2 + 10} text={CLIENT} />}
+      </Clickable>
+      {deciding === null && !(isComplete && isWaiting) && (
+        <Speech id={CLIENT} size={isFull && !isNarrow ? 14 : 13} {...bubble} />
+      )}
+      {isFull && !isNarrow && deciding === null && (
+        <At x={106} y={32}>
+          <path
+            d="M-60 0 H60 v7 H-60 Z M-50 7 v14 M50 7 v14"
+            strokeWidth={2}
+            style={{ fill: SCENERY.velvet, stroke: EDGE }}
+          />
+          {facts.shops.map(({ id, state, isMissing }, i) => (
+            <At key={id} x={40 * (i - 1)} y={-17}>
+              <Good index={i} size={35} isFaded={state !== "committed"} />
+              {isMissing && <Mark kind="cross" />}
+            </At>
+          ))}
+        </At>
+      )}
+    </At>
+  );
+}
+
+/** Draws the second client at the hall's door, once he has asked for something. */
+export function Visitor({ width, height }: PictureProps<Street>) {
+  const node = useSurroundings().nodeOf(SECOND_CLIENT);
+  const { isNarrow } = layoutOf(width, height);
+  if (!node?.outcomes && !node?.waitingSince) return null;
+  return (
+    <At x={isNarrow ? 56 : 76} y={height - (isNarrow ? 25 : 31)}>
+      <Person id={SECOND_CLIENT} size={isNarrow ? 46 : 60} />
+      <Text x={-24} y={8} anchor="end" text={SECOND_CLIENT} />
+      <Speech id={SECOND_CLIENT} x={28} side="right" size={13} />
+    </At>
+  );
+}

@@ -1,0 +1,250 @@
+/** A participant, drawn as a shop: its goods are in the window, and its log is on a slip of paper below. */
+import type { Shop } from "../../../../protocols/two-phase-commit/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Emblem,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Good, hueOfWord, Padlock } from "./Goods.tsx";
+
+const SLIP = 22;
+const STRIPES = 8;
+
+/** Draws the records on a node's disk, centered on the origin. */
+export function LogSlip({ text, width }: { readonly text: string; readonly width: number }) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 140;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        y={-SLIP / 2}
+        width={width}
+        height={SLIP}
+        rx={3}
+        strokeWidth={1.2}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={11 - width / 2} size={15} />
+      <Text x={9} text={isWide && !isForChild ? `log: ${text}` : text} size={isWide ? 14 : 13} />
+    </>
+  );
+}
+
+interface CountdownProps {
+  readonly id: string;
+  readonly time: number;
+  readonly size: number;
+}
+
+/** Draws the node's longest timer, if it has one. */
+export function Countdown({ id, time, size }: CountdownProps) {
+  const timers = useSurroundings().nodeOf(id)?.timers ?? [];
+  const [timer] = timers.toSorted((a, b) => b.due - b.set - (a.due - a.set));
+  return timer && <Timer left={(timer.due - time) / (timer.due - timer.set || 1)} size={size} />;
+}
+
+interface RoofProps {
+  readonly index: number;
+  readonly width: number;
+  readonly height: number;
+  readonly isDown: boolean;
+}
+
+/** Draws the hall's pediment, the bakery's awning, or the band's marquee. */
+function Roof({ index, width, height, isDown }: RoofProps) {
+  const half = width / 2 + 3;
+  const stripe = (2 * half) / STRIPES;
+  const paint = (fill: string) => ({ fill: isDown ? SCENERY.stone : fill, stroke: EDGE });
+  if (index === 0)
+    return (
+      <path
+        d={`M${-half} ${height} v-8 L0 -8 L${half} ${height - 8} v8 Z`}
+        strokeWidth={2}
+        style={paint(SCENERY.sand)}
+      />
+    );
+  if (index === 1)
+    return Array.from({ length: STRIPES }, (_, i) => (
+      <path
+        key={i}
+        d={`M${i * stripe - half} 0 h${stripe} V${height - 3} q${-stripe / 2} 10 ${-stripe} 0 Z`}
+        strokeWidth={1.5}
+        style={paint(i % 2 ? SURFACE : SCENERY.velvet)}
+      />
+    ));
+  return (
+    <>
+      <rect
+        x={-half}
+        width={2 * half}
+        height={height}
+        rx={8}
+        strokeWidth={2}
+        style={paint(tint("indigo", 0.55))}
+      />
+      <path
+        d={`M${10 - half} ${height / 2} H${half - 6}`}
+        strokeWidth={7}
+        strokeDasharray="0 13"
+        strokeLinecap="round"
+        style={{ stroke: isDown ? SCENERY.metal : SCENERY.sun }}
+      />
+    </>
+  );
+}
+
+interface WindowProps {
+  readonly shop: Shop;
+  readonly index: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
+function Display({ shop, index, width, height }: WindowProps) {
+  const { state, lock, isDown, isMissing } = shop;
+  const hue = isMissing ? "bad" : hueOfWord(state);
+  const isLarge = height > 80;
+  const [middle, left] = [(height - 18) / 2, -0.18 * width];
+  const label = state === "free" ? (isMissing ? "not booked" : null) : state;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={height}
+        rx={4}
+        strokeWidth={1.5}
+        style={{
+          fill: isDown ? SCENERY.metal : state === "free" && !isMissing ? SURFACE : tint(hue, 0.2),
+          stroke: EDGE,
+        }}
+      />
+      {isDown && (
+        <path
+          d={`M0 4 V${height}`}
+          strokeWidth={width}
+          strokeLinecap="butt"
+          strokeDasharray="1 8"
+          opacity={0.4}
+          style={{ stroke: EDGE }}
+        />
+      )}
+      <Good
+        index={index}
+        x={left}
+        y={middle + 1}
+        size={Math.min(height - 24, 0.5 * width)}
+        isFaded={isDown || isMissing || state === "aborted"}
+      />
+      {lock && (
+        <path
+          d={`M${-width / 2} ${middle} Q${left} ${middle + 30} ${width / 2} ${middle - 10}`}
+          strokeWidth={isLarge ? 6 : 4}
+          strokeDasharray="6 7"
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      )}
+      <At x={0.28 * width} y={Math.min(middle + 6, height - 36)} scale={isLarge ? 1.35 : 1}>
+        <Padlock day={lock} />
+      </At>
+      {(isMissing || state === "committed") && (
+        <Mark
+          kind={isMissing ? "cross" : "check"}
+          x={14 - width / 2}
+          y={15}
+          size={isLarge ? 28 : 20}
+        />
+      )}
+      {label && (
+        <Chip y={height - 10} text={label} hue={hue} look="solid" size={isLarge ? 15 : 13} />
+      )}
+    </>
+  );
+}
+
+interface StorefrontProps extends WindowProps {
+  readonly time: number;
+  /** Whether the learner's node can't see inside. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a shop with the origin at the top center of its roof. */
+export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
+  const { shop, index, width, height } = props;
+  const { you, isForChild } = useSurroundings();
+  const isLarge = height > 140;
+  const roof = isLarge ? 32 : 24;
+  const pane = height - roof - SLIP - 10;
+  const isDown = shop.isDown && !isHidden;
+  const isYou = you === shop.id;
+  const status = isDown ? (isForChild ? " asleep" : " down") : isYou ? " (you)" : "";
+  return (
+    <Clickable
+      subject={{ type: "node", id: shop.id }}
+      x={-width / 2 - 6}
+      y={-8}
+      width={width + 12}
+      height={height + 12}
+    >
+      <rect
+        x={-width / 2}
+        y={roof - 4}
+        width={width}
+        height={height - roof + 4}
+        strokeWidth={2}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.wall, stroke: EDGE }}
+      />
+      <At y={roof + 3}>
+        {isHidden ? (
+          <>
+            <rect
+              x={6 - width / 2}
+              width={width - 12}
+              height={pane + SLIP}
+              rx={4}
+              style={{ fill: SCENERY.night }}
+            />
+            <Good index={index} x={-0.16 * width} y={pane / 2 + 10} size={0.4 * width} isFaded />
+            <Mark kind="unknown" x={0.25 * width} y={pane / 2 + 10} size={0.22 * width} />
+          </>
+        ) : (
+          <>
+            <Display shop={shop} index={index} width={width - 12} height={pane} />
+            <At y={pane + SLIP / 2 + 4}>
+              <LogSlip text={shop.record ?? "empty"} width={width - 6} />
+            </At>
+          </>
+        )}
+      </At>
+      <Roof index={index} width={width} height={roof} isDown={isDown} />
+      <Chip
+        y={roof / 2}
+        text={shop.id + status}
+        hue={isDown ? "bad" : isYou ? "blue" : "gray"}
+        look={isDown || isYou ? "solid" : "soft"}
+        size={isLarge ? 16 : 13}
+      />
+      {!isHidden && shop.lock && (
+        <At x={width / 2 - 10} y={isLarge ? 2 : -6}>
+          <Countdown id={shop.id} time={time} size={isLarge ? 30 : 20} />
+        </At>
+      )}
+      {!isHidden && shop.isBackup && (
+        <Crown x={0.14 * width - width / 2} y={-6} size={isLarge ? 48 : 30} />
+      )}
+    </Clickable>
+  );
+}

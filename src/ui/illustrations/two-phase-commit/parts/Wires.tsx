@@ -1,0 +1,134 @@
+/** The wires between the client, the coordinator, and the shops, with the messages on them. */
+import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
+import {
+  along,
+  Chip,
+  FAINT,
+  Link,
+  useSurroundings,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { DESK_HEIGHT, layoutOf } from "./layout.ts";
+import { CLIENT, COORDINATOR } from "./People.tsx";
+
+interface Wire {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  /** How far each end of a wire along the road is from its shop. */
+  readonly rise?: number;
+}
+
+/** The indexes of the shops that each wire along the road connects. */
+const PAIRS = [
+  [0, 1],
+  [1, 2],
+  [0, 2],
+] as const;
+/** On a phone, a label that is longer than this appears on only one of the coordinator's wires. */
+const SHORT_LABEL = 4;
+
+function wiresOf({ facts, width, height }: PictureProps<Street>): Wire[] {
+  const { client, person, desk, deskWidth, columns, top, shopHeight, isNarrow } = layoutOf(
+    width,
+    height,
+  );
+  const ids = facts.shops.map(({ id }) => id);
+  const [road, level] = [top + shopHeight, desk[1] + (isNarrow ? 22 : 6)];
+  const spokes = ids.map((b, i): Wire => ({
+    a: COORDINATOR,
+    b,
+    from: [desk[0] + 0.42 * deskWidth * (i - 1), desk[1] + DESK_HEIGHT + 2],
+    to: [columns[i]!, top - (i === 0 ? 9 : 3)],
+  }));
+  const peers = PAIRS.filter(([, j]) => facts.hasPeers && ids[j]).map(([i, j]): Wire => {
+    const [inset, rise] = j - i === 1 ? [6, 14] : [-24, isNarrow ? 39 : 43];
+    return {
+      a: ids[i]!,
+      b: ids[j]!,
+      from: [columns[i]! + inset, road + rise],
+      to: [columns[j]! - inset, road + rise],
+      rise,
+    };
+  });
+  const phone: Wire = {
+    a: CLIENT,
+    b: COORDINATOR,
+    from: [client[0] + 0.42 * person, level],
+    to: [desk[0] - deskWidth / 2 - 3, level],
+  };
+  return [phone, ...spokes, ...peers];
+}
+
+const involvesCoordinator = ({ from, to }: Traveler): boolean =>
+  from === COORDINATOR || to === COORDINATOR;
+
+/** Returns whether to draw a message. A node that is deciding sees only its own, and it can't see a loss. */
+function isShown(message: Traveler, newest: Traveler, deciding: string | null): boolean {
+  const { from, to, fate, label } = message;
+  if (deciding !== null)
+    return fate !== "lost" && (to === deciding || (from === deciding && fate === "flying"));
+  if (fate === "flying") return true;
+  // Older traffic makes way for what the step is about.
+  if (label === "decision?" || from === CLIENT) return label === newest.label;
+  return label !== "ack" && (involvesCoordinator(newest) || !involvesCoordinator(message));
+}
+
+export function Wires(props: PictureProps<Street>) {
+  const { isCut } = useSurroundings();
+  const { isNarrow } = layoutOf(props.width, props.height);
+  // A cut wire's scissors already say that its messages are lost.
+  const shown = props.messages
+    .filter(({ from, to, fate }) => fate !== "lost" || !isCut(from, to))
+    .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding));
+  const wires = wiresOf(props).map((wire) => {
+    const ends = [wire.a, wire.b];
+    const own = shown.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
+    // Of the messages in flight in one direction, only the first is drawn.
+    const messages = own.filter(
+      (one) =>
+        one.fate !== "flying" ||
+        one === own.find(({ from, fate }) => fate === "flying" && from === one.from),
+    );
+    return { wire, messages, last: messages.at(-1) };
+  });
+  return wires.map(({ wire, messages, last }, i) => {
+    const { a, b, from, to, rise = 0 } = wire;
+    const cut = isCut(a, b);
+    const isCutHidden = cut && props.deciding !== null;
+    const isRepeat = wires
+      .slice(0, i)
+      .some((other) => other.wire.a === a && other.last?.label === last?.label);
+    const isCrowded =
+      isNarrow &&
+      (a === CLIENT || (a === COORDINATOR && isRepeat && (last?.label.length ?? 0) > SHORT_LABEL));
+    const isLost = last?.fate === "lost";
+    // The label of a lost message goes on the half of the wire that its cross isn't on.
+    const isNearStart = isLost && last.progress < 0.5 === (last.from === a);
+    const [x, y] = along(from, to, isNearStart ? 0.7 : 0.3);
+    return (
+      <g key={a + b}>
+        <path
+          d={`M${from.join(" ")} v${-rise} M${to.join(" ")} v${-rise}`}
+          strokeWidth={2}
+          style={{ stroke: FAINT }}
+        />
+        {isCutHidden ? (
+          <path
+            d={`M${from.join(" ")} L${to.join(" ")}`}
+            strokeWidth={2}
+            style={{ stroke: FAINT }}
+          />
+        ) : (
+          <Link {...wire} messages={messages} hasLabel={!isLost && !isCrowded} />
+        )}
+        {isLost && !isCrowded && !cut && (
+          <Chip x={x} y={y} text={last.label} look="gone" size={13} />
+        )}
+      </g>
+    );
+  });
+}

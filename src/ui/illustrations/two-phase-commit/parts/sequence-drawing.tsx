@@ -1,0 +1,216 @@
+/** The textbook's sequence diagram of a commit protocol, with a bar for as long as each lock is held. */
+import type { Hop, Period, Sequence } from "../../../../protocols/two-phase-commit/timeline.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  EDGE,
+  FAINT,
+  Head,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { Good, hueOfWord } from "./Goods.tsx";
+
+type Props = PictureProps<Sequence>;
+
+/** The label and the color of each kind of message that the diagram shows. */
+const KINDS: Readonly<Record<string, readonly [string, Hue]>> = {
+  VoteReq: ["prepare", "indigo"],
+  Yes: ["yes", "indigo"],
+  PreCommit: ["pre-commit", "purple"],
+  PreAck: ["got it", "purple"],
+  Commit: ["commit", "good"],
+  Abort: ["abort", "blue"],
+  Ack: ["ack", "good"],
+};
+/** The message that starts each phase. */
+const OPENERS = ["VoteReq", "PreCommit", "Commit"];
+/** A diagram that covers more time than this, in µs, is about the locks and has no room to label messages. */
+const DETAILED = 1_000_000;
+
+function scalesOf({ facts: { hops, lanes, span }, width, height, time }: Props) {
+  const [isTall, isNarrow] = [height > 250, width < 500];
+  const start = hops[0]?.sent ?? time;
+  const left = isNarrow ? 44 : 132;
+  const [top, bottom] = isTall ? [0.24 * height, height - 52] : [38, height - 16];
+  // The coordinator's lane gets extra room below it, where the arrows fan out.
+  const gap = (bottom - top) / (lanes.length - 0.6);
+  return {
+    isTall,
+    isNarrow,
+    left,
+    gap,
+    isDetailed: span < DETAILED,
+    xOf: (at: number) => left + (width - left - 16) * Math.max(0, Math.min(1, (at - start) / span)),
+    yOf: (id: string) => (id === lanes[0] ? top : top + gap * (lanes.indexOf(id) + 0.4)),
+  };
+}
+
+/** Shades each round trip, and labels it with its messages so far. */
+function Phases(props: Props) {
+  const { facts, height, time } = props;
+  const { xOf, isTall, isNarrow } = scalesOf(props);
+  const openers = OPENERS.flatMap((type) => facts.hops.find((hop) => hop.type === type) ?? []);
+  return openers.map(({ type, sent }, i) => {
+    const [label, hue] = KINDS[type]!;
+    const own = facts.hops.filter((hop) => KINDS[hop.type]?.[1] === hue);
+    const [from, to] = [xOf(sent), xOf(Math.max(...own.map(({ ended }) => ended ?? time)))];
+    const count = isTall ? `${own.length} messages` : `${label}: ${own.length}`;
+    return (
+      <g key={type}>
+        <rect
+          x={from}
+          y={4}
+          width={to - from}
+          height={height - 8}
+          style={{ fill: tint(hue, 0.12) }}
+        />
+        {isTall && (
+          <Text
+            x={from + 10}
+            y={22}
+            anchor="start"
+            text={`Phase ${i + 1}`}
+            hue={hue}
+            size={isNarrow ? 15 : 20}
+          />
+        )}
+        <Text
+          x={from + (isTall ? 10 : 4)}
+          y={isTall ? height - 18 : 15}
+          anchor="start"
+          text={count}
+          hue={hue}
+          size={isNarrow ? 13 : 15}
+        />
+      </g>
+    );
+  });
+}
+
+/** Draws a lock or an outage on its node's lane. */
+function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly period: Period }) {
+  const { xOf, yOf, gap, isDetailed } = scalesOf(props);
+  const end = to ?? props.time;
+  const [x, width] = [xOf(from), Math.max(0, xOf(end) - xOf(from))];
+  const height = Math.min(26, gap - 5);
+  const seconds = `${((end - from) / 1_000_000).toFixed(2)} s`;
+  const text = kind === "down" ? "down" : width > 110 ? `locked ${seconds}` : seconds;
+  return (
+    <At x={x} y={yOf(node)}>
+      <rect
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={5}
+        strokeWidth={1.5}
+        style={
+          kind === "lock"
+            ? { fill: SCENERY.sun, stroke: EDGE }
+            : { fill: tint("bad", 0.25), stroke: color("bad") }
+        }
+      />
+      {width > (kind === "down" ? 50 : 36) && height > 14 && (
+        <Text x={width / 2} text={isDetailed && width < 110 ? "locked" : text} size={13} />
+      )}
+    </At>
+  );
+}
+
+function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
+  const { xOf, yOf, isTall, isDetailed } = scalesOf(props);
+  const kind = KINDS[hop.type];
+  if (!kind || !props.facts.lanes.includes(hop.from) || !props.facts.lanes.includes(hop.to))
+    return null;
+  const share =
+    hop.ended === null
+      ? (props.messages.find(({ id }) => id === hop.id)?.progress ?? 0)
+      : (hop.lostAt ?? 1);
+  const [from, to] = [yOf(hop.from), yOf(hop.to)];
+  const isLabeled =
+    isTall && isDetailed && share === 1 && [hop.from, hop.to].includes(props.facts.lanes[1]!);
+  return (
+    share > 0 && (
+      <Arrow
+        from={[xOf(hop.sent), from]}
+        to={[xOf(hop.ended ?? props.time), from + share * (to - from)]}
+        hue={kind[1]}
+        width={isTall ? 2.5 : 1.5}
+        isLost={hop.lostAt !== null}
+        label={isLabeled ? kind[0] : undefined}
+        labelAt={props.width < 500 ? 0.33 : 0.5}
+      />
+    )
+  );
+}
+
+/** Returns whether a message is neither an acknowledgment nor a retry. */
+const isEssential = (hop: Hop, hops: readonly Hop[]): boolean =>
+  hop.type !== "Ack" &&
+  hop ===
+    hops.find(({ type, from, to }) => type === hop.type && from === hop.from && to === hop.to);
+
+function Picture(props: Props) {
+  const { facts, width } = props;
+  const { lanes, decision } = facts;
+  const { xOf, yOf, left, gap, isTall, isNarrow, isDetailed } = scalesOf(props);
+  const size = Math.min(isNarrow ? 32 : 36, gap - 5);
+  return (
+    <>
+      {isDetailed && <Phases {...props} />}
+      {lanes.map((id, i) => (
+        <At key={id} y={yOf(id)}>
+          <path d={`M${left} 0 H${width - 8}`} strokeWidth={3} style={{ stroke: FAINT }} />
+          {i === 0 && <Head id={id} look={3} mood="neutral" x={22} size={size} />}
+          {i > 0 && i <= 3 && <Good index={i - 1} x={22} size={size} />}
+          {!isNarrow && <Text x={46} anchor="start" text={id} size={13} />}
+        </At>
+      ))}
+      {facts.hops
+        .filter((hop) => isDetailed || isEssential(hop, facts.hops))
+        .map((hop) => (
+          <Message key={hop.id} hop={hop} {...props} />
+        ))}
+      {facts.periods.map(
+        (period, i) => lanes.includes(period.node) && <Bar key={i} period={period} {...props} />,
+      )}
+      {decision && (
+        <At x={xOf(decision.at)} y={yOf(lanes[0]!)}>
+          <circle
+            r={isTall ? 10 : 6}
+            strokeWidth={2}
+            style={{ fill: color(hueOfWord(decision.text)), stroke: SURFACE }}
+          />
+          {(isTall || !isDetailed) && (
+            <Chip
+              y={isTall ? -28 : -24}
+              text={isDetailed && decision.text === "commit" ? "commit point" : decision.text}
+              hue={hueOfWord(decision.text)}
+              look="solid"
+              size={isTall ? 16 : 13}
+            />
+          )}
+        </At>
+      )}
+    </>
+  );
+}
+
+export const sequenceDrawing: Drawing<Sequence> = {
+  sizes: [
+    [720, 450],
+    [720, 190],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts: { hops, periods, decision } }) =>
+    `Messages sent: ${hops.length}. Locks held: ${periods.filter(({ kind, to }) => kind === "lock" && to === null).length}. Decision: ${decision?.text ?? "none yet"}.`,
+  Picture,
+};

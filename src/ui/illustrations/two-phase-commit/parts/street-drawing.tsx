@@ -1,0 +1,121 @@
+/** The street on which both commit protocols play: a client, a coordinator's desk, and three shops. */
+import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
+import {
+  At,
+  color,
+  Panel,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { DESK_HEIGHT, layoutOf } from "./layout.ts";
+import { Client, Clipboard, Desk, Visitor } from "./People.tsx";
+import { Storefront } from "./Storefront.tsx";
+import { Wires } from "./Wires.tsx";
+
+function Backdrop({ width, height }: PictureProps<Street>) {
+  const { desk, top, shopHeight, isFull } = layoutOf(width, height);
+  const [horizon, road] = [desk[1] + DESK_HEIGHT - 14, top + shopHeight];
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      {isFull && (
+        <path
+          d={`M0 ${horizon + 10} Q${width / 2} ${horizon - 24} ${width} ${horizon + 10} V${height} H0 Z`}
+          opacity={0.55}
+          style={{ fill: SCENERY.grass }}
+        />
+      )}
+      <rect y={road} width={width} height={height - road} style={{ fill: SCENERY.sand }} />
+    </>
+  );
+}
+
+/** Draws a crack between any two neighboring shops that can't reach each other. */
+function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Street>) {
+  const { isCut } = useSurroundings();
+  const { columns, top, shopHeight, isNarrow, isFull } = layoutOf(width, height);
+  const [swing, step] = [isFull && !isNarrow ? 16 : 5, shopHeight / 6];
+  return shops
+    .slice(1)
+    .map(
+      ({ id }, i) =>
+        deciding === null &&
+        isCut(shops[i]!.id, id) && (
+          <path
+            key={id}
+            d={`M${(columns[i]! + columns[i + 1]! - swing) / 2} ${top} ${`l${swing} ${step} l${-swing} ${step} `.repeat(3)}`}
+            strokeWidth={4}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+        ),
+    );
+}
+
+/** Frames the shops, which is all that the participants can see. */
+function View({ width, height }: PictureProps<Street>) {
+  const { columns, top, shopWidth, isNarrow } = layoutOf(width, height);
+  const left = columns[0]! - shopWidth / 2 - (isNarrow ? 5 : 10);
+  const y = top - (isNarrow ? 6 : 20);
+  return (
+    <Panel x={left} y={y} width={width - left - 2} height={height - y - 2} hue="purple" isDashed />
+  );
+}
+
+function Picture(props: PictureProps<Street>) {
+  const { facts, width, height, time, deciding } = props;
+  const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
+  const { tally } = facts;
+  return (
+    <>
+      <Backdrop {...props} />
+      {facts.marksView && <View {...props} />}
+      <Cracks {...props} />
+      <Desk {...props} />
+      <Client {...props} />
+      {isFull && tally && (deciding ?? tally.owner) === tally.owner && (
+        <At x={width - (isNarrow ? 62 : 96)} y={isNarrow ? 7 : 14}>
+          <Clipboard tally={deciding ? { ...tally, verdict: null } : tally} isNarrow={isNarrow} />
+        </At>
+      )}
+      {facts.shops.map((shop, i) => (
+        <At key={shop.id} x={columns[i]!} y={top}>
+          <Storefront
+            shop={shop}
+            index={i}
+            width={shopWidth}
+            height={shopHeight}
+            time={time}
+            isHidden={deciding !== null && deciding !== shop.id}
+          />
+        </At>
+      ))}
+      {isFull && <Wires {...props} />}
+      {isFull && <Visitor {...props} />}
+    </>
+  );
+}
+
+export const streetDrawing: Drawing<Street> = {
+  sizes: [
+    [720, 450],
+    [720, 170],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts: { shops, log, isDown }, deciding }) =>
+    [
+      (deciding ?? "tm") === "tm" &&
+        `The coordinator is ${isDown ? "down" : "running"}. Its log: ${log.join(", ") || "empty"}.`,
+      ...shops
+        .filter(({ id }) => (deciding ?? id) === id)
+        .map(
+          (shop) =>
+            `${shop.id} is ${shop.isDown ? "down and " : ""}${shop.state}${shop.lock ? `, with ${shop.lock} locked` : ""}.`,
+        ),
+    ]
+      .filter(Boolean)
+      .join(" "),
+  Picture,
+};
