@@ -22,7 +22,9 @@ import { parameters, rules, SERVICES } from "../../protocols/saga/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
-import { bill, choreography, lastSeat, outcomes, sagaLog } from "../../protocols/saga/close-ups.ts";
+import { outcomes } from "../../protocols/saga/close-ups.ts";
+import { choreography, race } from "../../protocols/saga/diagrams.ts";
+import { trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -142,7 +144,6 @@ export const scenario = lesson({
     flight: "Airline",
     A1: "Mia",
     B1: "Ben",
-    "saga log, on disk": "notebook",
     completed: "all set",
     failed: "no trip",
     refused: "can’t go",
@@ -169,7 +170,7 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence, bill, lastSeat, outcomes, sagaLog, choreography],
+  metrics: [tally, sequence, trip, outcomes, race, choreography],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

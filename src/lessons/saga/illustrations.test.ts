@@ -1,0 +1,37 @@
+/** Tests what the pictures show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Cards, Illustration } from "#sdk";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = (run: string, seconds: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration).facts;
+
+test.each([
+  ["2-no-compensation", 700, "bad"],
+  ["2-no-car", 0, "good"],
+])("in %s, Alice ends up paying %i dollars", (run, value, tone) => {
+  expect(factsAt(run, 2.3, "trip")).toMatchObject({ paid: value, isOvercharged: value > 0 });
+  expect(metricValueOf(play(scenario, `${run}.txt`, 2.3), "paid")).toMatchObject({ value, tone });
+});
+
+test("the last seat ends up empty, although Bob was refused", () => {
+  expect(factsAt("3-last-seat", 2.2, "trip")).toMatchObject({
+    stops: [{ guests: [], records: ["A1 canceled", "B1 refused"] }, {}, {}],
+  });
+});
+
+test("the saga log survives the crash", () => {
+  expect(factsAt("6-crash", 1.55, "trip")).toMatchObject({ agents: [{ log: "book hotel" }] });
+});
+
+test("the hotel ignores a booking that arrives after its cancellation", () => {
+  expect(factsAt("7-overtaken", 3.25, "race")).toMatchObject({
+    deeds: [{ text: "A1 canceled" }, { text: "ignored" }],
+  });
+});
+
+test("every trip gets one picture", () => {
+  const { title, rows } = figureOf(play(scenario, "4-toy.txt", 60), "outcomes") as Cards;
+  expect(title).toBe(`${rows.flatMap(({ cards }) => cards[0]!.tokens!).length} trips so far`);
+});

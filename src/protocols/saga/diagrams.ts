@@ -1,0 +1,73 @@
+/** Collects the facts for two diagrams: the race to the hotel, and a saga with no orchestrator. */
+import { defineChecks, figureMetric, type Illustration, type Micros, type NodeId } from "#sdk";
+import { SERVICES, type logEvents } from "./text.ts";
+
+export interface Letter {
+  readonly id: number;
+  readonly type: string;
+  readonly sent: Micros;
+  /** When it arrived or was lost, or null while it's in flight. */
+  readonly ended: Micros | null;
+  readonly isLost: boolean;
+}
+
+export interface Race {
+  /** The first messages between the agent and the hotel. */
+  readonly letters: readonly Letter[];
+  /** What the hotel did about them. */
+  readonly deeds: readonly { readonly at: Micros; readonly text: string }[];
+}
+
+export interface Choreography {
+  readonly services: readonly NodeId[];
+}
+
+const HOTEL = "hotel";
+const MAX_ITEMS = 8;
+
+function finished(state: Race, id: number, ended: Micros, isLost: boolean): Race {
+  const i = state.letters.findIndex((letter) => letter.id === id);
+  if (i < 0) return state;
+  return { ...state, letters: state.letters.with(i, { ...state.letters[i]!, ended, isLost }) };
+}
+
+const deed =
+  (text: string) =>
+  (state: Race, _: unknown, { node, time }: { readonly node: NodeId; readonly time: Micros }) =>
+    node === HOTEL && state.deeds.length < MAX_ITEMS
+      ? { ...state, deeds: [...state.deeds, { at: time, text }] }
+      : state;
+
+export const race = defineChecks<typeof logEvents>().defineMetric<Race>({
+  id: "race",
+  start: () => ({ letters: [], deeds: [] }),
+  on: {
+    send(state, { node, peer, message: id, data, time: sent }) {
+      if ((node !== HOTEL && peer !== HOTEL) || state.letters.length >= MAX_ITEMS) return state;
+      const letter = { id, type: data.message.type, sent, ended: null, isLost: false };
+      return { ...state, letters: [...state.letters, letter] };
+    },
+    deliver: (state, { message, time }) => finished(state, message, time, false),
+    drop: (state, { message, time }) => finished(state, message, time, true),
+    log: {
+      booked: deed("books it"),
+      cancelled: deed("refunds it"),
+      "nothing-to-cancel": deed("A1 canceled"),
+      "too-late": deed("ignored"),
+    },
+  },
+  read: () => [],
+  figure: (facts): Illustration<Race> => ({
+    type: "illustration",
+    name: "saga/race",
+    title: "Which reaches the hotel first?",
+    facts,
+  }),
+});
+
+export const choreography = figureMetric("choreography", (): Illustration<Choreography> => ({
+  type: "illustration",
+  name: "saga/choreography",
+  title: "What if each service told its neighbor?",
+  facts: { services: SERVICES.slice(0, 3) },
+}));

@@ -1,0 +1,173 @@
+/** Collects the facts for the picture of the travel agency: the agents' logs, the services' records, and the bill. */
+import {
+  defineChecks,
+  metricValue,
+  ruleOn,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { nameOf, SERVICE } from "./messages.ts";
+import type { Saga } from "./orchestrator.ts";
+import type { ServiceConfig, Stored } from "./service.ts";
+import { SERVICES, type logEvents } from "./text.ts";
+
+/** What each step costs, in dollars. The picture has room for this many steps. */
+const PRICES = [400, 300, 100, 80, 120];
+const ANSWERS = { Booked: "booked", Refused: "refused", Cancelled: "canceled" };
+const MAX_ENTRIES = 40;
+
+export interface Stop {
+  readonly id: NodeId;
+  readonly price: number;
+  /** The traveler for each booking that the service holds. */
+  readonly guests: readonly NodeId[];
+  /** What it remembers about each agent's latest trip, such as `A1 booked`. */
+  readonly records: readonly string[];
+  readonly isSoldOut: boolean;
+  /** How often it has charged and refunded the first traveler for her latest trip. */
+  readonly charges: number;
+  readonly refunds: number;
+  readonly hasRefused: boolean;
+  /** Whether it has received that trip's compensation. */
+  readonly isCompensated: boolean;
+  /** Why it just got a booking request and booked nothing, if it did. */
+  readonly ignored: "repeated" | "too-late" | null;
+}
+
+export interface Agent {
+  readonly id: NodeId;
+  readonly client: NodeId;
+  /** The saga log on its disk, in words. */
+  readonly log: string;
+  /** The services whose state it can tell from that log. */
+  readonly knows: readonly NodeId[];
+}
+
+export interface Agency {
+  /** The second agent appears only when the travelers compete for seats. */
+  readonly agents: readonly Agent[];
+  readonly stops: readonly Stop[];
+  readonly paid: number;
+  /** Whether the first traveler pays twice for something, or pays for a trip that is over. */
+  readonly isOvercharged: boolean;
+}
+
+type Deed =
+  | "booked"
+  | "refused"
+  | "repeated"
+  | "too-late"
+  | "cancelled"
+  | "nothing-to-cancel"
+  | "failed";
+type Entries = readonly { readonly node: NodeId; readonly deed: Deed }[];
+
+/** The first traveler has the trips A1, A2, and so on, and the second has B1 and B2. */
+const travelerOf = (trip: string): NodeId => (trip.startsWith("A") ? "c1" : "c2");
+
+const record =
+  (deed: Deed) =>
+  (entries: Entries, { trip }: { readonly trip: string }, { node }: { readonly node: NodeId }) =>
+    travelerOf(trip) === "c1" ? [...entries, { node, deed }].slice(-MAX_ENTRIES) : entries;
+
+const countOf = (entries: Entries, id: NodeId, wanted: Deed): number =>
+  entries.filter(({ node, deed }) => node === id && deed === wanted).length;
+const hasFailed = (entries: Entries): boolean => entries.some(({ deed }) => deed === "failed");
+const owed = (entries: Entries): number =>
+  PRICES.reduce(
+    (sum, price, i) =>
+      sum +
+      price *
+        (countOf(entries, SERVICES[i]!, "booked") - countOf(entries, SERVICES[i]!, "cancelled")),
+    0,
+  );
+const isOvercharged = (entries: Entries): boolean =>
+  SERVICES.some((id) => countOf(entries, id, "booked") > 1) ||
+  (hasFailed(entries) && owed(entries) > 0);
+
+function agentOf(number: number, world: World): Agent {
+  const id = `o${number}`;
+  const saga = world.node(id).disk["log"] as Saga | null | undefined;
+  const client = `c${number}`;
+  if (!saga) return { id, client, log: "empty", knows: [] };
+  const verb = { booking: "book", compensating: "undo", completed: null, failed: null }[saga.phase];
+  return {
+    id,
+    client,
+    knows: SERVICES.filter((_, i) => (verb === "book" ? i < saga.step : i !== saga.step)),
+    log: verb ? `${verb} ${SERVICES[saga.step]}` : saga.phase,
+  };
+}
+
+function stopOf(id: NodeId, price: number, entries: Entries, world: World): Stop {
+  const { disk, spec } = world.node(id);
+  const { trips = {}, booked = 0 } = disk as Partial<Stored>;
+  const latest = Object.entries(trips).map(([letter, trip]) => ({ ...trip, letter }));
+  const remembered = latest.filter(
+    ({ answer }) => answer !== "Cancelled" || ruleOn(world.settings, "remember-cancel"),
+  );
+  const count = (deed: Deed) => countOf(entries, id, deed);
+  const last = entries.at(-1)?.node === id && entries.at(-1)!.deed;
+  return {
+    id,
+    price,
+    guests: latest.flatMap(({ letter, held }) =>
+      Array.from({ length: held }, () => travelerOf(letter)),
+    ),
+    records: remembered.map((trip) => `${nameOf(trip)} ${ANSWERS[trip.answer]}`),
+    isSoldOut:
+      world.settings.parameters["sold-out"] === id ||
+      booked >= ((spec.config as ServiceConfig).places ?? Infinity),
+    charges: count("booked"),
+    refunds: count("cancelled"),
+    hasRefused: count("refused") > 0,
+    isCompensated: count("cancelled") + count("nothing-to-cancel") > 0,
+    ignored: last === "repeated" || last === "too-late" ? last : null,
+  };
+}
+
+/** Follows the first traveler's latest trip, and measures what she has paid for it. */
+export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
+  id: "trip",
+  start: () => [],
+  on: {
+    log: {
+      begun: (entries, data) => (travelerOf(data.trip) === "c1" ? [] : entries),
+      booked: record("booked"),
+      refused: record("refused"),
+      repeated: record("repeated"),
+      "too-late": record("too-late"),
+      cancelled: record("cancelled"),
+      "nothing-to-cancel": record("nothing-to-cancel"),
+      failed: record("failed"),
+    },
+  },
+  read(entries) {
+    const isRefunded = owed(entries) === 0 && hasFailed(entries);
+    const tone = isOvercharged(entries) ? "bad" : isRefunded ? "good" : "plain";
+    return [
+      metricValue("paid", "dollars paid for the latest trip", owed(entries), {
+        tone,
+        kind: "current",
+      }),
+    ];
+  },
+  figure(entries, world): Illustration<Agency> {
+    const services = world.nodes
+      .filter(({ spec }) => spec.kind === SERVICE)
+      .slice(0, PRICES.length);
+    const isContested = (services[0]!.spec.config as ServiceConfig).places !== null;
+    return {
+      type: "illustration",
+      name: "saga/agency",
+      title: isContested ? "Two travelers, one seat" : "The whole trip, or a full refund",
+      facts: {
+        agents: (isContested ? [1, 2] : [1]).map((number) => agentOf(number, world)),
+        stops: services.map(({ spec }, i) => stopOf(spec.id, PRICES[i]!, entries, world)),
+        paid: owed(entries),
+        isOvercharged: isOvercharged(entries),
+      },
+    };
+  },
+});

@@ -1,0 +1,132 @@
+/** A travel agency above a road with a plane, a hotel, and a car, which the traveler fills one at a time. */
+import type { Agency } from "../../../protocols/saga/trip.ts";
+import {
+  along,
+  Chip,
+  Link,
+  SCENERY,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
+import { Desk, Receipt, Traveler } from "./parts/Office.tsx";
+import { Service, Step } from "./parts/Stops.tsx";
+
+function Backdrop(props: PictureProps<Agency>) {
+  const { width, height } = props;
+  const { ground, deskTop, isFull } = layoutOf(props);
+  const floor = deskTop + DESK_HEIGHT;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
+      <path
+        d={`M0 ${ground - 24} Q${width / 4} ${ground - 56} ${width / 2} ${ground - 28} T${width} ${ground - 34} V${height} H0 Z`}
+        style={{ fill: SCENERY.grass }}
+      />
+      {isFull && (
+        <rect
+          y={height - ROAD - 4}
+          width={width}
+          height={ROAD + 4}
+          style={{ fill: SCENERY.sand }}
+        />
+      )}
+    </>
+  );
+}
+
+/** Draws an agent's wires. Of the messages that have ended, only the latest stays. A node that is deciding can't see losses. */
+function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: number }) {
+  const { facts, deciding } = props;
+  const { desks, clients, deskTop, deskWidth, person, roof, xOf, isNarrow } = layoutOf(props);
+  const { id, client } = facts.agents[side]!;
+  const own = props.messages.filter(
+    ({ from, to, fate }) =>
+      (from === id || to === id) &&
+      (deciding === null ||
+        (fate !== "lost" && (to === deciding || (from === deciding && fate === "flying")))),
+  );
+  const latest = own.at(-1);
+  const messages = own.filter((message) => message.fate === "flying" || message === latest);
+  const inward = side === 0 ? 1 : -1;
+  const [desk, level] = [desks[side]!, deskTop + 10];
+  return (
+    <>
+      <Link
+        a={client}
+        b={id}
+        from={[clients[side]! + 0.42 * inward * person, level]}
+        to={[desk - (inward * deskWidth) / 2, level]}
+        messages={messages}
+        hasLabel={false}
+      />
+      {facts.stops.slice(0, side === 0 ? undefined : 1).map((stop, i) => {
+        const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
+        const from: Point = [desk + spread, deskTop + DESK_HEIGHT + 2];
+        const to: Point = [xOf(i) + 0.3 * side * deskWidth, roof];
+        const lost =
+          latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
+        const [x, y] = along(
+          from,
+          to,
+          lost && lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2,
+        );
+        return (
+          <g key={stop.id}>
+            <Link a={id} b={stop.id} from={from} to={to} messages={messages} hasLabel={!lost} />
+            {lost && (
+              <Chip x={x} y={y} text={`Lost: ${lost.label}`} hue="bad" size={isNarrow ? 13 : 14} />
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Agency>) {
+  const { facts, deciding } = props;
+  const { isFull, isPair } = layoutOf(props);
+  return (
+    <>
+      <Backdrop {...props} />
+      {facts.stops.map(({ id }, index) => (
+        <Service key={id} index={index} {...props} />
+      ))}
+      {!isPair && deciding === null && <Receipt {...props} />}
+      {facts.agents.slice(0, isFull ? undefined : 1).map(({ id }, side) => (
+        <g key={id}>
+          {isFull && <Desk side={side} {...props} />}
+          <Traveler side={side} {...props} />
+        </g>
+      ))}
+      {isFull && facts.agents.map(({ id }, side) => <Wires key={id} side={side} {...props} />)}
+      {isFull &&
+        deciding === null &&
+        facts.stops.map(({ id }, index) => <Step key={id} index={index} {...props} />)}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 180],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts: { agents, stops, paid }, deciding }) =>
+    [
+      ...agents.map(({ id, log }) => (deciding ?? id) === id && `The log at ${id} says: ${log}.`),
+      ...stops.map(
+        ({ id, records }) =>
+          (deciding ?? id) === id && `${id}: ${records.join(", ") || "no record"}.`,
+      ),
+      deciding === null && `c1 has paid ${paid} dollars.`,
+    ]
+      .filter(Boolean)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Agency>;

@@ -1,0 +1,195 @@
+/** The travelers, their agents, and the first traveler's bill. */
+import type { Agency } from "../../../../protocols/saga/trip.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  Timer,
+  useSurroundings,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { DESK_HEIGHT, layoutOf } from "./layout.ts";
+
+type Props = PictureProps<Agency> & { readonly side: number };
+
+export function Traveler({ side, ...props }: Props) {
+  const { clients, deskTop, person, isFull, isNarrow } = layoutOf(props);
+  const id = props.facts.agents[side]!.client;
+  const isPaused = useSurroundings().nodeOf(id)?.status === "paused";
+  const isKnown = props.deciding === null;
+  const isCheated = side === 0 && props.facts.isOvercharged;
+  const isRefunded =
+    side === 0 && props.facts.agents[0]!.log === "failed" && props.facts.paid === 0;
+  const isTiny = isNarrow && !isFull;
+  const bubble = isTiny
+    ? ({ x: 22, side: "right" } as const)
+    : { y: -person / 2 - 1, shift: (side === 0 ? 1 : -1) * (isNarrow ? 32 : 14) };
+  return (
+    <At x={clients[side]!} y={isTiny ? 28 : deskTop + 16}>
+      {!isNarrow && <Emblem name="luggage" x={side === 0 ? 42 : -42} y={24} size={38} />}
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-person / 2}
+        y={-person / 2}
+        width={person}
+        height={person + 20}
+      >
+        <Person
+          id={id}
+          size={person}
+          mood={!isKnown || isRefunded ? "neutral" : isCheated ? "sad" : undefined}
+        />
+        {!isTiny && <Text y={person / 2 + 11} text={isPaused ? "paused" : id} />}
+      </Clickable>
+      {isKnown && <Speech id={id} size={isNarrow ? 13 : 14} {...bubble} />}
+    </At>
+  );
+}
+
+/** Draws an agent behind a desk, on which the saga log lies. */
+export function Desk({ side, ...props }: Props) {
+  const { nodeOf, you, isForChild } = useSurroundings();
+  const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
+  const { id, log } = props.facts.agents[side]!;
+  const isHidden = (props.deciding ?? id) !== id;
+  const node = isHidden ? undefined : nodeOf(id);
+  const [isDown, isPaused] = [node?.status === "crashed", node?.status === "paused"];
+  const [half, timer] = [deskWidth / 2, node?.timers[0]];
+  const attempt = /try \d+/.exec(node?.view.caption ?? "")?.[0];
+  const status =
+    isDown && !isForChild ? " down" : isPaused ? " paused" : you === id ? " (you)" : "";
+  const entry = isHidden ? "?" : log;
+  return (
+    <At x={desks[side]!} y={deskTop}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-half - 4}
+        y={-0.95 * person}
+        width={deskWidth + 8}
+        height={0.95 * person + DESK_HEIGHT + 4}
+      >
+        <At y={-0.44 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
+          <Person
+            id={id}
+            look={3 + 2 * side}
+            size={person}
+            mood={isDown || isPaused ? "asleep" : "neutral"}
+          />
+        </At>
+        {!isNarrow && <Emblem name="globe-with-meridians" x={-0.68 * half} y={-18} size={36} />}
+        <At x={0.66 * half} y={-0.24 * person}>
+          {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
+          {timer && (
+            <Timer
+              left={(timer.due - props.time) / (timer.due - timer.set || 1)}
+              size={0.42 * person}
+            />
+          )}
+          {attempt && <Chip y={-0.3 * person - 13} text={attempt} hue="orange" size={13} />}
+        </At>
+        <g strokeWidth={2} style={{ stroke: EDGE }}>
+          <rect
+            x={-half}
+            width={deskWidth}
+            height={DESK_HEIGHT}
+            rx={5}
+            style={{ fill: isDown ? SCENERY.stone : SCENERY.wood }}
+          />
+          <rect
+            x={4 - half}
+            y={24}
+            width={deskWidth - 8}
+            height={22}
+            rx={3}
+            strokeWidth={1}
+            style={{ fill: SCENERY.paper }}
+          />
+        </g>
+        <Text
+          y={13}
+          text={id + status}
+          hue={isDown ? "bad" : undefined}
+          size={isNarrow ? 13 : 15}
+        />
+        <Emblem name={isForChild ? "ledger" : "floppy-disk"} x={15 - half} y={35} size={15} />
+        <Text
+          x={9}
+          y={35}
+          text={isNarrow || isPair || isForChild ? entry : `log: ${entry}`}
+          size={isNarrow ? 13 : 15}
+        />
+      </Clickable>
+    </At>
+  );
+}
+
+/** Draws a receipt with a line for each charge. A refunded one is struck through. */
+export function Receipt(props: PictureProps<Agency>) {
+  const { stops, paid, isOvercharged } = props.facts;
+  const { isNarrow, isFull } = layoutOf(props);
+  const hue = isOvercharged ? "bad" : undefined;
+  if (isNarrow && !isFull)
+    return (
+      <Chip
+        x={props.width - 8}
+        y={26}
+        anchor="end"
+        text={`c1’s bill: $${paid}`}
+        hue={hue}
+        size={15}
+      />
+    );
+  const [width, size] = isNarrow ? [120, 13] : [150, 15];
+  const row = (isNarrow ? 1.25 : 1.45) * size - (stops.length > 4 ? 2 : 0);
+  const height = row * (stops.length + 2) + 18;
+  const teeth = `l${-width / 20} 5 l${-width / 20} -5 `.repeat(10);
+  return (
+    <At x={props.width - width - (isNarrow ? 4 : 14)} y={isNarrow ? 4 : 12}>
+      <path
+        d={`M0 0 H${width} V${height} ${teeth} Z`}
+        strokeWidth={isOvercharged ? 3 : 1.5}
+        style={{ fill: SCENERY.paper, stroke: hue ? color(hue) : EDGE }}
+      />
+      <Text x={width / 2} y={0.7 * row} text="c1’s bill" size={size} />
+      {stops.map(({ id, price, charges, refunds }, i) => {
+        const isStruck = charges === refunds;
+        const count = isStruck ? charges : charges - refunds;
+        const look = {
+          y: (i + 1.75) * row,
+          size,
+          isStruck,
+          weight: 500,
+          hue: isStruck ? "gray" : charges > 1 ? "bad" : undefined,
+        } as const;
+        return (
+          charges > 0 && (
+            <g key={id}>
+              <Text {...look} x={8} anchor="start" text={count > 1 ? `${id} ×${count}` : id} />
+              <Text {...look} x={width - 8} anchor="end" text={`$${count * price}`} />
+            </g>
+          )
+        );
+      })}
+      <path
+        d={`M8 ${height - row - 9} H${width - 8}`}
+        strokeDasharray="3 3"
+        style={{ stroke: EDGE }}
+      />
+      <Text
+        x={width - 8}
+        y={height - 0.5 * row - 3}
+        anchor="end"
+        text={`$${paid}`}
+        hue={hue}
+        size={size + 6}
+      />
+    </At>
+  );
+}

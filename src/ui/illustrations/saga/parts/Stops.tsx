@@ -1,0 +1,134 @@
+/** The services along the road, and the saga's path: steps to the right, and compensations back to the left. */
+import type { Agency } from "../../../../protocols/saga/trip.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  Mark,
+  Text,
+  useSurroundings,
+  type PictureProps,
+} from "../../kit/index.ts";
+import { Booking } from "./Bookings.tsx";
+import { layoutOf, ROAD } from "./layout.ts";
+
+type Props = PictureProps<Agency> & { readonly index: number };
+
+const NOTES = { repeated: "a repeat", "too-late": "ignored" };
+/** In the story, this step has no refunds. */
+const PIVOT = "show";
+
+/** Draws a service with its name and its records. An agent who is deciding sees only what its log implies. */
+export function Service({ index, ...props }: Props) {
+  const { nodeOf, you } = useSurroundings();
+  const { facts, deciding } = props;
+  const { xOf, ground, column, scale, isNarrow, isFull, isPair } = layoutOf(props);
+  const { id, guests, records, isSoldOut, ignored } = facts.stops[index]!;
+  const agent = facts.agents[0]!;
+  const isHidden = (deciding ?? id) !== id && !(deciding === agent.id && agent.knows.includes(id));
+  const isDown = !isHidden && nodeOf(id)?.status === "crashed";
+  const isTight = column < 100;
+  const isEmpty = isSoldOut && guests.length === 0;
+  const note = deciding === null && ignored ? NOTES[ignored] : null;
+  const sign = isDown
+    ? "down"
+    : nodeOf(id)?.status === "paused"
+      ? "paused"
+      : isEmpty
+        ? "sold out"
+        : note;
+  const shown = isNarrow ? records.slice(-1) : records;
+  const text = shown.map((record) => (isTight ? record.split(" ")[1] : record)).join(", ");
+  return (
+    <At x={xOf(index)} y={ground}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={4 - column / 2}
+        y={-102 * scale}
+        width={column - 8}
+        height={102 * scale + 44}
+      >
+        <At opacity={isHidden || isDown || isEmpty ? 0.35 : 1}>
+          <Booking index={index} guests={isHidden ? [] : guests} scale={scale} />
+        </At>
+        {isHidden && <Mark kind="unknown" y={-45 * scale} size={40 * scale} />}
+        {!isHidden && sign && (
+          <At y={sign === note ? -11 : -45 * scale}>
+            <Chip text={sign} hue={isDown ? "bad" : "ink"} look="solid" size={isNarrow ? 13 : 16} />
+          </At>
+        )}
+        <Text y={11} text={you === id ? `${id} (you)` : id} size={isNarrow ? 13 : 16} />
+        {!isHidden && text && (isFull || !isPair) && (
+          <Chip
+            y={33}
+            text={text}
+            hue={
+              guests.length > 1
+                ? "bad"
+                : guests.length > 0
+                  ? "good"
+                  : text.includes("canceled")
+                    ? "blue"
+                    : "gray"
+            }
+            size={13}
+          />
+        )}
+      </Clickable>
+    </At>
+  );
+}
+
+/** Draws one step as an arrow to the right, and its compensation, if there was one, as an arrow back. */
+export function Step({ index, ...props }: Props) {
+  const { isForChild } = useSurroundings();
+  const { xOf, column } = layoutOf(props);
+  const { id, charges, hasRefused, isCompensated } = props.facts.stops[index]!;
+  const reach = column / 2 - 6;
+  const hue = charges > 0 ? "good" : hasRefused ? "bad" : "gray";
+  const [forward, back] = isForChild ? ["book", "undo"] : [`T${index + 1}`, `C${index + 1}`];
+  return (
+    <At x={xOf(index)} y={props.height - 0.8 * ROAD}>
+      <Arrow
+        from={[-reach, 0]}
+        to={[hue === "bad" ? reach - 8 : reach, 0]}
+        hue={hue}
+        width={charges > 0 ? 4 : 2}
+        isDashed={hue === "gray"}
+        isLost={hue === "bad"}
+        label={forward}
+      />
+      {isCompensated && (
+        <Arrow from={[reach, ROAD / 2]} to={[-reach, ROAD / 2]} hue="blue" width={4} label={back} />
+      )}
+      {id === PIVOT && <Pivot {...props} />}
+    </At>
+  );
+}
+
+/** Draws the point of no return, from the road up to a sign. */
+function Pivot(props: PictureProps<Agency>) {
+  const { column, roof, isNarrow } = layoutOf(props);
+  const top = roof - props.height + 0.8 * ROAD - 8;
+  return (
+    <At x={-column / 2}>
+      <path
+        d={`M0 ${0.7 * ROAD} V${top}`}
+        strokeWidth={4}
+        strokeDasharray="9 7"
+        style={{ stroke: color("purple") }}
+      />
+      <Chip
+        x={column - 4}
+        y={top - 6}
+        anchor="end"
+        text={isNarrow ? "no refunds" : "Pivot: no refunds"}
+        hue="purple"
+        look="solid"
+        size={isNarrow ? 13 : 15}
+      />
+    </At>
+  );
+}

@@ -1,0 +1,117 @@
+/** A sequence diagram in which a cancellation can overtake the booking that it cancels. */
+import type { Letter, Race } from "../../../protocols/saga/diagrams.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  FAINT,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Booking } from "./parts/Bookings.tsx";
+
+/** How much time the diagram covers, in µs. */
+const SPAN = 2_000_000;
+/** A lost message is drawn this far, so that its label fits. */
+const LOST_AT = 0.3;
+
+function placesOf({ facts, width, height, time }: PictureProps<Race>) {
+  const isNarrow = width < 500;
+  const left = isNarrow ? 80 : 160;
+  const start = facts.letters[0]?.sent ?? time;
+  return {
+    isNarrow,
+    left,
+    top: 0.18 * height,
+    bottom: 0.76 * height,
+    xOf: (at: number) => left + (width - left - 30) * Math.max(0, Math.min(1, (at - start) / SPAN)),
+  };
+}
+
+function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: Letter }) {
+  const { xOf, top, bottom } = placesOf(props);
+  const { id, type, sent, ended, isLost } = letter;
+  const isRequest = type === "Book" || type === "Cancel";
+  const [from, to] = isRequest ? [top, bottom] : [bottom, top];
+  const flown = props.messages.find((message) => message.id === id)?.progress ?? 0;
+  const share = isLost ? LOST_AT : ended === null ? flown : 1;
+  const hue = isLost ? "gray" : type.startsWith("Book") ? "orange" : "blue";
+  return (
+    <>
+      {share > 0.05 && (
+        <Arrow
+          from={[xOf(sent), from]}
+          to={[xOf(ended ?? props.time), from + share * (to - from)]}
+          hue={hue}
+          width={isRequest && !isLost ? 5 : 2}
+          isLost={isLost}
+          isDashed={!isRequest}
+        />
+      )}
+      {isRequest && (
+        <Chip
+          x={xOf(sent)}
+          y={top - 20}
+          text={type.toLowerCase()}
+          hue={hue}
+          look={isLost ? "soft" : "solid"}
+          size={props.width < 500 ? 13 : 18}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Race>) {
+  const { facts, width, height } = props;
+  const { xOf, left, top, bottom, isNarrow } = placesOf(props);
+  const x = isNarrow ? 30 : 64;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      {[top, bottom].map((y) => (
+        <path
+          key={y}
+          d={`M${left - 18} ${y} H${width - 10}`}
+          strokeWidth={5}
+          style={{ stroke: FAINT }}
+        />
+      ))}
+      <Text x={width - 12} y={top + 16} anchor="end" text="time →" hue="gray" />
+      <Person id="o1" look={3} mood="neutral" x={x} y={top - 10} size={isNarrow ? 46 : 76} />
+      <Text x={x} y={top + (isNarrow ? 25 : 42)} text="o1" size={isNarrow ? 13 : 16} />
+      <At x={x} y={bottom + 20}>
+        <Booking index={1} guests={[]} scale={isNarrow ? 0.4 : 0.8} />
+        <Text y={14} text="hotel" size={isNarrow ? 13 : 16} />
+      </At>
+      {facts.letters.map((letter) => (
+        <Message key={letter.id} letter={letter} {...props} />
+      ))}
+      {facts.deeds.map(({ at, text }, i) => (
+        <At key={i} x={xOf(at)} y={bottom}>
+          <circle r={7} style={{ fill: color("ink") }} />
+          <Chip
+            y={isNarrow ? 24 + 24 * (i % 2) : 32}
+            text={text}
+            hue={text === "ignored" ? "good" : "blue"}
+            size={isNarrow ? 13 : 18}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { letters, deeds } }) =>
+    `Messages between o1 and hotel: ${letters.length}. At the hotel: ${deeds.map(({ text }) => text).join(", then ") || "nothing yet"}.`,
+  Picture,
+} satisfies Drawing<Race>;
