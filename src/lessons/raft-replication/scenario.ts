@@ -26,7 +26,6 @@ import {
   type Position,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { catchUp, check, copies, endings } from "../../protocols/raft/close-ups/replication.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { storedIsCommitted } from "../../protocols/raft/invariants/commits.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
@@ -51,6 +50,7 @@ import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selecto
 import { parameters, presetTexts, rules } from "./text.ts";
 import { figure7, figure8 } from "./figures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
+import { illustrations } from "./illustrations.ts";
 import { lostCommits } from "./lost-commits.ts";
 import { lab } from "./lab.ts";
 
@@ -178,7 +178,7 @@ const own = lesson({
     freshReads,
     storedIsCommitted,
   ],
-  metrics: [latencies("latency", readWriteSeries), lostCommits, copies, endings, check, catchUp],
+  metrics: [latencies("latency", readWriteSeries), lostCommits, ...illustrations],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
@@ -188,13 +188,11 @@ const own = lesson({
   childNames: {
     ...raftChildNames,
     book: "pick",
-    "Entries in each": "Lines in each call",
-    Messages: "Calls",
     read: "ask",
     index: "line",
+    "Each server’s log": "The team’s notebooks",
+    entries: "lines",
     term: "captain",
-    accepts: "yes",
-    rejects: "no",
     "log matching check": "check the line before",
     "Log matching check": "Check the line before",
   },

@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import type { Yard } from "./illustrations.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = (run: string, seconds: number) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), "trains") as Illustration<Yard>).facts;
+
+test("only a read that misses a confirmed booking misleads its client", () => {
+  expect(factsAt("1-no-restriction", 10).clients[0]).toMatchObject({
+    flewTo: "Rome",
+    state: "misled",
+  });
+  expect(factsAt("10-restriction", 10).clients[0]).toMatchObject({
+    flewTo: "Oslo",
+    state: "served",
+  });
+});
+
+test("the servers whose logs end later refuse the candidate", () => {
+  expect(factsAt("3-who-may-lead", 5.48).trains.map(({ vote }) => vote)).toEqual([
+    "no",
+    "no",
+    null,
+    null,
+    "yes",
+  ]);
+});
+
+test("Figure 8 has four leaders and runs without the commit rule", () => {
+  const { leaders, ruleOff } = factsAt("6-an-old-entry", 7.59);
+  expect(leaders.map(({ id }) => id)).toEqual(["n1", "n5", "n1", "n5"]);
+  expect(ruleOff).toBe("commit rule");
+});

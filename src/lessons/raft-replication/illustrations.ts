@@ -1,0 +1,119 @@
+/** Collects the facts for the pictures of the logs as trains, and of the two majorities that overlap. */
+import {
+  figureMetric,
+  ruleOn,
+  termAt,
+  type Illustration,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import type { RaftMessage } from "../../protocols/raft/messages.ts";
+import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
+import {
+  hubOf,
+  tourMetric,
+  tourServerOf,
+  type Groups,
+  type Tour,
+  type TourServer,
+} from "../../protocols/raft/tour.ts";
+
+export interface Train extends TourServer {
+  /** The leader's `matchIndex` and `nextIndex` for this server. Both are 0 without a leader. */
+  readonly matchIndex: number;
+  readonly nextIndex: number;
+  /** Its answer to the server that is asking for votes. */
+  readonly vote: "yes" | "no" | null;
+  /** Whether nothing that the hub sends can reach it. */
+  readonly isCutOff: boolean;
+  /** The entry that the new entries on their way to it must follow. */
+  readonly after: { readonly index: number; readonly term: number } | null;
+}
+
+export interface Yard extends Tour {
+  readonly trains: readonly Train[];
+  /** The newest leader or, without one, the server that is asking for votes. */
+  readonly hub: NodeId | null;
+  readonly ruleOff: string | null;
+  /** What the picture points out: the leader's count of copies, or the consistency check. */
+  readonly focus: "copies" | "check" | null;
+}
+
+const RULES = {
+  "log-up-to-date-vote": "election restriction",
+  "commit-own-term-only": "commit rule",
+  "empty-entry": "no-ops",
+};
+
+function voteOf(node: NodeState, hub: NodeState | undefined): Train["vote"] {
+  const candidate = hub && hub !== node && hub.stateName !== "leader" ? raftOf(hub) : null;
+  if (!candidate) return null;
+  if (candidate.granted.includes(node.spec.id)) return "yes";
+  return candidate.refused.includes(node.spec.id) ? "no" : null;
+}
+
+function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
+  const hub = hubOf(world);
+  const leader = hub?.stateName === "leader" ? raftOf(hub) : null;
+  const checks = new Map<number, Train["after"]>();
+  for (const packet of world.packets.values()) {
+    const message = packet.message as RaftMessage;
+    if (message.type === "AppendEntries" && message.entries.length > 0)
+      checks.set(packet.to, { index: message.prevLogIndex, term: message.prevLogTerm });
+  }
+  const trains = serversOf(world).map((node): Train => {
+    const link = hub && hub !== node ? world.network.link(hub.index, node.index) : null;
+    return {
+      ...tourServerOf(node),
+      matchIndex: leader?.matchIndex[node.spec.id] ?? 0,
+      nextIndex: leader?.nextIndex[node.spec.id] ?? 0,
+      vote: voteOf(node, hub),
+      isCutOff: link !== null && (link.cut || link.conditions.loss >= 1),
+      after: checks.get(node.index) ?? null,
+    };
+  });
+  const running = serversOf(world).map(raftOf).find(Boolean);
+  const ruleOff = Object.entries(RULES).find(([rule]) => running && !ruleOn(running, rule));
+  return { ...tour, trains, hub: hub?.spec.id ?? null, ruleOff: ruleOff?.[1] ?? null, focus };
+}
+
+function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]) {
+  return tourMetric(id, (world, tour): Illustration<Yard> => {
+    const yard = yardOf(world, tour, focus);
+    return {
+      type: "illustration",
+      name: "raft-replication/trains",
+      title: "Each server’s log",
+      facts: { ...yard, trains: yard.trains.filter((train) => only?.includes(train.id) ?? true) },
+    };
+  });
+}
+
+/** Compares the servers that store the hub's last write with those that voted for it. */
+const overlap = figureMetric("overlap", (world): Illustration<Groups> | null => {
+  const [hub, servers] = [hubOf(world), serversOf(world)];
+  const write = hub && tourServerOf(hub).log.findLast(({ isWrite }) => isWrite);
+  if (!hub || !write) return null;
+  const holders = servers.filter((node) => termAt(logIn(node), write.index) === write.term);
+  return {
+    type: "illustration",
+    name: "raft-replication/overlap",
+    title: "Two majorities always overlap",
+    facts: {
+      servers: servers.map(({ spec }) => spec.id),
+      groups: [
+        { label: `stored ${write.text}`, members: holders.map(({ spec }) => spec.id) },
+        { label: `voted for ${hub.spec.id}`, members: raftOf(hub)!.granted },
+      ],
+    },
+  };
+});
+
+export const illustrations = [
+  trainsMetric("trains", null),
+  trainsMetric("copies", "copies"),
+  trainsMetric("check", "check"),
+  trainsMetric("two-trains", null, ["n1", "n4"]),
+  overlap,
+];

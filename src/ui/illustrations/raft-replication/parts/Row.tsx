@@ -1,0 +1,188 @@
+/** One server's track: its train, what the leader knows about it, and the message that is on it. */
+import type { Train, Yard } from "../../../../lessons/raft-replication/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Mark,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Traveler,
+} from "../../kit/index.ts";
+import { Car, Engine, Track } from "./Stock.tsx";
+import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
+
+export interface Layout {
+  readonly isWide: boolean;
+  readonly engine: number;
+  /** The distance between two cars, and a car's height. */
+  readonly pitch: number;
+  readonly car: number;
+  /** The first index in view. */
+  readonly first: number;
+  /** The x coordinate of the line that connects the tracks. */
+  readonly trunk: number;
+  /** Returns the x coordinate of the middle of an index's column. */
+  xOf(this: void, index: number): number;
+}
+
+/** Returns the x coordinate just behind a train's last car. */
+export const tailOf = ({ log }: Train, { xOf, pitch, first }: Layout): number =>
+  xOf(log.at(-1)?.index ?? first - 1) + pitch / 2;
+
+interface RowProps {
+  readonly train: Train;
+  readonly yard: Yard;
+  readonly layout: Layout;
+  readonly message: Traveler | undefined;
+  /** The indexes whose copies the leader is counting. */
+  readonly counted: readonly number[];
+  readonly deciding: string | null;
+}
+
+/** Draws the message on a track or, without one, the server's vote or the reason for its silence. */
+function Signal({ train, yard, layout, message, deciding }: RowProps) {
+  const { measure, isForChild } = useSurroundings();
+  const { isWide, trunk } = layout;
+  const size = isWide ? 14 : 13;
+  if (message && !train.isCutOff) {
+    const label =
+      isWide && (!isForChild || message.label.startsWith("copy"))
+        ? message.label
+        : wordFor(message);
+    const after =
+      yard.focus === "check" && isWide && !isForChild && !isReply(message) && train.after;
+    const text = after ? `${label}\nafter ${after.index} · t${after.term}` : label;
+    const half = Math.max(...text.split("\n").map((line) => measure(line, size))) / 2 + 6;
+    const far = trunk - half - 3;
+    const near = Math.min(far, tailOf(train, layout) + half + 16);
+    const share = isReply(message) ? message.progress : 1 - message.progress;
+    return (
+      <Chip
+        key={message.id}
+        x={near + (far - near) * share}
+        text={text}
+        hue={hueOfMessage(message)}
+        look="solid"
+        size={size}
+      />
+    );
+  }
+  const place = { x: trunk - 6, anchor: "end", size } as const;
+  if (train.role === "down") return <Chip {...place} text="down" />;
+  if (deciding !== null) return null;
+  if (train.isCutOff)
+    return (
+      <Chip
+        {...place}
+        text={isWide ? `cut off from ${yard.hub}` : "cut off"}
+        hue="bad"
+        look="open"
+      />
+    );
+  if (train.vote)
+    return (
+      <Chip
+        {...place}
+        text={train.vote}
+        hue={train.vote === "yes" ? "good" : "bad"}
+        size={isWide ? 18 : 13}
+      />
+    );
+  return (
+    train.role === "asking" && (
+      <Chip {...place} text={isWide ? "wants votes" : "asks"} hue="purple" />
+    )
+  );
+}
+
+/** Draws a track. The origin is at its left end, level with the middle of the cars. */
+export function Row(props: RowProps) {
+  const { train, yard, layout, counted, deciding } = props;
+  const { isForChild, you } = useSurroundings();
+  const { isWide, engine, pitch, car, first, trunk, xOf } = layout;
+  const hub = yard.trains.find(({ id }) => id === yard.hub);
+  const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
+  const isUnknown = deciding !== null && deciding !== train.id;
+  const width = pitch - (isWide ? 7 : 3);
+  const isChecking = yard.focus === "check" && deciding === null;
+  const checked =
+    isChecking &&
+    (train === leader ? yard.trains.find(({ after, role }) => after && role !== "down") : train)
+      ?.after;
+  const compared = hub?.role === "asking" && train.log.at(-1);
+  const framed = train.role !== "down" && !isUnknown && (checked || compared);
+  const isBehind =
+    leader &&
+    train !== leader &&
+    train.role !== "down" &&
+    train.matchIndex < (leader.log.at(-1)?.index ?? 0);
+  return (
+    <>
+      <Track width={trunk} height={car} />
+      <At x={engine / 2 + 6}>
+        <Engine server={train} width={engine} height={car} />
+      </At>
+      {isUnknown && <Text x={xOf(first + 1)} text="log unknown" hue="gray" />}
+      {!isUnknown &&
+        train.log
+          .filter(({ index }) => index >= first)
+          .map((entry) => {
+            const { index, term } = entry;
+            const rival = leader?.log.find((one) => one.index === index);
+            const drawn = (
+              <Car
+                entry={entry}
+                width={width}
+                height={car}
+                isCommitted={index <= train.commitIndex}
+                conflicts={rival !== undefined && rival.term !== term}
+              />
+            );
+            return (
+              <At key={index} x={xOf(index)} opacity={train.role === "down" ? 0.65 : 1}>
+                {you === train.id ? (
+                  <Clickable
+                    subject={{ type: "choice", label: `Entry ${index}` }}
+                    x={-pitch / 2}
+                    y={-car / 2 - 5}
+                    width={pitch}
+                    height={car + 14}
+                  >
+                    {drawn}
+                  </Clickable>
+                ) : (
+                  drawn
+                )}
+                {counted.includes(index) && (train === leader || train.matchIndex >= index) && (
+                  <Mark kind="check" x={width / 2 - 2} y={-car / 2} size={isWide ? 19 : 13} />
+                )}
+              </At>
+            );
+          })}
+      {framed && (
+        <rect
+          x={xOf(framed.index) - pitch / 2}
+          y={-car / 2 - 4}
+          width={pitch}
+          height={car + 11}
+          rx={8}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: color("purple") }}
+        />
+      )}
+      {isChecking && isBehind && !isForChild && (
+        <At x={xOf(train.nextIndex)} y={-car / 2}>
+          <path
+            d="M-8 -10 h16 l-8 12 Z"
+            strokeWidth={1.5}
+            style={{ fill: color("ink"), stroke: SURFACE }}
+          />
+        </At>
+      )}
+      <Signal {...props} />
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+/** The rolling stock: a locomotive for a server, and a car for each entry. In the child's story, they're a notebook. */
+import type { TourEntry, TourServer } from "../../../../protocols/raft/tour.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
+
+interface Box {
+  readonly width: number;
+  readonly height: number;
+}
+
+function Wheels({ xs, y, r }: { xs: readonly number[]; y: number; r: number }) {
+  return xs.map((x) => (
+    <circle
+      key={x}
+      cx={x}
+      cy={y}
+      r={r}
+      strokeWidth={2}
+      style={{ fill: SCENERY.metal, stroke: EDGE }}
+    />
+  ));
+}
+
+/** Draws a server, with its name on the cab and its term on the boiler. */
+export function Engine({
+  server: { id, role, term },
+  width,
+  height,
+}: Box & { server: TourServer }) {
+  const { isForChild, you } = useSurroundings();
+  const [right, low, hue] = [width / 2, height / 2, ROLE_HUES[role]];
+  const isWide = width > 80;
+  const cab = isWide ? 34 : 22;
+  const crownX = isForChild ? (isWide ? 20 - right : 0) : right - cab / 2;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-right - 3}
+      y={-low - 4}
+      width={width + 6}
+      height={height + 11}
+    >
+      {isForChild ? (
+        <>
+          <Head
+            id={id}
+            x={crownX}
+            mood={role === "down" ? "asleep" : "happy"}
+            size={0.85 * height}
+          />
+          {isWide && <Text x={22} text={id} hue={hue} size={15} />}
+        </>
+      ) : (
+        <>
+          <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(hue, 0.45) }}>
+            {isWide && (
+              <path
+                d={`M${16 - right} 0 l-4 ${-low} h16 l-4 ${low} M${6 - right} ${low - 10} l-9 13 h18`}
+              />
+            )}
+            <rect
+              x={-right + 2}
+              y={8 - low}
+              width={width - 6}
+              height={height - 10}
+              rx={isWide ? 12 : 7}
+              style={{ fill: tint(hue, 0.2) }}
+            />
+            <rect x={right - cab} y={-low} width={cab} height={height - 2} rx={4} />
+          </g>
+          <Wheels xs={[-0.28 * width, 0, 0.3 * width]} y={low} r={isWide ? 6 : 4} />
+          <Text x={crownX} y={-1} text={id} size={isWide ? 22 : 16} />
+          <Text x={1 - cab / 2} y={2} text={isWide ? `term ${term}` : `t${term}`} size={13} />
+        </>
+      )}
+      {role === "leader" && <Crown x={crownX} y={-low - 5} size={isWide ? 28 : 20} />}
+      {role === "down" && !isForChild && <Mark kind="cross" x={right - 2} y={-low} size={17} />}
+      {you === id && (
+        <Chip x={-cab / 2} y={-low - 8} text="You" hue="blue" look="solid" size={13} />
+      )}
+    </Clickable>
+  );
+}
+
+interface CarProps extends Box {
+  readonly entry: TourEntry;
+  readonly isCommitted: boolean;
+  /** Whether the newest leader has a different entry at this index. */
+  readonly conflicts: boolean;
+}
+
+/** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
+export function Car({ entry: { term, text }, isCommitted, conflicts, width, height }: CarProps) {
+  const { isForChild } = useSurroundings();
+  const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
+  const ink = isCommitted ? SURFACE : "var(--ink)";
+  const isWide = width > 50;
+  return (
+    <>
+      {!isForChild && (
+        <path d={`M${-right} ${low - 7} h-7`} strokeWidth={3} style={{ stroke: EDGE }} />
+      )}
+      <rect
+        x={-right}
+        y={-low}
+        width={width}
+        height={height}
+        rx={5}
+        strokeWidth={conflicts ? 3.5 : 2}
+        strokeDasharray={isCommitted ? undefined : "5 4"}
+        style={{
+          fill: isCommitted ? shade(hue) : tint(hue, 0.2),
+          stroke: conflicts ? color("bad") : shade(hue),
+        }}
+      />
+      {!isForChild && (
+        <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 1} r={isWide ? 5 : 3.5} />
+      )}
+      <At y={isForChild ? 0 : isWide ? -8 : -7.5}>
+        <Text text={text} size={isWide ? 16 : 13} fill={ink} />
+      </At>
+      {!isForChild && (
+        <Text y={isWide ? 9 : 7.5} text={`t${term}`} size={13} weight={500} fill={ink} />
+      )}
+    </>
+  );
+}
+
+/** Draws a track from x = 0, or a page with a spiral binding. The origin is level with the middle of the cars. */
+export function Track({ width, height }: Box) {
+  const low = height / 2;
+  if (useSurroundings().isForChild)
+    return (
+      <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+        <rect
+          x={2}
+          y={-low - 5}
+          width={width - 2}
+          height={height + 10}
+          rx={6}
+          style={{ fill: SCENERY.paper }}
+        />
+        <path
+          d={`M2 ${-low} v${height}`}
+          strokeWidth={9}
+          strokeLinecap="butt"
+          strokeDasharray="2 6"
+        />
+      </g>
+    );
+  return (
+    <>
+      <path
+        d={`M0 ${low + 9} H${width}`}
+        strokeWidth={5}
+        strokeLinecap="butt"
+        strokeDasharray="7 9"
+        style={{ stroke: SCENERY.wood }}
+      />
+      <path d={`M0 ${low + 6} H${width}`} strokeWidth={2.5} style={{ stroke: SCENERY.metal }} />
+    </>
+  );
+}
