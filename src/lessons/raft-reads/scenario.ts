@@ -27,7 +27,6 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { checklist, logs } from "../../protocols/raft/close-ups/reads.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import {
@@ -43,12 +42,13 @@ import {
 import { raftServer } from "../../protocols/raft/machine.ts";
 import { withProgressCheck } from "../../protocols/raft/progress.ts";
 import type { RaftConfig } from "../../protocols/raft/state.ts";
-import { clockSpeeds, leases } from "../../protocols/raft/lease-figure.ts";
+import { leases } from "../../protocols/raft/lease-figure.ts";
 import { storeRenderer } from "../../protocols/raft/postcard-view.ts";
 import { raftLegend } from "../../protocols/raft/view.ts";
 import { leaderOf, serversUp, valuesPresent } from "../../protocols/raft/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
+import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 
 /** A clock can run fast or slow by up to this fraction. */
@@ -144,14 +144,7 @@ const own = lesson({
     ),
     electionSafety,
   ],
-  metrics: [
-    latencies("latency", readWriteSeries),
-    staleReads,
-    leases,
-    checklist,
-    clockSpeeds,
-    logs,
-  ],
+  metrics: [latencies("latency", readWriteSeries), staleReads, leases, ...illustrations],
   operations: dataOperations,
   keys: ["x"],
   timers: raftTimers,
@@ -159,17 +152,14 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
-    "emblem airplane-departure": "soccer-ball",
-    "answers a read": "answers",
-    "Read index": "Sure up to",
     "emblem guitar": "soccer-ball",
     "emblem drum": "megaphone",
     "Lease and promises": "Egg timers",
     lease: "answers",
     overlap: "two captains",
     "no lease": "has to ask",
-    "won’t vote": "no new captain",
-    "each clock runs": "each egg timer ticks",
+    "won’t vote": "promise",
+    "can vote": "Ding!",
     "clock at": "timer speed",
     "Read mode": "Who answers",
     ReadIndex: "Ask first",

@@ -1,10 +1,8 @@
-/** Figures of the lease that lets a leader answer a read alone, and of the clocks that measure it. */
+/** Charts the lease that lets a leader answer a read alone, and the promises behind it. */
 import {
-  figureMetric,
   readMonotonic,
   SECOND,
   TRUE_RATE,
-  type Card,
   type Clock,
   type Micros,
   type NodeId,
@@ -101,20 +99,6 @@ export const leases: VisualMetric<Readonly<Record<NodeId, Past>>> = {
     return { type: "times", title: "Lease and promises", from, to, lines };
   },
 };
-
-/** Shows how fast each server's clock runs. */
-export const clockSpeeds = figureMetric("clock-speeds", (world) => {
-  const cards = serversOf(world).map((node): Card => {
-    const percent = percentOf(node.clock);
-    return {
-      title: node.spec.id,
-      value: `${percent}%`,
-      emblem: percent < 100 ? "snail" : "alarm-clock",
-      ...(percent !== 100 && { severity: "warning", stamp: percent < 100 ? "slow" : "fast" }),
-    };
-  });
-  return { type: "cards", title: "How fast each clock runs", rows: [{ cards }] };
-});
 
 const percentOf = ({ rate }: Clock) => Math.round((100 * rate) / TRUE_RATE);
 

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import type { Airport } from "./illustrations.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = (run: string, seconds: number) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), "airport") as Illustration<Airport>).facts;
+
+test("a leader answers once a majority confirms it, and a deposed one keeps waiting", () => {
+  expect(factsAt("3-do-i-still-lead", 4.436).desks[0]!.check).toEqual({
+    readIndex: 3,
+    backers: ["n1", "n3"],
+  });
+  expect(factsAt("4-no-answer", 7.865).desks[0]!.check?.backers).toEqual(["n1"]);
+});
+
+test("a new leader has no read index until its no-op is committed", () => {
+  expect(factsAt("5-a-new-leader", 7.9).desks[1]).toMatchObject({
+    city: "Rome",
+    check: { readIndex: null },
+  });
+});
+
+test("a slow clock stretches the lease", () => {
+  const { timer, speed } = factsAt("7-a-slow-clock", 7.6).desks[0]!;
+  expect(speed).toBe(70);
+  expect(timer!.length / 1e6).toBeCloseTo(4.3, 1);
+});

@@ -1,0 +1,107 @@
+/** Collects the facts for the picture of the airport, and for the worst case of clock drift. */
+import {
+  figureMetric,
+  formatValue,
+  readMonotonic,
+  TRUE_RATE,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type NodeState,
+} from "#sdk";
+import { leaseEnd, leaseLength } from "../../protocols/raft/reads.ts";
+import { raftOf, serversOf } from "../../protocols/raft/selectors.ts";
+import { readsOf, type RaftContext } from "../../protocols/raft/state.ts";
+import { tourMetric, tourServerOf, type Tour, type TourServer } from "../../protocols/raft/tour.ts";
+
+export interface Desk extends TourServer {
+  /** The city that a local read would return. */
+  readonly city: string | null;
+  /** A leader's checks for the read that it's holding, or has just answered. */
+  readonly check: { readonly readIndex: number | null; readonly backers: readonly NodeId[] } | null;
+  /** Its lease or promise, with the end and the length in true time. */
+  readonly timer: { readonly ends: Micros; readonly length: Micros } | null;
+  /** The speed of its clock, in percent. */
+  readonly speed: number;
+}
+
+export interface Airport extends Tour {
+  readonly desks: readonly Desk[];
+  readonly usesLeases: boolean;
+}
+
+function checkOf({ id, reads, served, answeredRound }: RaftContext): Desk["check"] {
+  const read = reads[0] ?? served[0];
+  if (!read) return null;
+  // A read is answered as soon as a majority has replied to its round, so that round is the latest one with a reply.
+  const round = reads[0]?.round ?? Math.max(...Object.values(answeredRound));
+  const others = Object.keys(answeredRound).filter(
+    (peer) => peer !== id && answeredRound[peer]! >= round,
+  );
+  return { readIndex: read.readIndex, backers: [id, ...others] };
+}
+
+function timerOf({ clock, stateName }: NodeState, raft: RaftContext, now: Micros): Desk["timer"] {
+  const promise = raft.config.electionLow;
+  const isLeader = stateName === "leader";
+  const end = isLeader ? leaseEnd(raft) : raft.lastHeard === null ? null : raft.lastHeard + promise;
+  if (end === null) return null;
+  const inTrueTime = (span: Micros) => Math.round((span * TRUE_RATE) / clock.rate);
+  return {
+    ends: now + inTrueTime(end - readMonotonic(clock, now)),
+    length: inTrueTime(isLeader ? leaseLength(raft) : promise),
+  };
+}
+
+/** The picture has room for the lesson's three servers. */
+const DESKS = 3;
+
+const airport = tourMetric("airport", (world, tour): Illustration<Airport> => {
+  const servers = serversOf(world).slice(0, DESKS);
+  const usesLeases = servers.map(raftOf).some((raft) => raft && readsOf(raft) === "lease");
+  const desks = servers.map((node): Desk => {
+    const raft = raftOf(node);
+    const city = raft?.machine.store["x"];
+    return {
+      ...tourServerOf(node),
+      city: city === undefined ? null : formatValue(city),
+      check: raft && node.stateName === "leader" ? checkOf(raft) : null,
+      timer: raft && usesLeases ? timerOf(node, raft, world.time) : null,
+      speed: Math.round((100 * node.clock.rate) / TRUE_RATE),
+    };
+  });
+  return {
+    type: "illustration",
+    name: "raft-reads/airport",
+    title: "Where’s the show?",
+    facts: { ...tour, desks, usesLeases },
+  };
+});
+
+/** The lengths of a promise and a lease on their own clocks, and the extreme speeds that a clock can have. */
+export interface Margin {
+  readonly promise: Micros;
+  readonly lease: Micros;
+  readonly slowest: number;
+  readonly fastest: number;
+}
+
+const margin = figureMetric("margin", (world): Illustration<Margin> | null => {
+  const raft = serversOf(world).map(raftOf).find(Boolean);
+  if (!raft) return null;
+  const { electionLow, driftBound = 1 } = raft.config;
+  const drift = (driftBound - 1) / (driftBound + 1);
+  return {
+    type: "illustration",
+    name: "raft-reads/margin",
+    title: "What if both clocks are as wrong as they can be?",
+    facts: {
+      promise: electionLow,
+      lease: leaseLength(raft),
+      slowest: 1 - drift,
+      fastest: 1 + drift,
+    },
+  };
+});
+
+export const illustrations = [airport, margin];

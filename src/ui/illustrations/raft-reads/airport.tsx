@@ -1,0 +1,328 @@
+/** Draws an airport with three departure boards. Its window shows where the show is, and where each traveler lands. */
+import type { Airport, Desk } from "../../../lessons/raft-reads/illustrations.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Link,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
+import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
+import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
+
+interface Plan {
+  readonly window: number;
+  readonly board: Point;
+  readonly person: number;
+  /** The places of the boards, of the props beside them, and of the clients. */
+  readonly desks: readonly Point[];
+  readonly props: readonly Point[];
+  readonly clients: readonly Point[];
+  /** The wall that cuts off each board. */
+  readonly walls: readonly string[];
+  /** The ends of the links between the boards, and from each client to each board. */
+  readonly links: Readonly<Record<string, readonly [Point, Point]>>;
+}
+
+const WIDE: Plan = {
+  window: 100,
+  board: [164, 122],
+  person: 84,
+  desks: [
+    [215, 186],
+    [505, 186],
+    [360, 376],
+  ],
+  props: [
+    [67, 180],
+    [653, 180],
+    [515, 385],
+  ],
+  clients: [
+    [56, 392],
+    [664, 392],
+  ],
+  walls: [
+    "M360 108 V262 L222 322 V444",
+    "M360 108 V262 L590 312 L714 290",
+    "M232 444 V322 L290 284 H714",
+  ],
+  links: {
+    "n1 n2": [
+      [299, 176],
+      [421, 176],
+    ],
+    "n1 n3": [
+      [286, 250],
+      [334, 313],
+    ],
+    "n2 n3": [
+      [434, 250],
+      [386, 313],
+    ],
+    "c1 n1": [
+      [96, 376],
+      [180, 258],
+    ],
+    "c1 n2": [
+      [98, 384],
+      [422, 240],
+    ],
+    "c1 n3": [
+      [98, 404],
+      [276, 404],
+    ],
+    "c2 n1": [
+      [622, 376],
+      [298, 240],
+    ],
+    "c2 n2": [
+      [624, 376],
+      [540, 258],
+    ],
+    "c2 n3": [
+      [622, 404],
+      [444, 404],
+    ],
+  },
+};
+
+const NARROW: Plan = {
+  window: 64,
+  board: [112, 84],
+  person: 50,
+  desks: [
+    [62, 128],
+    [308, 128],
+    [185, 278],
+  ],
+  props: [
+    [58, 198],
+    [312, 198],
+    [185, 198],
+  ],
+  clients: [
+    [26, 296],
+    [344, 296],
+  ],
+  walls: [
+    "M185 70 V176 L116 226 V326",
+    "M185 70 V176 L254 222 H366",
+    "M118 326 V222 L150 190 H220 L252 222 H366",
+  ],
+  links: {
+    "n1 n2": [
+      [120, 112],
+      [250, 112],
+    ],
+    "n1 n3": [
+      [120, 156],
+      [160, 234],
+    ],
+    "n2 n3": [
+      [250, 156],
+      [210, 234],
+    ],
+    "c1 n1": [
+      [52, 290],
+      [106, 174],
+    ],
+    "c1 n2": [
+      [52, 296],
+      [250, 140],
+    ],
+    "c1 n3": [
+      [52, 308],
+      [127, 308],
+    ],
+    "c2 n1": [
+      [318, 296],
+      [120, 140],
+    ],
+    "c2 n2": [
+      [318, 290],
+      [264, 174],
+    ],
+    "c2 n3": [
+      [318, 308],
+      [243, 308],
+    ],
+  },
+};
+
+/** Draws the links. A client's link appears only while it matters: with its latest message, or as a move. */
+function Links({
+  plan,
+  facts,
+  messages,
+  deciding,
+}: { plan: Plan } & Pick<PictureProps<Airport>, "facts" | "messages" | "deciding">) {
+  const { actionOn, isCut, isForChild } = useSurroundings();
+  const isClient = (id: string) => facts.clients.some((client) => client.id === id);
+  const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
+  const isBrief = plan === NARROW || isForChild;
+  // The clients' links come first, so that those between the servers are on top.
+  return Object.entries(plan.links)
+    .toSorted(([x], [y]) => x.localeCompare(y))
+    .map(([pair, [from, to]]) => {
+      const [a, b] = pair.split(" ") as [string, string];
+      if (deciding !== null && a !== deciding && b !== deciding) return null;
+      const shown = isClient(a)
+        ? messages
+            .filter((one) => isOn(one, a))
+            .slice(-1)
+            .filter((one) => isOn(one, b) && one.fate !== "lost")
+        : messages
+            .filter((one) => one.fate === "flying" && isOn(one, a) && isOn(one, b))
+            .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
+            .slice(-1)
+            .map((one) => ({
+              ...one,
+              label: isBrief ? wordFor(one) : one.label.replace("from term", "term"),
+            }));
+      const isMove = actionOn({ type: "link", from: a, to: b }) !== null;
+      if (
+        isClient(a) &&
+        shown.length === 0 &&
+        !(isMove && isCut(a, b) && a === facts.clients[0]!.id)
+      )
+        return null;
+      if (deciding !== null && (shown.length === 0 || isCut(a, b))) return null;
+      return (
+        <Link
+          key={pair}
+          a={a}
+          b={b}
+          from={from}
+          to={to}
+          messages={shown}
+          hasLabel={!isClient(a) && !isMove && !isCut(a, b)}
+        />
+      );
+    });
+}
+
+/** Draws a brick wall along a path. */
+function Wall({ path }: { path: string }) {
+  return (
+    <g strokeLinecap="butt" style={{ fill: "none" }}>
+      <path d={path} strokeWidth={13} opacity={0.3} style={{ stroke: color("bad") }} />
+      <path
+        d={path}
+        strokeWidth={9}
+        strokeDasharray="15 3"
+        opacity={0.55}
+        style={{ stroke: color("bad") }}
+      />
+    </g>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
+  const { isCut, isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const plan = isWide ? WIDE : NARROW;
+  const ids = facts.desks.map(({ id }) => id);
+  const isAlone = (id: string) =>
+    facts.clients.some((client) => isCut(client.id, id)) &&
+    ids.every((other) => other === id || isCut(id, other));
+  const floor = 0.57 * height;
+  const propOf = (desk: Desk) => {
+    if (deciding !== null || desk.role === "down") return null;
+    if (facts.usesLeases) return <Hourglass desk={desk} time={time} isWide={isWide} />;
+    return desk.check && <Checklist check={desk.check} ids={ids} isWide={isWide} />;
+  };
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={6}
+        opacity={0.6}
+        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+      />
+      <Skyline
+        tour={facts}
+        width={width}
+        height={plan.window}
+        from={isWide ? 150 : 110}
+        isHidden={deciding !== null}
+      />
+      {!isForChild && (
+        <path
+          d={`M0 ${plan.window} H${width}`}
+          strokeWidth={4}
+          strokeLinecap="butt"
+          style={{ stroke: EDGE }}
+        />
+      )}
+      {facts.clients.every(({ state }) => state !== "misled") && (
+        <Emblem
+          name={isForChild ? "minibus" : "airplane-departure"}
+          x={0.14 * width}
+          y={0.62 * plan.window}
+          size={0.6 * plan.window}
+        />
+      )}
+      {deciding === null &&
+        ids.map((id, i) => isAlone(id) && <Wall key={id} path={plan.walls[i]!} />)}
+      {facts.desks.map((desk, i) => (
+        <At key={desk.id} x={plan.desks[i]![0]} y={plan.desks[i]![1]}>
+          <Board
+            desk={desk}
+            width={plan.board[0]}
+            height={plan.board[1]}
+            isUnknown={deciding !== null && deciding !== desk.id}
+          />
+        </At>
+      ))}
+      <Links plan={plan} facts={facts} messages={messages} deciding={deciding} />
+      {facts.desks.map((desk, i) => (
+        <At key={desk.id} x={plan.props[i]![0]} y={plan.props[i]![1]}>
+          {propOf(desk)}
+        </At>
+      ))}
+      {facts.clients.map((client, i) => (
+        <Bandmate
+          key={client.id}
+          client={
+            deciding === null || client.state === "waiting"
+              ? client
+              : { ...client, says: null, state: "idle" }
+          }
+          x={plan.clients[i]![0]}
+          y={plan.clients[i]![1]}
+          size={plan.person}
+          side="above"
+          shift={(i === 0 ? 1 : -1) * (isWide ? 4 : 26)}
+        />
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.desks
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(
+        ({ id, role, term, city, log }) =>
+          `${id} (${role}, term ${term}) shows ${city ?? "nothing"}, and its log ends in ${log.at(-1)?.text ?? "nothing"}.`,
+      )
+      .concat(deciding === null ? describeTour(facts) : [])
+      .join(" "),
+  Picture,
+} satisfies Drawing<Airport>;

@@ -1,0 +1,247 @@
+/** A server as a departure board, and the things that stand beside it. */
+import type { Desk } from "../../../../lessons/raft-reads/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  SHADOW,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
+
+const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
+
+interface BoardProps {
+  readonly desk: Desk;
+  readonly width: number;
+  readonly height: number;
+  /** Hides everything but the name, from a learner who plays another server. */
+  readonly isUnknown: boolean;
+}
+
+/** Draws the end of a log as a row of tickets, each in its term's color. */
+function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "desk" | "width">) {
+  const { isForChild, you } = useSurroundings();
+  const isWide = width > 150;
+  const shown = log.slice(isWide ? -3 : -2);
+  const pitch = (width - 6) / (isWide ? 3 : 2);
+  return shown.map(({ index, term, text }, i) => {
+    const ticket = (
+      <Chip
+        text={text}
+        width={pitch - 4}
+        hue={hueOf(term)}
+        look={index <= commitIndex ? "solid" : "open"}
+        size={13}
+      />
+    );
+    return (
+      <At key={index} x={3 - width / 2 + (i + 0.5) * pitch}>
+        {you === id ? (
+          <Clickable
+            subject={{ type: "choice", label: text }}
+            x={-pitch / 2}
+            y={-16}
+            width={pitch}
+            height={32}
+          >
+            {ticket}
+          </Clickable>
+        ) : (
+          ticket
+        )}
+        {isWide && !isForChild && (
+          <Text y={21} text={`#${index} t${term}`} size={13} weight={500} />
+        )}
+      </At>
+    );
+  });
+}
+
+/** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
+export function Board({ desk, width, height, isUnknown }: BoardProps) {
+  const { isForChild, you } = useSurroundings();
+  const { id, term, city } = desk;
+  const role = isUnknown ? "follower" : desk.role;
+  const hue = isUnknown ? "gray" : ROLE_HUES[role];
+  const isWide = width > 150;
+  const [right, low] = [width / 2, height / 2];
+  const [header, screen] = isWide ? [26, 48] : [22, 32];
+  const middle = header + screen / 2 - low;
+  const isLit = !isUnknown && role !== "down" && city !== null;
+  return (
+    <>
+      <ellipse cy={low + 9} rx={0.45 * width} ry={4} style={{ fill: SHADOW }} />
+      <path
+        d={`M${-0.6 * right} ${low} v8 m-9 0 h18 M${0.6 * right} ${low} v8 m-9 0 h18`}
+        strokeWidth={4}
+        style={{ stroke: EDGE }}
+      />
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-right - 5}
+        y={-low - 5}
+        width={width + 10}
+        height={height + 10}
+      >
+        <g strokeWidth={2} style={{ stroke: EDGE }}>
+          <rect
+            x={-right}
+            y={-low}
+            width={width}
+            height={height}
+            rx={9}
+            style={{ fill: tint(hue, 0.26) }}
+          />
+          <rect
+            x={6 - right}
+            y={header - low}
+            width={width - 12}
+            height={screen}
+            rx={5}
+            style={{ fill: isLit ? SURFACE : SCENERY.stone }}
+          />
+        </g>
+        {isForChild && (
+          <Head
+            id={id}
+            mood={role === "down" ? "asleep" : "happy"}
+            x={18 - right}
+            y={4 - low}
+            size={isWide ? 38 : 28}
+          />
+        )}
+        <Text
+          x={isForChild ? 0 : 18 - right}
+          y={header / 2 - low}
+          text={id}
+          size={isWide ? 19 : 15}
+        />
+        {!isUnknown && !isForChild && (
+          <Text
+            x={right - 8}
+            y={header / 2 - low}
+            anchor="end"
+            text={`term ${term}`}
+            size={isWide ? 14 : 13}
+          />
+        )}
+        {isLit && <Landmark city={city} x={-0.56 * right} y={middle} size={screen - 10} />}
+        <Text
+          x={isLit ? 0.24 * right : 0}
+          y={middle}
+          text={isLit ? city : role === "down" ? "down" : "?"}
+          size={isWide ? 27 : 19}
+          hue={isLit ? undefined : "gray"}
+        />
+      </Clickable>
+      {!isUnknown && (
+        <At y={header + screen + 15 - low} opacity={role === "down" ? 0.6 : 1}>
+          <Tickets desk={desk} width={width} />
+        </At>
+      )}
+      {role === "leader" && <Crown y={-low - 9} size={isWide ? 36 : 26} />}
+      {role === "down" && <Mark kind="cross" x={right} y={-low} />}
+      {you === id && <Chip x={-right} y={-low - 8} text="You" hue="blue" look="solid" size={13} />}
+    </>
+  );
+}
+
+/** Draws a leader's two checks on a clipboard: its read index, and the servers that have confirmed it. */
+export function Checklist({
+  check,
+  ids,
+  isWide,
+}: {
+  check: NonNullable<Desk["check"]>;
+  ids: readonly string[];
+  isWide: boolean;
+}) {
+  const { isForChild } = useSurroundings();
+  const { readIndex, backers } = check;
+  const hue = 2 * backers.length > ids.length ? "good" : "warning";
+  const index = readIndex === null ? "no read index" : `read index #${readIndex}`;
+  const count = `${backers.length} of ${ids.length} say yes`;
+  if (!isWide)
+    return (
+      <Chip
+        text={isForChild ? count : `${index}\n${count}`}
+        hue={readIndex === null ? "warning" : hue}
+        size={13}
+      />
+    );
+  return (
+    <>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect x={-62} y={-52} width={124} height={106} rx={7} style={{ fill: SCENERY.paper }} />
+        <rect x={-20} y={-58} width={40} height={12} rx={4} style={{ fill: SCENERY.metal }} />
+      </g>
+      {!isForChild && <Text y={-32} text={index} hue={readIndex === null ? "warning" : "good"} />}
+      <Text y={isForChild ? -24 : -10} text="Still leader?" hue={hue} />
+      {ids.map((id, i) => (
+        <At key={id} x={38 * (i - 1)} y={16}>
+          {backers.includes(id) ? <Emblem name="raised-hand" size={28} /> : <Mark kind="unknown" />}
+          <Text y={25} text={id} size={13} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws a lease or a promise as an hourglass, with the real time that it has left. */
+export function Hourglass({
+  desk: { role, timer, speed },
+  time,
+  isWide,
+}: {
+  desk: Desk;
+  time: number;
+  isWide: boolean;
+}) {
+  const left = Math.max(0, (timer?.ends ?? 0) - time);
+  const share = timer ? Math.min(1, left / timer.length) : 0;
+  const isLeader = role === "leader";
+  const hue = left === 0 ? "gray" : isLeader ? "orange" : "blue";
+  const seconds = `${(left / 1e6).toFixed(1)} s`;
+  const text =
+    left === 0
+      ? isLeader
+        ? "no lease"
+        : "can vote"
+      : `${isLeader ? "lease" : "won’t vote"}: ${seconds}`;
+  const clock = speed !== 100 && `clock at ${speed}%`;
+  if (!isWide) return <Chip text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />;
+  const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
+  const sand = { fill: color(isLeader ? "orange" : "blue") };
+  return (
+    <>
+      <At y={-18}>
+        <path
+          d="M-23 -32 H23 L2 0 L23 32 H-23 L-2 0 Z"
+          strokeWidth={2}
+          style={{ fill: SURFACE, stroke: EDGE }}
+        />
+        <path d={`M0 -1 l${-20 * upper} ${-29 * upper} h${40 * upper} Z`} style={sand} />
+        <path
+          d={`M${-20 * lower} 31 l${20 * lower} ${-26 * lower} l${20 * lower} ${26 * lower} Z`}
+          opacity={0.45}
+          style={sand}
+        />
+        <path d="M-28 -34 h56 M-28 34 h56" strokeWidth={6} style={{ stroke: SCENERY.wood }} />
+        {clock && <Emblem name={speed < 100 ? "snail" : "high-voltage"} x={-42} y={14} size={36} />}
+      </At>
+      <Chip y={clock ? 42 : 34} text={clock ? `${text}\n${clock}` : text} hue={hue} size={13} />
+    </>
+  );
+}
