@@ -25,7 +25,6 @@ import {
   type World,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { overlap, rollCall } from "../../protocols/raft/close-ups/membership.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import { electionSafety } from "../../protocols/raft/invariants/elections.ts";
 import * as logSafety from "../../protocols/raft/invariants/log-safety.ts";
@@ -51,6 +50,7 @@ import { leaderOf, raftOf, serversOf, valuesPresent } from "../../protocols/raft
 import { parameters, presetTexts, rules } from "./text.ts";
 import { partlyReplicatedDisks, VOTERS_BEFORE } from "./initial-disks.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
+import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 
 const config: RaftConfig = {
@@ -215,7 +215,7 @@ const own = lesson({
     logSafety.stateMachineSafety,
     freshReads,
   ],
-  metrics: [members, majorities, staleReads, rollCall, overlap],
+  metrics: [members, majorities, staleReads, ...illustrations],
   faults: raftFaults,
   operations: [...dataOperations, ...membershipOperations],
   keys: ["x"],
@@ -231,12 +231,13 @@ const own = lesson({
     "no vote": "visitor",
     "empty log": "blank",
     members: "team",
+    "not a voter": "visitor",
+    learner: "copying",
+    "no majority": "not enough",
+    majority: "enough",
+    "old list": "old team",
+    "new list": "new team",
     "Swap servers": "Swap players",
-    Voters: "The team",
-    "Old voters": "Old team",
-    "New voters": "New team",
-    "Who has": "Who wrote down",
-    "the no-op": "“Hi!”",
     "Membership changes": "Team changes",
     "Joint consensus": "Both teams",
   },

@@ -1,0 +1,204 @@
+/** Collects the facts for the pictures of the servers' lists and councils, and of two lists' majorities. */
+import {
+  currentMetric,
+  figureMetric,
+  isJoint,
+  lastIndex,
+  majority,
+  metricValue,
+  termAt,
+  type Illustration,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import { configurationIn } from "../../protocols/raft/configurations.ts";
+import type { Command } from "../../protocols/raft/messages.ts";
+import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
+import { baseConfiguration, type RaftContext } from "../../protocols/raft/state.ts";
+import {
+  hubOf,
+  tourMetric,
+  tourServerOf,
+  type Groups,
+  type Tour,
+  type TourServer,
+} from "../../protocols/raft/tour.ts";
+import { nameOf } from "../../protocols/raft/view.ts";
+
+export interface Member extends TourServer {
+  /** Its list of voters, or the old and the new list. A server that has never been in the cluster has none. */
+  readonly lists: readonly (readonly NodeId[])[];
+  readonly isListCommitted: boolean;
+  readonly isLearner: boolean;
+}
+
+/** One list of voters that a server needs a majority of. */
+export interface Council {
+  readonly owner: NodeId;
+  readonly age: "old" | "new" | null;
+  readonly voters: readonly NodeId[];
+  /** What is being counted, such as `has Oslo`, and the running voters that count. */
+  readonly subject: string;
+  readonly backers: readonly NodeId[];
+}
+
+export interface Assembly extends Tour {
+  readonly members: readonly Member[];
+  readonly councils: readonly Council[];
+  /** Whether to show the count. It's left out where it would answer the next question. */
+  readonly isCounted: boolean;
+}
+
+const runningIn = (world: World) => serversOf(world).flatMap((node) => raftOf(node) ?? []);
+
+const listsOf = ({ configuration: { outgoing, voters } }: RaftContext["members"]) =>
+  [outgoing, voters].filter(({ length }) => length > 0).map((list) => list.toSorted());
+
+/** Returns what a council calls an entry, or null for one that the story doesn't follow, such as a read. */
+function subjectOf(command: Command): string | null {
+  if (command.is === "noop") return "the no-op";
+  if (command.is === "configuration")
+    return isJoint(command.configuration) ? "both lists" : "the new list";
+  return command.is === "operation" && command.operation.f === "write" ? nameOf(command) : null;
+}
+
+/** Counts a server's votes until its first follower replies, and from then on the copies of its latest entry. */
+function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[] {
+  const { id, log, members, granted, matchIndex } = raftOf(node)!;
+  const position = log.entries.findLastIndex(({ command }) => subjectOf(command) !== null);
+  const entry = log.entries[position];
+  const isVoting =
+    node.stateName === "leader"
+      ? Object.values(matchIndex).every((index) => index === 0)
+      : node.stateName === "candidate";
+  const backers = isVoting
+    ? granted
+    : running
+        .filter((peer) => termAt(peer.log, log.baseIndex + position + 1) === entry?.term)
+        .map((peer) => peer.id);
+  return listsOf(members).map((voters, i, { length }) => ({
+    owner: id,
+    age: length === 1 ? null : i === 0 ? "old" : "new",
+    voters,
+    subject: isVoting ? `voted for ${id}` : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`,
+    backers: voters.filter((voter) => backers.includes(voter)),
+  }));
+}
+
+/** The pictures have room for the lesson's five servers, and for three councils. */
+const [SERVERS, COUNCILS] = [5, 3];
+
+function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
+  const [servers, running] = [serversOf(world).slice(0, SERVERS), runningIn(world)];
+  const first = running[0]?.first;
+  const members = servers.map((node): Member => {
+    const [server, raft] = [tourServerOf(node), raftOf(node)];
+    const own =
+      raft?.members ??
+      (first && configurationIn(logIn(node), baseConfiguration({ first, snapshot: null })));
+    const lists = own ? listsOf(own) : [];
+    return {
+      ...server,
+      lists: server.log.length > 0 || lists.flat().includes(server.id) ? lists : [],
+      isListCommitted: (own?.index ?? 0) <= server.commitIndex,
+      isLearner: running.some(({ catchingUp }) => catchingUp?.servers.includes(server.id)),
+    };
+  });
+  const leaders = servers.filter((node) => raftOf(node) && node.stateName === "leader");
+  const hub = hubOf(world);
+  const longest = servers
+    .filter(raftOf)
+    .toSorted((a, b) => lastIndex(logIn(b)) - lastIndex(logIn(a)));
+  const owners =
+    leaders.length > 0 ? leaders : hub?.stateName === "candidate" ? [hub] : longest.slice(0, 1);
+  // With four voters, D changes sides, so it sits between the two.
+  const order = first?.configuration.voters.length === 4 ? [0, 1, 3, 2, 4] : [0, 1, 2, 3, 4];
+  const councils = owners.flatMap((node) => councilsOf(node, running)).slice(0, COUNCILS);
+  return { ...tour, members: order.flatMap((i) => members[i] ?? []), councils, isCounted };
+}
+
+const assemblyMetric = (id: string, isCounted: boolean) =>
+  tourMetric(id, (world, tour): Illustration<Assembly> => ({
+    type: "illustration",
+    name: "raft-membership/council",
+    title: "Who counts?",
+    facts: assemblyOf(world, tour, isCounted),
+  }));
+
+/**
+ * Tries to pick disjoint majorities of the shortest and the longest list of voters in use. The first majority starts from
+ * the beginning of its list, and the second from the end of its own. Returns null if the lists are equally long.
+ */
+function majoritiesIn(world: World): Groups | null {
+  const lists = runningIn(world)
+    .map(({ members }) => members.configuration.voters.toSorted())
+    .filter(({ length }) => length > 0)
+    .toSorted((a, b) => a.length - b.length);
+  const [old, next] = [lists[0], lists.at(-1)];
+  if (!old || !next || old.length === next.length) return null;
+  const [few, many] = [majority(old.length), majority(next.length)];
+  return {
+    servers: [...new Set([...old, ...next])],
+    groups: [
+      { label: `old list: ${few} of ${old.length}`, members: old.slice(0, few) },
+      { label: `new list: ${many} of ${next.length}`, members: next.slice(-many) },
+    ],
+  };
+}
+
+/** Counts and draws the servers that those two majorities share. */
+const overlap = currentMetric(
+  "overlap",
+  (world) => {
+    const [old, next] = majoritiesIn(world)?.groups ?? [];
+    if (!old || !next) return [];
+    const { length } = old.members.filter((id) => next.members.includes(id));
+    return [
+      metricValue("shared", "servers in both majorities", length, {
+        tone: length === 0 ? "bad" : "plain",
+      }),
+    ];
+  },
+  (world): Illustration<Groups> | null => {
+    const facts = majoritiesIn(world);
+    return (
+      facts && {
+        type: "illustration",
+        name: "raft-membership/overlap",
+        title: "A majority of each list, as far apart as possible",
+        facts,
+      }
+    );
+  },
+);
+
+/** How far the leader has come with joint consensus. */
+export interface Phase {
+  readonly phase: "old" | "joint" | "switching" | "done";
+}
+
+function phaseOf({ members: { index, configuration }, commitIndex }: RaftContext): Phase["phase"] {
+  if (index === 0) return "old";
+  if (isJoint(configuration)) return "joint";
+  return index > commitIndex ? "switching" : "done";
+}
+
+const phases = figureMetric("phases", (world): Illustration<Phase> | null => {
+  const hub = hubOf(world);
+  const raft = hub && raftOf(hub);
+  if (!raft) return null;
+  return {
+    type: "illustration",
+    name: "raft-membership/phases",
+    title: "From the old list to the new one",
+    facts: { phase: phaseOf(raft) },
+  };
+});
+
+export const illustrations = [
+  assemblyMetric("council", true),
+  assemblyMetric("uncounted", false),
+  overlap,
+  phases,
+];

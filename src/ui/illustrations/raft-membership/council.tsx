@@ -1,0 +1,191 @@
+/** Draws each server's list of voters on a clipboard, and below them the bench on which each leader counts its majority. */
+import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  color,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
+import { hueOfMessage, isReply, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
+import { Bench } from "./parts/Bench.tsx";
+import { Clipboard } from "./parts/Clipboard.tsx";
+
+/** The banner's height, the clipboards' top and size, and the height of the benches' tops. */
+const WIDE = { banner: 88, top: 166, board: [120, 136], floor: 316, bench: 390 } as const;
+const NARROW = { banner: 64, top: 108, board: [65, 114], floor: 236, bench: 282 } as const;
+/** With two runs on the stage, there's room only for the banner and the benches. */
+const SHORT = { banner: 68, bench: 48 };
+
+function Benches({
+  facts,
+  width,
+  y,
+  isLarge,
+  isCounted,
+}: {
+  facts: Assembly;
+  width: number;
+  y: number;
+  isLarge: boolean;
+  isCounted: boolean;
+}) {
+  const down = facts.members.filter(({ role }) => role === "down").map(({ id }) => id);
+  const room = width / facts.councils.length;
+  return facts.councils.map((council, i) => (
+    <At key={`${council.owner} ${council.age === "old"}`} x={(i + 0.5) * room} y={y}>
+      <Bench council={council} down={down} width={room} isLarge={isLarge} isCounted={isCounted} />
+    </At>
+  ));
+}
+
+/** Draws an arc for each follower's most important message. Heartbeats are left out. */
+function Messages({ facts, width, messages, deciding }: PictureProps<Assembly>) {
+  const { isForChild, isCut } = useSurroundings();
+  const isWide = width > 500;
+  const ids = facts.members.map(({ id }) => id);
+  const isJoint = facts.councils.some(({ age }) => age !== null);
+  const pointOf = (id: string): Point => [
+    ((ids.indexOf(id) + 0.5) * width) / ids.length + 8,
+    (isWide ? WIDE : NARROW).top - 3,
+  ];
+  const known = messages.filter(
+    ({ from, to, label }) =>
+      label !== "heartbeat" &&
+      !isCut(from, to) &&
+      (deciding === null || from === deciding || to === deciding),
+  );
+  const shown = ids
+    .flatMap((id) => messageAt(id, ids, known) ?? [])
+    .map((message) => {
+      const [from, to] = [pointOf(message.from), pointOf(message.to)];
+      const span = Math.abs(ids.indexOf(message.from) - ids.indexOf(message.to));
+      const bend =
+        Math.sign(to[0] - from[0]) *
+        (isWide ? 12 + 20 * Math.min(span, 3) : 8 + 11 * Math.min(span, 3));
+      return { message, from, to, bend };
+    });
+  return (
+    <>
+      {shown.map(({ message, ...arc }) => (
+        <Arrow key={message.id} {...arc} gap={4} hue={hueOfMessage(message)} width={2} />
+      ))}
+      {shown.map(({ message, from, to, bend }) => {
+        const [x, y] = along(from, to, 0.2 + 0.6 * message.progress, bend);
+        return (
+          <At key={message.id} x={x} y={y}>
+            <circle r={isWide ? 6 : 4} style={{ fill: color(hueOfMessage(message)) }} />
+          </At>
+        );
+      })}
+      {shown.map(({ message }) => {
+        const [x, y] = pointOf(isReply(message) ? message.from : message.to);
+        const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
+        return (
+          <Chip
+            key={message.id}
+            x={x - 8}
+            y={y - (isWide ? 36 : 24)}
+            text={isWide && !isForChild ? label : wordFor(message)}
+            hue={hueOfMessage(message)}
+            look="solid"
+            size={13}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Assembly>) {
+  const { facts, width, height, deciding } = props;
+  const { isCut, isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const backdrop = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
+  if (height < 250)
+    return (
+      <>
+        {backdrop}
+        <Banner tour={facts} width={width} height={SHORT.banner} isHidden={false} />
+        <Benches facts={facts} width={width} y={height - SHORT.bench} isLarge={false} isCounted />
+      </>
+    );
+  const { banner, top, board, floor, bench } = isWide ? WIDE : NARROW;
+  const pitch = width / facts.members.length;
+  return (
+    <>
+      {backdrop}
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={6}
+        opacity={0.7}
+        style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
+      />
+      <Banner tour={facts} width={width} height={banner} isHidden={false} />
+      {facts.members.slice(1).map(
+        ({ id }, i) =>
+          isCut(facts.members[i]!.id, id) && (
+            <At key={id} x={(i + 1) * pitch}>
+              <path
+                d={`M0 ${banner + 4} V${floor}`}
+                strokeWidth={isWide ? 14 : 6}
+                strokeLinecap="butt"
+                strokeDasharray="16 3"
+                opacity={0.7}
+                style={{ stroke: color("bad") }}
+              />
+              {isWide && <Chip y={banner + 14} text="partition" hue="bad" size={13} />}
+            </At>
+          ),
+      )}
+      {facts.members.map((member, i) => (
+        <At key={member.id} x={(i + 0.5) * pitch} y={top}>
+          <Clipboard
+            member={member}
+            width={board[0]}
+            height={board[1]}
+            isUnknown={deciding !== null && deciding !== member.id}
+          />
+        </At>
+      ))}
+      <Messages {...props} />
+      <Benches
+        facts={facts}
+        width={width}
+        y={bench}
+        isLarge={isWide}
+        isCounted={facts.isCounted && deciding === null}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    [
+      ...facts.members.map(
+        ({ id, role, lists }) =>
+          `${id} (${role}) lists ${lists.map((list) => list.join(" ")).join(" and ") || "no one"}.`,
+      ),
+      ...(facts.isCounted && deciding === null ? facts.councils : []).map(
+        ({ owner, voters, backers, subject }) =>
+          `On ${owner}’s list, ${backers.length} of ${voters.length} ${subject}.`,
+      ),
+      describeTour(facts),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Assembly>;

@@ -1,0 +1,117 @@
+/** A council's bench, with a seat for each voter on a list. */
+import type { Council } from "../../../../lessons/raft-membership/illustrations.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { hueOfList } from "./Clipboard.tsx";
+
+interface BenchProps {
+  readonly council: Council;
+  /** The voters that are down. They keep their seats. */
+  readonly down: readonly string[];
+  readonly width: number;
+  readonly isLarge: boolean;
+  readonly isCounted: boolean;
+}
+
+/** Draws the seats behind a table. A voter that counts raises its hand. The origin is the middle of the table's top. */
+export function Bench({ council, down, width, isLarge, isCounted }: BenchProps) {
+  const { isForChild } = useSurroundings();
+  const { owner, age, voters, subject, backers } = council;
+  const hue = hueOfList(voters);
+  const pitch = Math.min(isLarge ? 66 : 44, (width - 16) / voters.length);
+  const half = Math.min(
+    width / 2 - 3,
+    Math.max((pitch * voters.length) / 2 + 8, isLarge ? 135 : 88),
+  );
+  const [seat, front] = isLarge ? [46, 52] : [29, 40];
+  const hasMajority = 2 * backers.length > voters.length;
+  const isRoomy = half > (isLarge ? 120 : 84);
+  const name = age === null ? `${owner}’s list` : `${age} list`;
+  const count = `${backers.length} of ${voters.length}`;
+  const deed = isForChild ? "say yes" : subject;
+  return (
+    <>
+      {voters.map((id, i) => {
+        const isBacker = isCounted && backers.includes(id);
+        const side = Math.min(pitch - 5, seat + 2);
+        return (
+          <At key={id} x={(i - (voters.length - 1) / 2) * pitch}>
+            <rect
+              x={-side / 2}
+              y={-seat}
+              width={side}
+              height={seat + 8}
+              rx={0.3 * side}
+              strokeWidth={2}
+              style={{
+                fill: isBacker ? tint("good", 0.4) : SURFACE,
+                stroke: isBacker ? color("good") : EDGE,
+              }}
+            />
+            {isForChild ? (
+              <Head
+                id={id}
+                mood={down.includes(id) ? "asleep" : "happy"}
+                y={-0.46 * seat}
+                size={0.7 * side}
+              />
+            ) : (
+              <Text
+                y={-0.46 * seat}
+                text={id}
+                size={isLarge ? 22 : 15}
+                hue={isBacker ? undefined : "gray"}
+              />
+            )}
+            {isBacker && (
+              <Emblem name="raised-hand" x={0.36 * side} y={-seat - 1} size={0.62 * seat} />
+            )}
+            {down.includes(id) && !isForChild && (
+              <Mark kind="cross" x={0.36 * side} y={-seat} size={0.4 * seat} />
+            )}
+          </At>
+        );
+      })}
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          x={3 - half}
+          width={2 * half - 6}
+          height={front}
+          rx={4}
+          style={{ fill: tint(hue, 0.3) }}
+        />
+        <rect x={-half} y={-3} width={2 * half} height={7} rx={3} style={{ fill: SCENERY.wood }} />
+      </g>
+      {isCounted ? (
+        <>
+          <Text
+            y={isLarge ? 16 : 13}
+            text={isLarge && isRoomy ? `${name}: ${count} ${deed}` : `${name}: ${count}`}
+            size={isLarge ? 14 : 13}
+          />
+          <Chip
+            y={front - (isLarge ? 13 : 7)}
+            text={hasMajority ? "majority" : "no majority"}
+            hue={hasMajority ? "good" : "warning"}
+            look={hasMajority ? "solid" : "open"}
+            size={13}
+          />
+        </>
+      ) : (
+        <Text y={front / 2 + 2} text={name} size={isLarge ? 17 : 13} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,216 @@
+/** A server as a clipboard that holds its list of voters. */
+import type { Member } from "../../../../lessons/raft-membership/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
+
+/** The colors of the lists that meet in one run. */
+const LIST_HUES: Readonly<Record<string, Hue>> = {
+  "n1 n2 n3": "blue",
+  "n1 n2 n3 n4": "cyan",
+  "n1 n2 n3 n4 n5": "purple",
+  "n1 n2 n4": "lime",
+};
+
+export const hueOfList = (voters: readonly string[]): Hue =>
+  LIST_HUES[voters.join(" ")] ?? "purple";
+
+/** Draws a list of voters. It's dashed until the server knows that it's committed. */
+function List({
+  voters,
+  width,
+  isCommitted,
+}: {
+  voters: readonly string[];
+  width: number;
+  isCommitted: boolean;
+}) {
+  const { isForChild } = useSurroundings();
+  const [hue, isWide] = [hueOfList(voters), width > 80];
+  const pitch = Math.min(isWide ? 26 : 16, (width - 3) / voters.length);
+  const height = isWide ? 25 : 19;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={5}
+        strokeWidth={2}
+        strokeDasharray={isCommitted ? undefined : "5 4"}
+        style={{ fill: tint(hue, isCommitted ? 0.38 : 0.14), stroke: color(hue) }}
+      />
+      {isForChild ? (
+        voters.map((id, i) => (
+          <Head
+            key={id}
+            id={id}
+            mood="happy"
+            x={(i - (voters.length - 1) / 2) * pitch}
+            size={pitch - 2}
+          />
+        ))
+      ) : (
+        <Letters ids={voters} size={isWide ? 18 : 13} gap={isWide ? " " : ""} />
+      )}
+    </>
+  );
+}
+
+function Letters({ ids, size, gap }: { ids: readonly string[]; size: number; gap: string }) {
+  return <Text text={ids.map(useSurroundings().nameOf).join(gap)} size={size} />;
+}
+
+/** Draws the end of a log as small blocks, each with its term. */
+function Log({ member: { log, commitIndex }, width }: { member: Member; width: number }) {
+  const count = Math.floor(width / 15);
+  return log.slice(-count).map(({ index, term }, i) => {
+    const [hue, isCommitted] = [hueOf(term), index <= commitIndex];
+    return (
+      <At key={index} x={(i - (count - 1) / 2) * 15}>
+        <rect
+          x={-6.5}
+          y={-8.5}
+          width={13}
+          height={17}
+          rx={3}
+          strokeWidth={1.3}
+          strokeDasharray={isCommitted ? undefined : "3 2"}
+          style={{ fill: isCommitted ? shade(hue) : SURFACE, stroke: shade(hue) }}
+        />
+        <Text text={String(term)} size={13} fill={isCommitted ? SURFACE : shade(hue)} />
+      </At>
+    );
+  });
+}
+
+interface ClipboardProps {
+  readonly member: Member;
+  readonly width: number;
+  readonly height: number;
+  /** Hides what a learner who plays another server can't see. */
+  readonly isUnknown: boolean;
+}
+
+/** Draws a server's name and term, its lists, the last city in its log, and the log. The origin is the top's middle. */
+export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) {
+  const { isForChild, you } = useSurroundings();
+  const { id, role, term, lists, log, commitIndex, isLearner, isListCommitted } = member;
+  const [right, isWide] = [width / 2, width > 100];
+  const header = isWide ? 25 : 21;
+  const inner = width - (isWide ? 18 : 8);
+  const write = log.findLast(({ isWrite }) => isWrite);
+  const isVoter = lists.flat().includes(id);
+  const note = isLearner ? "learner" : isVoter ? null : isWide ? "not a voter" : "no vote";
+  const rows = isWide ? [42, 69, 96] : [34, 55, 77];
+  const fill =
+    role === "down" ? SCENERY.stone : role === "leader" ? tint("orange", 0.5) : SCENERY.wood;
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-right - 3}
+        y={-4}
+        width={width + 6}
+        height={height + 8}
+      >
+        <rect
+          x={-right}
+          width={width}
+          height={height}
+          rx={8}
+          strokeWidth={2}
+          style={{ fill, stroke: EDGE }}
+        />
+        <rect
+          x={-inner / 2 - 2}
+          y={header}
+          width={inner + 4}
+          height={height - header - 4}
+          rx={3}
+          style={{ fill: SCENERY.paper }}
+        />
+        {isForChild && isWide && (
+          <Head
+            id={id}
+            mood={role === "down" ? "asleep" : "happy"}
+            x={20 - right}
+            y={6}
+            size={34}
+          />
+        )}
+        <Text
+          x={isForChild ? (isWide ? 14 : 0) : (isWide ? 18 : 13) - right}
+          y={header / 2 + 1}
+          text={id}
+          size={isWide && !isForChild ? 20 : 15}
+        />
+        {!isForChild && (
+          <Text
+            x={right - 7}
+            y={header / 2 + 1}
+            anchor="end"
+            text={isWide ? `term ${term}` : `t${term}`}
+            size={13}
+          />
+        )}
+        {isUnknown ? (
+          <Text y={height / 2 + 10} text="?" size={28} hue="gray" />
+        ) : (
+          <At opacity={role === "down" ? 0.6 : 1}>
+            {lists.map((voters, i) => (
+              <At key={i} y={rows[i]!}>
+                <List voters={voters} width={inner} isCommitted={isListCommitted} />
+              </At>
+            ))}
+            {lists.length < 2 && note !== null && (
+              <Text y={rows[1]!} text={note} hue="gray" size={13} />
+            )}
+            {write && isWide && <Landmark city={write.text} x={-32} y={rows[2]!} size={24} />}
+            {write && (
+              <Chip
+                x={isWide ? 14 : 0}
+                y={rows[2]!}
+                text={write.text}
+                hue={hueOf(write.text)}
+                look={write.index <= commitIndex ? "solid" : "open"}
+                size={isWide ? 14 : 13}
+              />
+            )}
+            {!isForChild && (
+              <At y={height - (isWide ? 16 : 15)}>
+                <Log member={member} width={inner + 2} />
+              </At>
+            )}
+          </At>
+        )}
+      </Clickable>
+      {role === "leader" && (
+        <Crown
+          x={isWide ? 22 - right + (isForChild ? 40 : 0) : 14 - right}
+          y={-8}
+          size={isWide ? 32 : 22}
+        />
+      )}
+      {role === "down" && !isForChild && <Mark kind="cross" x={right - 3} y={-3} size={18} />}
+      {you === id && <Chip y={height + 8} text="You" hue="blue" look="solid" size={13} />}
+    </>
+  );
+}
