@@ -36,7 +36,8 @@ import { DISK, SERVER } from "../../protocols/fenced-failover/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
-import { ballots, checkpoint, reigns } from "../../protocols/fenced-failover/close-ups.ts";
+import { ballots } from "../../protocols/fenced-failover/close-ups.ts";
+import { album, reigns } from "../../protocols/fenced-failover/pictures.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -113,7 +114,7 @@ function clusterOf({ servers }: Choices) {
       availability("client", layout),
       failovers,
       ballots,
-      checkpoint,
+      album,
       reigns,
     ],
   };
@@ -182,9 +183,11 @@ export const scenario = lesson({
     down: "asleep",
     majority: "enough",
     rejected: "too late",
-    overwrote: "glued on top",
-    stored: "glued in",
-    "highest seen": "biggest so far",
+    "No epoch check": "No one checks",
+    "Who can write to the album?": "Who can add photos?",
+    "vote for e2?": "Pick me?",
+    "vote for e3?": "Pick me?",
+    Claim: "I’m",
     e1: "#1",
     e2: "#2",
     e3: "#3",

@@ -1,0 +1,32 @@
+/** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Album, Reigns } from "../../protocols/fenced-failover/pictures.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = <Facts>(run: string, seconds: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test("the disk rejects the late write", () => {
+  expect(factsAt<Album>("7-a-late-write", 4.6, "album")).toMatchObject({
+    fence: 2,
+    rejected: { photo: "Wedding", epoch: 1 },
+    blocks: [{ photo: "Puppy" }, { photo: "Beach" }, null],
+  });
+});
+
+test("without tokens, the late write overwrites Bob's", () => {
+  expect(factsAt<Album>("7-no-fencing", 4.6, "album")).toMatchObject({
+    fence: null,
+    erased: { photo: "Beach", client: "c2" },
+    blocks: [{ photo: "Puppy" }, { photo: "Wedding" }, null],
+  });
+});
+
+test("a crash causes an outage, and a blip causes a split brain", () => {
+  const crowns = (run: string) =>
+    factsAt<Reigns>(run, 9, "reigns").periods.map(({ primaries }) => primaries.length);
+  expect(crowns("8-toy-crash")).toEqual([1, 0, 1]);
+  expect(crowns("8-toy-blip")).toEqual([1, 2, 1]);
+});

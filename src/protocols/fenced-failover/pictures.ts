@@ -1,0 +1,158 @@
+/** Collects the facts for the pictures of the album behind its fence, and of who was the primary when. */
+import {
+  defineChecks,
+  formatValue,
+  nodeSelectors,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import { FENCING, type DiskContext } from "./disk.ts";
+import type { Epoch, FailoverMessage } from "./messages.ts";
+import { actingPrimaries, blocksOf, DISK, SERVER, serverIn } from "./selectors.ts";
+import type { ServerContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, FailoverMessage>();
+const servers = nodeSelectors<ServerContext>(SERVER);
+
+/** The number of servers and blocks in the picture, and the number of recent writes that it remembers. */
+const [SERVERS, BLOCKS, WRITES] = [3, 3, 8];
+
+export interface Snapshot {
+  readonly photo: string;
+  readonly epoch: Epoch;
+  readonly client: NodeId;
+}
+
+interface Writes {
+  readonly recent: readonly (Snapshot & { readonly op: number })[];
+  /** The latest photo that the disk rejected, and the latest that was overwritten. */
+  readonly rejected: Snapshot | null;
+  readonly erased: Snapshot | null;
+}
+
+export interface Keeper {
+  readonly id: NodeId;
+  /** The server's top-level state, or `down`. */
+  readonly role: string;
+  /** The epoch that it knows about, or that it's running for. */
+  readonly epoch: Epoch;
+  readonly votes: readonly NodeId[];
+}
+
+export interface Album extends Omit<Writes, "recent"> {
+  readonly keepers: readonly Keeper[];
+  /** The first few blocks. */
+  readonly blocks: readonly (Snapshot | null)[];
+  /** The lowest epoch that the disk accepts, or null if it doesn't check. */
+  readonly fence: Epoch | null;
+}
+
+export const album = defineMetric<Writes>({
+  id: "album",
+  current: true,
+  start: () => ({ recent: [], rejected: null, erased: null }),
+  on: {
+    send: {
+      Write: (state, { epoch, value, client, op }) => ({
+        ...state,
+        recent: [...state.recent, { photo: formatValue(value), epoch, client, op }].slice(-WRITES),
+      }),
+    },
+    log: {
+      refused: (state, { epoch, what }) =>
+        what === "Write"
+          ? { ...state, rejected: state.recent.findLast((write) => write.epoch === epoch) ?? null }
+          : state,
+      overwrote: (state, { whose, lost }) => ({
+        ...state,
+        erased: state.recent.find(({ client, op }) => client === whose && op === lost) ?? null,
+      }),
+    },
+  },
+  read: () => [],
+  figure({ rejected, erased }, world): Illustration<Album> | null {
+    const all = servers.all(world);
+    if (all.length !== SERVERS) return null;
+    const keepers = all.map((node): Keeper => {
+      const role = node.status === "crashed" ? "down" : node.stateName.split(".")[0]!;
+      const { epoch = 1 } = servers.contextOrDisk(node);
+      const server = serverIn(node);
+      const isRunning = server && (role === "asking" || role === "claiming");
+      return {
+        id: node.spec.id,
+        role,
+        epoch: isRunning ? server.candidacy : epoch,
+        votes: server && (isRunning || role === "primary") ? server.votes : [],
+      };
+    });
+    const blocks = Array.from({ length: BLOCKS }, (_, i) => {
+      const entry = blocksOf(world)[i];
+      return entry
+        ? { photo: formatValue(entry.value), epoch: entry.epoch, client: entry.client }
+        : null;
+    });
+    const { highest = 0 } = nodeSelectors(DISK).one(world).disk as Partial<DiskContext>;
+    return {
+      type: "illustration",
+      name: "split-brain/album",
+      title: "Who can write to the album?",
+      facts: {
+        keepers,
+        blocks,
+        erased,
+        rejected: blocks.some((block) => block?.photo === rejected?.photo) ? null : rejected,
+        fence: ruleOn(world.settings, FENCING) ? Math.max(1, highest) : null,
+      },
+    };
+  },
+});
+
+interface History {
+  /** The periods with the same acting primaries. Each ends when the next one begins. */
+  readonly periods: readonly { readonly from: Micros; readonly primaries: readonly NodeId[] }[];
+  /** The latest crash or partition. */
+  readonly fault: {
+    readonly type: "crash" | "partition";
+    readonly from: Micros;
+    readonly to: Micros | null;
+  } | null;
+}
+
+export interface Reigns extends History {
+  readonly servers: readonly NodeId[];
+}
+
+const MAX_PERIODS = 20;
+
+export const reigns = defineMetric<History>({
+  id: "reigns",
+  current: true,
+  start: () => ({ periods: [], fault: null }),
+  on: {
+    intervention(state, { data, time }) {
+      const { type } = data.what;
+      if (type === "crash" || type === "partition")
+        return { ...state, fault: { type, from: time, to: null } };
+      return type === "heal" && state.fault?.type === "partition"
+        ? { ...state, fault: { ...state.fault, to: state.fault.to ?? time } }
+        : state;
+    },
+  },
+  step(state, step, world) {
+    if (step.node?.spec.kind !== SERVER) return state;
+    const primaries = actingPrimaries(world).map(({ id }) => id);
+    if (primaries.join() === (state.periods.at(-1)?.primaries ?? []).join()) return state;
+    const periods = [...state.periods, { from: world.time, primaries }].slice(-MAX_PERIODS);
+    return { ...state, periods };
+  },
+  read: () => [],
+  figure: (state, world): Illustration<Reigns> => ({
+    type: "illustration",
+    name: "split-brain/reigns",
+    title: "Who wears the crown?",
+    facts: { ...state, servers: servers.names(world) },
+  }),
+});

@@ -1,0 +1,250 @@
+/** Three servers and two clients in front of the one album that they share, and the fence that can protect it. */
+import type { Album } from "../../../protocols/fenced-failover/pictures.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Emblem,
+  Link,
+  Person,
+  SCENERY,
+  Speech,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Photo } from "./parts/Photo.tsx";
+import { Server } from "./parts/Server.tsx";
+import { Yard } from "./parts/Yard.tsx";
+
+type Places = Readonly<Record<string, Point>>;
+
+const WIDE: Places = {
+  c1: [54, 104],
+  c2: [666, 104],
+  n1: [160, 196],
+  n2: [560, 196],
+  n3: [360, 66],
+  disk: [360, 298],
+};
+const NARROW: Places = {
+  c1: [26, 70],
+  c2: [344, 70],
+  n1: [78, 154],
+  n2: [292, 154],
+  n3: [185, 48],
+  disk: [185, 226],
+};
+const CLIENTS = ["c1", "c2"];
+const SERVERS = ["n1", "n2", "n3"];
+const PAIRS = [
+  ...SERVERS.flatMap((a, i) => [...SERVERS.slice(i + 1), "disk"].map((b) => [a, b] as const)),
+  ...CLIENTS.flatMap((a) => SERVERS.map((b) => [a, b] as const)),
+];
+
+/** Returns the photo that an upload or a write carries, with a write's epoch. */
+function cargoOf({ label }: Traveler) {
+  const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload) (\w+)$/.exec(label) ?? [];
+  return photo === undefined
+    ? null
+    : { photo, epoch: epoch === undefined ? undefined : Number(epoch) };
+}
+
+const isHeartbeat = ({ label }: Traveler) => label.startsWith("Heartbeat");
+/** Whether a message is about votes or epochs, so that it needs its words. */
+const isSpoken = ({ label, fate }: Traveler) =>
+  fate !== "lost" && /^(vote|yes|no|Claim|rejected)\b/.test(label);
+
+/** Draws the links that matter, with the photos and heartbeats that are on them. */
+function Network({
+  messages,
+  isWide,
+  deciding,
+}: {
+  readonly messages: readonly Traveler[];
+  readonly isWide: boolean;
+  readonly deciding: string | null;
+}) {
+  const { isCut, you } = useSurroundings();
+  const places = isWide ? WIDE : NARROW;
+  const endsOf = (a: string, b: string) => {
+    const [start, end] = [places[a]!, places[b]!];
+    const length = Math.hypot(end[0] - start[0], end[1] - start[1]);
+    const gap = (id: string) =>
+      ((id === "disk" ? 30 : CLIENTS.includes(id) ? 40 : 60) * (isWide ? 1 : 0.66)) / length;
+    return { from: along(start, end, gap(a)), to: along(start, end, 1 - gap(b)) };
+  };
+  const seen = messages.filter(
+    ({ to, fate }) => deciding === null || (to === deciding && fate !== "lost"),
+  );
+  const spoken = seen.filter(
+    (one) =>
+      isSpoken(one) &&
+      !isCut(one.from, one.to) &&
+      (you === null || [one.from, one.to].includes(you) || one.from === "disk"),
+  );
+  const flying = seen.filter(({ fate }) => fate === "flying");
+  const latest = spoken.slice(-1);
+  return (
+    <>
+      {PAIRS.map(([a, b]) => {
+        const isUsed = flying.some(
+          ({ from, to }) => [from, to].includes(a) && [from, to].includes(b),
+        );
+        const isUsual = !CLIENTS.includes(a) || a[1] === b[1];
+        if (!isUsual && !isUsed) return null;
+        const { from, to } = endsOf(a, b);
+        // A server can't see which links are cut.
+        return deciding === null ? (
+          <Link key={a + b} a={a} b={b} from={from} to={to} />
+        ) : (
+          <polyline
+            key={a + b}
+            points={[from, to].join(" ")}
+            strokeWidth={2}
+            style={{ stroke: SCENERY.metal }}
+          />
+        );
+      })}
+      {flying.map((message) => {
+        const ends = endsOf(message.from, message.to);
+        const cargo = cargoOf(message);
+        const isUpload = CLIENTS.includes(message.from);
+        const [x, y] = along(
+          ends.from,
+          ends.to,
+          (isUpload ? 0.7 : 0.8) * message.progress + (isUpload ? 0 : 0.1),
+        );
+        return (
+          <At key={message.id} x={x} y={y}>
+            {cargo && <Photo {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
+            {isHeartbeat(message) && <Emblem name="green-heart" size={isWide ? 28 : 20} />}
+          </At>
+        );
+      })}
+      {latest.map(({ id, from, to, label }) => {
+        const ends = endsOf(from, to);
+        const [x, y] = along(ends.from, ends.to, 0.5);
+        const hue = /^(no|rejected)/.test(label)
+          ? "warning"
+          : label.startsWith("yes")
+            ? "good"
+            : "purple";
+        return (
+          <g key={id}>
+            <Arrow {...ends} hue={hue} width={isWide ? 4 : 3} />
+            <Chip
+              x={x}
+              y={y}
+              text={label}
+              hue={hue}
+              look="solid"
+              size={isWide ? 15 : 13}
+              max={isWide ? 90 : 64}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
+  const { isForChild } = useSurroundings();
+  const [isWide, isTall] = [width > 500, height > 250];
+  const places = isWide ? WIDE : NARROW;
+  const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;
+  const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
+  const write = messages.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={12}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+      />
+      <path
+        d={`M0 ${fence + 6} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: isForChild ? SCENERY.water : SCENERY.grass }}
+      />
+      <At y={fence}>
+        <Yard
+          facts={facts}
+          width={width}
+          size={isWide ? (isTall ? 74 : 66) : 44}
+          isHidden={deciding !== null}
+        />
+      </At>
+      {isTall ? (
+        <>
+          {facts.keepers.map((keeper) => (
+            <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
+              <Server
+                keeper={keeper}
+                voters={facts.keepers.length}
+                isWide={isWide}
+                time={time}
+                isHidden={deciding !== null && deciding !== keeper.id}
+              />
+            </At>
+          ))}
+          {CLIENTS.map((id, i) => (
+            <At key={id} x={places[id]![0]} y={places[id]![1]}>
+              <Person
+                id={id}
+                size={isWide ? 84 : 48}
+                mood={deciding === null ? moodOf(id) : "neutral"}
+              />
+              <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
+              {deciding === null && (
+                <Speech
+                  id={id}
+                  y={isWide ? -46 : -24}
+                  shift={(i === 0 ? 1 : -1) * (isWide ? 24 : 40)}
+                  size={isWide ? 15 : 13}
+                />
+              )}
+            </At>
+          ))}
+          <Network
+            messages={messages.filter(
+              ({ label }) => facts.fence !== null || !label.startsWith("Claim"),
+            )}
+            isWide={isWide}
+            deciding={deciding}
+          />
+        </>
+      ) : (
+        <>
+          <Person id="c2" x={width - (isWide ? 40 : 28)} y={26} size={44} mood={moodOf("c2")} />
+          {write && (
+            <At x={width * (0.05 + 0.22 * write.progress)} y={30}>
+              <Photo {...cargoOf(write)!} size={38} />
+            </At>
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe({ facts: { keepers, blocks }, deciding }) {
+    const roles = keepers
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, role, epoch }) => `${id}: ${role}, epoch ${epoch}.`);
+    const photos = blocks.flatMap((block) => block?.photo ?? []).join(", ") || "nothing";
+    return [...roles, ...(deciding === null ? [`The album has ${photos}.`] : [])].join(" ");
+  },
+  Picture,
+} satisfies Drawing<Album>;

@@ -1,0 +1,131 @@
+import type { Keeper } from "../../../../protocols/fenced-failover/pictures.ts";
+import {
+  At,
+  Chip,
+  Crown,
+  EDGE,
+  Emblem,
+  FAINT,
+  Head,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Epoch } from "./Photo.tsx";
+
+interface ServerProps {
+  readonly keeper: Keeper;
+  /** The number of servers that can vote. */
+  readonly voters: number;
+  readonly isWide: boolean;
+  readonly time: number;
+  /** Hides the server's state from the learner, who plays another one. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a server (an animal for a child) with its crown, its epoch, and the votes that it has collected. */
+export function Server({
+  keeper: { id, role, epoch, votes },
+  voters,
+  isWide,
+  time,
+  isHidden,
+}: ServerProps) {
+  const { isForChild, you, nodeOf } = useSurroundings();
+  const [right, low] = isWide ? [48, 40] : [34, 27];
+  const isDown = role === "down" && !isHidden;
+  const isPrimary = role === "primary" && !isHidden;
+  const paint = isHidden || isDown ? tint("gray") : isPrimary ? tint("orange", 0.4) : SCENERY.metal;
+  const silence = nodeOf(id)?.timers.find(({ label }) => label === "silence");
+  const status =
+    nodeOf(id)?.status === "paused" ? "frozen" : role === "starting" ? "standby" : role;
+  const slot = isWide ? 22 : 15;
+  return (
+    <>
+      {isForChild ? (
+        <Head id={id} y={-0.25 * low} size={1.45 * low} mood={isDown ? "asleep" : "happy"} />
+      ) : (
+        <g strokeWidth={2} style={{ stroke: EDGE, fill: paint }}>
+          <rect x={-right} y={-low} width={2 * right} height={1.25 * low} rx={7} />
+          <rect
+            x={-right}
+            y={0.25 * low}
+            width={2 * right}
+            height={0.75 * low}
+            rx={6}
+            style={{ fill: SURFACE }}
+          />
+          <path
+            d={`M${8 - right} ${-0.6 * low} h${0.2 * right} m0 ${0.22 * low} h${-0.2 * right} m0 ${0.22 * low} h${0.2 * right}`}
+          />
+        </g>
+      )}
+      {isForChild ? (
+        <Chip y={0.8 * low} text={id} size={isWide ? 16 : 13} />
+      ) : (
+        <>
+          <Text
+            x={-0.22 * right}
+            y={-0.37 * low}
+            text={id}
+            size={0.75 * low}
+            hue={isDown ? "gray" : undefined}
+          />
+          <Text y={0.62 * low} text={isHidden ? "?" : status} size={isWide ? 16 : 13} />
+        </>
+      )}
+      {isPrimary && <Crown y={-1.28 * low} size={1.05 * low} />}
+      {isDown &&
+        (isForChild ? (
+          <Emblem name="zzz" x={-right} y={-low} />
+        ) : (
+          <Mark kind="cross" x={-right} y={-low} size={0.7 * low} />
+        ))}
+      {you === id && (
+        <Chip x={-right - 6} y={-0.9 * low} text="You" hue="blue" look="solid" size={13} />
+      )}
+      {you === id && silence && (
+        <Timer
+          x={-right - 6}
+          y={0}
+          left={(silence.due - time) / (silence.due - silence.set)}
+          size={0.7 * low}
+        />
+      )}
+      {!isHidden && (
+        <At x={(isForChild ? 1 : 0.52) * right} y={(isForChild ? -0.1 : -0.37) * low}>
+          <Epoch epoch={epoch} size={isWide ? 18 : 13} />
+        </At>
+      )}
+      {votes.length > 0 && !isHidden && (
+        <At y={low + 0.7 * slot}>
+          <rect
+            x={-voters * slot * 0.5 - 3}
+            y={-slot / 2 - 1}
+            width={voters * slot + 6}
+            height={slot + 2}
+            rx={slot / 2}
+            style={{ fill: SURFACE, stroke: EDGE }}
+          />
+          {Array.from({ length: voters }, (_, i) => (
+            <At key={i} x={(i - (voters - 1) / 2) * slot}>
+              {i < votes.length ? (
+                <Mark kind="check" size={slot - 2} />
+              ) : (
+                <circle
+                  r={slot / 2 - 3}
+                  strokeWidth={1.5}
+                  style={{ fill: "none", stroke: FAINT }}
+                />
+              )}
+            </At>
+          ))}
+        </At>
+      )}
+    </>
+  );
+}

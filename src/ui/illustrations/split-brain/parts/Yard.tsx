@@ -1,0 +1,163 @@
+import type { Album, Snapshot } from "../../../../protocols/fenced-failover/pictures.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  FAINT,
+  hueOf,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Photo } from "./Photo.tsx";
+
+interface YardProps {
+  readonly facts: Album;
+  readonly width: number;
+  /** The size of a photo in the album. */
+  readonly size: number;
+  /** Leaves out the disk's state, which a server can't see. */
+  readonly isHidden: boolean;
+}
+
+const PICKET = "M-7 14 V-12 L0 -20 L7 -12 V14 Z";
+
+/** Draws a photo that didn't end up in the album, with the reason under it. */
+function Reject({
+  snapshot,
+  size,
+  isErased,
+}: {
+  readonly snapshot: Snapshot;
+  readonly size: number;
+  readonly isErased?: boolean;
+}) {
+  const arm = 0.42 * size;
+  return (
+    <>
+      <Photo photo={snapshot.photo} epoch={isErased ? undefined : snapshot.epoch} size={size} />
+      {isErased && (
+        <path
+          d={`M${-arm} ${0.6 * arm} L${0.5 * arm} ${-0.7 * arm} M${-arm} ${-0.7 * arm} L${0.5 * arm} ${0.6 * arm}`}
+          transform={`translate(${0.2 * arm} ${-0.25 * arm})`}
+          strokeWidth={5}
+          style={{ stroke: color("bad") }}
+        />
+      )}
+      <Chip
+        y={size / 2 + 11}
+        text={isErased ? "erased" : "rejected"}
+        hue={isErased ? "bad" : "warning"}
+        look="solid"
+        size={size > 45 ? 15 : 13}
+      />
+    </>
+  );
+}
+
+/** Draws the disk as an open album, behind a fence that runs along the origin's line if the disk checks epochs. */
+export function Yard({
+  facts: { blocks, fence, rejected, erased },
+  width,
+  size,
+  isHidden,
+}: YardProps) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const font = isWide ? 16 : 13;
+  const pitch = size + (isWide ? 28 : 18);
+  const [half, top] = [1.5 * pitch + 4, isWide ? 26 : 20];
+  const depth = size + (isWide ? 40 : 34);
+  const pickets = isWide ? 30 : 18;
+  const rule =
+    fence === null ? "No epoch check" : isHidden ? "Checks epochs" : `Only e${fence} or higher`;
+  return (
+    <At x={width / 2}>
+      {fence !== null && (
+        <g strokeWidth={1.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
+          <rect x={2 - width / 2} y={-5} width={width - 4} height={7} />
+          {Array.from({ length: pickets }, (_, i) => (
+            <path
+              key={i}
+              d={PICKET}
+              transform={`translate(${width * ((i + 0.5) / pickets - 0.5)}) scale(${isWide ? 1 : 0.7})`}
+            />
+          ))}
+        </g>
+      )}
+      <Chip
+        text={rule}
+        size={isWide ? 18 : 13}
+        hue={fence === null || isHidden ? "gray" : hueOf(fence)}
+        look={fence === null ? "open" : "solid"}
+      />
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          x={-half - 6}
+          y={top - 3}
+          width={2 * half + 12}
+          height={depth + 7}
+          rx={8}
+          style={{ fill: tint("brown", 0.8) }}
+        />
+        <rect
+          x={-half}
+          y={top}
+          width={2 * half}
+          height={depth}
+          rx={4}
+          style={{ fill: SCENERY.paper }}
+        />
+      </g>
+      {blocks.map((block, i) => (
+        <At key={i} x={(i - 1) * pitch} y={top + size / 2 + 14}>
+          <rect
+            x={-size / 2}
+            y={-size / 2}
+            width={size}
+            height={size}
+            rx={3}
+            strokeWidth={2}
+            strokeDasharray="5 4"
+            style={{ fill: "none", stroke: FAINT }}
+          />
+          {block && !isHidden && <Photo photo={block.photo} epoch={block.epoch} size={size} />}
+          {isHidden && <Text text="?" size={font + 6} hue="gray" />}
+          <Text
+            y={size / 2 + (isWide ? 13 : 10)}
+            text={`${isForChild ? "page" : "block"} ${i + 1}`}
+            size={13}
+            hue="gray"
+          />
+        </At>
+      ))}
+      {(!erased || isWide || isHidden) && (
+        <At x={half + (isWide ? 50 : 44)} y={top + depth / 2}>
+          {isForChild ? (
+            <Person id="disk" y={-10} size={size} mood="happy" />
+          ) : (
+            <path
+              d="M-20 -30 v28 a20 7 0 0 0 40 0 v-28 a20 7 0 0 0 -40 0 a20 7 0 0 0 40 0 M-20 -16 a20 7 0 0 0 40 0"
+              strokeWidth={2}
+              style={{ fill: SCENERY.metal, stroke: EDGE }}
+            />
+          )}
+          <Text y={isForChild ? size / 2 + 2 : 20} text="disk" size={font} />
+        </At>
+      )}
+      {rejected && !isHidden && (
+        <At x={-half - (isWide ? 140 : 52)} y={isWide ? -4 : -2} rotate={-6}>
+          <Reject snapshot={rejected} size={isWide ? 70 : 40} />
+        </At>
+      )}
+      {erased && !isHidden && (
+        <At x={isWide ? half + 138 : half + 44} y={top + depth / 2 - 10} rotate={6}>
+          <Reject snapshot={erased} size={isWide ? 70 : 44} isErased />
+        </At>
+      )}
+    </At>
+  );
+}
