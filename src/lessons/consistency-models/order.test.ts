@@ -3,45 +3,8 @@ import { SECOND } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { figureOf, play } from "../testing/play.ts";
 import { explainingOrder } from "./order.ts";
 import { scenario } from "./scenario.ts";
-
-const orderAt = (name: string, seconds: number) =>
-  figureOf(play(scenario, `${name}.txt`, seconds), "order");
-const card = (action: string, value: string) => ({ value, tokens: [{ text: action }] });
-
-test("a linearizable store's order matches real time", () => {
-  expect(orderAt("1-one-copy", 2.1)).toMatchObject({
-    rows: [{ cards: [card("write", "Sat"), card("write", "Sun"), card("read day", "Sun")] }],
-    title: "One order that explains it",
-  });
-});
-
-test("a read that is still waiting comes last, without a value", () => {
-  const waiting = { ...card("read day", "?"), state: "open" };
-  expect(orderAt("1-one-copy", 1.5)).toMatchObject({
-    rows: [{ cards: [card("write", "Sat"), card("write", "Sun"), waiting] }],
-  });
-});
-
-test("a stale read comes earlier in the order than in real time", () => {
-  const moved = { ...card("read day", "Sat"), stamp: "moved up" };
-  expect(orderAt("2-own-copy", 1.45)).toMatchObject({
-    rows: [{ cards: [card("write", "Sat"), moved, card("write", "Sun")] }],
-    title: "An order that ignores real time",
-  });
-});
-
-test("if no order explains the results, the figure shows the loop", () => {
-  expect(orderAt("3-one-van-causal", 1.91)).toMatchObject({
-    rows: [
-      { cards: [{ title: "c2 writes" }, { title: "c2 reads" }, { title: "c3 writes" }] },
-      { cards: [{ title: "c3 writes" }, { title: "c3 reads" }, { title: "c2 writes" }] },
-    ],
-    title: "No single order explains this",
-  });
-});
 
 test("a long run shows each client's latest operations, with stale reads in red", () => {
   const script = `scenario consistency-models

@@ -47,8 +47,7 @@ import {
 } from "../../protocols/consistency-models/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { presetTexts } from "./text.ts";
-import { plans } from "./plans.ts";
-import { surprises } from "./surprises.ts";
+import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { explainingOrder } from "./order.ts";
 import {
@@ -210,8 +209,7 @@ function variantOf(store: Store, servers = "3", delay = "160ms") {
       costOf(store),
       staleReads,
       explainingOrder,
-      plans,
-      surprises,
+      ...illustrations,
       ...(store === "eventual" ? [lostWrites] : []),
     ],
     timers,
@@ -247,17 +245,13 @@ export const scenario = lesson({
     Causal: "Hold notes",
     Eventual: "Catch up",
     Weak: "None",
-    "One order that explains it": "One at a time, in order",
-    "An order that ignores real time": "The same story, a little late",
     "read day =": "hears",
     stale: "old news",
-    "Request timeline": "Who waited, and when",
     write: "picks",
-    read: "hears",
+    read: "asks",
     "read day": "hears",
     Saved: "Picked",
     Saving: "Picking",
-    "moved up": "a page behind",
   },
   parameters: [
     storeParameter,

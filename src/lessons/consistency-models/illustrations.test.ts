@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("the cake's update lists Sun as a dependency", () => {
+  expect(figureOf(play(scenario, "4-cake.txt", 1.65), "party")).toMatchObject({
+    title: "Consistency model: Causal",
+    facts: { updates: [{}, { value: "Sun", number: 2 }, { value: "Cake", saw: { n1: 2 } }] },
+  });
+});
+
+test("a read that is still waiting has no value", () => {
+  expect(figureOf(play(scenario, "1-one-copy.txt", 1.5), "order")).toMatchObject({
+    facts: { requests: [{}, { value: "Sun", to: 3 }, { f: "read", value: null, to: null }] },
+  });
+});
+
+test("a stale read starts after the write has finished", () => {
+  expect(figureOf(play(scenario, "2-own-copy.txt", 1.45), "order")).toMatchObject({
+    facts: { requests: [{}, { value: "Sun", to: 3 }, { value: "Sat", from: 4 }] },
+  });
+});

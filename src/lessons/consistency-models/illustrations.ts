@@ -1,0 +1,69 @@
+/** The facts for the pictures of the party's signs, the history, and the models. The drawings work out the rest. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  type Illustration,
+  type NodeId,
+  type VersionVector,
+} from "#sdk";
+import type { CausalUpdate } from "../../protocols/consistency-models/messages.ts";
+import { afterCall, afterReturn, NO_REQUESTS, type Request, type Requests } from "./requests.ts";
+
+/** A write of the causal store, with its dependencies. */
+interface Update {
+  readonly value: string;
+  readonly origin: NodeId;
+  readonly number: number;
+  readonly saw: VersionVector;
+}
+
+export interface Party {
+  readonly replicas: readonly NodeId[];
+  readonly requests: readonly Request[];
+  readonly updates: readonly Update[];
+}
+
+const MAX_UPDATES = 12;
+
+function partyOf(id: string, replicas: readonly NodeId[]) {
+  return defineChecks<Record<never, never>, CausalUpdate>().defineMetric<
+    Requests & Pick<Party, "updates">
+  >({
+    id,
+    start: () => ({ ...NO_REQUESTS, updates: [] }),
+    on: {
+      call: afterCall,
+      return: afterReturn,
+      send: {
+        CausalUpdate(state, { origin, number, saw, value }) {
+          if (state.updates.some((one) => one.origin === origin && one.number === number))
+            return state;
+          const update = { origin, number, saw, value: formatValue(value) };
+          return { ...state, updates: [...state.updates, update].slice(-MAX_UPDATES) };
+        },
+      },
+    },
+    read: () => [],
+    figure({ requests, updates }, { settings }): Illustration<Party> {
+      const store = settings.parameters["store"]!.replace("strong", "linearizable");
+      return {
+        type: "illustration",
+        name: "consistency-models/party",
+        title: `Consistency model: ${store[0]!.toUpperCase()}${store.slice(1)}`,
+        facts: { replicas, requests, updates },
+      };
+    },
+  });
+}
+
+export const illustrations = [
+  partyOf("party", ["n1", "n2", "n3"]),
+  partyOf("pair", ["n1", "n3"]),
+  figureMetric("ladder", (): Illustration<object> => ({
+    type: "illustration",
+    name: "consistency-models/ladder",
+    title: "What can go wrong?",
+    facts: {},
+  })),
+];

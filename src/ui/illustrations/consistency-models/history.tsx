@@ -1,0 +1,231 @@
+/** The textbook's picture of a history: a bar for each request, above the order in which one copy could run them. */
+import type { Request, Requests } from "../../../lessons/consistency-models/requests.ts";
+import {
+  Arrow,
+  Chip,
+  color,
+  FAINT,
+  Head,
+  hueOf,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { explain, isMovedUp } from "./parts/explain.ts";
+
+const VERDICTS = {
+  linearizable: { text: "One order, in real time", hue: "good" },
+  sequential: { text: "One order, but not in real time", hue: "warning" },
+  none: { text: "No single order works", hue: "bad" },
+} as const;
+
+/** The width of a pause between requests, as a fraction of the shortest bar. */
+const PAUSE = 0.22;
+const MIN_SPAN = 3.5;
+
+const hueFor = ({ value }: Request) => (value === null ? "gray" : hueOf(value));
+
+function labelOf({ f, key, value }: Request, separator: string): string {
+  if (key !== "bob" && key !== "carol") return `${f}${separator}${value ?? "?"}`;
+  if (f === "write") return `claims${separator}van`;
+  return `sees${separator}${value === null ? "?" : value === "No" ? "it free" : "it taken"}`;
+}
+
+/** A write of No only sets up the van's scene. */
+const isShown = ({ f, value }: Request) => f === "read" || value !== "No";
+
+/** Spaces the calls and returns evenly, in order, and returns where each falls, from 0 to 1. Null is the present. */
+function scaleOf(requests: readonly Request[]): (moment: number | null) => number {
+  const moments = requests
+    .flatMap(({ from, to }) => (to === null ? [from] : [from, to]))
+    .toSorted((a, b) => a - b);
+  const places = new Map<number | null, number>();
+  let place = 0;
+  for (const moment of moments) {
+    places.set(moment, place);
+    const isCall = requests.some(({ from }) => from === moment);
+    const isLastCall = isCall && !requests.some(({ from }) => from === moment + 1);
+    place += isLastCall ? 1 : requests.some(({ to }) => to === moment + 1) ? 2 * PAUSE : PAUSE;
+  }
+  places.set(null, place);
+  return (moment) => places.get(moment)! / Math.max(MIN_SPAN, place);
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Requests>) {
+  const [isTall, isWide] = [height > 300, width > 500];
+  const isLarge = isTall && isWide;
+  // A read shows its result as soon as the reply is on its way.
+  const replyTo = ({ client }: Request) =>
+    messages.find(({ to, fate }) => to === client && fate === "flying")?.label ?? null;
+  const shown = facts.requests.filter(isShown);
+  const clients = [...new Set(shown.map(({ client }) => client))].toSorted();
+  const { kind, steps: all } = explain(facts.requests);
+  const steps = deciding ? [] : all.filter(isShown);
+
+  const [left, right] = [isLarge ? 100 : 54, width - 8];
+  const top = isTall ? 30 : 2;
+  const floor = isTall ? height * 0.7 : height - 24;
+  const lane = (floor - top) / Math.max(1, clients.length);
+  const bar = Math.min(lane - 4, isLarge ? 56 : isTall ? 40 : 28);
+  const size = isLarge ? 18 : 13;
+  const scale = scaleOf(shown);
+  const xOf = (moment: number | null) => left + (right - left) * scale(moment);
+  const yOf = (client: string) => top + lane * (clients.indexOf(client) + 0.5);
+  const middleOf = (one: Request): Point => [(xOf(one.from) + xOf(one.to)) / 2, yOf(one.client)];
+
+  // A linearization point comes after every earlier call, and before every later return.
+  const points = steps.reduce<number[]>((done, step, i) => {
+    if (kind !== "linearizable") return [...done, middleOf(step)[0]];
+    const earliest = Math.max(xOf(step.from), done.at(-1) ?? 0);
+    const latest = Math.min(...steps.slice(i).map(({ to }) => xOf(to)));
+    return [...done, (earliest + latest) / 2];
+  }, []);
+  const slotOf = (i: number): Point => [
+    left + ((right - left) * (i + 0.5)) / Math.max(3, steps.length),
+    floor + (isLarge ? 55 : 38),
+  ];
+  const order = kind === "none" ? [] : steps;
+  const loop = kind === "none" ? steps : [];
+
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      {isTall && <Arrow from={[left, 16]} to={[right, 16]} width={2} label="real time" />}
+      {shown.length === 0 && (
+        <Text x={width / 2} y={height / 2} text="No requests yet" hue="gray" />
+      )}
+      {clients.map((id) => (
+        <g key={id}>
+          <path d={`M${left} ${yOf(id)} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
+          {isTall && <Head id={id} mood="neutral" x={left / 2} y={yOf(id) - 9} size={0.85 * bar} />}
+          {lane > 14 && (
+            <Text x={left / 2} y={yOf(id) + (isTall ? bar / 2 + 4 : 0)} text={id} size={size} />
+          )}
+        </g>
+      ))}
+      {isTall && order.length > 0 && (
+        <>
+          <rect
+            y={floor + 8}
+            width={width}
+            height={2 * (slotOf(0)[1] - floor - 8)}
+            style={{ fill: SCENERY.sand }}
+          />
+          <Text x={left / 2} y={slotOf(0)[1]} text={"One\ncopy"} size={size} />
+          {order.map((step, i) => {
+            const isMoved = isMovedUp(step, order);
+            const [x, y] = slotOf(i);
+            return (
+              <g key={step.from}>
+                <path
+                  d={`M${points[i]} ${yOf(step.client)} V${kind === "linearizable" ? floor : yOf(step.client) + bar / 2} L${x} ${y - size - 4}`}
+                  strokeWidth={isMoved ? 5 : 2}
+                  strokeDasharray={isMoved ? undefined : "2 6"}
+                  style={{ fill: "none", stroke: color(isMoved ? "warning" : hueFor(step)) }}
+                />
+                <Chip
+                  x={x}
+                  y={y}
+                  text={labelOf(step, "\n")}
+                  size={size}
+                  hue={hueFor(step)}
+                  look="solid"
+                />
+              </g>
+            );
+          })}
+        </>
+      )}
+      {shown.map((request) => {
+        const one = { ...request, value: request.value ?? replyTo(request) };
+        const [x, y] = middleOf(one);
+        const length = xOf(one.to) - xOf(one.from);
+        const fitsOneLine = length > 6 * size;
+        const text =
+          fitsOneLine || bar > 32 ? labelOf(one, fitsOneLine ? " " : "\n") : (one.value ?? "?");
+        return (
+          <g key={one.from}>
+            <rect
+              x={x - length / 2}
+              y={y - bar / 2}
+              width={length}
+              height={bar}
+              rx={8}
+              strokeWidth={2.5}
+              strokeDasharray={one.to === null ? "6 5" : undefined}
+              style={{
+                fill: one.f === "read" ? SURFACE : tint(hueFor(one), 0.3),
+                stroke: color(hueFor(one)),
+              }}
+            />
+            {lane > 14 && <Text x={x} y={y - 1} text={text} size={size} />}
+          </g>
+        );
+      })}
+      {kind === "linearizable" &&
+        order.map((step, i) => (
+          <circle
+            key={step.from}
+            cx={points[i]}
+            cy={yOf(step.client) + bar / 2}
+            r={isLarge ? 9 : 5}
+            strokeWidth={2}
+            style={{ fill: shade(hueFor(step)), stroke: SURFACE }}
+          />
+        ))}
+      {loop.map((step, i) => {
+        const [[x1, y1], [x2, y2]] = [middleOf(step), middleOf(loop[(i + 1) % loop.length]!)];
+        // An arrow leaves a bar on the side that faces its target, and arcs over its own lane.
+        const side = (Math.sign(y2 - y1) * bar) / 2;
+        const outward = y1 <= (top + floor) / 2 ? -1 : 1;
+        const edge = side === 0 ? (outward * bar) / 2 : 0;
+        return (
+          <Arrow
+            key={step.from}
+            from={[x1, y1 + side + edge]}
+            to={[x2, y2 - side + edge]}
+            bend={
+              side === 0 ? -outward * Math.sign(x2 - x1) * bar * 0.4 : loop.length === 2 ? 18 : 0
+            }
+            gap={5}
+            hue="bad"
+            width={isLarge ? 4 : 2.5}
+          />
+        );
+      })}
+      {loop.length > 0 && isTall && (
+        <Text
+          x={width / 2}
+          y={slotOf(0)[1]}
+          text="Each arrow means “must come before,” and they form a loop."
+          size={size}
+          max={width - 40}
+        />
+      )}
+      {!deciding && shown.length > 0 && (
+        <Chip x={width / 2} y={height - (isLarge ? 18 : 12)} {...VERDICTS[kind]} size={size} />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 170],
+    [360, 115],
+  ],
+  describe: ({ facts, deciding }) =>
+    [
+      "The history",
+      ...facts.requests.map((one) => `${one.client}: ${labelOf(one, " ")}`),
+      ...(deciding ? [] : [VERDICTS[explain(facts.requests).kind].text]),
+    ].join(". "),
+  Picture,
+} satisfies Drawing<Requests>;

@@ -1,0 +1,114 @@
+/** The four models as a branching ladder, with the surprises that each one allows. */
+import {
+  Arrow,
+  At,
+  Chip,
+  Head,
+  Mark,
+  Panel,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Dish, Page, Van } from "./parts/Props.tsx";
+
+const SURPRISES = {
+  "no surprises": <Mark kind="check" size={34} />,
+  "stale day": <Page day="Sat" />,
+  "two drivers": (
+    <At scale={0.55}>
+      <Van>
+        <Head id="Bob" mood="sad" x={15} y={-12} size={23} />
+        <Head id="Carol" mood="sad" x={-29} y={-12} size={23} />
+      </Van>
+    </At>
+  ),
+  "never agree": (
+    <>
+      <At x={-22} rotate={-6}>
+        <Page day="Fri" />
+      </At>
+      <At x={22} rotate={6}>
+        <Page day="Sun" />
+      </At>
+    </>
+  ),
+  "missing cause": <Dish food="Cake" />,
+};
+
+/** Each model's place, as a fraction of the width and as a row. */
+const MODELS = [
+  { name: "Linearizable", at: 0.5, row: 0, allows: ["no surprises"] },
+  { name: "Sequential", at: 0.25, row: 1, allows: ["stale day"] },
+  { name: "Causal", at: 0.25, row: 2, allows: ["stale day", "two drivers", "never agree"] },
+  { name: "Eventual", at: 0.75, row: 2, allows: ["stale day", "two drivers", "missing cause"] },
+] as const;
+const IMPLICATIONS = [
+  [0, 1],
+  [1, 2],
+  [0, 3],
+] as const;
+
+function Picture({ width, height }: PictureProps<object>) {
+  const isWide = width > 500;
+  const tall = isWide ? 108 : 80;
+  const topOf = ({ at, row }: (typeof MODELS)[number]): Point => [
+    at * width,
+    16 + (row * (height - tall - 22)) / 2,
+  ];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {IMPLICATIONS.map(([a, b]) => {
+        const [[x1, y1], [x2, y2]] = [topOf(MODELS[a]), topOf(MODELS[b])];
+        return (
+          <Arrow
+            key={b}
+            from={[x1 + (x2 - x1) / 4, y1 + tall]}
+            to={[x2, y2 - 12]}
+            hue="ink"
+            width={3}
+            label={b === 3 ? "implies" : undefined}
+          />
+        );
+      })}
+      {MODELS.map((model) => {
+        const [x, y] = topOf(model);
+        const step = isWide ? 110 : 57;
+        const across = Math.max(step * model.allows.length + 8, 116);
+        return (
+          <At key={model.name} x={x} y={y}>
+            <Panel x={-across / 2} y={0} width={across} height={tall} />
+            <Chip text={model.name} hue="blue" look="solid" size={isWide ? 18 : 14} />
+            {model.allows.map((surprise, i) => (
+              <At key={surprise} x={step * (i - (model.allows.length - 1) / 2)}>
+                {isWide ? (
+                  <At y={50}>{SURPRISES[surprise]}</At>
+                ) : (
+                  <Mark y={27} kind={model.row === 0 ? "check" : "alert"} />
+                )}
+                <Text
+                  y={tall - (isWide ? 16 : 22)}
+                  text={surprise}
+                  size={isWide ? 15 : 13}
+                  max={step}
+                />
+              </At>
+            ))}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () => MODELS.map(({ name, allows }) => `${name}: ${allows.join(", ")}.`).join(" "),
+  Picture,
+} satisfies Drawing<object>;

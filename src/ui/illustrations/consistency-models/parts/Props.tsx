@@ -1,0 +1,86 @@
+/** The party's props: a calendar page, a dish, the van, and a wall. */
+import type { ReactNode } from "react";
+import { color, EDGE, hueOf, SCENERY, SURFACE, Text, tint } from "../../kit/index.ts";
+
+/** Draws a page of a tear-off calendar, 44 units wide. */
+export function Page({ day }: { readonly day: string }) {
+  const hue = day === "?" ? "gray" : hueOf(day);
+  return (
+    <>
+      <g strokeWidth={1.4} style={{ stroke: EDGE }}>
+        <rect x={-22} y={-24} width={44} height={48} rx={4} style={{ fill: tint(hue, 0.14) }} />
+        <path d="M-22 -10 V-20 q0 -4 4 -4 H18 q4 0 4 4 V-10 Z" style={{ fill: color(hue) }} />
+        <path d="M-11 -27 v8 M11 -27 v8" strokeWidth={2.5} />
+      </g>
+      <Text y={7} text={day} size={day.length > 3 ? 13 : 18} weight={800} />
+    </>
+  );
+}
+
+/** Draws a cake or a pie on a plate, above its name. */
+export function Dish({ food }: { readonly food: string }) {
+  return (
+    <>
+      <g strokeWidth={1.4} style={{ stroke: EDGE }}>
+        {food === "Cake" ? (
+          <>
+            <rect
+              x={-16}
+              y={-13}
+              width={32}
+              height={20}
+              rx={4}
+              style={{ fill: tint(hueOf(food), 0.6) }}
+            />
+            <path
+              d="M-16 -5 v-4 q0 -4 4 -4 h24 q4 0 4 4 v4 q-4 5 -8 0 q-4 5 -8 0 q-4 5 -8 0 q-4 5 -8 0 M0 -13 v-7"
+              style={{ fill: SURFACE }}
+            />
+            <circle cy={-23} r={3} style={{ fill: SCENERY.sun }} />
+          </>
+        ) : (
+          <>
+            <path
+              d="M-19 -3 q19 -22 38 0 Z M-7 -10 l-2 4 M0 -11 v5 M7 -10 l2 4"
+              style={{ fill: SCENERY.sun }}
+            />
+            <path d="M-20 -3 h40 l-5 10 h-30 Z" style={{ fill: tint(hueOf(food), 0.6) }} />
+          </>
+        )}
+        <path d="M-21 8 h42" strokeWidth={2.5} />
+      </g>
+      <Text y={19} text={food} size={13} />
+    </>
+  );
+}
+
+/** Draws the van, 110 units long. Its children go in its windows. */
+export function Van({ children }: { readonly children?: ReactNode }) {
+  return (
+    <g>
+      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
+        <path
+          d="M-55 22 V-22 q0 -10 10 -10 H30 q8 0 12 8 L55 0 V22 Z"
+          style={{ fill: SCENERY.sun }}
+        />
+        <path d="M-46 -26 h34 v26 h-34 Z M-4 -26 h36 l13 26 H-4 Z" style={{ fill: SCENERY.sky }} />
+        {[-30, 30].map((x) => (
+          <circle key={x} cx={x} cy={23} r={8} strokeWidth={6} style={{ fill: SURFACE }} />
+        ))}
+      </g>
+      {children}
+    </g>
+  );
+}
+
+/** Draws a partition as a brick wall that stands on the origin. */
+export function Wall({ rows }: { readonly rows: number }) {
+  return Array.from({ length: rows }, (_, i) => (
+    <path
+      key={i}
+      d={`M-18 ${-12 * i} h36 v-12 h-36 Z m${i % 2 ? 12 : 24} 0 v-12`}
+      strokeWidth={1.2}
+      style={{ fill: SCENERY.stone, stroke: EDGE }}
+    />
+  ));
+}

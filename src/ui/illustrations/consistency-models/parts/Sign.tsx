@@ -1,0 +1,74 @@
+/** A replica, drawn as a notice board with its copy of the plan. */
+import {
+  At,
+  Chip,
+  Crown,
+  EDGE,
+  Head,
+  Mark,
+  SCENERY,
+  Text,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Dish, Page } from "./Props.tsx";
+
+export const SIGN = { width: 112, height: 92 };
+
+const CLAIMANTS = { bob: "c2", carol: "c3" };
+
+/** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
+export function Sign({ id, isHidden }: { readonly id: string; readonly isHidden: boolean }) {
+  const { nodeOf, faceOf, you } = useSurroundings();
+  const node = nodeOf(id);
+  if (!node) return null;
+  const { cells, badge, caption, isLeader, severity } = node.view;
+  const valueOf = (key: string) =>
+    isHidden ? undefined : cells.find(({ column }) => column === key)?.text.slice(key.length + 1);
+  const food = valueOf("y");
+  const hasClaims = Object.keys(CLAIMANTS).some(valueOf);
+  return (
+    <g opacity={node.status === "crashed" ? 0.5 : 1}>
+      <g strokeWidth={1.5} style={{ stroke: EDGE, fill: SCENERY.wood }}>
+        <path d="M-46 40 v24 h8 v-24 M38 40 v24 h8 v-24" />
+        <rect x={-56} y={-46} width={SIGN.width} height={SIGN.height} rx={7} />
+        <rect x={-51} y={-23} width={102} height={63} rx={3} style={{ fill: SCENERY.paper }} />
+      </g>
+      <Text y={-34} text={you === id ? `${id} (you)` : id} size={15} weight={800} />
+      {faceOf(id) && <Head id={id} mood="happy" x={-42} y={-38} size={26} />}
+      {isLeader && <Crown x={-42} y={faceOf(id) ? -57 : -36} size={22} />}
+      {badge && !isHidden && (
+        <Chip x={42} y={-36} text={badge.text} hue="ink" look="solid" size={13} />
+      )}
+      {hasClaims ? (
+        Object.entries(CLAIMANTS).map(([key, client], i) => {
+          const value = valueOf(key) ?? "No";
+          return (
+            <At key={key} y={-6 + 29 * i}>
+              <Text x={-45} text={client} anchor="start" />
+              <Chip
+                x={26}
+                width={38}
+                text={value}
+                size={13}
+                {...(value === "Yes" ? { hue: "blue", look: "solid" } : { look: "open" })}
+              />
+            </At>
+          );
+        })
+      ) : (
+        <At x={food ? -25 : 0} y={9}>
+          <Page day={valueOf("x") ?? "?"} />
+        </At>
+      )}
+      {food && (
+        <At x={25} y={8}>
+          <Dish food={food} />
+        </At>
+      )}
+      {severity === "warning" && caption && !isHidden && (
+        <Chip y={49} text={caption} hue="warning" size={13} />
+      )}
+      {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
+    </g>
+  );
+}

@@ -1,0 +1,69 @@
+/** Works out what a guest says and feels, from the requests so far. */
+import type { Request } from "../../../../lessons/consistency-models/requests.ts";
+import type { Hue, Mood } from "../../kit/index.ts";
+import { NOTHING } from "./explain.ts";
+
+interface Reaction {
+  readonly text: string;
+  readonly mood: Mood;
+  readonly hue?: Hue;
+}
+
+const HURT = { mood: "sad", hue: "bad" } as const;
+const FINE = { mood: "happy", hue: "good" } as const;
+
+/** Returns the clients who found the van unclaimed. */
+export const driversIn = (requests: readonly Request[]): readonly string[] => [
+  ...new Set(
+    requests.filter(({ f, value }) => f === "read" && value === "No").map(({ client }) => client),
+  ),
+];
+
+/** Returns whether the writes, in the order that they were sent, ever added up to this plan. */
+function hasExisted(requests: readonly Request[], day: string, food: string): boolean {
+  const plan: Record<string, string | null> = { x: NOTHING, y: NOTHING };
+  return requests.some(({ f, key, value }) => {
+    if (f === "write") plan[key] = value;
+    return plan["x"] === day && plan["y"] === food;
+  });
+}
+
+/** Returns a client's reaction to its latest request, or null if it has made none. */
+export function reactionOf(
+  client: string,
+  requests: readonly Request[],
+  isStale: boolean,
+): Reaction | null {
+  const own = requests.filter((one) => one.client === client);
+  const last = own.at(-1);
+  if (!last) return null;
+  const { f, key, value } = last;
+  const isVan = key === "bob" || key === "carol";
+  if (last.hasFailed) return { text: "No answer!", ...HURT };
+  if (last.to === null) {
+    const question = isVan ? "Is the van free?" : key === "x" ? "Which day?" : "Any food?";
+    const news = isVan ? "I want the van…" : `Saving ${value}…`;
+    return { text: f === "read" ? question : news, mood: "neutral" };
+  }
+  if (isVan) {
+    if (f === "write") return value === "No" ? null : { text: "Claimed!", ...FINE };
+    if (value === "Yes") return { text: "It’s taken. I’ll stay.", mood: "neutral" };
+    return { text: "It’s free. I’ll drive!", ...(driversIn(requests).length > 1 ? HURT : FINE) };
+  }
+  if (f === "write") return { text: `Saved ${value}`, ...FINE };
+  if (key !== "x")
+    return { text: value === NOTHING ? "No food yet" : `${value}!`, mood: "neutral" };
+  const food = own.findLast((one) => one.f === "read" && one.key === "y")?.value;
+  if (food)
+    return hasExisted(requests, value!, food)
+      ? {
+          text: `${value}, ${food === NOTHING ? "no food" : food}${isStale ? "\n(stale, but fits)" : ""}`,
+          mood: "neutral",
+        }
+      : { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
+  const wanted = own.findLast((one) => one.f === "write" && one.key === "x")?.value;
+  if (wanted && wanted !== value) return { text: `${value}? But I said ${wanted}!`, ...HURT };
+  return isStale
+    ? { text: `It’s on ${value}!\n(stale)`, mood: "worried", hue: "warning" }
+    : { text: `It’s on ${value}!`, ...FINE };
+}

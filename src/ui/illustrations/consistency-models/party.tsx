@@ -1,0 +1,268 @@
+/** The park where the party is planned: a notice board for each replica, its guest, and the updates between them. */
+import type { Party } from "../../../lessons/consistency-models/illustrations.ts";
+import {
+  along,
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  Head,
+  hueOf,
+  Link,
+  Person,
+  SCENERY,
+  SURFACE,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Van, Wall } from "./parts/Props.tsx";
+import { driversIn, reactionOf } from "./parts/reaction.ts";
+import { Sign, SIGN } from "./parts/Sign.tsx";
+
+/**
+ * The layouts, by height. `inset` is how far the outer boards are from the edges, `arc` is the height of the longest
+ * link, and `guest` is a person's height. The two short layouts have straight links.
+ */
+const LAYOUTS = {
+  450: { inset: 125, signY: 200, scale: 1.5, arc: 84, guestY: 386, guest: 92, size: 16 },
+  330: { inset: 62, signY: 136, scale: 1, arc: 48, guestY: 243, guest: 54, size: 13 },
+  190: { inset: 215, signY: 88, scale: 1.15, arc: 0, guestY: 122, guest: 72, size: 14 },
+  170: { inset: 60, signY: 50, scale: 1, arc: 0, guestY: 136, guest: 48, size: 13 },
+} as const;
+
+const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
+
+const guestOf = (replica: string) => replica.replace("n", "c");
+
+/** Names the writes that a causal update depends on: the latest one from each replica. */
+function causesOf({ updates }: Party, label: string): string {
+  const saw = updates.findLast(({ value }) => value === label)?.saw ?? {};
+  return updates
+    .filter(({ origin, number }) => saw[origin] === number)
+    .map(({ value }) => value)
+    .join(", ");
+}
+
+/** Draws the sky, the lawn, and a string of flags. */
+function Park({ width, height, horizon }: Record<"width" | "height" | "horizon", number>) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
+        style={{ fill: SCENERY.hill }}
+      />
+      <rect
+        y={horizon}
+        width={width}
+        height={height - horizon}
+        rx={12}
+        style={{ fill: SCENERY.grass }}
+      />
+      {Array.from({ length: Math.floor(width / 30) }, (_, i) => (
+        <path
+          key={i}
+          d={`M${30 * i + 6} 0 h20 l-10 14 Z`}
+          style={{ fill: tint(FLAGS[i % FLAGS.length]!, 0.45) }}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
+  const { nodeOf, isForChild, isCut } = useSurroundings();
+  const { replicas, requests } = facts;
+  const { inset, signY, scale, arc, guestY, guest, size } = LAYOUTS[height as keyof typeof LAYOUTS];
+  const [halfWidth, halfHeight] = [(scale * SIGN.width) / 2, (scale * SIGN.height) / 2];
+  const sideOf = (id: string) => Number(id.slice(1)) - 2;
+  const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
+  const isVan = requests.some(({ key }) => key === "bob");
+  const drivers = driversIn(requests);
+  const news = messages.filter(
+    ({ label, from, to, fate }) =>
+      !label.startsWith("ack") &&
+      (!deciding || to === deciding || from === deciding) &&
+      (fate !== "arrived" || !deciding),
+  );
+
+  /** Draws a link, and its messages as notes, or as paper airplanes for a child. */
+  const route = (a: string, b: string, from: Point, to: Point, bend: number) => {
+    const isOnRoute = (one: Traveler) => [a, b].every((id) => one.from === id || one.to === id);
+    const own = news.filter(isOnRoute);
+    const flying = own.filter(({ fate }) => fate === "flying");
+    const isLocal = b === guestOf(a);
+    const ended = own.filter(({ fate }) => fate === "lost" || (fate === "arrived" && !isLocal));
+    // A resent copy of a write would only repeat the first.
+    const notes = flying.filter(
+      (one, i) => flying.findIndex(({ label }) => label === one.label) === i,
+    );
+    return (
+      <g key={a + b}>
+        <Link
+          {...{ a, b, from, to, bend }}
+          messages={flying.length > 0 ? [] : ended}
+          hasLabel={ended.at(-1)?.fate === "lost"}
+        />
+        {notes.map((one) => {
+          const isForward = one.from === a;
+          const margin = arc > 0 || isLocal ? 0.14 : 0.25;
+          const t = margin + (1 - 2 * margin) * one.progress;
+          const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
+          const hue = one.value === undefined ? "blue" : hueOf(one.value);
+          const isCrossing = flying.some((other) => other.from !== one.from);
+          // The middle board has no room for a second line, and it never has to wait in these scenes.
+          const causes = isLocal || one.to === "n2" ? "" : causesOf(facts, one.label);
+          const label = one.label.replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "").trim();
+          if (isLocal && arc === 0)
+            return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
+          const text = isLocal ? label : isForward ? `${label} ›` : `‹ ${label}`;
+          return (
+            <At key={one.id} x={x} y={y + (isCrossing ? (isForward ? -1.3 : 1.3) * size : 0)}>
+              {isForChild && !isLocal && (
+                <path
+                  d="M24 -20 L-22 -32 L-12 -20 L-22 -8 Z M24 -20 H-12"
+                  transform={isForward ? undefined : "scale(-1 1)"}
+                  strokeWidth={1.5}
+                  style={{ fill: SURFACE, stroke: EDGE }}
+                />
+              )}
+              <Chip
+                text={causes ? `${text}\nafter ${causes}` : text}
+                hue={hue}
+                look="solid"
+                size={size}
+              />
+            </At>
+          );
+        })}
+      </g>
+    );
+  };
+
+  const guestX = (id: string) =>
+    xOf(id) + { 450: -38, 330: 0, 190: 150 * sideOf(id), 170: 28 * sideOf(id) }[height as 450];
+  const guests = replicas.filter((id) => !isVan || id !== "n1");
+  return (
+    <>
+      <Park width={width} height={height} horizon={signY + halfHeight - 6} />
+      {replicas.map((id) => (
+        <At key={id} x={xOf(id)} y={signY} scale={scale}>
+          <Sign id={id} isHidden={deciding !== null && deciding !== id} />
+        </At>
+      ))}
+      {replicas.length === 2 && isCut("n1", "n3") && (
+        <At x={width / 2} y={signY + halfHeight + 12} scale={scale}>
+          <Wall rows={arc > 0 ? 11 : 3} />
+        </At>
+      )}
+      {isVan && (
+        <At x={xOf("n1") - 8 * (scale - 1)} y={guestY - 5} scale={scale}>
+          <Van>
+            {drivers.map((id, i) => (
+              <Head
+                key={id}
+                id={id}
+                x={15 - 44 * i}
+                y={-12}
+                size={23}
+                mood={drivers.length > 1 ? "sad" : "happy"}
+              />
+            ))}
+          </Van>
+          {drivers.length > 1 && (
+            <Chip y={-42} text="Two drivers!" hue="bad" look="solid" size={13} />
+          )}
+        </At>
+      )}
+      {guests.map((id) => {
+        const client = guestOf(id);
+        const [x, side] = [guestX(id), sideOf(id)];
+        const isKnown = deciding === null || deciding === id;
+        const reaction = isKnown
+          ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
+          : null;
+        const bubble = {
+          450: { x: x + 34, y: guestY - 14, side: "right" },
+          330: { x, y: guestY + 42, side: "below" },
+          190: { x, y: guestY - 40, side: "above" },
+          170: { x: x - 20 * side, y: guestY, side: side < 0 ? "right" : "left" },
+        } as const;
+        const [from, to]: [Point, Point] =
+          height === 190
+            ? [
+                [xOf(id) + side * halfWidth, guestY - 10],
+                [x - side * 26, guestY - 10],
+              ]
+            : [
+                [x, signY + halfHeight + (arc > 0 ? 14 * scale : 0)],
+                [x, guestY - guest / 2],
+              ];
+        return (
+          <g key={id}>
+            <Person id={client} x={x} y={guestY} size={guest} mood={reaction?.mood ?? "neutral"} />
+            <Chip
+              x={x}
+              y={Math.min(height - 11, guestY + guest / 2 + 4)}
+              text={client}
+              size={size}
+            />
+            {reaction && (
+              <Bubble
+                {...bubble[height as 450]}
+                text={reaction.text}
+                hue={reaction.hue}
+                size={Math.min(size, 15)}
+                max={98}
+              />
+            )}
+            {route(id, client, from, to, 0)}
+          </g>
+        );
+      })}
+      {replicas.flatMap((a, i) =>
+        replicas
+          .slice(i + 1)
+          .toReversed()
+          .map((b) => {
+            if (arc === 0)
+              return route(a, b, [xOf(a) + halfWidth, signY], [xOf(b) - halfWidth, signY], 0);
+            const isLong = sideOf(b) - sideOf(a) === 2;
+            const [offset, y] = [
+              isLong ? 0 : halfWidth / 3,
+              signY - halfHeight - (isLong ? 12 : 4),
+            ];
+            return route(
+              a,
+              b,
+              [xOf(a) + offset, y],
+              [xOf(b) - offset, y],
+              isLong ? 0.85 * arc : arc / 4,
+            );
+          }),
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { replicas, requests } }) =>
+    [
+      `${replicas.join(" and ")} each keep the plan on a notice board.`,
+      ...replicas.map(guestOf).flatMap((id) => {
+        const reaction = reactionOf(id, requests, false);
+        return reaction ? [`${id} says, “${reaction.text.replace("\n", " ")}”`] : [];
+      }),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Party>;
