@@ -25,7 +25,7 @@ import {
   READ_YOUR_WRITES,
   WRITES_FOLLOW_READS,
 } from "../../protocols/session-guarantees/guarantees.ts";
-import { check, guarantees, numbers, plan } from "../../protocols/session-guarantees/close-ups.ts";
+import { guarantees, street } from "../../protocols/session-guarantees/illustrations.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
 import {
@@ -107,7 +107,9 @@ export const scenario = lesson({
     "read your writes": "find your own notes",
     "Read your writes": "Find your own notes",
     "Latest write from each server": "Newest note from each board",
-    "no token": "no ticket",
+    Crashed: "Closed",
+    Book: "Pin up",
+    stale: "old news",
   },
   ...variantOf({ servers: "3" }),
   variant: variantOf,
@@ -152,7 +154,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, check, plan, numbers, staleReads, guarantees],
+  metrics: [own, vectors, street, staleReads, guarantees],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const streetAt = (name: string, seconds: number) =>
+  figureOf(play(scenario, `${name}.txt`, seconds), "street");
+
+test("a server that lacks the token's write is behind", () => {
+  expect(streetAt("7-price", 1.8)).toMatchObject({
+    facts: { token: { n1: 2 }, counters: [{}, { seen: { n1: 1 }, isBehind: true }, {}] },
+  });
+});
+
+test.each([
+  ["4-backwards", 1.85, "backward"],
+  ["5-no-question", 2.85, "mismatch"],
+  ["6-first-wins", 2.75, "lost"],
+  ["5-you-are-b", 1.45, null],
+])("the harm in %s at %f s is %s", (name, seconds, harm) => {
+  expect(streetAt(name, seconds)).toMatchObject({ facts: { harm } });
+});

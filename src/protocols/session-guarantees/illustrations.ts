@@ -1,0 +1,156 @@
+/** The facts for the pictures of the servers' counters and of the four guarantees. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  join,
+  nodeSelectors,
+  ruleOn,
+  type Illustration,
+  type NodeId,
+  type VersionVector,
+} from "#sdk";
+import type { SessionRequest } from "./client.ts";
+import { GUARANTEES, needs, type Session } from "./guarantees.ts";
+import { SERVER } from "./invariants.ts";
+import type { Server } from "./state.ts";
+
+const servers = nodeSelectors<Server>(SERVER);
+const clients = nodeSelectors<Session>("client");
+
+/** A successful read or write. */
+export interface Step {
+  readonly client: NodeId;
+  readonly f: string;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** The latest request of any client. */
+export interface Visit extends Omit<Step, "value"> {
+  readonly server: NodeId;
+  /** The value to write. */
+  readonly value: string;
+  readonly needs: VersionVector;
+  readonly status: "sent" | "arrived" | "served" | "failed";
+}
+
+export interface Counter {
+  readonly id: NodeId;
+  readonly seen: VersionVector;
+  readonly copies: Readonly<Record<string, { readonly value: string; readonly number: number }>>;
+  readonly isBehind: boolean;
+}
+
+/** An older value after a newer one, a cake without its day, or a write that lost to an earlier one. */
+type Harm = "backward" | "mismatch" | "lost";
+
+export interface Street {
+  readonly counters: readonly Counter[];
+  /** Whether any guarantee is on. Otherwise, no request is checked against a vector. */
+  readonly usesTokens: boolean;
+  readonly visit: Visit | null;
+  /** The visitor's token, latest steps, and what went wrong with the last of them. */
+  readonly token: VersionVector;
+  readonly trail: readonly Step[];
+  readonly harm: Harm | null;
+}
+
+const MAX_STEPS = 16;
+const MAX_SERVERS = 3;
+
+function harmOf(steps: readonly Step[], trail: readonly Step[], counter?: Counter): Harm | null {
+  const last = trail.at(-1);
+  if (!last) return null;
+  const ageOf = (value?: string) =>
+    steps.findLastIndex((one) => one.f === "write" && one.key === last.key && one.value === value);
+  const age = ageOf(last.value);
+  if (last.f === "write") {
+    const kept = ageOf(counter?.copies[last.key]?.value);
+    return kept >= 0 && kept < age ? "lost" : null;
+  }
+  if (trail.some(({ key, value }) => key === last.key && ageOf(value) > age)) return "backward";
+  const cake = trail.findLast(({ f, key }) => f === "read" && key === "cake");
+  return cake && ageOf(cake.value) > age ? "mismatch" : null;
+}
+
+export const street = defineChecks<Record<never, never>, SessionRequest>().defineMetric<{
+  readonly visit: Visit | null;
+  readonly steps: readonly Step[];
+}>({
+  id: "street",
+  start: () => ({ visit: null, steps: [] }),
+  on: {
+    send: {
+      ClientRequest(state, { operation: { f, key = "day", value }, needs }, { node, peer }) {
+        const step = { client: node, f, key, value: formatValue(value ?? null) };
+        return { ...state, visit: { ...step, server: peer, needs, status: "sent" } };
+      },
+    },
+    deliver: {
+      ClientRequest: (state, _, { peer }) =>
+        state.visit?.client === peer && state.visit.status === "sent"
+          ? { ...state, visit: { ...state.visit, status: "arrived" } }
+          : state,
+    },
+    return({ visit, steps }, { node, data: { operation, outcome, value } }) {
+      const { f, key = "day" } = operation;
+      const step = {
+        client: node,
+        f,
+        key,
+        value: formatValue(f === "read" ? value : operation.value),
+      };
+      const isServed = outcome === "ok";
+      return {
+        visit:
+          visit?.client === node ? { ...visit, status: isServed ? "served" : "failed" } : visit,
+        steps: isServed ? [...steps, step].slice(-MAX_STEPS) : steps,
+      };
+    },
+  },
+  read: () => [],
+  figure({ visit, steps }, world): Illustration<Street> {
+    const counters = servers
+      .all(world)
+      .slice(0, MAX_SERVERS)
+      .map((node): Counter => {
+        const { seen = {}, copies = {}, waiting = [] } = servers.contextOrDisk(node);
+        const shown = Object.entries(copies).map(
+          ([key, { value, stamp }]) =>
+            [key, { value: formatValue(value), number: stamp.counter }] as const,
+        );
+        return {
+          id: node.spec.id,
+          seen,
+          copies: Object.fromEntries(shown),
+          isBehind: waiting.length > 0,
+        };
+      });
+    const session = visit && (clients.contextOrDisk(world.node(visit.client)) as Partial<Session>);
+    const trail = steps.filter(({ client }) => client === visit?.client);
+    const counter = counters.find(({ id }) => id === visit?.server);
+    return {
+      type: "illustration",
+      name: "session-guarantees/street",
+      title: "When is the party?",
+      facts: {
+        counters,
+        usesTokens: GUARANTEES.some(({ id }) => ruleOn(world.settings, id)),
+        visit,
+        token: session?.rules
+          ? join(needs(session as Session, "read"), needs(session as Session, "write"))
+          : {},
+        trail,
+        harm: visit?.status === "served" ? harmOf(steps, trail, counter) : null,
+      },
+    };
+  },
+});
+
+export const guarantees = figureMetric("guarantees", (): Illustration<object> => ({
+  type: "illustration",
+  name: "session-guarantees/guarantees",
+  title: "Four problems, and what prevents them",
+  facts: {},
+}));

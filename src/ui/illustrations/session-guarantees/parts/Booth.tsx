@@ -1,0 +1,71 @@
+/** A server, drawn as a booking counter: its copies are in the window, and its version vector is on the front. */
+import type { ReactNode } from "react";
+import type { Counter } from "../../../../protocols/session-guarantees/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Cake, Page } from "./Props.tsx";
+
+/** How far the booth reaches above and below its origin, and where its vector is. */
+export const BOOTH = { top: -64, bottom: 58, vectorY: 45 };
+
+const STRIPES = 7;
+
+interface BoothProps {
+  readonly counter: Counter;
+  readonly isHidden: boolean;
+  /** The version vector. */
+  readonly children: ReactNode;
+}
+
+export function Booth({ counter: { id, copies, isBehind }, isHidden, children }: BoothProps) {
+  const { nodeOf, you } = useSurroundings();
+  const isDown = nodeOf(id)?.status === "crashed";
+  const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
+  const name = you === id ? `${id} (you)` : id;
+  return (
+    <Clickable subject={{ type: "node", id }} x={-60} y={BOOTH.top - 4} width={120} height={130}>
+      <g strokeWidth={1.3} style={{ stroke: EDGE }}>
+        <rect
+          x={-54}
+          y={BOOTH.top}
+          width={108}
+          height={100}
+          rx={5}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
+        />
+        <rect x={-56} y={32} width={112} height={26} rx={2} style={{ fill: SCENERY.wood }} />
+        {Array.from({ length: STRIPES }, (_, i) => (
+          <path
+            key={i}
+            d={`M${16 * i - 56} -43 h16 v10 q-8 9 -16 0 Z`}
+            style={{ fill: i % 2 ? SURFACE : tint(isDown ? "gray" : "blue", 0.6) }}
+          />
+        ))}
+      </g>
+      {isBehind && !isDown ? (
+        <Chip y={-55} text={`${id}: behind`} hue="warning" look="solid" size={13} />
+      ) : (
+        <Text y={-53} text={name} size={15} weight={800} />
+      )}
+      <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
+        <Page value={day?.value ?? "?"} number={day?.number} />
+      </At>
+      {cake && (
+        <At x={26} y={5}>
+          <Cake {...cake} />
+        </At>
+      )}
+      <At y={BOOTH.vectorY}>{children}</At>
+      {isDown && <Chip y={-33} text="Crashed" hue="bad" look="solid" size={13} />}
+    </Clickable>
+  );
+}

@@ -1,0 +1,237 @@
+/** A street of servers. The latest client stands at the one that it's using, and holds its token under that server's vector. */
+import type { Step, Street, Visit } from "../../../protocols/session-guarantees/illustrations.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  hueOf,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type Hue,
+  type Mood,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Booth, BOOTH } from "./parts/Booth.tsx";
+import { Vector } from "./parts/Props.tsx";
+
+const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17, trail: 5 };
+const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13, trail: 3 };
+const CURB = 40;
+
+const labelOf = ({ f, key, value }: Step) =>
+  `${f === "read" ? "saw" : "wrote"} ${key === "day" ? "" : `${key} `}${value}`;
+
+/** Returns what the visitor says and feels. */
+function reactionOf(
+  facts: Street,
+  visit: Visit,
+  isStale: boolean,
+): { text: string; mood: Mood; hue?: Hue } {
+  const { f, key, status } = visit;
+  const hurt = { mood: "sad", hue: "bad" } as const;
+  const fine = { mood: "happy", hue: "good" } as const;
+  if (status === "failed") return { text: "No answer.\nI give up!", ...hurt };
+  if (status !== "served") {
+    const request =
+      key === "day" ? `Book ${visit.value}, please` : `A cake for ${visit.value}, please`;
+    return {
+      text: f === "read" ? `When’s the ${key === "day" ? "party" : key}?` : request,
+      mood: "neutral",
+    };
+  }
+  const { value } = facts.trail.at(-1)!;
+  const other = facts.trail.findLast((one) => one.value !== value)?.value;
+  if (facts.harm === "lost") return { text: `But ${value} was my last word!`, ...hurt };
+  if (facts.harm === "backward") return { text: `${value}? What happened to ${other}?`, ...hurt };
+  if (facts.harm === "mismatch") return { text: `A ${other} cake for a ${value} party?`, ...hurt };
+  if (key !== "day") return { text: `Cake for ${value}!`, ...fine };
+  if (f === "write") return { text: `Booked ${value}!`, ...fine };
+  return isStale
+    ? { text: `Party on ${value}!\n(stale)`, mood: "neutral" }
+    : { text: `Party on ${value}!`, ...fine };
+}
+
+/** Draws the visitor's latest reads and writes, from left to right. The one that went wrong is red. */
+function Trail({ facts, client, layout }: { facts: Street; client: string; layout: typeof WIDE }) {
+  const { size } = layout;
+  const { measure } = useSurroundings();
+  const steps = facts.trail.slice(-layout.trail);
+  const startOf = (i: number) =>
+    steps.slice(0, i).reduce((x, step) => x + measure(labelOf(step), size) + 2 * size, 4.2 * size);
+  return (
+    <>
+      <Text x={10} text={`${client}:`} anchor="start" size={size} />
+      {steps.map((step, i) => {
+        const isHarmed = facts.harm !== null && i === steps.length - 1;
+        return (
+          <At key={i} x={startOf(i)}>
+            {i > 0 && <Text x={6 - size} text="›" size={size} />}
+            <Chip
+              text={labelOf(step)}
+              anchor="start"
+              size={size}
+              hue={isHarmed ? "bad" : hueOf(step.value)}
+              look={isHarmed ? "solid" : "soft"}
+            />
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Street>) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const layout = width > 500 ? WIDE : NARROW;
+  const { boothY, scale, arc, personY, person, size } = layout;
+  const { counters, token } = facts;
+  const ids = counters.map(({ id }) => id);
+  const xOf = (id: string) => (width * (ids.indexOf(id) + 0.5)) / ids.length;
+  const [roof, ground] = [boothY + scale * BOOTH.top, boothY + scale * BOOTH.bottom];
+  const host = counters.find(({ id }) => id === facts.visit?.server);
+  const visit = host && facts.visit;
+
+  // A server compares the entries that the request needs, once it has arrived.
+  const isChecking = visit && visit.status !== "sent" && nodeOf(visit.server)?.status !== "crashed";
+  const checked = isChecking && !deciding && !facts.harm ? Object.entries(visit.needs) : [];
+  const hues = Object.fromEntries(
+    checked.map(([id, needed]): [string, Hue] => [
+      id,
+      (host!.seen[id] ?? 0) >= needed ? "good" : "warning",
+    ]),
+  );
+  const isSaved = visit?.f === "write" && visit.status === "served";
+  const reaction = visit && reactionOf(facts, visit, nodeOf(visit.client)?.annotation === "stale");
+  const isOnRight = visit && xOf(visit.server) > width / 2;
+  const inward = isOnRight ? -1 : 1;
+  const hasToken = Object.keys(token).length > 0;
+  // Only the servers that have something to tell answer, so an old question would mislead.
+  const calls = messages.filter(
+    ({ fate, value }) => fate === "flying" || (value !== undefined && !deciding),
+  );
+
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={ground - 12}
+        width={width}
+        height={height - ground - CURB + 12}
+        style={{ fill: SCENERY.sand }}
+      />
+      <path
+        d={`M0 ${height - CURB} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.stone }}
+      />
+      {counters.map((counter) => {
+        const isHidden = deciding !== null && deciding !== counter.id;
+        return (
+          <At key={counter.id} x={xOf(counter.id)} y={boothY} scale={scale}>
+            <Booth counter={counter} isHidden={isHidden}>
+              {facts.usesTokens && (
+                <Vector
+                  ids={ids}
+                  vector={isHidden ? null : counter.seen}
+                  hues={counter === host && !isSaved ? hues : {}}
+                />
+              )}
+            </Booth>
+          </At>
+        );
+      })}
+      {ids.flatMap((a, i) =>
+        // The long wire goes first, so that it passes behind the other wires’ labels.
+        ids
+          .slice(i + 1)
+          .toReversed()
+          .map((b) => {
+            const isLong = ids.indexOf(b) > i + 1;
+            const offset = isLong ? 0 : 20 * scale;
+            return (
+              <Link
+                key={a + b}
+                a={a}
+                b={b}
+                from={[xOf(a) + offset, roof - 3]}
+                to={[xOf(b) - offset, roof - 3]}
+                bend={isLong ? arc : arc / 3}
+                messages={calls}
+                hasLabel={!isLong || calls.every(({ value }) => value !== undefined)}
+              />
+            );
+          }),
+      )}
+      {visit && reaction && (
+        <>
+          <At key={visit.client} x={xOf(visit.server)}>
+            {hasToken && (
+              <At y={ground + 22 * scale} scale={scale}>
+                <path
+                  d="M-58 -15 H58 v10 a5 5 0 0 0 0 10 v10 H-58 v-10 a5 5 0 0 0 0 -10 Z"
+                  strokeWidth={1.3}
+                  style={{ fill: SCENERY.sun, stroke: EDGE }}
+                />
+                <Vector ids={ids} vector={token} hues={isSaved ? {} : hues} />
+                <Text
+                  x={63 * inward}
+                  text={isForChild ? "ticket" : "token"}
+                  anchor={isOnRight ? "end" : "start"}
+                  size={13}
+                />
+                {checked.length > 0 && !isSaved && (
+                  <Mark
+                    x={-52 * inward}
+                    y={-18}
+                    size={16}
+                    kind={Object.values(hues).includes("warning") ? "waiting" : "check"}
+                  />
+                )}
+              </At>
+            )}
+            <Person
+              id={visit.client}
+              y={personY}
+              size={person}
+              mood={host.isBehind ? "worried" : reaction.mood}
+            />
+            <Bubble
+              x={0.42 * person * inward}
+              y={personY}
+              side={isOnRight ? "left" : "right"}
+              text={reaction.text}
+              hue={reaction.hue}
+              size={size}
+              max={9.5 * size}
+            />
+          </At>
+          <At y={height - CURB / 2}>
+            <Trail facts={facts} client={visit.client} layout={layout} />
+          </At>
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { counters, visit, trail }, deciding }) =>
+    [
+      ...counters
+        .filter(({ id }) => deciding === null || deciding === id)
+        .map(({ id, copies }) => `${id} has ${copies["day"]?.value ?? "no day"}.`),
+      ...(visit
+        ? [`${visit.client} is at ${visit.server}.`, trail.slice(-3).map(labelOf).join(", ")]
+        : []),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Street>;
