@@ -20,12 +20,6 @@ test("the versions have a placeholder before the first write", () => {
   });
 });
 
-test("the union brings back the nuts", () => {
-  expect(figureOf(play(scenario, "6-removal.txt", 1.75), "union")).toMatchObject({
-    rows: [{ cards: [{}, {}, { tokens: [{ text: "jam" }, { text: "nuts" }, { text: "tea" }] }] }],
-  });
-});
-
 test("the conflict rate comes with the latest pair of concurrent writes", () => {
   expect(figureOf(play(scenario, "8-toy.txt", 10), "conflicts")).toMatchObject({
     title: "10 leaders, 1 s delay",

@@ -117,6 +117,11 @@ function namesOf(ids: readonly string[]) {
       "Each has a write that the other lacks": "The postcards crossed in the mail",
       dropped: "erased",
       Merged: "Together",
+      Concurrent: "They crossed",
+      wasted: "oh no!",
+      rebook: "repack",
+      includes: "has read",
+      higher: "later",
     },
   };
 }

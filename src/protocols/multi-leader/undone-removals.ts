@@ -9,7 +9,7 @@ interface Removals {
 }
 
 /** Returns the items of a list such as `nuts+tea`. */
-export const itemsOf = (value: unknown) => (typeof value === "string" ? value.split("+") : []);
+const itemsOf = (value: unknown) => (typeof value === "string" ? value.split("+") : []);
 const without = (items: readonly string[], others: readonly string[]) =>
   items.filter((item) => !others.includes(item));
 

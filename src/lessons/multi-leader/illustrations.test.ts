@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-swap", 1.8, "lost", "lost"],
+  ["3-lww", 1.75, "lost", "kept"],
+  ["4-siblings", 1.75, "contested", "contested"],
+  ["7-home", 2.22, "replaced", "kept"],
+])("in %s at %f s, Alice's flight is %s and Bob's is %s", (name, seconds, alice, bob) => {
+  expect(figureOf(play(scenario, `${name}.txt`, seconds), "ocean")).toMatchObject({
+    facts: { flights: { c1: { fate: alice }, c2: { fate: bob } } },
+  });
+});
+
+test("each sibling is ahead in its own leader's counter", () => {
+  const row = [{ vector: [1, 0] }, { vector: [0, 1] }];
+  expect(figureOf(play(scenario, "4-siblings.txt", 1.75), "ocean")).toMatchObject({
+    facts: { sites: [{ row }, { row }] },
+  });
+});

@@ -1,0 +1,131 @@
+/** The facts for the pictures of the two coasts and of the ways to connect leaders. */
+import {
+  causalContext,
+  compareTags,
+  covers,
+  defineChecks,
+  figureMetric,
+  formatValue,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import { leaders } from "./invariants.ts";
+import { leaderIndex, type LeaderMessage } from "./machine.ts";
+import { EMPTY, rowAt, VECTORS, type Write } from "./rows.ts";
+import type { logEvents } from "./text.ts";
+
+/** A write to the trip's row. */
+export interface Postcard {
+  readonly value: string;
+  readonly by: NodeId;
+  readonly vector: readonly number[];
+  readonly at: Micros;
+}
+
+export interface Site {
+  readonly id: NodeId;
+  /** The latest writes that have reached the leader, in order. */
+  readonly got: readonly (Postcard & { readonly isKept: boolean })[];
+  readonly row: readonly Postcard[];
+}
+
+/** A client's last acknowledged write. It's `replaced` by a write that knew of it, and `lost` to one that didn't. */
+export interface Flight {
+  readonly value: string;
+  readonly fate: "kept" | "contested" | "replaced" | "lost";
+}
+
+export interface Ocean {
+  readonly rule: "overwrite" | "timestamps" | "vectors" | "merge" | "home";
+  readonly sites: readonly Site[];
+  readonly flights: Readonly<Record<NodeId, Flight>>;
+}
+
+interface Seen {
+  readonly got: Readonly<Record<NodeId, readonly Write[]>>;
+  readonly paid: Readonly<Record<NodeId, string>>;
+}
+
+const MAX_LEADERS = 3;
+const MAX_WRITES = 6;
+
+const isSame = (a: Write, b: Write) => compareTags(a.tag, b.tag) === 0;
+
+function withWrites(seen: Seen, leader: NodeId, writes: readonly Write[] = []): Seen {
+  if (writes.length === 0 || leaderIndex(leader) >= MAX_LEADERS) return seen;
+  const old = seen.got[leader] ?? [];
+  const fresh = writes.filter((write) => !old.some((one) => isSame(one, write)));
+  return { ...seen, got: { ...seen.got, [leader]: [...old, ...fresh].slice(-MAX_WRITES) } };
+}
+
+export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetric<Seen>({
+  id: "ocean",
+  start: () => ({ got: {}, paid: {} }),
+  on: {
+    log: {
+      written: (seen, { key, write }, { node }) =>
+        key === "x" ? withWrites(seen, node, [write]) : seen,
+    },
+    deliver: { Changes: (seen, { rows }, { node }) => withWrites(seen, node, rows["x"]) },
+    return: (seen, { node, data: { operation, outcome } }) =>
+      outcome === "ok" && operation.f === "write" && operation.key === "x"
+        ? { ...seen, paid: { ...seen.paid, [node]: formatValue(operation.value) } }
+        : seen,
+  },
+  read: () => [],
+  figure({ got, paid }, world): Illustration<Ocean> {
+    const { settings } = world;
+    const ids = leaders.names(world).slice(0, MAX_LEADERS);
+    const rowOf = (id: NodeId) => rowAt(leaders.contextOrDisk(world.node(id)).table ?? EMPTY, "x");
+    const postcardOf = (write: Write): Postcard => ({
+      value: formatValue(write.value),
+      by: write.tag.by,
+      vector: ids.map((id) => causalContext([write])[id] ?? 0),
+      at: write.at,
+    });
+    const sites = ids.map((id) => ({
+      id,
+      got: (got[id] ?? []).map((write) => ({
+        ...postcardOf(write),
+        isKept: rowOf(id).some((one) => isSame(one, write)),
+      })),
+      row: rowOf(id)
+        .toSorted((a, b) => leaderIndex(a.tag.by) - leaderIndex(b.tag.by))
+        .map(postcardOf),
+    }));
+    const fateOf = (value: string): Flight["fate"] => {
+      const write = Object.values(got)
+        .flat()
+        .findLast((one) => one.value === value);
+      const row = write ? rowOf(write.tag.by) : [];
+      if (!write || row.some((one) => one.value === value))
+        return row.length > 1 ? "contested" : "kept";
+      return covers(causalContext(row), causalContext([write])) ? "replaced" : "lost";
+    };
+    const { resolution, routing } = settings.parameters;
+    const detection = ruleOn(settings, VECTORS) ? "vectors" : "overwrite";
+    const rule = resolution === "lww" ? "timestamps" : resolution === "merge" ? "merge" : detection;
+    return {
+      type: "illustration",
+      name: "multi-leader/ocean",
+      title: rule === "merge" ? "What’s on the snack list?" : "Where are we going?",
+      facts: {
+        rule: routing === "home" ? "home" : rule,
+        sites,
+        flights: Object.fromEntries(
+          Object.entries(paid).map(([client, value]) => [client, { value, fate: fateOf(value) }]),
+        ),
+      },
+    };
+  },
+});
+
+/** A fixed diagram. The simulated leaders are always connected all-to-all. */
+export const topologies = figureMetric("topologies", (): Illustration<object> => ({
+  type: "illustration",
+  name: "multi-leader/topologies",
+  title: "What if L1 crashes?",
+  facts: {},
+}));

@@ -1,0 +1,252 @@
+/** Two coasts, each with a leader and a traveler, and the writes that cross the ocean. A third leader is on an island. */
+import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  color,
+  Link,
+  Person,
+  SCENERY,
+  Speech,
+  SURFACE,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Card, LEADER_HUES } from "./parts/Card.tsx";
+import { Building, BUILDING, Ticket } from "./parts/Shore.tsx";
+import { Verdict } from "./parts/Verdict.tsx";
+
+/** Distances from the west edge are mirrored in the east. `lanes` are the postcards’ offsets from the cable. */
+const WIDE = {
+  coast: 222,
+  site: [110, 128],
+  scale: 1.55,
+  person: [172, 378],
+  tall: 84,
+  ticket: [68, 388],
+  props: 1.3,
+  seaY: 350,
+  size: 15,
+  lanes: [-54, 54],
+} as const;
+const NARROW = {
+  coast: 128,
+  site: [65, 78],
+  scale: 1,
+  person: [103, 280],
+  tall: 52,
+  ticket: [41, 286],
+  props: 1,
+  seaY: 266,
+  size: 13,
+  lanes: [-26, 52],
+} as const;
+
+const MOODS = { kept: undefined, contested: "worried", replaced: "worried", lost: "sad" } as const;
+
+/** Draws the sea between two wavy shores. */
+function Coasts({ width, height, coast }: Record<"width" | "height" | "coast", number>) {
+  const shore = (x: number) =>
+    `M12 0 H${x} q10 ${height / 8} 0 ${height / 4} t0 ${height / 4} t0 ${height / 4} t0 ${height / 4} H12 q-12 0 -12 -12 V12 q0 -12 12 -12`;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      {[0.06, 0.2, 0.42, 0.55, 0.74, 0.93].map((y, i) => (
+        <path
+          key={y}
+          d={`M${width * (i % 2 ? 0.53 : 0.4)} ${height * y} q6 -6 12 0 t12 0`}
+          opacity={0.5}
+          strokeWidth={2}
+          style={{ fill: "none", stroke: SURFACE }}
+        />
+      ))}
+      {[undefined, `translate(${width} 0) scale(-1 1)`].map((transform, i) => (
+        <g key={i} transform={transform}>
+          <path d={shore(coast)} style={{ fill: SCENERY.sand }} />
+          <path d={shore(coast - 14)} style={{ fill: SCENERY.grass }} />
+        </g>
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
+  const { nodeOf, isCut } = useSurroundings();
+  const { sites, rule, flights } = facts;
+  const isWide = width > 500;
+  const { coast, site, scale, person, tall, ticket, props, seaY, size, lanes } = isWide
+    ? WIDE
+    : NARROW;
+  const mirror = (side: number, [x, y]: Point): Point => [side ? width - x : x, y];
+  const hasIsland = sites.length > 2;
+  const wall = site[0] + scale * BUILDING.side;
+  const base = site[1] + scale * BUILDING.bottom;
+  const cableY = site[1] - 10 * scale;
+  const islandY = seaY - 8;
+  const cardOf = (label: string, from: string) =>
+    sites.find(({ id }) => id === from)?.got.findLast(({ value }) => value === label);
+  const news = messages.filter(({ label }) => label !== "no news");
+  const flying = news.filter(({ fate }) => fate === "flying");
+  const unlanded = news.filter(({ fate }) => fate !== "arrived");
+  const featured =
+    rule === "merge" ? (sites.find(({ row }) => row.length > 1) ?? sites[0]) : sites[1];
+
+  return (
+    <>
+      <Coasts width={width} height={height} coast={coast} />
+      {hasIsland && (
+        <ellipse
+          cx={width / 2}
+          cy={islandY + 38 * props}
+          rx={82 * props}
+          ry={32 * props}
+          style={{ fill: SCENERY.sand }}
+        />
+      )}
+      {sites.map((one, i) => {
+        const [x, y] = i < 2 ? mirror(i, site) : [width / 2, islandY];
+        return (
+          <At key={one.id} x={x} y={y} scale={i < 2 ? scale : props}>
+            <Building
+              site={one}
+              rule={rule}
+              hue={LEADER_HUES[i]!}
+              time={time}
+              isHidden={deciding !== null && deciding !== one.id}
+            />
+          </At>
+        );
+      })}
+      <Link
+        a="n1"
+        b="n2"
+        from={[wall, cableY]}
+        to={[width - wall, cableY]}
+        messages={hasIsland ? news : news.filter(({ fate }) => fate === "lost")}
+      />
+      {[0, 1].map((side) => {
+        const [leader, client, far] = [`n${side + 1}`, `c${side + 1}`, `n${2 - side}`];
+        const [x, y] = mirror(side, person);
+        const flight = rule === "merge" ? undefined : flights[client];
+        const isKnown = deciding === null || deciding === leader;
+        const usesFar =
+          rule === "home" ||
+          isCut(client, far) ||
+          news.some(({ from, to }) => from === client && to === far);
+        const [ticketX, ticketY] = mirror(side, ticket);
+        const bubble = isWide
+          ? ({
+              x: mirror(side, [person[0] - 24, 0])[0],
+              y: y - 58,
+              side: side ? "right" : "left",
+            } as const)
+          : ({
+              x: mirror(side, [76, 0])[0],
+              y: y - 30,
+              side: "above",
+              shift: side ? 12 : -12,
+            } as const);
+        const heard = nodeOf(client)?.outcomes?.latest.text ?? "";
+        // The ticket already shows what a client has paid for.
+        const isSaved = heard.includes("paid") && !nodeOf(client)?.waitingSince;
+        const hasNutsBack = heard.includes("nuts") && nodeOf(client)?.annotation === "wrong";
+        return (
+          <g key={client}>
+            {hasIsland && (
+              <Link
+                a={leader}
+                b="n3"
+                from={mirror(side, [wall, base - 20])}
+                to={mirror(side, [width / 2 - 36 * props, islandY - 72 * props])}
+                messages={news}
+              />
+            )}
+            <Link
+              a={client}
+              b={leader}
+              from={[x, y - tall / 2]}
+              to={[x, base + 26 * scale]}
+              messages={unlanded}
+              hasLabel={false}
+            />
+            {usesFar && (
+              <Link
+                a={client}
+                b={far}
+                from={mirror(side, [person[0] + tall / 2, y])}
+                to={mirror(1 - side, [wall, base - 14])}
+                bend={isWide ? -42 : -38}
+                messages={news}
+              />
+            )}
+            <Person
+              id={client}
+              x={x}
+              y={y}
+              size={tall}
+              mood={hasNutsBack ? "sad" : flight && MOODS[flight.fate]}
+            />
+            <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
+            {isKnown &&
+              (hasNutsBack ? (
+                <Bubble {...bubble} text="Nuts again?" hue="bad" size={size} />
+              ) : isSaved ? (
+                flight?.fate === "kept" && (
+                  <Bubble {...bubble} text="It says “done”!" hue="good" size={size} />
+                )
+              ) : (
+                <Speech id={client} {...bubble} size={size} max={106} />
+              ))}
+            {flight && (
+              <At x={ticketX} y={ticketY} scale={props}>
+                <Ticket flight={flight} />
+              </At>
+            )}
+          </g>
+        );
+      })}
+      {!hasIsland && !deciding && featured && (
+        <At x={width / 2} y={seaY} scale={scale}>
+          <Verdict site={featured} rule={rule} />
+        </At>
+      )}
+      {!hasIsland &&
+        flying.map(({ id, from, to, label, progress }) => {
+          const card = to.startsWith("n") ? cardOf(label, from) : undefined;
+          if (!card) return null;
+          const side = from === "n1" ? 0 : 1;
+          const start = wall + 36 * props;
+          const [x] = mirror(side, [start + (width - 2 * start) * progress, 0]);
+          return (
+            <At key={id} x={x} y={cableY + lanes[side]} scale={props}>
+              <path
+                d="M30 -9 l9 9 l-9 9 Z"
+                transform={side ? "scale(-1 1)" : undefined}
+                style={{ fill: color("ink") }}
+              />
+              <Card card={card} rule={rule} />
+            </At>
+          );
+        })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { sites }, deciding }) =>
+    sites
+      .filter(({ id }) => deciding === null || deciding === id)
+      .map(
+        ({ id, row }) =>
+          `${id} has ${row.map(({ value }) => value).join(" and ") || "no plan yet"}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Ocean>;

@@ -1,0 +1,123 @@
+/** A write, drawn as a postcard or a snack list, with the stamp that leaders compare. */
+import type { Ocean, Postcard } from "../../../../protocols/multi-leader/illustrations.ts";
+import { At, color, Emblem, hueOf, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+
+/** The color of each leader's roof, and of its counter in every vector. */
+export const LEADER_HUES: readonly Hue[] = ["indigo", "brown", "cyan"];
+
+const EMBLEMS: Readonly<Record<string, string>> = {
+  Oslo: "snow-capped-mountain",
+  Rome: "classical-building",
+  Paris: "tokyo-tower",
+  Fiji: "beach-with-umbrella",
+  nuts: "peanuts",
+  tea: "hot-beverage",
+  jam: "strawberry",
+};
+
+export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
+
+interface CountersProps {
+  readonly vector: readonly number[];
+  /** Which counters to fill in. By default, the ones above zero. */
+  readonly isStrong?: (index: number) => boolean;
+}
+
+/** Draws a version vector as one colored cell per leader. */
+export function Counters({ vector, isStrong = (i) => vector[i]! > 0 }: CountersProps) {
+  const step = vector.length > 2 ? 17 : 22;
+  return vector.map((count, i) => {
+    const hue = LEADER_HUES[i]!;
+    return (
+      <At key={i} x={step * (i - (vector.length - 1) / 2)}>
+        <rect
+          x={1 - step / 2}
+          y={-8}
+          width={step - 2}
+          height={16}
+          rx={3}
+          style={{ fill: isStrong(i) ? shade(hue) : SURFACE, stroke: color(hue) }}
+        />
+        <Text text={String(count)} size={13} fill={isStrong(i) ? SURFACE : shade(hue)} />
+      </At>
+    );
+  });
+}
+
+/** Draws a snack list, 56 by 74 units. The items in `unwanted` are red. */
+export function List({
+  items,
+  unwanted = [],
+}: {
+  readonly items: readonly string[];
+  readonly unwanted?: readonly string[];
+}) {
+  return (
+    <>
+      <rect
+        x={-28}
+        y={-37}
+        width={56}
+        height={74}
+        rx={4}
+        strokeWidth={1.4}
+        style={{ fill: SURFACE, stroke: color("gray") }}
+      />
+      {items.slice(0, 3).map((item, i) => (
+        <At key={item} y={22 * i - 22}>
+          {unwanted.includes(item) && (
+            <rect
+              x={-26}
+              y={-10}
+              width={52}
+              height={20}
+              rx={4}
+              style={{ fill: tint("bad", 0.25), stroke: color("bad") }}
+            />
+          )}
+          <Emblem name={EMBLEMS[item] ?? "shopping-bags"} x={-16} size={17} />
+          <Text x={-5} text={item} anchor="start" size={13} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws a write, 56 by 74 units. */
+export function Card({ card, rule }: { readonly card: Postcard; readonly rule: Ocean["rule"] }) {
+  const { value } = card;
+  if (rule === "merge") return <List items={value.split("+")} />;
+  const hue = hueOf(value);
+  const hasStamp = rule === "vectors" || rule === "timestamps";
+  return (
+    <>
+      <rect
+        x={-28}
+        y={-37}
+        width={56}
+        height={74}
+        rx={4}
+        strokeWidth={1.8}
+        style={{ fill: SURFACE, stroke: color(hue) }}
+      />
+      <rect
+        x={-24}
+        y={-33}
+        width={48}
+        height={hasStamp ? 32 : 46}
+        rx={2}
+        style={{ fill: tint(hue, 0.3) }}
+      />
+      <Emblem
+        name={EMBLEMS[value] ?? "world-map"}
+        y={hasStamp ? -17 : -10}
+        size={hasStamp ? 30 : 40}
+      />
+      <Text y={hasStamp ? 8 : 25} text={value} weight={800} />
+      <At y={26}>
+        {rule === "vectors" && <Counters vector={card.vector} />}
+        {rule === "timestamps" && <Text text={formatTime(card.at)} size={13} hue={hue} />}
+      </At>
+    </>
+  );
+}

@@ -1,0 +1,139 @@
+/** What stands on each shore: a leader's building, and a traveler's plane ticket. */
+import type { Flight, Ocean, Site } from "../../../../protocols/multi-leader/illustrations.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+import { Card, formatTime } from "./Card.tsx";
+
+/** How far a building reaches from its origin. */
+export const BUILDING = { side: 62, bottom: 44 };
+
+interface BuildingProps {
+  readonly site: Site;
+  readonly rule: Ocean["rule"];
+  readonly hue: Hue;
+  readonly time: number;
+  readonly isHidden: boolean;
+}
+
+/** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
+export function Building({ site: { id, row, got }, rule, hue, time, isHidden }: BuildingProps) {
+  const { nodeOf, you, isForChild } = useSurroundings();
+  const node = nodeOf(id);
+  const clock = node?.clock;
+  const cards = isHidden ? [] : row.slice(0, 2);
+  const hasClock = rule === "timestamps" && clock !== undefined;
+  const note =
+    you === id
+      ? " (you)"
+      : rule === "home" && id === "n1"
+        ? isForChild
+          ? " (boss)"
+          : " (home)"
+        : "";
+  return (
+    <>
+      <Clickable subject={{ type: "node", id }} x={-65} y={-70} width={130} height={118}>
+        <g strokeWidth={1.3} style={{ stroke: EDGE }}>
+          <rect x={-62} y={-44} width={124} height={88} rx={3} style={{ fill: SCENERY.wall }} />
+          {!isForChild && (
+            <path
+              d="M-46 -64 v-7 h14 v7 M-26 -64 v-7 h14 v7 M44 -64 v-10 m-5 -2 q5 5 10 0"
+              style={{ fill: SCENERY.metal }}
+            />
+          )}
+          <path
+            d={isForChild ? "M-65 -43 L-46 -68 H46 L65 -43 Z" : "M-63 -43 V-64 H63 V-43 Z"}
+            style={{ fill: shade(hue) }}
+          />
+        </g>
+        <Text
+          x={hasClock ? -26 : 0}
+          y={-54}
+          text={hasClock ? id : id + note}
+          fill={SURFACE}
+          weight={800}
+        />
+        {hasClock && (
+          <Chip
+            x={30}
+            y={-54}
+            text={formatTime(clock.local + ((time - clock.since) * clock.rate) / 1e6)}
+            size={13}
+          />
+        )}
+        {cards.length === 0 && (
+          <Text text={isHidden ? "?" : "no plan yet"} hue="gray" size={isHidden ? 30 : 13} />
+        )}
+        {cards.map((card, i) => (
+          <At key={card.value + card.by} x={60 * (i - (cards.length - 1) / 2)}>
+            <Card card={card} rule={rule} />
+          </At>
+        ))}
+        {node?.status === "crashed" && <Mark kind="cross" x={58} y={-62} />}
+      </Clickable>
+      {rule !== "merge" && got.length > 1 && !isHidden && (
+        <At y={57}>
+          <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
+          {got.slice(-2).map(({ value, isKept }, i) => (
+            <Chip
+              key={i}
+              x={i ? 9 : -9}
+              anchor={i ? "start" : "end"}
+              text={value}
+              size={13}
+              hue={hueOf(value)}
+              look={isKept ? "soft" : "gone"}
+            />
+          ))}
+        </At>
+      )}
+    </>
+  );
+}
+
+const STAMPS = {
+  kept: null,
+  contested: { text: "undecided", hue: "warning" },
+  replaced: { text: "rebook", hue: "warning" },
+  lost: { text: "wasted", hue: "bad" },
+} as const;
+
+/** Draws a plane ticket, or a child's suitcase, 76 units wide. */
+export function Ticket({ flight: { value, fate } }: { readonly flight: Flight }) {
+  const { isForChild } = useSurroundings();
+  const hue = fate === "lost" ? "bad" : hueOf(value);
+  const stamp = STAMPS[fate];
+  return (
+    <>
+      <path
+        d="M-38 -19 H38 v14 a5 5 0 0 0 0 10 v14 H-38 v-14 a5 5 0 0 0 0 -10 Z"
+        strokeWidth={1.5}
+        style={{ fill: tint(hue, 0.14), stroke: color(hue) }}
+      />
+      <Emblem name={isForChild ? "luggage" : "airplane-departure"} x={-20} size={22} />
+      <Text
+        x={13}
+        text={isForChild ? value : `${value}\n$400`}
+        size={13}
+        isStruck={fate === "lost"}
+      />
+      {stamp && <Chip y={29} {...stamp} look="solid" size={13} />}
+    </>
+  );
+}
