@@ -4,21 +4,10 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import {
-  flood,
-  ripple,
-  searches,
-  titForTat,
-  uplinks,
-} from "../../protocols/peer-to-peer/close-ups.ts";
-import {
-  chunkTable,
-  crowd,
-  players,
-  progress,
-  uploads,
-} from "../../protocols/peer-to-peer/metrics.ts";
+import { flood, lookup, searches } from "../../protocols/peer-to-peer/searches.ts";
+import { chunkTable, progress, uploads } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
+import { crowd, rooms } from "../../protocols/peer-to-peer/pictures.ts";
 import { swarmOf } from "../../protocols/peer-to-peer/swarm.ts";
 import { legend, renderers } from "../../protocols/peer-to-peer/view.ts";
 
@@ -44,17 +33,14 @@ export const scenario = lesson({
     "seed: has the whole file": "has the whole book",
     "free rider: never uploads": "never shares",
     "this run": "it took",
-    "Each player’s download": "Each kid’s book",
-    Sharers: "Kids who share",
+    Sharers: "Share",
     "lower bound": "best possible",
     "the server": "the teacher",
     uploading: "copying",
-    sending: "copying",
     sent: "made",
-    served: "my turn",
-    choked: "waits",
-    Kickoff: "Story time",
-    "emblem puzzle-piece": "page-facing-up",
+    idle: "resting",
+    "Offers by": "Turns from",
+    "Players’": "Kids’",
   },
   board: { figure: "chunks", side: "below" },
   parameters,
@@ -63,18 +49,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [eachChunkOnce, reciprocation],
-  metrics: [
-    chunkTable,
-    progress,
-    uploads,
-    uplinks,
-    titForTat,
-    flood,
-    crowd,
-    searches,
-    ripple,
-    players,
-  ],
+  metrics: [chunkTable, progress, uploads, ...rooms, flood, crowd, searches, lookup],
   dashboard: ["time"],
   presets: definePresets(presetTexts, {
     leaves: () => ["crash server"],

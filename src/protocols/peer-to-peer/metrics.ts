@@ -19,7 +19,6 @@ import {
   type Micros,
   type NodeState,
   type TableCell,
-  type Token,
   type World,
 } from "#sdk";
 import { countOf, has, isWhole } from "./bitfield.ts";
@@ -292,74 +291,3 @@ export const progress = defineChecks<typeof logEvents>().defineMetric<Progress>(
     ];
   },
 });
-
-/** Draws one bar for each peer's progress, with the free riders last. Its state is when a chunk last arrived. */
-export const crowd = defineChecks<typeof logEvents>().defineMetric<Micros>({
-  id: "crowd",
-  current: true,
-  start: () => 0,
-  on: { log: { stored: (_, __, { time }) => time } },
-  read: () => [],
-  figure(last, world) {
-    const group = (role: NodeConfig["role"]) =>
-      peers
-        .all(world)
-        .filter((node) => configOf(node).role === role)
-        .map((node) => countOf(bitfieldOf(node)) / chunksOf(world));
-    const [sharers, riders] = [group("peer"), group("free rider")];
-    const time = [...sharers, ...riders].every((value) => value === 1) ? last : world.time;
-    const mean = (all: readonly number[]) =>
-      `${Math.round((100 * all.reduce((a, b) => a + b, 0)) / all.length)}%`;
-    const bars = [
-      ...sharers.map((value): Bar => ({ label: "", value, tone: "follower" })),
-      ...riders.map((value): Bar => ({ label: "", value, tone: "candidate" })),
-    ];
-    return {
-      type: "bars",
-      title: `Each player’s download after ${Math.floor(time / SECOND)} ${unitOf(world)}`,
-      direction: "columns",
-      max: 1,
-      bars,
-      line: { at: 1, text: "whole file" },
-      below:
-        riders.length > 0
-          ? `Sharers: ${mean(sharers)}. Free riders (purple): ${mean(riders)}.`
-          : `${sharers.filter((value) => value === 1).length} of ${sharers.length} are done.`,
-    };
-  },
-});
-
-const FACES = [
-  "woman-medium-light",
-  "man-medium",
-  "woman-red-hair-light",
-  "man-bald-dark",
-  "woman-with-headscarf-medium",
-  "man-red-hair-light",
-  "woman-dark",
-];
-
-/** Draws a face for each peer, above their average progress. A peer that has the whole file celebrates. */
-export const players: typeof crowd = {
-  ...crowd,
-  id: "players",
-  figure(last, world) {
-    const shares = peers.all(world).map((node) => countOf(bitfieldOf(node)) / chunksOf(world));
-    const tokens = shares.map((share, i): Token => ({
-      emblem: share === 1 ? "partying-face" : FACES[i % FACES.length]!,
-    }));
-    const value = shares.reduce((a, b) => a + b) / shares.length;
-    const time = value === 1 ? last : world.time;
-    const card = {
-      tokens,
-      tokensPerLine: 10,
-      meter: { value, max: 1 },
-      stamp: `${Math.floor(100 * value)}% of the file`,
-    };
-    return {
-      type: "cards",
-      title: `After ${Math.floor(time / SECOND)} ${unitOf(world)}`,
-      rows: [{ cards: [{ ...card, severity: value === 1 ? "good" : "warning" }] }],
-    };
-  },
-};

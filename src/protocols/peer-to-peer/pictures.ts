@@ -1,0 +1,187 @@
+/** Collects the facts for the pictures of the players' room and of a large swarm's combined uplinks. */
+import {
+  contextOf,
+  defineChecks,
+  nodeSelectors,
+  numberOf,
+  SECOND,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import { chunksIn, countOf, every } from "./bitfield.ts";
+import type { Choice } from "./choices.ts";
+import { PEER, SERVER, type NodeConfig, type Piece, type SwarmNode } from "./state.ts";
+import { FEW_CHUNKS } from "./swarm.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents>();
+const peers = nodeSelectors<SwarmNode>(PEER);
+const isRider = ({ spec }: NodeState): boolean => (spec.config as NodeConfig).role === "free rider";
+const chunksOf = ({ settings }: World): number => numberOf(settings.parameters["chunks"]);
+
+/** The most nodes and chunks that fit in the room, and the most peers that fit in the crowd. */
+const [MAX_DESKS, MAX_CHUNKS, MAX_CROWD] = [5, 8, 40];
+/** When the story's tournament starts. */
+const KICKOFF = 15 * SECOND;
+
+export interface Desk {
+  readonly id: NodeId;
+  readonly chunks: readonly number[];
+  readonly isServer: boolean;
+  readonly isDown: boolean;
+  readonly isRider: boolean;
+  /** How many of this node's uploads have been stored. */
+  readonly sent: number;
+}
+
+export interface Upload {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** Null while it's only an offer. */
+  readonly chunk: number | null;
+  /** Whether the whole chunk has left the sender. */
+  readonly isSent: boolean;
+}
+
+/** One peer's side of tit for tat. */
+export interface Ledger {
+  readonly owner: NodeId;
+  readonly givers: readonly NodeId[];
+  readonly offers: readonly Choice[];
+  /** The number of offers so far, of which `offers` has the last few. */
+  readonly count: number;
+}
+
+export interface Room {
+  /** What the picture counts under the desks. */
+  readonly focus: "uplinks" | "copies" | "favors";
+  readonly size: number;
+  readonly kickoff: Micros;
+  readonly desks: readonly Desk[];
+  readonly uploads: readonly Upload[];
+  readonly ledger: Ledger | null;
+}
+
+interface Tally {
+  readonly sent: Readonly<Record<NodeId, number>>;
+  readonly offers: readonly Choice[];
+}
+
+/** The number of offers from one optimistic unchoke to the next. */
+const CYCLE = 4;
+
+function uploadsIn({ nodes, packets }: World): Upload[] {
+  const sending = nodes.flatMap((node) => {
+    const { to = null, chunk = null } = contextOf<SwarmNode>(node) ?? {};
+    return to === null || node.stateName === "idle"
+      ? []
+      : [{ from: node.spec.id, to, chunk, isSent: false }];
+  });
+  const arriving = [...packets.values()].flatMap(({ from, to, message }) =>
+    message.type === "Piece"
+      ? [
+          {
+            from: nodes[from]!.spec.id,
+            to: nodes[to]!.spec.id,
+            chunk: (message as Piece).chunk,
+            isSent: true,
+          },
+        ]
+      : [],
+  );
+  return [...arriving, ...sending];
+}
+
+/** Creates a picture of the room. With an `owner`, it follows that peer's offers. */
+function roomMetric(id: string, focus: Room["focus"], title: string, owner?: NodeId) {
+  return defineMetric<Tally>({
+    id,
+    current: true,
+    start: () => ({ sent: {}, offers: [] }),
+    on: {
+      log: {
+        stored: (tally, { from }, _, { nodes }) =>
+          nodes.length > MAX_DESKS
+            ? tally
+            : { ...tally, sent: { ...tally.sent, [from]: (tally.sent[from] ?? 0) + 1 } },
+        unchoked: (tally, choice, { node }) =>
+          node === owner ? { ...tally, offers: [...tally.offers, choice].slice(-CYCLE) } : tally,
+      },
+    },
+    read: () => [],
+    figure({ sent, offers }, world): Illustration<Room> | null {
+      const size = chunksOf(world);
+      if (world.nodes.length > MAX_DESKS || size > MAX_CHUNKS) return null;
+      const desks = world.nodes.map((node) => ({
+        id: node.spec.id,
+        chunks: chunksIn(
+          node.spec.id === SERVER ? every(size) : (peers.contextOrDisk(node).have ?? ""),
+        ),
+        isServer: node.spec.id === SERVER,
+        isDown: node.status === "crashed",
+        isRider: isRider(node),
+        sent: sent[node.spec.id] ?? 0,
+      }));
+      const node = world.nodes.find(({ spec }) => spec.id === owner);
+      const peer = node && contextOf<SwarmNode>(node);
+      const ledger =
+        owner && peer ? { owner, givers: peer.givers, offers, count: peer.unchokes } : null;
+      return {
+        type: "illustration",
+        name: "peer-to-peer/room",
+        title,
+        facts: { focus, size, kickoff: KICKOFF, desks, uploads: uploadsIn(world), ledger },
+      };
+    },
+  });
+}
+
+export const rooms = [
+  roomMetric("room", "uplinks", "Who’s uploading?"),
+  roomMetric("copies", "copies", "Who has which chunk?"),
+  roomMetric("favors", "favors", "Who gets the next turn?", "p3"),
+  roomMetric("own-favors", "favors", "Who gets the next turn?", "p1"),
+];
+
+export interface Crowd {
+  /** Each peer's fraction of the file, with the free riders last. */
+  readonly members: readonly {
+    readonly share: number;
+    readonly isRider: boolean;
+    readonly canUpload: boolean;
+  }[];
+  /** The server's upload rate, as a multiple of a peer's. */
+  readonly serverRate: number;
+}
+
+/** Shows every peer's progress above the uplinks that feed it. Its state is when a chunk last arrived. */
+export const crowd = defineMetric<Micros>({
+  id: "crowd",
+  current: true,
+  start: () => 0,
+  on: { log: { stored: (_, __, { time }) => time } },
+  read: () => [],
+  figure(last, world): Illustration<Crowd> | null {
+    if (world.nodes.length > MAX_CROWD + 1) return null;
+    const { sharing, uplink } = world.settings.parameters;
+    const members = peers
+      .all(world)
+      .map((node) => ({
+        share: countOf(peers.contextOrDisk(node).have ?? "") / chunksOf(world),
+        isRider: isRider(node),
+        canUpload: sharing === "on" && !isRider(node) && node.status !== "crashed",
+      }))
+      .toSorted((a, b) => Number(a.isRider) - Number(b.isRider));
+    const time = members.every(({ share }) => share === 1) ? last : world.time;
+    const unit = chunksOf(world) > FEW_CHUNKS ? "minutes" : "seconds";
+    return {
+      type: "illustration",
+      name: "peer-to-peer/crowd",
+      title: `After ${Math.floor(time / SECOND)} ${unit}`,
+      facts: { members, serverRate: numberOf(uplink) },
+    };
+  },
+});

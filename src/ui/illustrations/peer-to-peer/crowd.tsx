@@ -1,0 +1,138 @@
+/** A large swarm. Each peer rises on its pile of chunks, and each uplink thickens the pipe under the floor. */
+import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
+import {
+  At,
+  color,
+  EDGE,
+  FAINT,
+  Head,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Rack } from "./parts/Station.tsx";
+
+/** The pipe keeps its scale up to this many peers, so that adding one visibly thickens it. */
+const FEW_PEERS = 10;
+
+/** Returns the groups' average progress, as text. */
+function averagesOf({ members }: Crowd): string {
+  const mean = (isRider: boolean) => {
+    const group = members.filter((member) => member.isRider === isRider);
+    const sum = group.reduce((total, { share }) => total + share, 0);
+    return `${Math.round((100 * sum) / Math.max(1, group.length))}%`;
+  };
+  return members.some(({ isRider }) => isRider)
+    ? `Sharers: ${mean(false)} · Free riders: ${mean(true)}`
+    : `Average: ${mean(false)}`;
+}
+
+function Picture({ facts, width, height }: PictureProps<Crowd>) {
+  const { isForChild } = useSurroundings();
+  const { members, serverRate } = facts;
+  const [isWide, isTall] = [width > 500, height > 250];
+  const left = isWide ? 100 : 56;
+  const pitch = (width - left - 10) / members.length;
+  const head = Math.max(14, Math.min(isTall ? 40 : 24, 1.15 * pitch));
+  const [goal, floor] = [head + (isTall ? 38 : 22), (isTall ? 0.66 : 0.63) * height];
+  const pipe = floor + (isTall ? 16 : 8);
+  const unit =
+    (height - pipe - (isTall ? 34 : 22)) / (serverRate + Math.max(FEW_PEERS, members.length));
+  const helpers = members.filter(({ canUpload }) => canUpload).length;
+  const size = isWide && isTall ? 17 : 13;
+  const rack = Math.min(left - 12, floor - goal - 16);
+  /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
+  const bed = pipe + unit * members.length;
+  const sum =
+    helpers > 0 ? `${serverRate} + ${helpers} × 1 = ${serverRate + helpers}` : `${serverRate}`;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.sand }}
+      />
+      <path
+        d={`M${left} ${goal} H${width - 8}`}
+        strokeWidth={2}
+        strokeDasharray="6 5"
+        style={{ stroke: color("good") }}
+      />
+      <Text
+        x={left / 2}
+        y={goal - (isWide ? 0 : 8)}
+        text={isWide ? "whole file" : "whole\nfile"}
+        size={13}
+        hue="good"
+      />
+      <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
+      <path
+        d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${width}`}
+        strokeWidth={unit * serverRate}
+        strokeLinecap="butt"
+        style={{ fill: "none", stroke: color("orange") }}
+      />
+      <At x={left / 2} y={floor - 0.46 * rack}>
+        {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
+      </At>
+      {members.map(({ share, isRider, canUpload }, i) => {
+        const x = left + (i + 0.5) * pitch;
+        const top = floor - share * (floor - goal);
+        const hue = isRider ? "purple" : share === 1 ? "good" : "blue";
+        const bar = Math.min(44, 0.8 * pitch);
+        return (
+          <g key={i}>
+            <path
+              d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${width}` : "v8"}`}
+              strokeWidth={canUpload ? 0.85 * unit : 3}
+              strokeLinecap="butt"
+              style={{ fill: "none", stroke: canUpload ? color("blue") : FAINT }}
+            />
+            <rect
+              x={x - bar / 2}
+              y={top}
+              width={bar}
+              height={floor - top}
+              rx={2}
+              style={{ fill: tint(hue, 0.55), stroke: color(hue) }}
+            />
+            <Head
+              look={i}
+              x={x}
+              y={top - 0.45 * head}
+              size={head}
+              mood={share === 1 ? "happy" : "neutral"}
+            />
+          </g>
+        );
+      })}
+      <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      <Text
+        x={width / 2}
+        y={height - (isTall ? 17 : 11)}
+        text={
+          isForChild
+            ? `Pencils at work: ${1 + helpers}`
+            : `Upload rate: ${helpers > 0 ? "S + N × u" : "S"} = ${sum}`
+        }
+        size={size}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    `${facts.members.filter(({ canUpload }) => canUpload).length} of ${facts.members.length} peers upload. ${averagesOf(facts)}.`,
+  Picture,
+} satisfies Drawing<Crowd>;

@@ -1,0 +1,110 @@
+/** A lookup in a DHT: the ring of peers, the first peer's shortcuts, and the route to the key's owner. */
+import type { Lookup } from "../../../protocols/peer-to-peer/searches.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  FAINT,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+
+function Picture({ facts, width, height }: PictureProps<Lookup>) {
+  const { size, peers, key, shortcuts, route } = facts;
+  const isWide = width > 500;
+  const [cx, cy, radius, disc] = isWide ? [290, 225, 196, 22] : [132, 180, 116, 14];
+  const placeOf = (number: number, r = radius): Point => {
+    const angle = (2 * Math.PI * number) / size;
+    return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
+  };
+  const start = route[0]!;
+  const [keyX, keyY] = placeOf(key, radius + (isWide ? 62 : 0));
+  const [dotX, dotY] = placeOf(key);
+  const photo: Point = isWide ? [keyX, keyY] : [32, 40];
+  const [table, row, font] = isWide ? [width - 104, 44, 17] : [width - 52, 34, 13];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <circle cx={cx} cy={cy} r={radius} strokeWidth={8} style={{ fill: SURFACE, stroke: FAINT }} />
+      {[...new Set(shortcuts.map(([, peer]) => peer))]
+        .filter((peer) => peer !== route[1])
+        .map((peer) => (
+          <Arrow
+            key={peer}
+            from={placeOf(start)}
+            to={placeOf(peer)}
+            bend={-0.2 * radius}
+            gap={disc + 2}
+            hue="blue"
+            width={2}
+            isDashed
+          />
+        ))}
+      {route.slice(1).map((peer, i) => (
+        <Arrow
+          key={peer}
+          from={placeOf(route[i]!)}
+          to={placeOf(peer)}
+          bend={-0.24 * radius}
+          gap={disc + 2}
+          hue="orange"
+          width={isWide ? 4 : 3}
+          label={String(i + 1)}
+        />
+      ))}
+      <polyline
+        points={[photo, [dotX, dotY]].join(" ")}
+        strokeWidth={2}
+        style={{ stroke: color("good") }}
+      />
+      <circle cx={dotX} cy={dotY} r={5} style={{ fill: color("good") }} />
+      <At x={photo[0]} y={photo[1]}>
+        <Emblem name="video-game" size={isWide ? 48 : 32} />
+        <Chip y={isWide ? -34 : -24} text={`file ${key}`} hue="good" size={font} />
+      </At>
+      {peers.map((peer) => {
+        const [x, y] = placeOf(peer);
+        const hue = peer === route.at(-1) ? "good" : route.includes(peer) ? "orange" : "gray";
+        return (
+          <At key={peer} x={x} y={y}>
+            <circle
+              r={disc}
+              strokeWidth={2.5}
+              style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+            />
+            <Text text={String(peer)} size={font} />
+          </At>
+        );
+      })}
+      <Text x={table} y={cy - 3.6 * row} text={`Peer ${start}’s\nshortcuts`} size={font} />
+      {shortcuts.map(([distance, peer], i) => (
+        <Chip
+          key={distance}
+          x={table}
+          y={cy + (i - 2.4) * row}
+          text={isWide ? `${start} + ${distance} → peer ${peer}` : `+${distance} → ${peer}`}
+          width={isWide ? 176 : 86}
+          size={font}
+          hue={peer === route[1] ? "orange" : "blue"}
+          look={peer === route[1] ? "solid" : "soft"}
+        />
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => `The lookup of ${facts.key} visits peers ${facts.route.join(", ")}.`,
+  Picture,
+} satisfies Drawing<Lookup>;

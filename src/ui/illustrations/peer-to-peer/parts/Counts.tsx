@@ -1,0 +1,150 @@
+/** The three things that the room can count on its floor. */
+import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
+import { At, Chip, Clickable, color, Emblem, SURFACE, Text, tint } from "../../kit/index.ts";
+import { Chunk } from "./Chunk.tsx";
+import { numbersTo, stockOf, type Layout } from "./layout.ts";
+
+interface CountProps {
+  readonly room: Room;
+  readonly layout: Layout;
+}
+
+/** The most uploads that one node's pile shows. */
+const MAX_PILE = 18;
+
+/** Piles up each node's finished uploads under its desk. */
+export function Uplinks({ room, layout }: CountProps) {
+  const { height, isWide, xOf } = layout;
+  const brick = isWide ? 19 : 10;
+  return room.desks.map(({ id, sent }, i) => {
+    const isBusy = room.uploads.some(({ from, chunk }) => from === id && chunk !== null);
+    const isIdle = sent === 0 && !isBusy;
+    return (
+      <At key={id} x={xOf(i)} y={height - 16}>
+        {numbersTo(Math.min(sent, MAX_PILE)).map((n, j) => (
+          <rect
+            key={n}
+            x={((j % 6) - 3) * brick}
+            y={-15 - (Math.floor(j / 6) + 1) * brick}
+            width={brick - 2}
+            height={brick - 2}
+            rx={3}
+            style={{ fill: color("orange") }}
+          />
+        ))}
+        {isIdle && <Emblem name="zzz" y={-16 - brick} size={2 * brick} />}
+        <Text text={isIdle ? "idle" : `${sent} sent`} size={isWide ? 17 : 13} />
+      </At>
+    );
+  });
+}
+
+/** Stacks up the copies of each chunk that the running peers have. */
+export function Copies({ room, layout }: CountProps) {
+  const { width, height, floor, isWide } = layout;
+  const [left, size, rise] = isWide ? [110, 38, 8] : [0, 24, 4];
+  const pitch = (width - left) / room.size;
+  return (
+    <>
+      <Text
+        x={isWide ? left / 2 + 6 : width / 2}
+        y={isWide ? (floor + height) / 2 : floor + 11}
+        text={isWide ? "Players’\ncopies" : "Players’ copies"}
+        size={isWide ? 16 : 13}
+      />
+      {numbersTo(room.size).map((n) => {
+        const { copies, isLost } = stockOf(room, n);
+        const base = -10 - 0.7 * size;
+        const reach = 1.2 * size + 3 * rise + 12;
+        return (
+          <At key={n} x={left + (n - 0.5) * pitch} y={height - 14}>
+            <Clickable
+              subject={{ type: "choice", label: `Chunk ${n}` }}
+              x={2 - pitch / 2}
+              y={-reach}
+              width={pitch - 4}
+              height={reach + 11}
+            >
+              {copies === 0 && (
+                <Chunk number={n} y={base} size={size} look={isLost ? "lost" : "missing"} />
+              )}
+              {copies === 0 && !isLost && (
+                <Text y={base} text={String(n)} hue="gray" size={size / 2} />
+              )}
+              {numbersTo(copies).map((copy) => (
+                <Chunk
+                  key={copy}
+                  number={n}
+                  y={base - (copy - 1) * rise}
+                  size={size}
+                  look={copy === copies ? "held" : "blank"}
+                />
+              ))}
+              <Text
+                text={isLost ? "lost" : `× ${copies}`}
+                hue={isLost ? "bad" : undefined}
+                size={isWide ? 16 : 13}
+              />
+            </Clickable>
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** The number of offers from one optimistic unchoke to the next. */
+const CYCLE = 4;
+
+/** Shows what each neighbor recently gave the ledger's owner, and the owner's current round of four offers. */
+export function Favors({ room, layout, ledger }: CountProps & { readonly ledger: Ledger }) {
+  const { width, height, floor, isWide, xOf } = layout;
+  const { owner, givers, offers, count } = ledger;
+  const made = count === 0 ? 0 : ((count - 1) % CYCLE) + 1;
+  const left = isWide ? 120 : 0;
+  const pitch = (width - left) / CYCLE;
+  const size = isWide ? 15 : 13;
+  return (
+    <>
+      <Text x={isWide ? 62 : xOf(0)} y={floor + 24} text={`Gifts to\n${owner}`} size={size} />
+      {room.desks.map(({ id, isServer }, i) => {
+        if (isServer || id === owner) return null;
+        const gifts = givers.filter((giver) => giver === id).length;
+        return (
+          <At key={id} x={xOf(i)} y={floor + 24}>
+            <Emblem name="wrapped-gift" x={-16} size={isWide ? 32 : 24} />
+            <Text
+              x={3}
+              anchor="start"
+              text={`× ${gifts}`}
+              size={size + 3}
+              hue={gifts > 0 ? "good" : "gray"}
+            />
+          </At>
+        );
+      })}
+      {isWide && <Text x={62} y={height - 28} text={`Offers by\n${owner}`} size={size} />}
+      {numbersTo(CYCLE).map((n) => {
+        const offer = n <= made ? offers.at(n - 1 - made) : undefined;
+        const number = count - made + n;
+        return (
+          <At key={n} x={left + (n - 0.5) * pitch} y={height - (isWide ? 28 : 19)}>
+            <Chip
+              text={offer ? `${number}. ${offer.to}` : `${number}.`}
+              width={pitch - 12}
+              size={isWide ? 17 : 13}
+              hue={offer ? "orange" : "gray"}
+              look={n === made ? "solid" : offer ? "soft" : "open"}
+            />
+            {offer?.why === "optimistic" && (
+              <At x={pitch / 2 - 16} y={isWide ? -6 : -14}>
+                <circle r={size} style={{ fill: SURFACE, stroke: tint("orange", 0.8) }} />
+                <Emblem name="game-die" size={1.6 * size} />
+              </At>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,125 @@
+import type { Desk, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+import { Chunk } from "./Chunk.tsx";
+import { numbersTo, stockOf, type Layout } from "./layout.ts";
+
+/** Draws a server's case, centered on the origin. */
+export function Rack({
+  size,
+  isDown = false,
+}: {
+  readonly size: number;
+  readonly isDown?: boolean;
+}) {
+  return (
+    <At scale={size / 76}>
+      {[-34, -11, 12].map((y) => (
+        <g key={y} strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
+          <rect x={-36} y={y} width={72} height={23} rx={5} />
+          <path d={`M-26 ${y + 8} h30 m-30 7 h30`} />
+          <circle cx={22} cy={y + 11} r={4} style={{ fill: color(isDown ? "gray" : "good") }} />
+        </g>
+      ))}
+    </At>
+  );
+}
+
+interface StationProps {
+  readonly room: Room;
+  readonly desk: Desk;
+  readonly x: number;
+  readonly layout: Layout;
+  readonly isLate: boolean;
+}
+
+/** Draws one node: a screen with its chunks (a book for a child), and whoever sits in front of it. */
+export function Station({ room, desk, x, layout, isLate }: StationProps) {
+  const { isForChild, you } = useSurroundings();
+  const { id, chunks, isDown, isServer, isRider } = desk;
+  const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
+  const isWhole = chunks.length === room.size;
+  const isStuck = numbersTo(room.size).some((n) => !chunks.includes(n) && stockOf(room, n).isLost);
+  const waiting: Mood = isStuck || isLate ? "sad" : "neutral";
+  const mood: Mood = isDown ? "asleep" : isWhole ? "happy" : waiting;
+  const nameY = isShort ? layout.desk + 27 : layout.desk + person + (isWide ? 20 : 12);
+  const isReady = isWhole && !isServer && !isDown;
+  const frame = isReady ? color("good") : isForChild ? color("brown") : EDGE;
+  const hasHead = isShort && isWide && (!isServer || isForChild);
+  return (
+    <At x={x}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={2 - pitch / 2}
+        y={top - 6}
+        width={pitch - 4}
+        height={nameY - top + 18}
+      >
+        <At opacity={isDown ? 0.35 : 1}>
+          {!isForChild && (
+            <path
+              d={`M-7 ${top + screen.height} h14 L16 ${layout.desk} h-32 Z`}
+              style={{ fill: EDGE }}
+            />
+          )}
+          <rect
+            x={-screen.width / 2}
+            y={top}
+            {...screen}
+            rx={7}
+            strokeWidth={isWide ? 5 : 3}
+            style={{ fill: isForChild ? SCENERY.paper : SURFACE, stroke: frame }}
+          />
+          {numbersTo(room.size).map((n, i) => (
+            <Chunk
+              key={n}
+              number={n}
+              x={((i % columns) - (columns - 1) / 2) * tile}
+              y={top + 6 + (Math.floor(i / columns) + 0.5) * tile}
+              size={tile}
+              look={chunks.includes(n) ? "held" : stockOf(room, n).isLost ? "lost" : "missing"}
+            />
+          ))}
+          {!isShort && (
+            <At y={layout.desk + person / 2 + (isWide ? 6 : 2)}>
+              {isServer && !isForChild ? (
+                <Rack size={person} isDown={isDown} />
+              ) : (
+                <Person id={id} size={person} mood={mood} />
+              )}
+            </At>
+          )}
+          {hasHead && <Head id={id} x={-42} y={nameY} size={30} mood={mood} />}
+        </At>
+        <Chip
+          x={hasHead ? 12 : 0}
+          y={nameY}
+          text={you === id ? "You" : id}
+          size={isWide ? 15 : 13}
+          hue={you === id ? "blue" : isRider ? "purple" : isReady ? "good" : "gray"}
+          look={you === id ? "solid" : "soft"}
+        />
+        {(isDown || isReady) && (
+          <Mark
+            kind={isDown ? "cross" : "check"}
+            x={screen.width / 2 - 7}
+            y={top - 3}
+            size={isWide ? 24 : 17}
+          />
+        )}
+      </Clickable>
+    </At>
+  );
+}

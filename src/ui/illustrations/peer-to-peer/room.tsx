@@ -1,0 +1,157 @@
+/** The players' room: a row of screens that fill with chunks, and the uploads that pass overhead. */
+import type { Room, Upload } from "../../../protocols/peer-to-peer/pictures.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  hueOf,
+  Link,
+  SCENERY,
+  Timer,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Chunk } from "./parts/Chunk.tsx";
+import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
+import { layOut, type Layout } from "./parts/layout.ts";
+import { Station } from "./parts/Station.tsx";
+
+/** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. */
+function arcOf({ xOf, top, pitch }: Layout, a: number, b: number) {
+  const side = Math.sign(b - a);
+  const span = Math.abs(b - a);
+  const inset = side * pitch * (0.32 - 0.08 * span);
+  const from: Point = [xOf(a) + inset, top - 6];
+  const to: Point = [xOf(b) - inset, top - 6];
+  return { from, to, bend: side * (top - 26) * (0.12 + 0.215 * span) };
+}
+
+interface TransfersProps {
+  readonly uploads: readonly Upload[];
+  readonly ids: readonly string[];
+  readonly layout: Layout;
+  readonly time: number;
+}
+
+/** How far a chunk may slide along its arc to stay clear of another one, in order of preference. */
+const DODGES = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
+
+/** Draws each chunk about as far along its arc as its upload has come. An offer is a dashed arrow. */
+function Transfers({ uploads, ids, layout, time }: TransfersProps) {
+  const { nodeOf } = useSurroundings();
+  const size = layout.isWide && !layout.isShort ? 34 : 22;
+  const taken: Point[] = [];
+  const isFree = ([x, y]: Point) =>
+    taken.every((it) => Math.max(Math.abs(it[0] - x), Math.abs(it[1] - y)) > size);
+  const transfers = uploads.map(({ from, to, chunk, isSent }) => {
+    const arc = arcOf(layout, ids.indexOf(from), ids.indexOf(to));
+    const timer = nodeOf(from)?.timers.find(({ label }) => label === "upload");
+    const done = isSent || !timer ? 1 : Math.min(1, (time - timer.set) / (timer.due - timer.set));
+    const place = DODGES.map((dodge) => 0.2 + 0.55 * done + dodge)
+      .filter((t) => t > 0.1 && t < 0.9)
+      .map((t) => along(arc.from, arc.to, t, arc.bend))
+      .find(isFree);
+    if (place && chunk !== null) taken.push(place);
+    return { key: `${from} ${to} ${chunk}`, arc, chunk, place };
+  });
+  return (
+    <g pointerEvents="none">
+      {transfers.map(({ key, arc, chunk }) =>
+        chunk === null ? (
+          <Arrow key={key} {...arc} isDashed width={2} />
+        ) : (
+          <Arrow key={key} {...arc} hue={hueOf(chunk)} width={size / 7} />
+        ),
+      )}
+      {transfers.map(
+        ({ key, chunk, place }) =>
+          chunk !== null &&
+          place && <Chunk key={key} number={chunk} x={place[0]} y={place[1]} size={size} />,
+      )}
+    </g>
+  );
+}
+
+function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
+  const { actionOn, isCut, you } = useSurroundings();
+  const { desks, ledger, focus, kickoff } = room;
+  const layout = layOut(width, height, desks.length);
+  const { isShort, isWide, floor } = layout;
+  const followed = ledger?.owner ?? you;
+  const uploads = room.uploads.filter(
+    ({ from, to, chunk }) =>
+      !isCut(from, to) && (followed ? [from, to].includes(followed) : chunk !== null),
+  );
+  const left = Math.ceil((kickoff - time) / 1e6);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {!isShort && (
+        <path
+          d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+          style={{ fill: SCENERY.sand }}
+        />
+      )}
+      <rect
+        y={layout.desk}
+        width={width}
+        height={floor - layout.desk}
+        style={{ fill: SCENERY.wall }}
+      />
+      <rect
+        x={1}
+        y={layout.desk}
+        width={width - 2}
+        height={isShort ? 8 : 14}
+        rx={4}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      {desks.flatMap(({ id: a }, i) =>
+        desks.map(({ id: b }, j) =>
+          i < j && (isCut(a, b) || actionOn({ type: "link", from: a, to: b })) ? (
+            <Link key={a + b} a={a} b={b} {...arcOf(layout, i, j)} />
+          ) : null,
+        ),
+      )}
+      {focus === "uplinks" && !isShort && (
+        <At x={width - (isWide ? 52 : 36)} y={isWide ? 34 : 22}>
+          <Timer left={1 - time / kickoff} size={isWide ? 42 : 24} />
+          <Chip
+            y={isWide ? 38 : 26}
+            text={left > 0 ? `${left} s left` : "Time!"}
+            size={isWide ? 16 : 13}
+            hue="orange"
+          />
+        </At>
+      )}
+      {desks.map((desk, i) => (
+        <Station key={desk.id} {...{ room, desk, layout }} x={layout.xOf(i)} isLate={left <= 0} />
+      ))}
+      <Transfers uploads={uploads} ids={desks.map(({ id }) => id)} layout={layout} time={time} />
+      {!isShort && focus === "uplinks" && <Uplinks room={room} layout={layout} />}
+      {!isShort && focus === "copies" && <Copies room={room} layout={layout} />}
+      {!isShort && ledger && <Favors room={room} layout={layout} ledger={ledger} />}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    facts.desks
+      .map(({ id, chunks, isDown }) =>
+        isDown ? `${id} is down.` : `${id} has ${chunks.join(", ") || "nothing"}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Room>;

@@ -1,0 +1,87 @@
+/** The same ring of peers three times, with a line to every node that one search asks. */
+import type { Searches } from "../../../protocols/peer-to-peer/searches.ts";
+import {
+  At,
+  Chip,
+  color,
+  FAINT,
+  Head,
+  SCENERY,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Rack } from "./parts/Station.tsx";
+
+function Picture({ facts: { peers, flooded, routed }, width, height }: PictureProps<Searches>) {
+  const isWide = width > 500;
+  const radius = width / 6 - (isWide ? 16 : 7);
+  const placeOf = (index: number): Point => {
+    const angle = (2 * Math.PI * index) / peers;
+    return [radius * Math.sin(angle), -radius * Math.cos(angle)];
+  };
+  /** Each of a DHT's hops covers half of the distance that's left. */
+  const stops = Array.from({ length: routed }, (_, hop) =>
+    Math.round(0.9 * peers * (1 - 0.5 ** (hop + 1))),
+  );
+  const everyone = Array.from({ length: flooded }, (_, i) => i + 1);
+  const ways = [
+    { name: "Central index", count: 1, asked: [] as number[], lines: [[placeOf(0), [0, 0]]] },
+    {
+      name: "Flood",
+      count: flooded,
+      asked: everyone,
+      lines: everyone.map((i) => [
+        placeOf(i > 12 ? 8 * (i % 12) + 4 : 0),
+        placeOf(i > 12 ? i : 8 * i - 4),
+      ]),
+    },
+    { name: "DHT", count: routed, asked: stops, lines: [[0, ...stops].map(placeOf)] },
+  ];
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {ways.map(({ name, count, asked, lines }, way) => (
+        <At key={name} x={(width * (way + 0.5)) / 3} y={height / 2 + 10}>
+          <Text y={-radius - 56} text={name} size={isWide ? 22 : 15} />
+          <circle r={radius} style={{ fill: SURFACE }} />
+          {lines.map((points, i) => (
+            <polyline
+              key={i}
+              points={points.join(" ")}
+              strokeWidth={lines.length > 1 ? 0.8 : 3}
+              style={{ fill: "none", stroke: color("orange") }}
+            />
+          ))}
+          {Array.from({ length: peers }, (_, i) => {
+            const [x, y] = placeOf(i);
+            return (
+              <circle
+                key={i}
+                cx={x}
+                cy={y}
+                r={radius / 36}
+                style={{ fill: asked.includes(i) ? color("orange") : FAINT }}
+              />
+            );
+          })}
+          {way === 0 && <Rack size={0.6 * radius} />}
+          <Head y={-radius - 8} size={isWide ? 40 : 26} />
+          <Chip y={radius + 36} text={`Asks ${count}`} hue="orange" size={isWide ? 22 : 16} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 400],
+    [370, 280],
+  ],
+  describe: ({ facts }) =>
+    `A central index takes one request, a flood asks ${facts.flooded} peers, and a DHT asks about ${facts.routed}.`,
+  Picture,
+} satisfies Drawing<Searches>;
