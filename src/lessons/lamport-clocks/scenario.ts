@@ -15,11 +15,9 @@ import {
 } from "#sdk";
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
-import {
-  receiveRule,
-  safeToApplyAt,
-  updateLists,
-} from "../../protocols/lamport-clocks/close-ups.ts";
+import { piggyBanks, sortedQueueAt } from "../../protocols/lamport-clocks/banks.ts";
+import { updateLists } from "../../protocols/lamport-clocks/close-ups.ts";
+import { trailPictures } from "../../protocols/lamport-clocks/trails.ts";
 import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
 import { NOBODY, type ProcessConfig } from "../../protocols/lamport-clocks/state.ts";
 import { processLegend, rendererFor } from "../../protocols/lamport-clocks/view.ts";
@@ -91,19 +89,15 @@ export const scenario = lesson({
   },
   childNames: {
     counter: "number",
-    stamp: "number",
+    stamp: "no.",
     message: "card",
     Message: "Card",
-    larger: "bigger",
+    ack: "got it",
+    updates: "cards",
+    "Each stone shows its timestamp": "Every step gets a number",
+    "Whose clock is right?": "Whose watch is right?",
     "×2": "double",
-    // The story's watches show a tenth of a second as a minute.
-    "−500 ms": "slow",
-    "0.6 s": "2:56",
-    "0.7 s": "2:57",
-    "1.0 s": "3:00",
-    "1.3 s": "3:03",
     "Updates as they arrive": "Cards as they come",
-    "Each node’s local clock": "The time on each friend’s watch",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
     "Updates in order (dashed: not applied yet)": "Cards in order (dashed: still waiting)",
     "Updates in order": "Cards in order",
@@ -114,7 +108,7 @@ export const scenario = lesson({
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
     (monitor) => assuming(monitor, disksSurvive),
   ),
-  metrics: [orderingCosts, updateLists, receiveRule, safeToApplyAt("q")],
+  metrics: [orderingCosts, updateLists, piggyBanks, sortedQueueAt("q"), ...trailPictures],
   dashboard: ["lists"],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },

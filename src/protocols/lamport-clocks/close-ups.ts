@@ -1,10 +1,9 @@
-/** Close-ups of the order of each process's updates, of the receive rule, and of the wait before applying an update. */
-import { defineChecks, figureMetric, valueColor, type Card, type NodeId } from "#sdk";
+/** A close-up of the order of each process's updates, for the lab. */
+import { figureMetric, valueColor, type Card } from "#sdk";
 import { compare } from "./clock.ts";
 import { formatDollars, inkOf, operationOf, valueAfter } from "./operations.ts";
 import { contextOrDisk, processesOf } from "./selectors.ts";
 import { WAIT_FOR_ALL } from "./state.ts";
-import type { logEvents, Receipt } from "./text.ts";
 
 /** The most updates that are listed for one process. */
 const MAX_SHOWN = 3;
@@ -42,76 +41,3 @@ export const updateLists = figureMetric("lists", (world) => {
     })),
   };
 });
-
-const remember = (_: unknown, receipt: Receipt, { node }: { readonly node: NodeId }) => ({
-  ...receipt,
-  node,
-});
-
-/** Shows how the latest receive event got its timestamp. */
-export const receiveRule = defineChecks<typeof logEvents>().defineMetric<
-  (Receipt & { readonly node: NodeId }) | null
->({
-  id: "receive",
-  current: true,
-  start: () => null,
-  on: { log: { merged: remember, ticked: remember } },
-  read: () => [],
-  figure(receipt) {
-    if (!receipt) return null;
-    const { node, own, stamp, clock } = receipt;
-    const isLarger = (value: number) => value === clock - 1 && value === Math.max(own, stamp);
-    const cardOf = (title: string, emblem: string, value: number): Card => ({
-      title,
-      emblem,
-      value: String(value),
-      ...(isLarger(value) ? { severity: "good", stamp: "larger" } : { state: "idle" }),
-    });
-    const cards: Card[] = [
-      cardOf("Own counter", "abacus", own),
-      { ...cardOf("Message", "envelope", stamp), link: { sign: "vs." } },
-      {
-        title: "New counter",
-        emblem: "abacus",
-        value: String(clock),
-        epoch: valueColor("counter"),
-        link: { sign: "to", text: "+ 1" },
-      },
-    ];
-    return { type: "cards", title: `${node} gets a message`, rows: [{ cards }] };
-  },
-});
-
-/** Shows whether a process has heard enough from each peer to apply its first queued update, or else its last one. */
-export const safeToApplyAt = (id: NodeId) =>
-  figureMetric("safe", (world) => {
-    const { queue = [], log = [], heard = {} } = contextOrDisk(world.node(id));
-    const update = queue[0] ?? log.at(-1);
-    if (!update || world.nodes.length > PER_ROW) return null;
-    const peers = processesOf(world)
-      .filter(({ spec }) => spec.id !== id)
-      .map(({ spec: { id: origin } }): Card => {
-        const ts = heard[origin] ?? 0;
-        const isClear = origin === update.origin || compare({ ts, origin }, update) > 0;
-        return {
-          title: `From ${origin}`,
-          emblem: isClear ? "envelope" : "hourglass-not-done",
-          tokens: [{ text: `${ts}, ${origin}` }],
-          severity: isClear ? "good" : "warning",
-          stamp: isClear ? "all clear" : "too early",
-        };
-      });
-    const next: Card = {
-      title: queue[0] ? "Waiting" : "Done",
-      value: operationOf(update),
-      epoch: valueColor(inkOf(update)),
-      tokens: [{ text: `${update.ts}, ${update.origin}` }],
-      link: { sign: queue[0] ? "vs." : "to" },
-      ...(queue[0] && { state: "open" }),
-    };
-    return {
-      type: "cards",
-      title: `The latest that ${id} has heard`,
-      rows: [{ cards: [...peers, next] }],
-    };
-  });

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("Rosa’s piggy bank is $50 short", () => {
+  expect(figureOf(play(scenario, "1-as-they-come.txt", 1.5), "banks")).toMatchObject({
+    facts: { banks: [{ balance: "$300", error: 0 }, {}, { balance: "$250", error: -50 }] },
+  });
+});
+
+test("a path leads from a to e, and f is concurrent with e", () => {
+  expect(figureOf(play(scenario, "3-a-path.txt", 1.45), "path")).toMatchObject({
+    facts: { path: [0, 1, 2, 3, 4], concurrent: [5] },
+  });
+});
+
+test("the crashed Rosa doesn’t clear Paula’s second deposit", () => {
+  expect(figureOf(play(scenario, "7-wait.txt", 2), "safe")).toMatchObject({
+    facts: { queue: { peers: [{ clears: 3 }, { ts: 3, clears: 2 }] } },
+  });
+});

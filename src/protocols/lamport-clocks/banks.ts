@@ -1,0 +1,105 @@
+/** Collects the facts for the picture of the piggy banks: what each process has applied, and what it's waiting for. */
+import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import { compare } from "./clock.ts";
+import type { Letter, ProcessMessage, Update } from "./messages.ts";
+import { formatDollars, operationOf, valueAfter } from "./operations.ts";
+import { contextOrDisk, processesOf } from "./selectors.ts";
+import { WAIT_FOR_ALL, type ProcessDisk } from "./state.ts";
+
+export interface Entry extends Update {
+  readonly operation: string;
+  /** The balance after this update, or null if it hasn't been applied. */
+  readonly balance: string | null;
+}
+
+export interface Bank {
+  readonly id: NodeId;
+  readonly isDown: boolean;
+  readonly balance: string;
+  /** How many dollars the balance is above what timestamp order would give. */
+  readonly error: number;
+  /** The applied updates, followed by the queued ones. */
+  readonly entries: readonly Entry[];
+}
+
+export interface Queue {
+  readonly owner: NodeId;
+  /** The owner's updates in timestamp order. */
+  readonly entries: readonly Entry[];
+  /** Each peer's latest timestamp, and how many of the entries it clears. */
+  readonly peers: readonly { readonly id: NodeId; readonly ts: number; readonly clears: number }[];
+}
+
+export interface Banks {
+  readonly banks: readonly Bank[];
+  readonly hasStamps: boolean;
+  /** The messages in flight. An acknowledgment has no operation. */
+  readonly mail: readonly {
+    readonly id: number;
+    readonly operation: string | null;
+    readonly ts: number;
+  }[];
+  readonly queue: Queue | null;
+}
+
+/** The picture has room for this many processes, and for this many updates of each. */
+const [PROCESSES, MAX_ENTRIES] = [3, 4];
+
+function entriesOf({ log = [], queue = [] }: Partial<ProcessDisk>): Entry[] {
+  const entries = [...log, ...queue].map((update, i) => ({
+    ts: update.ts,
+    origin: update.origin,
+    number: update.number,
+    operation: operationOf(update),
+    balance: i < log.length ? formatDollars(valueAfter(log.slice(0, i + 1))) : null,
+  }));
+  return entries.slice(-MAX_ENTRIES);
+}
+
+function queueAt(world: World, owner: NodeId): Queue {
+  const disk = contextOrDisk(world.node(owner));
+  const entries = entriesOf(disk).toSorted(compare);
+  const peers = world.nodes
+    .filter(({ spec }) => spec.id !== owner)
+    .map(({ spec: { id } }) => {
+      const ts = disk.heard?.[id] ?? 0;
+      const cleared = entries.filter((entry) => compare({ ts, origin: id }, entry) >= 0);
+      return { id, ts, clears: cleared.length };
+    });
+  return { owner, entries, peers };
+}
+
+function pictureOf(world: World, title: string, owner?: NodeId): Illustration<Banks> | null {
+  if (world.nodes.length !== PROCESSES) return null;
+  const banks = processesOf(world).map((node): Bank => {
+    const disk = contextOrDisk(node);
+    const { applied = 0, log = [] } = disk;
+    // A long run keeps only its latest updates, which don't add up to the balance.
+    const isWhole = applied === log.length;
+    return {
+      id: node.spec.id,
+      isDown: node.status === "crashed",
+      balance: isWhole ? formatDollars(valueAfter(log)) : `#${applied}`,
+      error: isWhole ? valueAfter(log) - valueAfter(log.toSorted(compare)) : 0,
+      entries: entriesOf(disk),
+    };
+  });
+  const mail = [...world.packets.values()].map((packet) => {
+    const message = packet.message as ProcessMessage | Letter;
+    const operation = message.type === "Multicast" ? operationOf(message.update) : null;
+    return { id: packet.id, operation, ts: message.clock };
+  });
+  const queue = owner === undefined ? null : queueAt(world, owner);
+  const hasStamps = queue !== null || world.settings.rules[WAIT_FOR_ALL] !== false;
+  const facts = { banks, mail, hasStamps, queue };
+  return { type: "illustration", name: "lamport-clocks/banks", title, facts };
+}
+
+/** Shows each balance, with a receipt that lists its updates. */
+export const piggyBanks = figureMetric("banks", (world) =>
+  pictureOf(world, "Do the piggy banks match?"),
+);
+
+/** Shows each balance, and one process's sorted queue. */
+export const sortedQueueAt = (id: NodeId) =>
+  figureMetric("safe", (world) => pictureOf(world, `When is it safe for ${id} to go on?`, id));

@@ -1,0 +1,146 @@
+/** Collects the facts for the space-time pictures: the events, the plain messages, and the paths that they form. */
+import { defineChecks, SECOND, type Illustration, type Micros, type NodeId } from "#sdk";
+import type { Letter } from "./messages.ts";
+import type { logEvents, Receipt } from "./text.ts";
+
+export interface Stone {
+  readonly node: NodeId;
+  readonly time: Micros;
+  readonly stamp: number;
+  /** The indexes of the events directly before this one: on its own process, and at a message's sender. */
+  readonly previous: number | null;
+  readonly send: number | null;
+  /** The number of events on the longest path that ends here. */
+  readonly depth: number;
+  /** Whether this is an event of the first process, or a path leads here from one. */
+  readonly knowsSecret: boolean;
+}
+
+export interface Post {
+  readonly id: number;
+  /** The index of the send event. */
+  readonly send: number;
+  readonly to: NodeId;
+  readonly arrives: Micros;
+  readonly lostAt: Micros | null;
+}
+
+interface History {
+  readonly stones: readonly Stone[];
+  readonly posts: readonly Post[];
+  /** The ID of the latest message to be delivered. */
+  readonly delivered: number;
+}
+
+/** What a picture is about: what it writes on the events, and whether it traces a path. */
+interface Topic {
+  readonly labels: "clocks" | "letters" | "secret" | "stamps" | "both";
+  readonly tracesPath?: true;
+}
+
+export interface Trails extends Omit<History, "delivered">, Topic {
+  /** The processes, and how far ahead each one's wall clock is. */
+  readonly people: readonly { readonly id: NodeId; readonly offset: Micros }[];
+  readonly until: Micros;
+  /** The indexes of the events on the longest path to the latest receive. */
+  readonly path: readonly number[];
+  /** The indexes of the events that are concurrent with that receive. */
+  readonly concurrent: readonly number[];
+}
+
+const [PROCESSES, MAX_STONES] = [3, 24];
+const KEEPER_OF_SECRET = "p";
+
+type Moment = Pick<Stone, "node" | "time">;
+
+function add(history: History, { node, time }: Moment, stamp: number, send: number | null = null) {
+  const { stones } = history;
+  if (stones.length >= MAX_STONES) return history;
+  const last = stones.findLastIndex((stone) => stone.node === node);
+  const causes = [last, send ?? -1].flatMap((i) => stones[i] ?? []);
+  const stone: Stone = {
+    node,
+    time,
+    stamp,
+    previous: last < 0 ? null : last,
+    send,
+    depth: 1 + Math.max(0, ...causes.map(({ depth }) => depth)),
+    knowsSecret: node === KEEPER_OF_SECRET || causes.some(({ knowsSecret }) => knowsSecret),
+  };
+  return { ...history, stones: [...stones, stone] };
+}
+
+function receive(history: History, { clock }: Receipt, moment: Moment): History {
+  const post = history.posts.find(({ id }) => id === history.delivered);
+  return post ? add(history, moment, clock, post.send) : history;
+}
+
+function pathsOf(stones: readonly Stone[]): Pick<Trails, "path" | "concurrent"> {
+  const end = stones.findLastIndex(({ send }) => send !== null);
+  if (end < 0) return { path: [], concurrent: [] };
+  const causesOf = (i: number) => [stones[i]!.send, stones[i]!.previous].filter((k) => k !== null);
+  const pathTo = (i: number): number[] => {
+    const cause = causesOf(i).find((k) => stones[k]!.depth === stones[i]!.depth - 1);
+    return cause === undefined ? [i] : [...pathTo(cause), i];
+  };
+  const [past, future] = [new Set([end]), new Set([end])];
+  for (const i of past) for (const cause of causesOf(i)) past.add(cause);
+  for (const i of stones.keys()) if (causesOf(i).some((k) => future.has(k))) future.add(i);
+  const concurrent = [...stones.keys()].filter((i) => !past.has(i) && !future.has(i));
+  return { path: pathTo(end), concurrent };
+}
+
+/** Returns a picture of a run's first `seconds`. */
+const trails = (id: string, title: string, seconds: number, topic: Topic) =>
+  defineChecks<typeof logEvents, Letter>().defineMetric<History>({
+    id,
+    current: true,
+    start: () => ({ stones: [], posts: [], delivered: 0 }),
+    on: {
+      send: {
+        Letter(history, { clock }, event) {
+          const send = history.stones.length;
+          if (send >= MAX_STONES) return history;
+          const { message, peer: to, data } = event;
+          const post = { id: message, send, to, arrives: data.arrives, lostAt: null };
+          return { ...add(history, event, clock), posts: [...history.posts, post] };
+        },
+      },
+      deliver: (history, { message }) =>
+        history.posts.length === 0 ? history : { ...history, delivered: message },
+      drop: {
+        Letter: (history, _, { message, time }) => ({
+          ...history,
+          posts: history.posts.map((one) => (one.id === message ? { ...one, lostAt: time } : one)),
+        }),
+      },
+      log: {
+        local: (history, { clock }, event) => add(history, event, clock),
+        merged: receive,
+        ticked: receive,
+      },
+    },
+    read: () => [],
+    figure({ stones, posts }, { nodes }): Illustration<Trails> | null {
+      if (nodes.length !== PROCESSES) return null;
+      const people = nodes.map(({ spec, clock }) => ({ id: spec.id, offset: clock.set }));
+      const until = seconds * SECOND;
+      const facts = { ...topic, ...pathsOf(stones), stones, posts, people, until };
+      return { type: "illustration", name: "lamport-clocks/trails", title, facts };
+    },
+  });
+
+const EVENTS = "Stones are events, and arrows are messages";
+const COUNTS = "Each stone shows its timestamp";
+
+export const trailPictures = [
+  trails("watches", "Whose clock is right?", 1.36, { labels: "clocks" }),
+  trails("letters", EVENTS, 1.5, { labels: "letters" }),
+  trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),
+  trails("secret", "Who knows the secret?", 1.8, { labels: "secret" }),
+  trails("counting", COUNTS, 1.8, { labels: "stamps" }),
+  trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
+  trails("counted-path", "Is there a path?", 1.8, { labels: "stamps", tracesPath: true }),
+  trails("exam", EVENTS, 2, { labels: "letters" }),
+  trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
+];

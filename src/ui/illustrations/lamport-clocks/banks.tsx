@@ -1,0 +1,207 @@
+/** Three friends at a bank counter, each with a piggy bank, and the updates that fly between them. */
+import type { Bank, Banks } from "../../../protocols/lamport-clocks/banks.ts";
+import {
+  along,
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Envelope,
+  FAINT,
+  Person,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
+import { hueFor } from "./parts/people.ts";
+import { SortedQueue } from "./parts/SortedQueue.tsx";
+
+type Props = PictureProps<Banks>;
+
+/** The heights of the people and of the counter, the people's size, and the piggy banks' scale. */
+const LAYOUTS = {
+  wide: { people: 112, size: 84, counter: 262, piggy: 1 },
+  narrow: { people: 86, size: 52, counter: 192, piggy: 0.72 },
+  strip: { people: 46, size: 40, counter: 136, piggy: 0.62 },
+};
+
+function placesOf({ width, height }: Props) {
+  const isStrip = height < 250;
+  const isLarge = width > 500 && !isStrip;
+  const layout = LAYOUTS[isStrip ? "strip" : isLarge ? "wide" : "narrow"];
+  return { ...layout, isStrip, isLarge, xOf: (i: number) => (width * (2 * i + 1)) / 6 };
+}
+
+/** Returns the ends and the bend of the route between two people. The outer two are joined over the middle one. */
+function routeOf(props: Props, a: number, b: number): [Point, Point, number] {
+  const { xOf, people, size, isStrip, isLarge } = placesOf(props);
+  const direction = Math.sign(b - a);
+  const isOuter = Math.abs(b - a) > 1;
+  const y = isOuter ? people - size / 2 - (isLarge ? 16 : 10) : people + 4;
+  const gap = direction * (isOuter ? 0 : size / 2 + (isLarge ? 36 : 24));
+  const bend = isOuter ? direction * (isStrip ? 4 : 22) : 0;
+  return [[xOf(a) + gap, y], [xOf(b) - gap, y], bend];
+}
+
+function Room(props: Props) {
+  const { width, height } = props;
+  const { counter, people, xOf } = placesOf(props);
+  const [from, to, bend] = routeOf(props, 0, 2);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
+      <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
+      <path
+        d={`M${xOf(0)} ${people + 4} H${xOf(2)} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
+        strokeWidth={2.5}
+        strokeDasharray="2 7"
+        style={{ fill: "none", stroke: FAINT }}
+      />
+    </>
+  );
+}
+
+function moodOf({ isDown, error, entries }: Bank): Mood {
+  if (isDown) return "asleep";
+  if (error !== 0) return "sad";
+  if (entries.length === 0) return "neutral";
+  return entries.some(({ balance }) => balance === null) ? "worried" : "happy";
+}
+
+/** Draws a person with their piggy bank. In a role-play, only the learner's own balance is known. */
+function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
+  const { you, isForChild } = useSurroundings();
+  const { people, size, counter, piggy, isLarge, isStrip } = placesOf(props);
+  const { id, error, isDown } = bank;
+  const { queue, hasStamps } = props.facts;
+  const isHidden = you !== null && you !== id;
+  const isWrong = error !== 0 && !isHidden;
+  const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
+  return (
+    <>
+      <At y={people} opacity={isDown ? 0.5 : 1}>
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-size / 2 - 4}
+          y={-size / 2 - 4}
+          width={size + 8}
+          height={size + 8}
+        >
+          <Person
+            id={id}
+            size={size}
+            shirt={hueFor(id)}
+            mood={isHidden ? "neutral" : moodOf(bank)}
+          />
+        </Clickable>
+      </At>
+      <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
+        <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
+      </At>
+      <Chip
+        y={people + size / 2 + 7}
+        text={isWrong ? `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!` : id + state}
+        hue={isWrong ? "bad" : isDown ? "gray" : hueFor(id)}
+        look="solid"
+        size={isLarge ? 16 : 13}
+      />
+      {isStrip &&
+        bank.entries.map(({ operation, origin, balance }, i, { length }) => (
+          <Chip
+            key={i}
+            x={(i - (length - 1) / 2) * 54}
+            y={counter + 17}
+            text={operation}
+            size={13}
+            hue={hueFor(origin)}
+            look={balance === null ? "open" : "solid"}
+          />
+        ))}
+      {!isStrip && !queue && (
+        <At y={counter + 16}>
+          <Receipt bank={bank} hasStamps={hasStamps} isLarge={isLarge} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Draws the updates in flight, or everything that is heading for the queue's owner. The first on each route is open. */
+function Mail(props: Props) {
+  const { banks, mail, queue } = props.facts;
+  const { isLarge, isStrip } = placesOf(props);
+  const indexOf = (id: string) => banks.findIndex((bank) => bank.id === id);
+  const flying = props.messages.flatMap((message) => {
+    const content = mail.find(({ id }) => id === message.id);
+    const matters = queue ? message.to === queue.owner : content?.operation;
+    return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
+  });
+  return flying.toReversed().map(({ id, from, to, progress, operation, ts }) => {
+    const [a, b] = [indexOf(from), indexOf(to)];
+    const [start, end, bend] = routeOf(props, a, b);
+    const [x, y] = along(start, end, progress, bend);
+    const isFirst = flying.find((one) => one.from === from && one.to === to)?.id === id;
+    const isCrossing = flying.some((one) => one.from === to && one.to === from);
+    const passing = isCrossing && !isStrip ? Math.sign(a - b) * (isLarge ? 16 : 12) : 0;
+    const tip = Math.sign(b - a);
+    return (
+      <At key={id} x={x} y={y + (isFirst || isStrip ? passing : -32)}>
+        {isFirst && !isStrip ? (
+          <>
+            <Slip text={operation ?? "ack"} ts={queue && ts} hue={hueFor(from)} isLarge={isLarge} />
+            <path
+              d={`M${tip * (isLarge ? 44 : 35)} -6 l${tip * 7} 6 l${-tip * 7} 6 Z`}
+              style={{ fill: EDGE }}
+            />
+          </>
+        ) : (
+          <Envelope hue={hueFor(from)} />
+        )}
+      </At>
+    );
+  });
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { xOf, counter, isStrip } = placesOf(props);
+  return (
+    <>
+      <Room {...props} />
+      {facts.banks.map((bank, i) => (
+        <At key={bank.id} x={xOf(i)}>
+          <Saver bank={bank} {...props} />
+        </At>
+      ))}
+      {facts.queue && !isStrip && (
+        <At x={6} y={counter + 10}>
+          <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />
+        </At>
+      )}
+      <Mail {...props} />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 170],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.banks
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, balance, entries }) => {
+        const updates = entries.map((one) => one.operation + (one.balance ? "" : " (waiting)"));
+        return `${id} has ${balance}. Updates: ${updates.join(", ") || "none"}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<Banks>;

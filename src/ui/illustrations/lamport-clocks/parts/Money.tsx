@@ -1,0 +1,130 @@
+/** The piggy bank, its receipt, and the slip of paper that carries an update. */
+import type { Bank } from "../../../../protocols/lamport-clocks/banks.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  SCENERY,
+  SHADOW,
+  SURFACE,
+  Text,
+  tint,
+  type Hue,
+} from "../../kit/index.ts";
+import { hueFor } from "./people.ts";
+
+/** Draws a piggy bank, about 130 by 90 units at full scale. It cracks if its balance is wrong. */
+export function Piggy(props: {
+  readonly text: string;
+  readonly scale: number;
+  readonly isCracked: boolean;
+}) {
+  const { text, scale, isCracked } = props;
+  return (
+    <>
+      <At scale={scale}>
+        <ellipse cy={43} rx={54} ry={5} style={{ fill: SHADOW }} />
+        <g strokeWidth={2.4} style={{ fill: SCENERY.velvet, stroke: EDGE }}>
+          <path d="M-53 -4 q-14 2 -12 -8 q3 -7 7 -1 q1 7 -10 5" fill="none" />
+          <path d="M-34 20 v22 h16 v-16 M16 26 v16 h16 v-22" />
+          <ellipse rx={54} ry={35} />
+          <path d="M20 -28 l12 -15 l9 21" />
+          <rect x={48} y={-9} width={16} height={22} rx={7} />
+          <path d="M-18 -27 h24" strokeWidth={4} />
+          <path d="M57 -2 v2 M57 5 v2 M41 -11 v1" strokeWidth={3.5} />
+        </g>
+        {isCracked && (
+          <path
+            d="M-32 -28 l8 9 l-11 3 M4 35 l-6 -9 l12 -4 l-4 -6"
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+        )}
+      </At>
+      <Text
+        x={-4 * scale}
+        y={2 * scale}
+        text={text}
+        size={Math.max(16, 28 * scale)}
+        weight={800}
+        hue={isCracked ? "bad" : undefined}
+      />
+    </>
+  );
+}
+
+interface SlipProps {
+  readonly text: string;
+  readonly ts: number | null;
+  readonly hue: Hue;
+  readonly isLarge: boolean;
+  readonly isWaiting?: boolean;
+}
+
+/** Draws an update or an acknowledgment as a coupon, with its timestamp underneath. */
+export function Slip({ text, ts, hue, isLarge, isWaiting }: SlipProps) {
+  const x = isLarge ? 40 : 32;
+  const y = (isLarge ? 14 : 10) + (ts === null ? 0 : 7);
+  return (
+    <>
+      <path
+        d={`M${-x} ${-y} H${x} V-4 a4 4 0 0 0 0 8 V${y} H${-x} V4 a4 4 0 0 0 0 -8 Z`}
+        strokeWidth={2}
+        strokeDasharray={isWaiting ? "5 4" : undefined}
+        style={{ fill: isWaiting ? SURFACE : tint(hue, 0.25), stroke: color(hue) }}
+      />
+      <Text y={ts === null ? 0 : -8} text={text} size={isLarge ? 18 : 14} weight={800} />
+      {ts !== null && <Text y={isLarge ? 11 : 8} text={`stamp ${ts}`} size={13} hue={hue} />}
+    </>
+  );
+}
+
+const TEETH = 10;
+
+/** Draws the receipt that hangs from the origin. It grows by a line for each update. */
+export function Receipt(props: {
+  readonly bank: Bank;
+  readonly hasStamps: boolean;
+  readonly isLarge: boolean;
+}) {
+  const { bank, hasStamps, isLarge } = props;
+  const [half, line, size] = isLarge ? [96, 34, 17] : [57, 24, 13];
+  const entries = bank.entries.slice(-3);
+  const teeth = ` l${-half / TEETH} 5 l${-half / TEETH} -5`.repeat(TEETH);
+  return (
+    <>
+      <path
+        d={`M${-half} 0 H${half} V${(entries.length + 1) * line + 6}${teeth} Z`}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      <path d={`M${-half - 2} 0 H${half + 2}`} strokeWidth={5} style={{ stroke: EDGE }} />
+      <At y={line / 2 + 3}>
+        {entries.length === bank.entries.length && (
+          <>
+            <Text x={10 - half} text="Start" anchor="start" size={size} hue="gray" />
+            <Text x={half - 6} text="$100" anchor="end" size={size} hue="gray" />
+          </>
+        )}
+        {entries.map(({ origin, number, operation, ts, balance }, i) => (
+          <At key={`${origin} ${number}`} y={(i + 1) * line}>
+            <Chip
+              x={5 - half}
+              anchor="start"
+              text={operation}
+              size={size}
+              width={isLarge ? 58 : 44}
+              hue={hueFor(origin)}
+              look={balance === null ? "open" : "solid"}
+            />
+            {hasStamps && (
+              <Text x={8} text={isLarge ? `stamp ${ts}` : `${ts}`} size={13} hue={hueFor(origin)} />
+            )}
+            <Text x={half - 6} text={balance ?? "…"} anchor="end" size={size} />
+          </At>
+        ))}
+      </At>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+/** The strip under the trails, which spells out what the picture is about. */
+import { Chip, Link, Text, useSurroundings } from "../../kit/index.ts";
+import { hueFor } from "./people.ts";
+import { formatReading } from "./Timepieces.tsx";
+import { layOutTrails, type TrailProps } from "./trail-layout.ts";
+
+/** Returns the letter of the event with this index. */
+export const letterOf = (i: number): string => String.fromCodePoint(97 + i);
+
+/** Returns what a message says in the story about wall clocks. */
+export const wordsOf = (send: number): string => (send === 0 ? "Deposit $50?" : "Yes!");
+
+/** Sorts the messages by the time on their senders' clocks. */
+function SortedByClock(props: TrailProps) {
+  const { isForChild } = useSurroundings();
+  const { posts, stones, people } = props.facts;
+  const { isLarge } = layOutTrails(props);
+  const sorted = posts
+    .map(({ send }) => {
+      const { node, time } = stones[send]!;
+      return { send, node, reading: time + people.find(({ id }) => id === node)!.offset };
+    })
+    .toSorted((a, b) => a.reading - b.reading);
+  return (
+    <>
+      <Text x={-0.37 * props.width} text={"Sorted\nby time:"} size={isLarge ? 16 : 13} />
+      {sorted.slice(0, 2).map(({ send, node, reading }, i) => (
+        <Chip
+          key={send}
+          x={(sorted.length === 1 ? 0 : 0.37 * i - 0.11) * props.width}
+          text={`${formatReading(reading, isForChild)}: ${wordsOf(send)}`}
+          hue={send > (sorted[i + 1]?.send ?? send) ? "bad" : hueFor(node)}
+          size={isLarge ? 20 : 13}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Draws the three links, which the learner can cut, as a chain that starts and ends with the first person. */
+function Links({ facts: { people }, width }: TrailProps) {
+  const chain = [...people, people[0]!].map(({ id }, i) => ({ id, x: 0.27 * width * (i - 1.5) }));
+  return chain.map(({ id, x }, i) => {
+    const next = chain[i + 1];
+    return (
+      <g key={i}>
+        {next && <Link a={id} b={next.id} from={[x, 0]} to={[next.x, 0]} />}
+        <Chip text={id} x={x} hue={hueFor(id)} look="solid" size={width > 500 ? 18 : 13} />
+      </g>
+    );
+  });
+}
+
+/** Returns the path, or else how the latest event of `who` (or of anyone) got its timestamp. */
+function sentenceOf({ facts }: TrailProps, who: string | null, isForChild: boolean): string {
+  const { stones, path, labels, tracesPath } = facts;
+  if (tracesPath && path.length > 0)
+    return path.map((i) => (labels === "stamps" ? stones[i]!.stamp : letterOf(i))).join(" → ");
+  const last = stones.findLast(({ node }) => who === null || node === who);
+  if (labels === "letters" || !last) return "Time runs from left to right →";
+  const { node, stamp, previous, send } = last;
+  const own = previous === null ? 0 : stones[previous]!.stamp;
+  if (send === null) return `${node} counts: ${own} + 1 = ${stamp}`;
+  const theirs = stones[send]!.stamp;
+  if (stamp <= theirs) return `${node} ignores the ${theirs}: ${own} + 1 = ${stamp}`;
+  return isForChild
+    ? `${node} keeps counting: ${stamp - 1}, then ${stamp}!`
+    : `${node} receives: max(${own}, ${theirs}) + 1 = ${stamp}`;
+}
+
+export function Signpost(props: TrailProps) {
+  const { you, isForChild } = useSurroundings();
+  if (props.facts.labels === "clocks") return <SortedByClock {...props} />;
+  if (props.facts.labels === "secret") return <Links {...props} />;
+  return <Text text={sentenceOf(props, you, isForChild)} size={props.width > 500 ? 23 : 16} />;
+}

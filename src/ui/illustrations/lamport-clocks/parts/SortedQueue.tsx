@@ -1,0 +1,78 @@
+import type { Queue } from "../../../../protocols/lamport-clocks/banks.ts";
+import { At, color, FAINT, Head, Mark, Panel, Text, tint } from "../../kit/index.ts";
+import { Slip } from "./Money.tsx";
+import { hueFor } from "./people.ts";
+
+interface SortedQueueProps {
+  readonly queue: Queue;
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * Draws a process's updates in timestamp order. Under them, each peer has a bar that reaches as far as their latest
+ * message. An update is safe once both bars are under it.
+ */
+export function SortedQueue({ queue, width, height }: SortedQueueProps) {
+  const isLarge = width > 500;
+  const [left, slot] = isLarge ? [130, 124] : [62, 74];
+  const [shelf, lane] = [0.44 * height, 0.27 * height];
+  const safe = Math.min(...queue.peers.map(({ clears }) => clears));
+  const edgeOf = (count: number) => left + count * slot;
+  const labelX = left / 2;
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      <rect
+        x={left}
+        y={4}
+        width={safe * slot}
+        height={height - 8}
+        rx={6}
+        style={{ fill: tint("good", 0.14) }}
+      />
+      <Text
+        x={labelX}
+        y={shelf / 2}
+        text={isLarge ? `${queue.owner}’s updates,\nsorted` : `${queue.owner}’s\nlist`}
+        size={isLarge ? 14 : 13}
+      />
+      {queue.entries.map(({ origin, number, operation, ts, balance }, i) => (
+        <At key={`${origin} ${number}`} x={edgeOf(i + 0.5)} y={shelf / 2 + 4}>
+          <Slip
+            text={operation}
+            ts={ts}
+            hue={hueFor(origin)}
+            isLarge={isLarge}
+            isWaiting={balance === null}
+          />
+          <Mark
+            x={isLarge ? 42 : 29}
+            y={-17}
+            size={isLarge ? 22 : 16}
+            kind={balance === null ? "waiting" : i < safe ? "check" : "alert"}
+          />
+        </At>
+      ))}
+      {queue.peers.map(({ id, ts, clears }, i) => (
+        <At key={id} y={shelf + (i + 0.5) * lane}>
+          <Text x={labelX} text={isLarge ? `Latest from\n${id}` : id} size={13} hue={hueFor(id)} />
+          <path
+            d={`M${left} 0 H${edgeOf(clears) + 14}`}
+            strokeWidth={14}
+            style={{ stroke: color(hueFor(id)) }}
+          />
+          <path d={`M${left} ${lane / 2} H${width - 10}`} style={{ stroke: FAINT }} />
+          <At x={edgeOf(clears) + 14}>
+            <Head id={id} mood="neutral" size={0.72 * lane} />
+            <Text
+              x={0.5 * lane}
+              anchor="start"
+              text={ts === 0 ? "nothing yet" : `${isLarge ? "stamp " : ""}${ts}`}
+            />
+          </At>
+        </At>
+      ))}
+    </>
+  );
+}

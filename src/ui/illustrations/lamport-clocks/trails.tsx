@@ -1,0 +1,237 @@
+/** A space-time diagram as a park: each person has a trail, events are stepping stones, and messages fly across. */
+import type { Post, Stone, Trails } from "../../../protocols/lamport-clocks/trails.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Envelope,
+  Person,
+  SCENERY,
+  shade,
+  SHADOW,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type Point,
+} from "../kit/index.ts";
+import { hueFor } from "./parts/people.ts";
+import { letterOf, Signpost, wordsOf } from "./parts/Signpost.tsx";
+import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
+import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
+
+/** Where the tufts of grass are, as fractions of the lawn's width. */
+const TUFTS = [0.3, 0.47, 0.66, 0.9];
+
+function Park(props: TrailProps) {
+  const { width, height } = props;
+  const { people, ground, radius, yOf } = layOutTrails(props);
+  const half = radius + 2;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
+      {people.map(({ id }, lane) => (
+        <g key={id} transform={`translate(0 ${yOf(id)})`}>
+          <path
+            d={`M0 ${-half} H${width - 24} l18 ${half} l-18 ${half} H0 Z`}
+            style={{ fill: SCENERY.sand }}
+          />
+          {TUFTS.map((share, i) => (
+            <path
+              key={share}
+              d={`M${share * width + 17 * lane} ${(i + lane) % 2 ? 2.3 * radius : -1.7 * radius} l-5 -8 m5 8 v-11 m0 11 l5 -8`}
+              strokeWidth={2.5}
+              style={{ stroke: SCENERY.hill }}
+            />
+          ))}
+        </g>
+      ))}
+    </>
+  );
+}
+
+/** Returns whether a receive's timestamp fails to exceed its send's. */
+const isTooLow = ({ send, stamp }: Stone, { stones }: Trails): boolean =>
+  send !== null && stamp <= stones[send]!.stamp;
+
+/** Draws a person at the start of their trail, with their clock, their counter, or the secret. */
+function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number]) {
+  const { you, isForChild } = useSurroundings();
+  const { facts, deciding, time } = props;
+  const { isLarge, yOf } = layOutTrails(props);
+  const [x, size, beside] = isLarge ? [48, 78, 120] : [28, 48, 70];
+  const own = facts.stones.filter(({ node }) => node === id);
+  const hue = hueFor(id);
+  const knows =
+    facts.labels === "secret" && (id === facts.people[0]!.id || own.at(-1)?.knowsSecret);
+  const count = deciding !== null && deciding !== id ? "?" : String(own.at(-1)?.stamp ?? 0);
+  const isUpset = own.some((stone) => isTooLow(stone, facts));
+  return (
+    <At y={yOf(id)}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={x - size / 2}
+        y={-size / 2 - 12}
+        width={size}
+        height={size + 4}
+      >
+        <Person
+          id={id}
+          x={x}
+          y={-10}
+          size={size}
+          shirt={hue}
+          mood={isUpset ? "sad" : knows ? "happy" : "neutral"}
+        />
+      </Clickable>
+      <Chip x={x} y={size / 2} text={you === id ? "You" : id} hue={hue} look="solid" size={13} />
+      <At x={beside} scale={isLarge ? 1 : 0.66}>
+        {facts.labels === "clocks" && <AlarmClock reading={time + offset} hue={hue} />}
+        {(facts.labels === "stamps" || facts.labels === "both") && (
+          <Counter text={count} hue={hue} />
+        )}
+        {knows && <Emblem name="key" size={44} />}
+      </At>
+      {facts.labels === "clocks" && (
+        <Chip x={beside} y={-size / 2 - 20} text={formatReading(time + offset, isForChild)} />
+      )}
+    </At>
+  );
+}
+
+/** Draws a message's arrow. While it's in flight, an envelope at the tip shows what it carries. */
+function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
+  const { stones, labels } = props.facts;
+  const { pointOf, xAt, yOf, radius, isLarge } = layOutTrails(props);
+  const sent = stones[post.send]!;
+  const from = pointOf(post.send);
+  const receive = stones.findIndex(({ send }) => send === post.send);
+  const now = post.lostAt ?? props.time;
+  const share = Math.min(1, (now - sent.time) / Math.max(1, post.arrives - sent.time));
+  // A lost message ends near its sender, so that it doesn't seem to reach someone else's trail.
+  const reach = post.lostAt === null ? share : 0.33;
+  const tip: Point = [Math.max(from[0] + 8, xAt(now)), from[1] + reach * (yOf(post.to) - from[1])];
+  const hue = labels === "secret" && !sent.knowsSecret ? "gray" : hueFor(sent.node);
+  const isSecret = labels === "secret" && sent.knowsSecret;
+  if (receive >= 0) {
+    const [x, y] = along(from, pointOf(receive), 0.5);
+    return (
+      <>
+        <Arrow from={from} to={pointOf(receive)} gap={radius + 2} hue={hue} width={3.5} />
+        {labels === "clocks" && <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} />}
+      </>
+    );
+  }
+  const text = { clocks: wordsOf(post.send), stamps: sent.stamp, both: sent.stamp }[
+    labels as string
+  ];
+  const isOut = Math.hypot(tip[0] - from[0], tip[1] - from[1]) > 1.6 * radius;
+  return (
+    <>
+      <Arrow from={from} to={tip} hue={hue} isDashed isLost={post.lostAt !== null} />
+      {post.lostAt === null && (
+        <At x={tip[0]} y={tip[1]}>
+          <Envelope hue={hue} size={isLarge ? 44 : 30} />
+          {isSecret && <Emblem name="key" size={26} />}
+          {text !== undefined && isOut && (
+            <Chip text={String(text)} hue={hue} look="solid" size={isLarge ? 15 : 13} />
+          )}
+        </At>
+      )}
+    </>
+  );
+}
+
+function SteppingStone({ index, ...props }: TrailProps & { readonly index: number }) {
+  const { isForChild } = useSurroundings();
+  const { facts } = props;
+  const { labels, tracesPath, concurrent, people } = facts;
+  const { pointOf, radius, isLarge } = layOutTrails(props);
+  const stone = facts.stones[index]!;
+  const isWrong = isTooLow(stone, facts);
+  const hue = isWrong ? "bad" : hueFor(stone.node);
+  const isPale = tracesPath
+    ? !facts.path.includes(index)
+    : labels === "secret" && !stone.knowsSecret;
+  const reading = stone.time + people.find(({ id }) => id === stone.node)!.offset;
+  const text = { letters: letterOf(index), stamps: stone.stamp, both: stone.stamp }[
+    labels as string
+  ];
+  const side = stone.node === people[0]!.id ? -1 : 1;
+  const note =
+    labels === "clocks"
+      ? formatReading(reading, isForChild)
+      : labels === "both"
+        ? letterOf(index)
+        : isWrong
+          ? "too low!"
+          : tracesPath && concurrent.includes(index) && "concurrent";
+  return (
+    <g transform={`translate(${pointOf(index).join(" ")})`}>
+      <circle cy={3} r={radius + 1} style={{ fill: SHADOW }} />
+      <circle
+        r={radius}
+        strokeWidth={2}
+        style={{ fill: isPale ? tint(hue) : shade(hue), stroke: isPale ? color(hue) : EDGE }}
+      />
+      {labels === "secret" && stone.knowsSecret && <Emblem name="key" size={1.3 * radius} />}
+      {text !== undefined && (
+        <Text text={String(text)} size={isLarge ? 21 : 15} fill={isPale ? shade(hue) : SURFACE} />
+      )}
+      {note && <Chip y={side * (radius + 15)} text={note} hue={hue} size={isLarge ? 15 : 13} />}
+    </g>
+  );
+}
+
+function Picture(props: TrailProps) {
+  const { facts, width, height } = props;
+  const { people, ground, radius, pointOf } = layOutTrails(props);
+  return (
+    <>
+      <Park {...props} />
+      {facts.tracesPath && (
+        <polyline
+          points={facts.path.map(pointOf).join(" ")}
+          strokeWidth={1.3 * radius}
+          style={{ fill: "none", stroke: "var(--star)" }}
+        />
+      )}
+      {people.map((person) => (
+        <Walker key={person.id} {...person} {...props} />
+      ))}
+      {facts.posts.map((post) => (
+        <Message key={post.id} post={post} {...props} />
+      ))}
+      {facts.stones.map((_, i) => (
+        <SteppingStone key={i} index={i} {...props} />
+      ))}
+      <At x={width / 2} y={(ground + height) / 2}>
+        <Signpost {...props} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe({ facts: { stones, labels } }) {
+    const events = stones.map(({ node, send, stamp, knowsSecret }, i) => {
+      const source = send === null ? "" : `, which receives from ${letterOf(send)}`;
+      const count = labels === "stamps" || labels === "both" ? `, with timestamp ${stamp}` : "";
+      const secret = labels === "secret" && knowsSecret ? ", and knows the secret" : "";
+      return `${node} has event ${letterOf(i)}${source}${count}${secret}.`;
+    });
+    return events.join(" ") || "Nothing has happened yet.";
+  },
+  Picture,
+} satisfies Drawing<Trails>;
