@@ -12,7 +12,8 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
-import { comparison, merge, versions } from "../../protocols/vector-clocks/close-ups.ts";
+import { historyPictures } from "../../protocols/vector-clocks/history.ts";
+import { store } from "../../protocols/vector-clocks/store.ts";
 import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
 import { legend, rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { parameters, rules } from "../../protocols/vector-clocks/text.ts";
@@ -75,8 +76,11 @@ export const scenario = lesson({
   },
   childNames: {
     clock: "numbers",
-    "The arriving list": "This card",
-    "it’s ignored": "it goes in the trash",
+    "Conflict: keep both": "Keep both!",
+    "Newer: replace": "Take the new one",
+    "Old news: ignore": "Old news: toss it",
+    "Same: ignore": "Same: toss it",
+    "One block for each event that you know about": "One block for each thing that you know about",
     message: "card",
     Message: "Card",
     "merge on receive": "copy bigger numbers",
@@ -86,7 +90,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [strongClockCondition],
-  metrics: [lostItems, merge, comparison, versions],
+  metrics: [lostItems, store, ...historyPictures],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

@@ -3,27 +3,21 @@ import { rendererFor } from "../../protocols/vector-clocks/view.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-test("a receive takes the larger entries and adds one to its own", () => {
+test("a receive points to its send", () => {
   expect(figureOf(play(scenario, "2-by-hearsay.txt", 1.35), "merge")).toMatchObject({
-    rows: [{ cards: [{}, {}, { fields: [{ text: "2" }, { text: "2 + 1" }, { text: "1" }] }] }],
+    facts: { moments: [{}, { send: 0 }, {}, {}, {}, { send: 4, vector: { p: 2, q: 3, r: 1 } }] },
   });
 });
 
-test("the reply and the local event are concurrent", () => {
-  expect(figureOf(play(scenario, "2-three-numbers.txt", 1.65), "compare")).toMatchObject({
-    below: expect.stringContaining("concurrent"),
+test("the overwritten bread is lost", () => {
+  expect(figureOf(play(scenario, "1-overwritten.txt", 1.8), "store")).toMatchObject({
+    facts: { hasVersions: false, roommates: [{ lost: ["bread"] }, {}, {}] },
   });
 });
 
 test("a list in flight has no verdict yet", () => {
-  expect(figureOf(play(scenario, "4-late-and-old.txt", 1.54), "versions")).toMatchObject({
-    below: "",
-  });
-});
-
-test("the late list is older", () => {
-  expect(figureOf(play(scenario, "4-late-and-old.txt", 1.7), "versions")).toMatchObject({
-    below: expect.stringContaining("older"),
+  expect(figureOf(play(scenario, "4-late-and-old.txt", 1.54), "store")).toMatchObject({
+    facts: { latest: null, coming: { arriving: { p: 0, q: 1, r: 0 } } },
   });
 });
 

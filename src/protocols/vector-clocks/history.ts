@@ -1,0 +1,92 @@
+/** Collects the facts for the space-time pictures: each event with its vector, and the messages between them. */
+import { defineChecks, SECOND, type Illustration, type Micros, type NodeId } from "#sdk";
+import type { Letter } from "./machine.ts";
+import type { logEvents } from "./text.ts";
+import type { Vector } from "./vector.ts";
+
+export interface Moment {
+  readonly node: NodeId;
+  readonly time: Micros;
+  readonly vector: Vector;
+  /** For a receive, the index of the send event. */
+  readonly send: number | null;
+}
+
+export interface Flight {
+  readonly id: number;
+  /** The index of the send event. */
+  readonly send: number;
+  readonly to: NodeId;
+  readonly arrives: Micros;
+}
+
+interface Events {
+  readonly moments: readonly Moment[];
+  readonly flights: readonly Flight[];
+  /** The ID of the latest message to be delivered. */
+  readonly delivered: number;
+}
+
+export interface History extends Omit<Events, "delivered"> {
+  readonly people: readonly NodeId[];
+  readonly until: Micros;
+  /** What the picture explains. A `quiz` shows letters in place of the vectors. */
+  readonly topic: "merge" | "compare" | "past" | "quiz" | "answers";
+}
+
+const [PEOPLE, MAX_MOMENTS] = [3, 20];
+
+function add(
+  events: Events,
+  { node, time }: Pick<Moment, "node" | "time">,
+  vector: Vector,
+  send: number | null,
+) {
+  if (events.moments.length >= MAX_MOMENTS) return events;
+  return { ...events, moments: [...events.moments, { node, time, vector, send }] };
+}
+
+/** Returns a picture of a run's first `seconds`. */
+const history = (id: string, title: string, seconds: number, topic: History["topic"]) =>
+  defineChecks<typeof logEvents, Letter>().defineMetric<Events>({
+    id,
+    current: true,
+    start: () => ({ moments: [], flights: [], delivered: 0 }),
+    on: {
+      send: {
+        Letter(events, { vector }, event) {
+          const send = events.moments.length;
+          if (send >= MAX_MOMENTS) return events;
+          const flight = { id: event.message, send, to: event.peer, arrives: event.data.arrives };
+          return { ...add(events, event, vector, null), flights: [...events.flights, flight] };
+        },
+      },
+      deliver: (events, { message }) =>
+        events.moments.length >= MAX_MOMENTS ? events : { ...events, delivered: message },
+      log: {
+        local: (events, { vector }, event) => add(events, event, vector, null),
+        received(events, { vector }, event) {
+          const flight = events.flights.find((one) => one.id === events.delivered);
+          return add(events, event, vector, flight?.send ?? null);
+        },
+      },
+    },
+    read: () => [],
+    figure({ moments, flights }, { nodes }): Illustration<History> | null {
+      if (nodes.length !== PEOPLE) return null;
+      const people = nodes.map(({ spec }) => spec.id);
+      const facts = { moments, flights, people, topic, until: seconds * SECOND };
+      return { type: "illustration", name: "vector-clocks/history", title, facts };
+    },
+  });
+
+const MERGE = "One block for each event that you know about";
+
+export const historyPictures = [
+  history("merge", MERGE, 1.4, "merge"),
+  history("long-merge", MERGE, 3, "merge"),
+  history("compare", "Who knows something that the other doesn’t?", 1.7, "compare"),
+  history("past", "A vector counts its causal history", 1.7, "past"),
+  history("quiz", "Dots are events, and arrows are messages", 1.7, "quiz"),
+  history("solution", "Which events know about a?", 1.7, "answers"),
+];

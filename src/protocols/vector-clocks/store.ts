@@ -1,0 +1,104 @@
+/** Collects the facts for the picture of the store: everyone's lists, the ones in flight, and the shopper's choice. */
+import {
+  covers,
+  defineChecks,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+} from "#sdk";
+import type { Letter, Process, ProcessDisk } from "./machine.ts";
+import type { Version } from "./shopping-list.ts";
+import type { logEvents } from "./text.ts";
+import type { Vector } from "./vector.ts";
+
+export interface Roommate {
+  readonly id: NodeId;
+  readonly isDown: boolean;
+  readonly clock: Vector | null;
+  /** Whether a restart has left the clock behind this person's own edits. */
+  readonly isReset: boolean;
+  readonly versions: readonly Version[];
+  /** The items that the latest event threw away. */
+  readonly lost: readonly string[];
+}
+
+/** The timestamps of a stored list and of an arriving one. */
+export interface Choice {
+  readonly stored: Vector;
+  readonly arriving: Vector;
+}
+
+export interface Store {
+  /** The shopper comes first. */
+  readonly roommates: readonly Roommate[];
+  readonly hasVersions: boolean;
+  readonly mail: readonly (Version & { readonly id: number; readonly duration: Micros })[];
+  /** The shopper's next choice, and the latest one since she last wrote. */
+  readonly coming: (Choice & { readonly arrives: Micros }) | null;
+  readonly latest: Choice | null;
+}
+
+const SHOPPER = "p";
+const ROOMMATES = 3;
+const processes = nodeSelectors<Process, Partial<ProcessDisk>>("process");
+
+/** Pairs an arriving list with the stored one that decides its fate: one that covers it, or else a concurrent one. */
+function choiceOf(versions: readonly Version[] = [], arriving: Vector): Choice | null {
+  const rival =
+    versions.find(({ vector }) => covers(vector, arriving)) ??
+    versions.find(({ vector }) => !covers(arriving, vector)) ??
+    versions[0];
+  return rival ? { stored: rival.vector, arriving } : null;
+}
+
+export const store = defineChecks<typeof logEvents>().defineMetric<{ latest: Choice | null }>({
+  id: "store",
+  current: true,
+  start: () => ({ latest: null }),
+  // Every step returns a new object, because the picture also depends on the nodes and the messages.
+  step({ latest }, step) {
+    if (step.node?.spec.id !== SHOPPER) return { latest };
+    if (step.events.some(({ type }) => type === "send")) return { latest: null };
+    const letter = step.events.find((one) => one.type === "deliver")?.data.message;
+    if (!letter) return { latest };
+    return { latest: choiceOf(processes.contextBefore(step)?.versions, (letter as Letter).vector) };
+  },
+  read: () => [],
+  figure({ latest }, { nodes, packets, settings }): Illustration<Store> | null {
+    if (nodes.length !== ROOMMATES) return null;
+    const roommates = nodes.map((node): Roommate => {
+      const { id } = node.spec;
+      const { versions = [] } = processes.contextOrDisk(node);
+      const { vector = null, ignored } = processes.getContext(node) ?? {};
+      const kept = versions.flatMap(({ items }) => items);
+      return {
+        id,
+        isDown: node.status === "crashed",
+        clock: vector,
+        isReset: vector !== null && versions.some((one) => one.vector[id]! > vector[id]!),
+        versions,
+        lost: ignored?.items.filter((item) => !kept.includes(item)) ?? [],
+      };
+    });
+    const flying = [...packets.values()].toSorted((a, b) => a.arrives - b.arrives);
+    const mail = flying.map(({ id, message, sent, arrives }) => {
+      const { items = [], vector } = message as Letter;
+      return { id, items, vector, duration: arrives - sent };
+    });
+    const next = flying.find(({ to }) => nodes[to]!.spec.id === SHOPPER);
+    const choice = next && choiceOf(roommates[0]!.versions, (next.message as Letter).vector);
+    return {
+      type: "illustration",
+      name: "vector-clocks/store",
+      title: "What ends up in the cart?",
+      facts: {
+        roommates,
+        hasVersions: settings.parameters["payload"] !== "overwrite",
+        mail,
+        coming: choice ? { ...choice, arrives: next.arrives } : null,
+        latest,
+      },
+    };
+  },
+});

@@ -1,0 +1,218 @@
+/** A space-time diagram whose events are their vectors, above a table with the same vectors as towers of blocks. */
+import type { Flight, History, Moment } from "../../../protocols/vector-clocks/history.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Envelope,
+  Person,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { formatVector, hasNews, hueFor, signOf, Stamp } from "./parts/Vectors.tsx";
+import { focusOf, pairOf, Workbench } from "./parts/Workbench.tsx";
+
+type Props = PictureProps<History>;
+
+/** When the timelines begin, in simulated µs. */
+const START = 950_000;
+
+const letterOf = (i: number): string => String.fromCodePoint(97 + i);
+
+/** Returns where things go. Events follow time, but they move apart so that they never overlap. */
+function placesOf({ facts, width, height, time }: Props) {
+  const { moments, people, topic } = facts;
+  const isLarge = width > 500;
+  const hasBench = topic !== "quiz" && topic !== "answers";
+  const bottom = hasBench ? height - (isLarge ? 160 : 118) : height;
+  const cell = isLarge ? 23 : 14;
+  const gap = 3 * cell + 6;
+  const [left, right] = isLarge ? [122, width - 50] : [84, width - 30];
+  const span = Math.max(facts.until, time) - START;
+  const xAt = (moment: number) => left + ((right - left) * Math.max(0, moment - START)) / span;
+  const lane = bottom / people.length;
+  const yOf = (id: string) => lane * (people.indexOf(id) + 0.5);
+  /** Returns how far to the right of event `i` the later event `k` must be. */
+  const distance = (i: number, k: number) =>
+    moments[i]!.node === moments[k]!.node ? gap : moments[k]!.send === i ? 0.5 * cell : -width;
+  const xs = moments.map((moment) => xAt(moment.time));
+  for (const k of xs.keys())
+    for (let i = 0; i < k; i++) xs[k] = Math.max(xs[k]!, xs[i]! + distance(i, k));
+  for (const k of [...xs.keys()].toReversed()) {
+    xs[k] = Math.min(right, xs[k]!);
+    for (let i = 0; i < k; i++) xs[i] = Math.min(xs[i]!, xs[k] - distance(i, k));
+  }
+  const pointOf = (i: number): Point => [xs[i]!, yOf(moments[i]!.node)];
+  return { isLarge, hasBench, bottom, cell, lane, xAt, yOf, pointOf };
+}
+
+/** Draws a person and their timeline. */
+function Lane({ id, ...props }: Props & { readonly id: string }) {
+  const { you } = useSurroundings();
+  const { isLarge, yOf } = placesOf(props);
+  const [x, size] = isLarge ? [44, 64] : [28, 42];
+  const hue = hueFor(id);
+  return (
+    <At y={yOf(id)}>
+      <path
+        d={`M${x} 0 H${props.width - 10} m-9 -8 l9 8 l-9 8`}
+        strokeWidth={5}
+        style={{ fill: "none", stroke: tint(hue, 0.45) }}
+      />
+      <Clickable
+        subject={{ type: "node", id }}
+        x={x - size / 2}
+        y={-size / 2 - 11}
+        width={size}
+        height={size + 4}
+      >
+        <Person id={id} x={x} y={-9} size={size} shirt={hue} />
+      </Clickable>
+      <Chip
+        x={x}
+        y={size / 2 - 1}
+        text={you === id ? "You" : id}
+        hue={hue}
+        look="solid"
+        size={13}
+      />
+    </At>
+  );
+}
+
+/** Shades each timeline up to the last event that `focus` counts. */
+function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
+  const { lane, cell, pointOf, yOf, isLarge } = placesOf(props);
+  const left = isLarge ? 86 : 56;
+  const edge = props.facts.people.map((id) => {
+    const last = props.facts.moments.findLastIndex(
+      ({ node, vector }) => node === id && !hasNews(vector, focus.vector),
+    );
+    const x = last < 0 ? left : pointOf(last)[0] + 1.5 * cell + 8;
+    return `L${x} ${yOf(id) - 0.36 * lane} v${0.72 * lane}`;
+  });
+  return (
+    <path
+      d={`M${left} ${0.14 * lane} ${edge.join(" ")} H${left} Z`}
+      style={{ fill: SCENERY.sun, opacity: 0.55 }}
+    />
+  );
+}
+
+/** Draws a message's arrow, with an envelope at its tip while it's in flight. */
+function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
+  const { moments } = props.facts;
+  const { pointOf, xAt, yOf, cell } = placesOf(props);
+  const sent = moments[flight.send]!;
+  const [x, y] = pointOf(flight.send);
+  const edge = Math.sign(yOf(flight.to) - y) * (0.58 * cell + 3);
+  const from: Point = [x, y + edge];
+  const end = yOf(flight.to) - edge;
+  const receive = moments.findIndex(({ send }) => send === flight.send);
+  const hue = hueFor(sent.node);
+  if (receive >= 0)
+    return <Arrow from={from} to={[pointOf(receive)[0], end]} hue={hue} width={3} />;
+  const share = Math.min(1, (props.time - sent.time) / Math.max(1, flight.arrives - sent.time));
+  const tip: Point = [Math.max(x + 6, xAt(props.time)), from[1] + share * (end - from[1])];
+  return (
+    <>
+      <Arrow from={from} to={tip} hue={hue} isDashed />
+      <Envelope x={tip[0]} y={tip[1]} hue={hue} size={1.5 * cell} />
+    </>
+  );
+}
+
+/** Draws an event as its vector, or as its letter in a quiz. */
+function Event({ index, ...props }: Props & { readonly index: number }) {
+  const { facts } = props;
+  const { topic, moments, people } = facts;
+  const { pointOf, cell, isLarge } = placesOf(props);
+  const moment = moments[index]!;
+  const marked = topic === "compare" ? pairOf(facts) : topic === "past" ? [focusOf(facts)] : [];
+  const relation = signOf(moments[0]!.vector, moment.vector) === "<" ? "→" : "∥";
+  return (
+    <g transform={`translate(${pointOf(index).join(" ")})`}>
+      {topic === "quiz" ? (
+        <>
+          <circle r={0.4 * cell + 10} style={{ fill: shade(hueFor(moment.node)) }} />
+          <Text text={letterOf(index)} size={cell} fill={SURFACE} />
+        </>
+      ) : (
+        <>
+          <rect
+            x={-1.5 * cell - 2}
+            y={-0.58 * cell - 2}
+            width={3 * cell + 4}
+            height={1.16 * cell + 4}
+            rx={5}
+            strokeWidth={marked.includes(moment) ? 6 : 1.2}
+            style={{ fill: SURFACE, stroke: EDGE }}
+          />
+          <Stamp vector={moment.vector} cell={cell} />
+        </>
+      )}
+      {topic === "answers" && (
+        <Chip
+          y={(moment.node === people[0] ? -1 : 1) * (cell + 10)}
+          text={index === 0 ? "a" : `a ${relation} ${letterOf(index)}`}
+          hue={relation === "→" ? "good" : "gray"}
+          size={isLarge ? 18 : 13}
+        />
+      )}
+    </g>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { hasBench, bottom, isLarge } = placesOf(props);
+  const focus = facts.topic === "past" ? focusOf(facts) : undefined;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
+      {focus && <Past focus={focus} {...props} />}
+      {facts.people.map((id) => (
+        <Lane key={id} id={id} {...props} />
+      ))}
+      {facts.flights.map((flight) => (
+        <Message key={flight.id} flight={flight} {...props} />
+      ))}
+      {facts.moments.map((_, i) => (
+        <Event key={i} index={i} {...props} />
+      ))}
+      {hasBench && (
+        <>
+          <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.sand }} />
+          <At x={width / 2} y={height - (isLarge ? 60 : 48)}>
+            <Workbench {...props} cell={isLarge ? 29 : 20} room={isLarge ? 72 : 48} />
+          </At>
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe({ facts: { moments, topic } }) {
+    const events = moments.map(({ node, send, vector }, i) => {
+      const source = send === null ? "" : `, which receives from ${letterOf(send)}`;
+      const stamp = topic === "quiz" ? "" : `, with ${formatVector(vector)}`;
+      return `${node} has event ${letterOf(i)}${source}${stamp}.`;
+    });
+    return events.join(" ") || "Nothing has happened yet.";
+  },
+  Picture,
+} satisfies Drawing<History>;

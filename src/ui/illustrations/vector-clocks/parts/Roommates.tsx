@@ -1,0 +1,68 @@
+/** A roommate, and their copies of the list. */
+import type { Roommate } from "../../../../protocols/vector-clocks/store.ts";
+import { At, Chip, Mark, Person, Text, useSurroundings } from "../../kit/index.ts";
+import { List } from "./Groceries.tsx";
+import { placesOf, type Props } from "./store-layout.ts";
+import { hueFor, Stamp } from "./Vectors.tsx";
+
+/** Draws a person with their name and their clock. */
+export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
+  const { you, isForChild } = useSurroundings();
+  const { size, isLarge } = placesOf(props);
+  const { id, isDown, clock, isReset, lost, versions } = who;
+  const isHidden = props.deciding !== null && props.deciding !== id;
+  const content = versions.length > 1 || isReset ? "worried" : versions[0] ? "happy" : "neutral";
+  const mood = isDown ? "asleep" : lost.length > 0 ? "sad" : isHidden ? "neutral" : content;
+  const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
+  return (
+    <>
+      <Person id={id} size={size} shirt={isDown ? "gray" : hueFor(id)} mood={mood} />
+      <Chip
+        y={size / 2 + 4}
+        text={name}
+        hue={isDown ? "gray" : hueFor(id)}
+        look="solid"
+        size={13}
+      />
+      {props.facts.hasVersions && clock && !isHidden && (
+        <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
+          {isLarge && (
+            <Text
+              x={-30}
+              anchor="end"
+              text={isReset ? "reset!" : isForChild ? "now" : "clock"}
+              hue={isReset ? "bad" : undefined}
+              size={13}
+            />
+          )}
+          <Stamp vector={clock} cell={17} />
+          {isReset && !isLarge && <Mark kind="alert" x={33} size={15} />}
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Draws a person's lists. Two that conflict are side by side if there's room, and otherwise stacked. */
+export function Lists({
+  who,
+  hasRoom,
+  ...props
+}: Props & { readonly who: Roommate; readonly hasRoom: boolean }) {
+  const { isLarge } = placesOf(props);
+  const versions = who.versions.slice(-2);
+  if (props.deciding !== null && props.deciding !== who.id)
+    return <Mark kind="unknown" size={30} />;
+  return versions.map((version, i) => {
+    const shift = 2 * i + 1 - versions.length;
+    return (
+      <At key={i} x={hasRoom ? 59 * shift : 0} y={hasRoom ? 0 : 28 * shift}>
+        <List
+          version={version}
+          hasStamp={props.facts.hasVersions}
+          isLarge={isLarge && (hasRoom || versions.length === 1)}
+        />
+      </At>
+    );
+  });
+}

@@ -1,0 +1,104 @@
+/** A vector as a row of colored numbers, and as towers of blocks. Each entry has its owner's color. */
+import type { Vector } from "../../../../protocols/vector-clocks/vector.ts";
+import { At, color, EDGE, Head, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+
+const HUES: Readonly<Record<string, Hue>> = { p: "blue", q: "purple", r: "orange" };
+
+/** Returns the color of a person's shirt and of their entry. */
+export const hueFor = (id: string): Hue => HUES[id] ?? "gray";
+
+/** Returns whether `u` has an entry that is larger than `v`'s. */
+export const hasNews = (u: Vector, v: Vector): boolean =>
+  Object.keys(u).some((id) => u[id]! > v[id]!);
+
+/** Returns the sign that goes between two vectors. */
+export function signOf(u: Vector, v: Vector): "<" | ">" | "=" | "∥" {
+  if (hasNews(u, v)) return hasNews(v, u) ? "∥" : ">";
+  return hasNews(v, u) ? "<" : "=";
+}
+
+export const formatVector = (vector: Vector): string => `(${Object.values(vector).join(",")})`;
+
+/** Draws a vector's three entries, each `cell` wide. A zero is pale. */
+export function Stamp({ vector, cell }: { readonly vector: Vector; readonly cell: number }) {
+  const half = 0.58 * cell;
+  return Object.entries(vector).map(([id, count], i) => (
+    <g key={id} transform={`translate(${(i - 1) * cell} 0)`}>
+      <rect
+        x={-cell / 2}
+        y={-half}
+        width={cell}
+        height={2 * half}
+        rx={3}
+        strokeWidth={1.2}
+        style={{ fill: count > 0 ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
+      />
+      <Text
+        text={String(count)}
+        size={Math.max(13, 0.76 * cell)}
+        fill={count > 0 ? SURFACE : "var(--ink)"}
+      />
+    </g>
+  ));
+}
+
+interface TowersProps {
+  /** Null draws question marks. */
+  readonly vector: Vector | null;
+  readonly label: string;
+  readonly cell: number;
+  /** The height of one block. */
+  readonly block: number;
+  /** Blocks that this vector has too are hollow, so that the news stands out. */
+  readonly other?: Vector | undefined;
+  /** Whose top block was just added. */
+  readonly added?: string | undefined;
+  readonly hasHeads?: boolean;
+}
+
+/** Draws a tower for each entry, standing on the origin, with the numbers and a label underneath. */
+export function Towers({ vector, label, cell, block, other, added, hasHeads }: TowersProps) {
+  return (
+    <>
+      {Object.entries(vector ?? {}).map(([id, count], i) => (
+        <At key={id} x={(i - 1) * cell}>
+          {Array.from({ length: count }, (_, k) => {
+            const isShared = k < (other?.[id] ?? 0);
+            const isAdded = id === added && k === count - 1;
+            const own = isShared ? tint(hueFor(id), 0.14) : color(hueFor(id));
+            return (
+              <rect
+                key={k}
+                x={1.5 - cell / 2}
+                y={-(k + 1) * block}
+                width={cell - 3}
+                height={block}
+                rx={2}
+                strokeWidth={1.4}
+                style={{
+                  fill: isAdded ? "var(--star)" : own,
+                  stroke: isShared ? color(hueFor(id)) : EDGE,
+                }}
+              />
+            );
+          })}
+          {id === added ? (
+            <Text y={-count * block - 9} text="+1" />
+          ) : (
+            hasHeads && <Head id={id} mood="neutral" y={-count * block - 11} size={18} />
+          )}
+        </At>
+      ))}
+      <path d={`M${-1.6 * cell} 1 H${1.6 * cell}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      <At y={0.58 * cell + 4}>
+        {vector ? <Stamp vector={vector} cell={cell} /> : <Text text="? ? ?" size={18} />}
+      </At>
+      <Text y={1.16 * cell + 15} text={label} size={cell > 24 ? 14 : 13} />
+    </>
+  );
+}
+
+/** Returns the height of a block at which the tallest of these towers fits into `room`. */
+export function blockFor(room: number, ...vectors: readonly (Vector | null)[]): number {
+  return Math.min(22, room / Math.max(2, ...vectors.flatMap((one) => Object.values(one ?? {}))));
+}

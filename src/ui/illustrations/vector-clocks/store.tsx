@@ -1,0 +1,217 @@
+/** Two roommates at home, the shopper in the store, and the lists that travel between them. */
+import type { Store } from "../../../protocols/vector-clocks/store.ts";
+import {
+  along,
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Link,
+  SCENERY,
+  SURFACE,
+  tint,
+  type Drawing,
+} from "../kit/index.ts";
+import { Comparison } from "./parts/Comparison.tsx";
+import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
+import { Lists, Someone } from "./parts/Roommates.tsx";
+import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
+import { formatVector, hueFor } from "./parts/Vectors.tsx";
+
+/** A message that takes this long gets a snail, and one that arrives this soon is compared. Both are in µs. */
+const [SLOW, SOON] = [550_000, 450_000];
+
+function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
+  const { home, ceiling, size, isLarge } = placesOf(props);
+  const who = props.facts.roommates[side]!;
+  const xOf = (x: number) => (side === 1 ? x : props.width - x);
+  return (
+    <>
+      <rect
+        x={Math.min(xOf(-12), xOf(home))}
+        y={-12}
+        width={home + 12}
+        height={ceiling + 12}
+        rx={10}
+        strokeWidth={2}
+        style={{ fill: tint(who.isDown ? "gray" : hueFor(who.id), 0.13), stroke: EDGE }}
+      />
+      <At x={xOf(isLarge ? 58 : 32)} y={size / 2 + (isLarge ? 20 : 10)}>
+        <Someone who={who} {...props} />
+      </At>
+      <At x={xOf(0.74 * home)} y={ceiling / 2 + 4}>
+        <Lists who={who} hasRoom={false} {...props} />
+      </At>
+    </>
+  );
+}
+
+const STRIPES = 18;
+
+/** Draws the store, from its top left corner. The cart holds whatever is on the shopper's lists. */
+function Shop(props: Props) {
+  const { facts, width, time, deciding } = props;
+  const { top, cart, panel, isLarge } = placesOf(props);
+  const height = props.height - top;
+  const who = facts.roommates[0]!;
+  const coming = facts.coming && facts.coming.arrives - time < SOON ? facts.coming : null;
+  const latest = deciding === null ? facts.latest : null;
+  const choice = facts.hasVersions ? (latest ?? coming) : null;
+  const stripe = width / STRIPES;
+  const lists = isLarge ? 352 : 182;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <rect y={height - 22} width={width} height={22} style={{ fill: SCENERY.stone }} />
+      {Array.from({ length: STRIPES }, (_, i) => (
+        <path
+          key={i}
+          d={`M${i * stripe} 0 h${stripe} v8 q${-stripe / 2} 14 ${-stripe} 0 Z`}
+          style={{ fill: i % 2 ? SURFACE : color("green"), stroke: EDGE }}
+        />
+      ))}
+      <At x={isLarge ? 54 : 31} y={height - (isLarge ? 86 : 66)}>
+        <Someone who={who} {...props} />
+      </At>
+      <At x={cart + 10} y={height - 10} scale={isLarge ? 1 : 0.6}>
+        <Cart items={[...new Set(who.versions.flatMap(({ items }) => items))]} />
+      </At>
+      <At x={lists} y={height / 2 + 6}>
+        <Lists who={who} hasRoom={isLarge} {...props} />
+      </At>
+      {who.lost.length > 0 && (
+        <At x={isLarge ? cart : 78} y={isLarge ? 34 : 30}>
+          <Chip
+            text={`No ${who.lost.join(" or ")}!`}
+            hue="bad"
+            look="solid"
+            size={isLarge ? 18 : 13}
+          />
+        </At>
+      )}
+      <At x={panel} y={20}>
+        {choice ? (
+          <Comparison
+            choice={choice}
+            isDecided={latest !== null}
+            width={width - panel - 4}
+            height={height - 24}
+          />
+        ) : who.lost.length > 0 ? (
+          <At x={(width - panel) / 2} y={height / 2 - 12}>
+            <At y={-0.16 * height} rotate={-14}>
+              <Items items={who.lost} size={0.36 * height} width={110} />
+            </At>
+            <Emblem name="wastebasket" y={0.14 * height} size={0.5 * height} />
+          </At>
+        ) : (
+          <Shelves width={width - panel - 10} height={height - 30} />
+        )}
+      </At>
+    </>
+  );
+}
+
+/** A road extends past both ends of its route, so that it reaches under the buildings. */
+const ROAD_ENDS = [-0.42, 1.42];
+
+/** Where the trees stand in the wide picture. */
+const TREES = [
+  [40, 228],
+  [360, 170],
+  [680, 228],
+] as const;
+
+const PAIRS = [
+  [0, 1],
+  [0, 2],
+  [1, 2],
+] as const;
+
+/** Draws the lists in flight. One that overtakes another moves aside. */
+function Mail(props: Props) {
+  const { roommates, mail, hasVersions } = props.facts;
+  const indexOf = (id: string) => roommates.findIndex((one) => one.id === id);
+  const flying = props.messages.filter(({ fate }) => fate === "flying");
+  return flying.map(({ id, from, to, progress }) => {
+    const version = mail.find((one) => one.id === id);
+    if (!version) return null;
+    const [a, b] = [indexOf(from), indexOf(to)];
+    const [x, y] = along(...routeOf(props, a, b), a < b ? progress : 1 - progress);
+    const isPassing = flying.some((one) => one.from === from && one.to === to && one.id < id);
+    const outward = Math.sign(x - props.width / 2);
+    return (
+      <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y}>
+        {version.duration >= SLOW && (
+          <g transform={`scale(${outward} 1)`}>
+            <Emblem name="snail" x={48} y={12} size={32} />
+          </g>
+        )}
+        <List version={version} hasStamp={hasVersions} isLarge={false} />
+      </At>
+    );
+  });
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { top, isStrip, isLarge } = placesOf(props);
+  if (isStrip) return <Shop {...props} />;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      {PAIRS.map(([a, b]) => (
+        <polyline
+          key={a + b}
+          points={ROAD_ENDS.map((t) => along(...routeOf(props, a, b), t)).join(" ")}
+          strokeWidth={isLarge ? 34 : 22}
+          style={{ stroke: SCENERY.sand }}
+        />
+      ))}
+      {isLarge &&
+        TREES.map(([x, y]) => <Emblem key={x} name="deciduous-tree" x={x} y={y} size={54} />)}
+      <Home side={1} {...props} />
+      <Home side={2} {...props} />
+      <At y={top}>
+        <Shop {...props} />
+      </At>
+      <Mail {...props} />
+      {PAIRS.map(([a, b]) => {
+        const [from, to] = routeOf(props, a, b);
+        return (
+          <Link
+            key={a + b}
+            a={facts.roommates[a]!.id}
+            b={facts.roommates[b]!.id}
+            from={from}
+            to={to}
+            isBare
+          />
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 180],
+    [370, 330],
+    [360, 150],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.roommates
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, versions, lost }) => {
+        const lists = versions.map(
+          ({ items, vector }) =>
+            `“${items.join(", ")}”${facts.hasVersions ? ` ${formatVector(vector)}` : ""}`,
+        );
+        const loss = lost.length > 0 ? `, and lost the ${lost.join(" and ")}` : "";
+        return `${id} has ${lists.join(" and ") || "no list"}${loss}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<Store>;
