@@ -14,7 +14,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { MEMBER_IDS, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { concerts, deliveryRuleAt } from "../../protocols/causal-broadcast/close-ups.ts";
+import { concerts, deliveryRules, phones } from "../../protocols/causal-broadcast/phones.ts";
 import { chats, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
 import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
@@ -54,20 +54,20 @@ export const scenario = lesson({
     "hold-back queue": "drawer",
     message: "card",
     "held back": "in the drawer",
-    "rule 1 ✗": "waiting",
-    "rule 2 ✗": "waiting",
+    "emblem snail": "delivery-truck",
     Chats: "Walls",
     delivered: "pinned up",
     "Dots are events, and arrows are messages": "Each arrow is a postcard",
     "Hold-back queue": "Drawer",
   },
+  childFaces: { girl: ["Cat"] },
   board: { figure: "spacetime", side: "below" },
   links: () => ({ latency }),
   parameters,
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [causalDelivery],
-  metrics: [chats, overtaking, races, deliveryRuleAt("cat"), concerts],
+  metrics: [chats, overtaking, races, phones, deliveryRules, concerts],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {

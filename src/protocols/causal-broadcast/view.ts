@@ -48,7 +48,7 @@ const messages: MessageStyles<ChatMessage> = {
 const ROWS = 3;
 
 /** Returns whether a message in the chat was delivered before one of its causes. */
-function isOutOfOrder({ chat, early }: Member, post: Post): boolean {
+export function isOutOfOrder({ chat, early }: Member, post: Post): boolean {
   const later = chat.slice(chat.indexOf(post) + 1);
   return (
     early.some((other) => isSame(other, post)) || later.some((other) => counts(post.vector, other))

@@ -1,0 +1,131 @@
+/** Collects the facts for the pictures of the phones, of the delivery rules, and of the concerts. */
+import {
+  defineChecks,
+  figureMetric,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type VersionVector,
+  type World,
+} from "#sdk";
+import { MEMBER, type ChatMessage, type Member, type MemberDisk } from "./machine.ts";
+import { counts, missingFor, type Post } from "./post.ts";
+import type { logEvents } from "./text.ts";
+import { isOutOfOrder, ticketsOf } from "./view.ts";
+
+export type Line = Pick<Post, "sender" | "text" | "vector">;
+
+export interface Phone {
+  readonly id: NodeId;
+  readonly status: "up" | "paused" | "crashed";
+  readonly vector: VersionVector | null;
+  readonly chat: readonly (Line & { readonly isEarly: boolean })[];
+  readonly held: readonly Line[];
+  readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
+}
+
+export interface Check extends Line {
+  readonly state: "coming" | "held" | "delivered";
+  /** The members whose entries keep the message from being delivered. */
+  readonly failing: readonly NodeId[];
+}
+
+export interface Phones {
+  readonly phones: readonly Phone[];
+  readonly hasStamps: boolean;
+  /** The messages in flight. A status has no sender and no text. */
+  readonly mail: readonly {
+    readonly id: number;
+    readonly post: Line | null;
+    readonly vector: VersionVector;
+    readonly duration: Micros;
+  }[];
+  /** How the last member's phone judges some messages, if the picture is about that. */
+  readonly checks: readonly Check[] | null;
+}
+
+const members = nodeSelectors<Member, Partial<MemberDisk>>(MEMBER);
+
+/** The pictures have room for this many members, and for this many held messages. */
+const [MEMBERS, MAX_HELD] = [3, 2];
+
+const lineOf = ({ sender, text, vector }: Post): Line => ({ sender, text, vector });
+
+function factsOf({ nodes, packets, settings }: World): Phones {
+  const phones = nodes.map((node): Phone => {
+    const member = members.getContext(node);
+    const { chat = [], vector = null } = members.contextOrDisk(node);
+    const [ticket] = member ? ticketsOf(member) : [];
+    return {
+      id: node.spec.id,
+      status: node.status,
+      vector,
+      chat: chat.map((post) => ({
+        ...lineOf(post),
+        isEarly: member ? isOutOfOrder(member, post) : false,
+      })),
+      held: member?.queue.slice(0, MAX_HELD).map(lineOf) ?? [],
+      ticket: ticket ? { day: ticket.text, isRight: ticket.severity === "good" } : null,
+    };
+  });
+  const mail = [...packets.values()].map(({ id, sent, arrives, ...packet }) => {
+    const message = packet.message as ChatMessage;
+    const post = message.type === "Post" ? lineOf(message) : null;
+    return { id, post, vector: message.vector, duration: arrives - sent };
+  });
+  return { phones, mail, hasStamps: settings.parameters["timestamps"] !== "hidden", checks: null };
+}
+
+const pictureOf = (title: string, facts: Phones): Illustration<Phones> => ({
+  type: "illustration",
+  name: "causal-broadcast/phones",
+  title,
+  facts,
+});
+
+/** Shows each member's chat and hold-back queue. */
+export const phones = figureMetric("phones", (world) =>
+  world.nodes.length === MEMBERS ? pictureOf("Three friends, one plan", factsOf(world)) : null,
+);
+
+/** Checks the messages that the last member most recently held back, or else those on their way to it. */
+export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{
+  readonly held: readonly Post[];
+}>({
+  id: "rule",
+  current: true,
+  start: () => ({ held: [] }),
+  // Every step returns a new object, because the picture also depends on the nodes and the messages.
+  step({ held }, _, { nodes }) {
+    const queue = members.getContext(nodes.at(-1)!)?.queue;
+    return { held: queue?.length ? queue : held };
+  },
+  read: () => [],
+  figure({ held }, world) {
+    if (world.nodes.length !== MEMBERS) return null;
+    const node = world.nodes.at(-1)!;
+    const own = members.getContext(node)?.vector ?? {};
+    const coming = [...world.packets.values()]
+      .flatMap(({ to, message }) => (to === node.index ? [message as ChatMessage] : []))
+      .filter((message) => message.type === "Post");
+    const checks = (held.length > 0 ? held : coming).slice(0, MAX_HELD).map((post): Check => ({
+      ...lineOf(post),
+      state: held.length === 0 ? "coming" : counts(own, post) ? "delivered" : "held",
+      failing: missingFor(own, post).map(({ sender }) => sender),
+    }));
+    return pictureOf(`Has ${node.spec.id} missed anything?`, { ...factsOf(world), checks });
+  },
+});
+
+/** Shows which concert each member has a ticket for. */
+export const concerts = figureMetric("concerts", (world): Illustration<Phones> | null =>
+  world.nodes.length === MEMBERS
+    ? {
+        type: "illustration",
+        name: "causal-broadcast/concerts",
+        title: "Who goes to which show?",
+        facts: factsOf(world),
+      }
+    : null,
+);

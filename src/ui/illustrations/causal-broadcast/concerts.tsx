@@ -1,0 +1,122 @@
+/** The shows on Thursday and Friday, with everyone who has a ticket, next to the last member's phone. */
+import type { Phone, Phones } from "../../../protocols/causal-broadcast/phones.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Handset, moodOf } from "./parts/Handset.tsx";
+import { hueFor } from "./parts/Messages.tsx";
+
+const DAYS = ["Thursday", "Friday"];
+
+interface HallProps {
+  readonly day: string;
+  readonly guests: readonly Phone[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws a stage with its curtains and its audience, from the middle of its top edge. */
+function Hall({ day, guests, width, height }: HallProps) {
+  const { isForChild } = useSurroundings();
+  const half = width / 2;
+  const stage = 0.58 * height;
+  const size = Math.min(0.36 * width, 0.38 * height);
+  const act = Math.min(0.26 * width, 0.3 * height);
+  const [first, second] = isForChild ? ["lion", "frog"] : ["guitar", "drum"];
+  return (
+    <At opacity={guests.length > 0 ? 1 : 0.6}>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect x={-half} width={width} height={height} rx={6} style={{ fill: SCENERY.night }} />
+        {guests.length > 0 && (
+          <path
+            d={`M-10 10 h20 L${0.7 * half} ${stage} H${-0.7 * half} Z`}
+            stroke="none"
+            style={{ fill: SCENERY.sun }}
+          />
+        )}
+        <rect
+          x={-half}
+          y={stage}
+          width={width}
+          height={0.07 * height}
+          style={{ fill: SCENERY.wood }}
+        />
+        {[-1, 1].map((side) => (
+          <path
+            key={side}
+            d={`M${half} 0 H${0.3 * half} Q${0.4 * half} ${0.5 * stage} ${0.88 * half} ${0.62 * stage} L${0.76 * half} ${stage} H${half} Z`}
+            transform={`scale(${side} 1)`}
+            style={{ fill: SCENERY.velvet }}
+          />
+        ))}
+      </g>
+      <Emblem name={first} x={-0.5 * act} y={stage - act / 2} size={act} />
+      <Emblem name={second} x={0.5 * act} y={stage - act / 2} size={act} />
+      <Chip y={18} text={day} hue="ink" look="solid" size={width > 200 ? 18 : 13} />
+      {guests.length === 0 && <Text y={0.82 * height} text="no one" />}
+      {guests.map((guest, i) => (
+        <At
+          key={guest.id}
+          x={(i - (guests.length - 1) / 2) * 0.86 * size}
+          y={height - size / 2 - 16}
+        >
+          <Person id={guest.id} size={size} shirt={hueFor(guest.id)} mood={moodOf(guest)} />
+          <Text y={size / 2 + 7} text={guest.id} size={13} />
+        </At>
+      ))}
+    </At>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Phones>) {
+  const isStrip = height < 250;
+  const phone = isStrip ? (width > 500 ? 140 : 116) : 0;
+  const hall = (width - phone) / DAYS.length;
+  return (
+    <>
+      {DAYS.map((day, i) => (
+        <At key={day} x={(i + 0.5) * hall} y={3}>
+          <Hall
+            day={day}
+            guests={facts.phones.filter(({ ticket }) => ticket?.day === day)}
+            width={hall - 6}
+            height={height - 6}
+          />
+        </At>
+      ))}
+      {isStrip && (
+        <At x={width - phone / 2} y={4}>
+          <Handset
+            phone={facts.phones.at(-1)!}
+            hasStamps={facts.hasStamps}
+            width={phone - 6}
+            height={height - 8}
+          />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 180],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    facts.phones
+      .map(({ id, ticket }) => (ticket ? `${id} goes on ${ticket.day}.` : `${id} has no ticket.`))
+      .join(" "),
+  Picture,
+} satisfies Drawing<Phones>;

@@ -1,0 +1,161 @@
+/** The delivery rules as a checkpoint: each entry of a timestamp has a gate, and a message must pass all three. */
+import type { Check, Line, Phone } from "../../../../protocols/causal-broadcast/phones.ts";
+import { At, color, EDGE, Panel, SCENERY, shade, SURFACE, Text } from "../../kit/index.ts";
+import { Balloon, hueFor } from "./Messages.tsx";
+
+/** Draws a barrier on a post, which swings up to let a message pass. */
+function Gate({ state }: { readonly state: "open" | "shut" | "unknown" }) {
+  const hue = ({ open: "good", shut: "bad", unknown: "gray" } as const)[state];
+  return (
+    <>
+      <rect
+        x={-5}
+        y={-5}
+        width={10}
+        height={21}
+        rx={2}
+        style={{ fill: SCENERY.metal, stroke: EDGE }}
+      />
+      <At rotate={state === "open" ? -62 : 0}>
+        <path d="M0 0 H36" strokeWidth={8} style={{ stroke: color(hue) }} />
+        <path
+          d="M10 0 H34"
+          strokeWidth={5}
+          strokeLinecap="butt"
+          strokeDasharray="5 6"
+          style={{ stroke: SURFACE }}
+        />
+      </At>
+    </>
+  );
+}
+
+interface RowProps {
+  readonly check: Check;
+  readonly own: Line["vector"];
+  readonly xOf: (column: number) => number;
+  readonly isLarge: boolean;
+}
+
+/** Draws a message, and for each of its entries, a gate and what the rule demands. */
+function Row({ check, own, xOf, isLarge }: RowProps) {
+  const { sender, text, vector, state, failing } = check;
+  const size = isLarge ? 15 : 13;
+  const label = isLarge ? 54 : 36;
+  return (
+    <>
+      <At x={label}>
+        <Balloon
+          width={isLarge ? 84 : 62}
+          height={isLarge ? 44 : 36}
+          hue={hueFor(sender)}
+          side={-1}
+        />
+        <Text text={`${sender}:\n${text}`} size={size} />
+      </At>
+      <Text
+        x={label}
+        y={isLarge ? 35 : 29}
+        text={state}
+        size={13}
+        hue={({ coming: "gray", held: "bad", delivered: "good" } as const)[state]}
+      />
+      {Object.entries(vector).map(([id, count], i) => {
+        const isShut = failing.includes(id);
+        const seen = own[id] ?? 0;
+        const [rule, demand] = id === sender ? [1, `= ${seen} + 1`] : [2, `≤ ${seen}`];
+        const words = id === sender ? `must be ${seen} + 1` : `at most ${seen}`;
+        return (
+          <At key={id} x={xOf(i)}>
+            <Text
+              x={isLarge ? -26 : -16}
+              y={-6}
+              text={String(count)}
+              size={isLarge ? 30 : 21}
+              weight={800}
+              hue={hueFor(id)}
+            />
+            <At x={isLarge ? 0 : -2} y={-6} scale={isLarge ? 1 : 0.62}>
+              <Gate state={state === "coming" ? "unknown" : isShut ? "shut" : "open"} />
+            </At>
+            {state === "held" && (
+              <Text
+                y={isLarge ? 30 : 22}
+                text={`Rule ${rule}\n${isLarge ? words : demand}`}
+                size={13}
+                hue={isShut ? "bad" : "good"}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+interface GatesProps {
+  readonly phone: Phone;
+  readonly checks: readonly Check[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Lines up a member's vector with the timestamps of some messages, from the top left corner. */
+export function Gates({ phone, checks, width, height }: GatesProps) {
+  const isLarge = width > 300;
+  const [left, header] = isLarge ? [108, 80] : [72, 54];
+  const column = (width - left - 6) / 3;
+  const xOf = (i: number) => left + (i + 0.5) * column;
+  const row = (height - header - 6) / 2;
+  const own = phone.vector ?? {};
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      <Text
+        x={left / 2}
+        y={header / 2 + 2}
+        text={`${phone.id} has\nseen`}
+        size={isLarge ? 17 : 13}
+      />
+      {Object.entries(own).map(([id, count], i) => (
+        <At key={id} x={xOf(i)}>
+          <rect
+            x={2 - column / 2}
+            y={6}
+            width={column - 4}
+            height={height - 12}
+            rx={8}
+            opacity={0.09}
+            style={{ fill: color(hueFor(id)) }}
+          />
+          <rect
+            x={2 - column / 2}
+            y={6}
+            width={column - 4}
+            height={header - 10}
+            rx={8}
+            style={{ fill: shade(hueFor(id)) }}
+          />
+          <Text
+            y={0.3 * header}
+            text={isLarge ? `from ${id}` : id}
+            size={isLarge ? 15 : 13}
+            fill={SURFACE}
+          />
+          <Text
+            y={0.68 * header}
+            text={String(count)}
+            size={isLarge ? 30 : 21}
+            weight={800}
+            fill={SURFACE}
+          />
+        </At>
+      ))}
+      {checks.map((check, i) => (
+        <At key={check.text} y={header + (i + 0.42) * row}>
+          <Row check={check} own={own} xOf={xOf} isLarge={isLarge} />
+        </At>
+      ))}
+    </>
+  );
+}

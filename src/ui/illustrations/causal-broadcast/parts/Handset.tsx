@@ -1,0 +1,162 @@
+/** A member's phone, with its chat and its hold-back queue. For a child, it's a corkboard with a drawer. */
+import type { Phone } from "../../../../protocols/causal-broadcast/phones.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+import { Balloon, hueFor, Stamp } from "./Messages.tsx";
+
+export function moodOf({ status, ticket, held }: Phone): Mood {
+  if (status !== "up") return "asleep";
+  if (ticket) return ticket.isRight ? "happy" : "sad";
+  return held.length > 0 ? "worried" : "neutral";
+}
+
+/** Draws a ticket, which is red if it's for the wrong day. */
+function Ticket(props: NonNullable<Phone["ticket"]> & { readonly isLarge: boolean }) {
+  const { isForChild } = useSurroundings();
+  const { day, isRight, isLarge } = props;
+  const [x, y] = isLarge ? [68, 28] : [46, 19];
+  const hue = isRight ? "good" : "bad";
+  const note = isRight ? "Admit one" : isForChild ? "Wrong day!" : "$60 lost!";
+  return (
+    <>
+      <path
+        d={`M${-x} ${-y} H${x} V-6 a6 6 0 0 0 0 12 V${y} H${-x} V6 a6 6 0 0 0 0 -12 Z`}
+        strokeWidth={2.4}
+        style={{ fill: tint(hue, 0.22), stroke: color(hue) }}
+      />
+      <Text y={-0.36 * y} text={day} size={isLarge ? 22 : 14} weight={800} />
+      <Text y={0.48 * y} text={note} size={isLarge ? 14 : 13} hue={hue} />
+    </>
+  );
+}
+
+interface HandsetProps {
+  readonly phone: Phone;
+  readonly hasStamps: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the tray of held messages, downward from the origin. */
+function Tray({ phone, width, height }: HandsetProps) {
+  const { isForChild } = useSurroundings();
+  const isLarge = width > 150;
+  const row = (height - 22) / 2;
+  const isFull = phone.held.length > 0;
+  return (
+    <>
+      <rect
+        x={-width / 2 + 6}
+        width={width - 12}
+        height={height}
+        rx={9}
+        strokeWidth={1.6}
+        style={{
+          fill: isForChild ? SCENERY.wood : tint(isFull ? "warning" : "gray", 0.16),
+          stroke: isFull ? color("warning") : "none",
+        }}
+      />
+      <Text
+        y={11}
+        text={isForChild ? "Drawer" : isLarge ? "Hold-back queue" : "Held back"}
+        size={13}
+      />
+      {phone.held.map(({ sender, text, vector }, i) => {
+        const hasStamp = isLarge && !isForChild;
+        return (
+          <At key={text} y={20 + (i + 0.5) * row}>
+            <Balloon width={width - 30} height={row - 4} hue={hueFor(sender)} side={-1} isDashed />
+            <Text x={hasStamp ? -30 : 0} text={text} size={isLarge ? 15 : 13} />
+            {hasStamp && (
+              <At x={width / 2 - 48}>
+                <Stamp vector={vector} cell={18} />
+              </At>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the phone downward from the middle of its top edge. A ticket covers the empty tray. */
+export function Handset(props: HandsetProps) {
+  const { isForChild, you, measure } = useSurroundings();
+  const { phone, hasStamps, width, height } = props;
+  const { id, status, vector, chat, held, ticket } = phone;
+  const isLarge = width > 150;
+  const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
+  const hasVector = hasStamps && !isForChild && vector !== null;
+  const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
+  const isOff = status !== "up";
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={height}
+        rx={isForChild ? 6 : 0.11 * width}
+        strokeWidth={isLarge ? 6 : 4}
+        style={{ fill: isOff ? SCENERY.stone : isForChild ? SCENERY.sand : SURFACE, stroke: EDGE }}
+      />
+      <Chip
+        y={isLarge ? 14 : 9}
+        text={isOff ? `${id}: ${isForChild ? "asleep" : status}` : you === id ? "You" : id}
+        hue={isOff ? "gray" : hueFor(id)}
+        look="solid"
+        size={size}
+        width={0.5 * width}
+      />
+      {hasVector && (
+        <At x={isLarge ? 20 : 18} y={top - row / 2 + 1}>
+          <Text x={isLarge ? -44 : -31} anchor="end" text="seen" size={isLarge ? 15 : 13} />
+          <Stamp vector={vector} cell={isLarge ? 25 : 18} />
+        </At>
+      )}
+      {chat.map(({ sender, text, isEarly }, i) => {
+        const words = sender === id ? text : `${sender}: ${text}`;
+        const length = Math.min(width - 14, measure(words, size) + 16);
+        const side = sender === id ? 1 : -1;
+        return (
+          <At
+            key={`${sender} ${text}`}
+            x={side * Math.max(0, (width - length) / 2 - 13)}
+            y={top + (i + 0.55) * row}
+          >
+            <Balloon
+              width={length}
+              height={row - 5}
+              hue={isEarly ? "bad" : hueFor(sender)}
+              side={side}
+            />
+            <Text text={words} size={size} />
+            {isEarly && <Mark kind="alert" x={length / 2 + 3} y={-9} size={size + 3} />}
+          </At>
+        );
+      })}
+      {ticket && held.length === 0 ? (
+        <At y={height - 0.55 * tray} rotate={-3}>
+          <Ticket {...ticket} isLarge={isLarge} />
+        </At>
+      ) : (
+        hasStamps &&
+        height > 190 && (
+          <At y={height - tray - 7}>
+            <Tray {...props} height={tray} />
+          </At>
+        )
+      )}
+    </>
+  );
+}

@@ -1,0 +1,58 @@
+/** A chat bubble and a timestamp. Both use the color of each member's shirt. */
+import type { Line } from "../../../../protocols/causal-broadcast/phones.ts";
+import { color, shade, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+
+const HUES: Readonly<Record<string, Hue>> = { ann: "blue", bob: "purple", cat: "orange" };
+
+export const hueFor = (id: string): Hue => HUES[id] ?? "gray";
+
+/** Draws a vector's three entries, each `cell` wide. A zero is pale. */
+export function Stamp({
+  vector,
+  cell,
+}: {
+  readonly vector: Line["vector"];
+  readonly cell: number;
+}) {
+  const half = 0.52 * cell;
+  return Object.entries(vector).map(([id, count], i) => (
+    <g key={id} transform={`translate(${(i - 1) * cell} 0)`}>
+      <rect
+        x={-cell / 2}
+        y={-half}
+        width={cell}
+        height={2 * half}
+        rx={3}
+        style={{ fill: count > 0 ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
+      />
+      <Text
+        text={String(count)}
+        size={Math.max(13, 0.72 * cell)}
+        fill={count > 0 ? SURFACE : "var(--ink)"}
+      />
+    </g>
+  ));
+}
+
+interface BalloonProps {
+  readonly width: number;
+  readonly height: number;
+  readonly hue: Hue;
+  /** The side of the tail: −1 for left, and 1 for right. */
+  readonly side: number;
+  readonly isDashed?: boolean;
+}
+
+/** Draws an empty chat bubble around the origin. */
+export function Balloon({ width, height, hue, side, isDashed }: BalloonProps) {
+  const [x, y] = [width / 2, height / 2];
+  return (
+    <path
+      d={`M${8 - x} ${-y} H${x - 8} q8 0 8 8 V${y - 7} l5 7 H${8 - x} q-8 0 -8 -8 V${8 - y} q0 -8 8 -8 Z`}
+      transform={`scale(${side} 1)`}
+      strokeWidth={1.8}
+      strokeDasharray={isDashed ? "4 3" : undefined}
+      style={{ fill: isDashed ? SURFACE : tint(hue, 0.18), stroke: color(hue) }}
+    />
+  );
+}

@@ -1,0 +1,193 @@
+/** Three friends behind their phones, and the messages that fly between them. */
+import type { Phones } from "../../../protocols/causal-broadcast/phones.ts";
+import {
+  along,
+  At,
+  Chip,
+  Clickable,
+  color,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Gates } from "./parts/Gates.tsx";
+import { Handset, moodOf } from "./parts/Handset.tsx";
+import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
+
+type Props = PictureProps<Phones>;
+
+/** A message that takes this long, in µs, gets a snail. */
+const SLOW = 600_000;
+
+/** The top edge and the width of the phones, and the size of a person. */
+const WIDE = { top: 152, phone: 184, size: 84 };
+const NARROW = { top: 108, phone: 114, size: 48 };
+
+function placesOf({ width }: Props) {
+  const isLarge = width > 500;
+  const xOf = (i: number) => (width * (2 * i + 1)) / 6;
+  return { ...(isLarge ? WIDE : NARROW), isLarge, xOf };
+}
+
+/** Returns the ends and the bend of the route between two members. The outer two are joined over the middle one. */
+function routeOf(props: Props, a: number, b: number): [Point, Point, number] {
+  const { xOf, top, size, isLarge } = placesOf(props);
+  const direction = Math.sign(b - a);
+  const isOuter = Math.abs(b - a) > 1;
+  const y = isOuter ? top - size - (isLarge ? 14 : 18) : top - size / 2 - 3;
+  const gap = direction * (isOuter ? 14 : size / 2 + (isLarge ? 26 : 22));
+  return [[xOf(a) + gap, y], [xOf(b) - gap, y], isOuter ? direction * (isLarge ? 24 : 19) : 0];
+}
+
+function Backdrop(props: Props) {
+  const { width, height } = props;
+  const { xOf, top, size } = placesOf(props);
+  const [from, to, bend] = routeOf(props, 0, 2);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect y={0.78 * height} width={width} height={0.22 * height} style={{ fill: SCENERY.wood }} />
+      <path
+        d={`M${xOf(0)} ${top - size / 2 - 3} H${xOf(2)} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
+        strokeWidth={2.5}
+        strokeDasharray="2 8"
+        style={{ fill: "none", stroke: color("gray") }}
+      />
+    </>
+  );
+}
+
+/** Draws a message in flight, or a cross where it was lost. Messages in opposite directions pass each other. */
+function Message({ message, ...props }: Props & { readonly message: Traveler }) {
+  const { isForChild } = useSurroundings();
+  const { phones, mail, hasStamps } = props.facts;
+  const { isLarge } = placesOf(props);
+  const { id, from, to, fate, progress, value } = message;
+  const [a, b] = [from, to].map((end) => phones.findIndex((one) => one.id === end)) as [
+    number,
+    number,
+  ];
+  const [start, end, bend] = routeOf(props, a, b);
+  const [x, y] = along(start, end, progress, bend);
+  if (fate === "lost" && value !== undefined && phones[b]!.status !== "crashed")
+    return (
+      <At x={x} y={y}>
+        <Chip text={value} look="gone" size={isLarge ? 16 : 13} />
+        <Mark kind="cross" x={isLarge ? 42 : 36} size={24} />
+      </At>
+    );
+  const content = mail.find((one) => one.id === id);
+  if (fate !== "flying" || !content || (!content.post && phones[b]!.status !== "up")) return null;
+  const hasStamp = hasStamps && !isForChild;
+  const [width, height] = isLarge ? [88, hasStamp ? 48 : 32] : [64, hasStamp ? 38 : 24];
+  const isCrossing = props.messages.some(
+    (one) => one.fate === "flying" && one.from === to && one.to === from,
+  );
+  const direction = Math.sign(b - a);
+  return (
+    <At x={x} y={y - (isCrossing ? direction * (height / 2 + 1) : 0)}>
+      {content.duration >= SLOW && (isLarge || bend !== 0) && (
+        <g transform={`scale(${-direction} 1)`}>
+          <Emblem name="snail" x={width / 2 + 18} y={4} size={isLarge ? 32 : 22} />
+        </g>
+      )}
+      <path
+        d={`M${direction * (width / 2 + 3)} -7 l${direction * 8} 7 l${-direction * 8} 7 Z`}
+        style={{ fill: color("ink") }}
+      />
+      <Clickable
+        subject={{ type: "message", id }}
+        x={-width / 2 - 5}
+        y={-height / 2 - 4}
+        width={width + 10}
+        height={height + 8}
+      >
+        <Balloon
+          width={width}
+          height={height}
+          hue={content.post ? hueFor(content.post.sender) : "gray"}
+          side={-direction}
+        />
+        <Text
+          y={hasStamp ? -0.24 * height : 0}
+          text={content.post?.text ?? (isForChild ? "My wall" : "I’ve seen")}
+          size={isLarge ? 16 : 13}
+        />
+        {hasStamp && (
+          <At y={0.23 * height}>
+            <Stamp vector={content.vector} cell={isLarge ? 19 : 16} />
+          </At>
+        )}
+      </Clickable>
+    </At>
+  );
+}
+
+function Picture(props: Props) {
+  const { isForChild } = useSurroundings();
+  const { facts, height } = props;
+  const { xOf, top, phone: width, size } = placesOf(props);
+  const checks = isForChild ? null : facts.checks;
+  const last = facts.phones.at(-1)!;
+  const tall = height - top - 7;
+  return (
+    <>
+      <Backdrop {...props} />
+      {facts.phones.map((phone, i) => (
+        <At key={phone.id} x={xOf(i)} y={top}>
+          <Clickable
+            subject={{ type: "node", id: phone.id }}
+            x={-size / 2 - 4}
+            y={-size - 6}
+            width={size + 8}
+            height={size + 6}
+          >
+            <Person
+              id={phone.id}
+              y={-size / 2}
+              size={size}
+              shirt={phone.status === "crashed" ? "gray" : hueFor(phone.id)}
+              mood={moodOf(phone)}
+            />
+          </Clickable>
+          {(!checks || phone === last) && (
+            <Handset phone={phone} hasStamps={facts.hasStamps} width={width} height={tall} />
+          )}
+        </At>
+      ))}
+      {checks && (
+        <At x={xOf(0) - width / 2} y={top}>
+          <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
+        </At>
+      )}
+      {props.messages.map((message) => (
+        <Message key={message.id} message={message} {...props} />
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.phones
+      .map(({ id, chat, held, ticket }) => {
+        const [shown, hidden] = [chat, held].map((lines) =>
+          lines.map(({ text }) => `“${text}”`).join(" "),
+        );
+        const queue = hidden ? `, holds back ${hidden}` : "";
+        return `${id} sees ${shown || "nothing"}${queue}${ticket ? `, and has a ticket for ${ticket.day}` : ""}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<Phones>;
