@@ -47,7 +47,6 @@ export const scenario = lesson({
     promises: "answers",
     highest: "biggest",
     "backing off": "waiting",
-    nothing: "empty",
     Agreement: "One fruit only",
     "adopt the highest accepted": "go with the slates",
     "Adopt the highest accepted": "Go with the slates",

@@ -24,8 +24,8 @@ function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: nu
   return (
     <>
       <circle
-        r={radius}
-        strokeWidth={3.5}
+        r={Math.max(12, radius)}
+        strokeWidth={radius > 12 ? 3.5 : 2}
         style={{ fill: SURFACE, stroke: color(ballot > 0 ? "orange" : "gray") }}
       />
       <Text text={ballot > 0 ? String(ballot) : "–"} size={Math.max(13, 1.15 * radius)} />
