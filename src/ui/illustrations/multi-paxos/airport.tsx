@@ -128,7 +128,7 @@ function Row({
                 <Suitcase
                   bag={one}
                   hasBallots={promised > 0}
-                  width={span - (isWide ? 14 : 5)}
+                  width={span - (isWide ? 14 : 3)}
                   height={bag}
                 />
               )
@@ -175,7 +175,7 @@ function Picture(props: PictureProps<Airport>) {
       ({ label, fate, from, to }) =>
         !label.startsWith("heartbeat") &&
         (fate === "flying" || (isRunning(from) && isRunning(to))) &&
-        (deciding === null || from === deciding || to === deciding),
+        (deciding === null || from === deciding || (to === deciding && fate !== "lost")),
     );
   const internal = news.filter(({ from, to }) => rowOf(from) >= 0 && rowOf(to) >= 0);
   const hasReported = (id: string) =>

@@ -30,7 +30,7 @@ export function Suitcase({
   const hue = commandHue(bag.name);
   const fill = bag.isKnown ? SURFACE : "var(--ink)";
   const hasBallot = hasBallots && height >= 32 && !isForChild;
-  const size = height > 44 ? 17 : 13;
+  const size = height > 44 && width > 52 ? 17 : 13;
   return (
     <>
       {height >= 40 && !isForChild && (

@@ -46,7 +46,7 @@ export function Wires({
             b={b}
             from={[x, top + inset]}
             to={[x, bottom - inset]}
-            bend={isOuter ? 16 - x : isWide ? -30 : -15}
+            bend={isOuter ? (isWide ? 20 : 16) - x : isWide ? -30 : -15}
             messages={own}
             hasLabel={false}
           />
@@ -62,7 +62,7 @@ export function Wires({
           return (
             <Chip
               key={a + b}
-              x={isOuter ? 34 : x - 46}
+              x={isOuter ? 40 : x - 46}
               y={(top + bottom) / 2}
               anchor={isOuter ? "start" : "end"}
               text={text}
