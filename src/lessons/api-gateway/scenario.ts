@@ -12,17 +12,8 @@ import {
 } from "#sdk";
 import { API_KEYS, CANARY, ROUTES, STABLE } from "../../protocols/api-gateway/api.ts";
 import { appConfig, appNode, botNode } from "../../protocols/api-gateway/callers.ts";
-import {
-  ambush,
-  bucket,
-  checks,
-  counts,
-  rejected,
-  routes,
-  slidingLog,
-  versions,
-  windows,
-} from "../../protocols/api-gateway/close-ups.ts";
+import { intruders, rejected, versions } from "../../protocols/api-gateway/close-ups.ts";
+import { theater } from "../../protocols/api-gateway/theater.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/api-gateway/text.ts";
 import { presets } from "./text.ts";
@@ -100,13 +91,10 @@ const withGateways = (ids: readonly string[]) => ({
     "rate-limited": "told to wait",
     "rejected keys": "fake cards",
     "Results by version": "How the questions went",
-    "Eve’s key": "Eve’s card",
     "Valid keys": "Club cards",
-    "Requests let in for": "Questions from",
-    Saved: "In the jar",
-    "Newly earned": "New coins",
     tokens: "coins",
-    "Next token": "Next coin",
+    "Premiere night": "The movie club",
+    "Last 60 s": "The last minute",
     Bucket: "Jar",
     Window: "Page",
     "Where each path goes": "Which desk?",
@@ -117,8 +105,6 @@ const withGateways = (ids: readonly string[]) => ({
     "“/tickets”": "tickets",
     "rolled back": "closed",
     "Got the films": "Movie list!",
-    "In 1 s": "In a row",
-    "2× the limit": "too many",
     "emblem key": "identification-card",
     "Rate limit": "Question limit",
   },
@@ -145,19 +131,7 @@ export const scenario = lesson({
   rules,
   presets,
   monitors: [onlyKnownClients, withinLimit, appsServed],
-  metrics: [
-    worst,
-    allowance,
-    checks,
-    counts,
-    bucket,
-    versions,
-    routes,
-    windows,
-    rejected,
-    ambush,
-    slidingLog,
-  ],
+  metrics: [worst, allowance, intruders, versions, rejected, theater],
   dashboard: ["allowance", "worst", "versions"],
   operations: [{ f: "request", label: "request", arguments: ["key"] }],
   keys: [...Object.keys(ROUTES), "admin"],

@@ -1,0 +1,16 @@
+/** Tests the facts that the picture of the theater draws at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-wrong-key", 1.5, "visits.eve.status", "401"],
+  ["3-no-limit", 3.5, "visits.alice.status", "504"],
+  ["4-boundary", 60.5, "bursts.1.count", 100],
+  ["5-bucket", 2.7, "gates.0.isShut", true],
+  ["5-bucket", 2.7, "gates.0.left.bot", 3],
+  ["7-two", 2.2, "gates.1.forwarded", 100],
+])("%s at %d s has the right %s", (run, time, path, value) => {
+  const figure = figureOf(play(scenario, `${run}.txt`, time), "theater");
+  expect(figure).toHaveProperty(`facts.${path}`, value);
+});

@@ -1,0 +1,171 @@
+/** Collects the facts for the picture of the theater: its callers, entrances, queues, and limiters. */
+import {
+  contextOf,
+  defineChecks,
+  MINUTE,
+  numberOf,
+  ruleOn,
+  SECOND,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type QueueContext,
+  type World,
+} from "#sdk";
+import { API_KEYS, CANARY, STABLE, type ApiRequest } from "./api.ts";
+import { AUTHENTICATE, gateways, RATE_LIMIT, resultsOf } from "./gateway.ts";
+import { clocksOf } from "./invariants.ts";
+import { limiterOf } from "./limiters.ts";
+import type { logEvents } from "./text.ts";
+
+/** Requests from one client that a gateway let in close together, within one minute on the clock. */
+export interface Burst {
+  readonly gateway: NodeId;
+  readonly client: NodeId;
+  readonly first: Micros;
+  readonly last: Micros;
+  readonly count: number;
+}
+
+/** How a person's latest request ended: its HTTP status, `waiting`, or `silence`. */
+interface Visit {
+  readonly status: string;
+  readonly path: string;
+  readonly apiKey: string;
+}
+
+interface Notes {
+  readonly bursts: readonly Burst[];
+  readonly visits: Readonly<Record<NodeId, Visit>>;
+  /** How many requests got a 429. */
+  readonly throttled: number;
+  /** Whether each gateway turned its latest request away. */
+  readonly shut: Readonly<Record<NodeId, boolean>>;
+}
+
+export interface Gate {
+  readonly id: NodeId;
+  readonly forwarded: number;
+  readonly isShut: boolean;
+  /** What each key's owner can still send at the time `at`. It's empty while the gateway is down. */
+  readonly left: Readonly<Record<NodeId, number>>;
+}
+
+export interface Booth {
+  readonly id: NodeId;
+  readonly waiting: number;
+  /** Alice's place in the queue, from 0, or -1. */
+  readonly alice: number;
+  readonly ok: number;
+  readonly failed: number;
+}
+
+export interface Theater extends Omit<Notes, "shut"> {
+  readonly at: Micros;
+  readonly gates: readonly Gate[];
+  readonly booths: readonly Booth[];
+  /** The valid keys by owner, or null if they aren't checked. */
+  readonly keys: Readonly<Record<NodeId, string>> | null;
+  /** `window`, `bucket`, or `log`, or null without a rate limit. */
+  readonly limiter: string | null;
+  readonly limit: number;
+  /** The percentage of requests that go to the canary, or null without a release. */
+  readonly canary: number | null;
+}
+
+const MOST_BURSTS = 12;
+const MOST_GATES = 2;
+const minuteAt = (time: Micros): number => Math.floor(time / MINUTE);
+
+function withRequest(all: readonly Burst[], gateway: NodeId, client: NodeId, time: Micros) {
+  const i = all.findLastIndex((old) => old.gateway === gateway && old.client === client);
+  const old = all[i];
+  return old && time - old.last < SECOND && minuteAt(time) === minuteAt(old.last)
+    ? all.with(i, { ...old, last: time, count: old.count + 1 })
+    : [...all, { gateway, client, first: time, last: time, count: 1 }].slice(-MOST_BURSTS);
+}
+
+const withBarrier = ({ shut }: Notes, gateway: NodeId, isShut: boolean) =>
+  shut[gateway] === isShut ? shut : { ...shut, [gateway]: isShut };
+
+function gatesIn(world: World, shut: Notes["shut"]): Gate[] {
+  return gateways
+    .all(world)
+    .slice(0, MOST_GATES)
+    .map((node) => {
+      const { id } = node.spec;
+      const gateway = gateways.getContext(node);
+      if (!gateway) return { id, forwarded: 0, isShut: true, left: {} };
+      const left = Object.entries(API_KEYS).map(([owner, key]): [NodeId, number] => [
+        owner,
+        limiterOf(gateway).left(gateway.counters[key] ?? [], clocksOf(node, world)),
+      ]);
+      const { forwarded } = gateway;
+      return { id, forwarded, isShut: shut[id] ?? false, left: Object.fromEntries(left) };
+    });
+}
+
+export const theater = defineChecks<typeof logEvents, ApiRequest>().defineMetric<Notes>({
+  id: "theater",
+  start: () => ({ bursts: [], visits: {}, throttled: 0, shut: {} }),
+  on: {
+    send: {
+      ClientRequest(notes, { apiKey, operation }, { node }) {
+        if (node === "bot") return notes;
+        const visit = { status: "waiting", path: operation.key!, apiKey };
+        return { ...notes, visits: { ...notes.visits, [node]: visit } };
+      },
+    },
+    return(notes, { node, data: { value, data } }) {
+      const visit = notes.visits[node];
+      const status = /^\d{3}/.exec(String(value ?? data?.["reason"]))?.[0] ?? "silence";
+      return visit
+        ? { ...notes, visits: { ...notes.visits, [node]: { ...visit, status } } }
+        : notes;
+    },
+    log: {
+      forwarded: (notes, { client }, { node, time }) => ({
+        ...notes,
+        bursts: withRequest(notes.bursts, node, client, time),
+        shut: withBarrier(notes, node, false),
+      }),
+      throttled: (notes, _, { node }) => ({
+        ...notes,
+        throttled: notes.throttled + 1,
+        shut: withBarrier(notes, node, true),
+      }),
+      unauthorized: (notes, _, { node }) => ({ ...notes, shut: withBarrier(notes, node, true) }),
+    },
+    restart: (notes, { node }) => ({ ...notes, shut: withBarrier(notes, node, false) }),
+  },
+  read: () => [],
+  figure({ shut, ...notes }, world): Illustration<Theater> {
+    const { settings } = world;
+    const gateway = gateways.getContext(gateways.one(world));
+    const hasCanary = settings.parameters["canary"] !== "0%";
+    const booths = ["tickets", STABLE, ...(hasCanary ? [CANARY] : [])].map((id): Booth => {
+      const queue = contextOf<QueueContext>(world.node(id))?.queue ?? [];
+      return {
+        id,
+        waiting: queue.length,
+        alice: queue.findIndex((job) => job.id.includes(".alice.")),
+        ...(gateway ? resultsOf(gateway, id) : { ok: 0, failed: 0 }),
+      };
+    });
+    return {
+      type: "illustration",
+      name: "api-gateway/theater",
+      title: "Premiere night",
+      facts: {
+        ...notes,
+        at: world.time,
+        gates: gatesIn(world, shut),
+        booths,
+        keys: ruleOn(settings, AUTHENTICATE) ? API_KEYS : null,
+        limiter: ruleOn(settings, RATE_LIMIT) ? settings.parameters["limiter"]! : null,
+        limit: numberOf(settings.parameters["limit"]),
+        canary: hasCanary ? (gateway?.weight ?? 0) : null,
+      },
+    };
+  },
+});

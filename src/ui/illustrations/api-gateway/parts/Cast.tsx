@@ -1,0 +1,127 @@
+/** The theater's callers, entrances, and booths. Each is centered on the origin. */
+import type { Booth, Gate, Theater } from "../../../../protocols/api-gateway/theater.ts";
+import { At, Chip, color, EDGE, Emblem, Head, hueOf, Machine, Person } from "../../kit/index.ts";
+import { SCENERY, SURFACE, Text, useSurroundings, type Hue, type Mood } from "../../kit/index.ts";
+
+const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
+  "200": ["200 OK", "Yay!", "good", "happy"],
+  "401": ["401", "Stop!", "bad", "sad"],
+  "429": ["429", "Wait!", "warning", "worried"],
+  "504": ["504", "Too slow", "bad", "sad"],
+  silence: ["no reply", "no reply", "bad", "sad"],
+};
+
+/** Draws a caller with the answer to its latest request. */
+export function Caller({ id, facts, size }: { id: string; facts: Theater; size: number }) {
+  const { isForChild } = useSurroundings();
+  const visit = facts.visits[id];
+  const [text, simple, hue, mood = "neutral"] = NEWS[visit?.status ?? ""] ?? [];
+  const top = -0.25 * size;
+  return (
+    <>
+      {id === "bot" ? (
+        <Emblem name="robot" size={size} y={top} />
+      ) : (
+        <Person id={id} size={size} y={top} mood={mood} />
+      )}
+      {visit?.status === "200" && (
+        <Emblem
+          name={visit.path === "tickets" ? "admission-tickets" : "clapper-board"}
+          x={0.5 * size}
+          y={top + 0.25 * size}
+          size={0.5 * size}
+        />
+      )}
+      <Text y={0.25 * size + 8} text={id} size={size > 45 ? 15 : 13} />
+      {text && (
+        <Chip
+          y={0.25 * size + 26}
+          text={isForChild ? simple! : text}
+          hue={hue}
+          look="solid"
+          size={13}
+        />
+      )}
+    </>
+  );
+}
+
+interface EntranceProps {
+  readonly gate: Gate;
+  readonly width: number;
+  readonly height: number;
+  /** Hides the count from a learner who plays the other gateway. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a gateway as a doorway whose barrier drops when it turns a request away. */
+export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
+  const { isForChild } = useSurroundings();
+  const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 34];
+  const arm = `M0 0 H${Math.min(2 * half, gate.isShut ? Infinity : 0.75 * (low - top))}`;
+  return (
+    <Machine id={gate.id} width={width} height={height} hue="orange">
+      <path
+        d={`M${-half} ${low} V${top + 16} Q${-half} ${top} 0 ${top} T${half} ${top + 16} V${low} Z`}
+        strokeWidth={2}
+        style={{ fill: gate.isShut ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
+      />
+      {isForChild && height > 110 && <Person id={gate.id} mood="happy" y={low - 24} size={46} />}
+      <At x={-half} y={low - 0.25 * (low - top)} rotate={gate.isShut ? 0 : -78}>
+        <path d={arm} strokeWidth={10} style={{ stroke: EDGE }} />
+        <path d={arm} strokeWidth={7} style={{ stroke: SURFACE }} />
+        <path
+          d={arm}
+          strokeWidth={7}
+          strokeLinecap="butt"
+          strokeDasharray="8 8"
+          style={{ stroke: color(gate.isShut ? "bad" : "good") }}
+        />
+        <circle r={6} style={{ fill: EDGE }} />
+      </At>
+      <Text
+        y={low + 11}
+        text={`${isHidden ? "?" : gate.forwarded} let in`}
+        size={width > 90 ? 16 : 13}
+      />
+    </Machine>
+  );
+}
+
+const ROWS = 8;
+const MOST_DRAWN = 256;
+/** How many requests a service handles before the gateway times out. */
+const IN_TIME = 100;
+
+/** Draws a queue that grows to the left of the origin, with a dot for each request. */
+export function Queue({ booth: { waiting, alice }, length }: { booth: Booth; length: number }) {
+  if (waiting < 2) return null;
+  const dx = length / 26;
+  const dy = Math.max(dx, 5.5);
+  const spot = (i: number) => {
+    const column = Math.min(26, Math.floor(i / ROWS));
+    return [-dx * (column + 0.5), dy * ((i % ROWS) - (ROWS - 1) / 2)] as const;
+  };
+  const dots = (from: number, to: number): string =>
+    Array.from(
+      { length: Math.max(0, to - from) },
+      (_, i) => `M${spot(from + i).join(" ")}h0.01`,
+    ).join("");
+  const drawn = Math.min(waiting, MOST_DRAWN);
+  return (
+    <>
+      <g strokeWidth={0.9 * dx}>
+        <path d={dots(0, Math.min(drawn, IN_TIME))} style={{ stroke: color(hueOf("bot")) }} />
+        <path d={dots(IN_TIME, drawn)} style={{ stroke: color("bad") }} />
+      </g>
+      {alice >= 0 && <Head id="alice" x={spot(alice)[0]} size={30} mood="worried" />}
+      <Chip
+        y={4 * dy + 13}
+        anchor="end"
+        text={`${waiting} waiting`}
+        hue={waiting > IN_TIME ? "bad" : "gray"}
+        size={13}
+      />
+    </>
+  );
+}

@@ -1,0 +1,99 @@
+/** What the gateway consults. The origin is the panel's top left corner. */
+import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
+import { Arrow, At, Chip, color, Emblem, Mark, Text, type PictureProps } from "../../kit/index.ts";
+import { Buckets, Windows } from "./Limiters.tsx";
+
+type Props = PictureProps<Theater>;
+
+const PATHS = ["tickets", "films"];
+const PER_ROW = 20;
+
+/** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
+function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
+  const client = "eve" in visits ? "eve" : "alice";
+  const visit = visits[client];
+  const isRouted = bursts.some((one) => one.client === client);
+  const size = width > 500 ? 17 : 13;
+  const yOf = (row: number): number => height * (0.15 + 0.235 * row);
+  return (
+    <>
+      <Text
+        x={0.2 * width}
+        y={yOf(0)}
+        text={keys ? "Valid keys" : "No key check!"}
+        size={size}
+        hue={keys ? undefined : "bad"}
+      />
+      {!keys && <Emblem name="unlocked" x={0.2 * width} y={yOf(2)} size={0.5 * height} />}
+      {Object.entries(keys ?? {}).map(([owner, key], i) => (
+        <At key={owner} x={0.2 * width} y={yOf(i + 1)}>
+          <Emblem name="key" x={-4 * size} size={1.3 * size} />
+          <Text x={-3 * size} anchor="start" text={`${owner}: ${key}`} size={size} />
+        </At>
+      ))}
+      {keys && client === "eve" && visit && (
+        <At x={0.2 * width} y={yOf(3)}>
+          <Mark
+            kind={visit.status === "401" ? "cross" : "unknown"}
+            x={-4 * size}
+            size={1.3 * size}
+          />
+          <Text x={-3 * size} anchor="start" text={`eve: ${visit.apiKey}`} size={size} />
+        </At>
+      )}
+      <Text x={0.68 * width} y={yOf(0)} text="Where each path goes" size={size} />
+      {PATHS.map((path, i) => {
+        const hue = isRouted && visit?.path === path ? "good" : "gray";
+        return (
+          <At key={path} x={0.68 * width} y={yOf(1.2 + 1.3 * i)}>
+            <Chip x={-1.5 * size} anchor="end" text={`“/${path}”`} hue={hue} size={size} />
+            <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
+            <Chip x={1.5 * size} anchor="start" text={path} hue={hue} size={size} />
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws a dot for each request that each version answered or failed. */
+function Versions({ facts: { booths, canary }, width, height }: Props) {
+  const pitch = (0.44 * width) / PER_ROW;
+  return booths.slice(1).map(({ id, ok, failed }, i) => {
+    const share = i === 0 ? 100 - canary! : canary!;
+    const size = width > 500 ? 17 : 13;
+    return (
+      <At key={id} x={width * (0.25 + 0.5 * i)}>
+        <Text
+          y={0.15 * height}
+          text={`${id}: ${share > 0 ? `gets ${share}%` : "rolled back"}`}
+          size={size}
+        />
+        {Array.from({ length: Math.min(ok + failed, 3 * PER_ROW) }, (_, n) => (
+          <circle
+            key={n}
+            cx={pitch * ((n % PER_ROW) - 9.5)}
+            cy={0.37 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
+            r={0.44 * pitch}
+            style={{ fill: color(n < failed ? "bad" : "good") }}
+          />
+        ))}
+        <Chip
+          y={0.84 * height}
+          text={`${failed} of ${ok + failed} failed`}
+          hue={failed > 0 ? "bad" : "good"}
+          size={size}
+        />
+      </At>
+    );
+  });
+}
+
+/** Draws the part of the gateway's state that matters under the run's settings. */
+export function Desk(props: Props) {
+  const { canary, limiter, visits } = props.facts;
+  const isAboutKeys = ["waiting", "200"].includes(visits["eve"]?.status ?? "");
+  if (canary !== null) return <Versions {...props} />;
+  if (limiter === null || isAboutKeys) return <Lists {...props} />;
+  return limiter === "bucket" ? <Buckets {...props} /> : <Windows {...props} />;
+}

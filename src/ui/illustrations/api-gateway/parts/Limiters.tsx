@@ -1,0 +1,176 @@
+/** The three rate limiters, as the gateway sees them. The origin is the panel's top left corner. */
+import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
+import { At, Chip, color, EDGE, Emblem, FAINT, hueOf, SCENERY, SURFACE } from "../../kit/index.ts";
+import { Text, Timer, tint, useSurroundings, type PictureProps } from "../../kit/index.ts";
+
+type Props = PictureProps<Theater>;
+
+const SECOND = 1e6;
+const OWNERS = ["alice", "bot"];
+/** The most tokens that are drawn one by one. */
+const FEW = 3;
+
+/** Draws each key's bucket, which refills as time passes. */
+export function Buckets({ facts: { gates, limit, at }, width, height, time }: Props) {
+  const isWide = width > 500;
+  return OWNERS.map((owner, i) => {
+    const stored = gates[0]!.left[owner];
+    const level = Math.min(limit, (stored ?? 0) + (limit * Math.max(0, time - at)) / (60 * SECOND));
+    const tokens = stored === undefined ? 0 : Math.floor(level);
+    const surface = 44 - (76 * tokens) / limit;
+    const size = isWide ? 18 : 13;
+    return (
+      <At key={owner} x={width * (0.5 * i + 0.13)} y={height / 2 + 4}>
+        <At scale={height / 125}>
+          <g strokeWidth={2.5} style={{ stroke: EDGE }}>
+            <path d="M-46 -34 Q0 -82 46 -34" fill="none" />
+            <path d="M-46 -34 L-36 46 H36 L46 -34 Z" style={{ fill: tint(hueOf(owner), 0.25) }} />
+          </g>
+          {limit > FEW ? (
+            <path
+              d={`M-34 44 H34 L${39 - surface / 8} ${surface} H${surface / 8 - 39} Z`}
+              style={{ fill: SCENERY.sun }}
+            />
+          ) : (
+            Array.from({ length: tokens }, (_, n) => (
+              <Emblem key={n} name="coin" size={36} x={[-17, 17, 0][n]!} y={n < 2 ? 26 : -3} />
+            ))
+          )}
+          <rect x={-50} y={-38} width={100} height={8} rx={4} style={{ fill: EDGE }} />
+        </At>
+        <At x={0.46 * height}>
+          <Text y={-0.26 * height} text={owner} anchor="start" size={size} />
+          <Chip
+            anchor="start"
+            y={-0.03 * height}
+            text={
+              stored === undefined ? "forgotten" : `${tokens} of ${limit}${isWide ? " tokens" : ""}`
+            }
+            hue={tokens > 0 ? "good" : "warning"}
+            size={size}
+          />
+          {stored !== undefined && tokens < limit && (
+            <At y={0.24 * height}>
+              <Timer x={11} size={22} left={1 - (level % 1)} />
+              <Text
+                x={27}
+                anchor="start"
+                size={13}
+                text={`+1 in ${Math.ceil(((1 - (level % 1)) * 60) / limit)} s`}
+              />
+            </At>
+          )}
+        </At>
+      </At>
+    );
+  });
+}
+
+/** Draws the admitted requests on a time axis, inside the fixed or sliding window that counts them. */
+export function Windows({ facts, width, height, time, deciding }: Props) {
+  const { gates, bursts, limit, limiter } = facts;
+  const { isForChild } = useSurroundings();
+  const now = time / SECOND;
+  const isFixed = limiter === "window";
+  const isZoomed = isFixed && limit > FEW && now > 58.5 && now < 62.5;
+  const [from, to] = isZoomed
+    ? [58.5, 62.5]
+    : [0, now < 4 ? 4 : now < 78 ? 80 : Math.max(125, now)];
+  const [left, right] = [gates.length > 1 ? 76 : 52, width - (width > 500 ? 96 : 78)];
+  const xOf = (t: number) =>
+    left + (right - left) * Math.max(0, Math.min(1, (t - from) / (to - from)));
+  const start = isFixed ? 60 * Math.floor(now / 60) : now - 60;
+  const end = isFixed ? start + 60 : now;
+  const busiest =
+    bursts.length === 0 || bursts.some(({ client }) => client === "bot") ? "bot" : "alice";
+  const rows =
+    gates.length > 1
+      ? gates.map((gate) => ({ gate, client: busiest, name: gate.id }))
+      : OWNERS.map((client) => ({ gate: gates[0]!, client, name: client }));
+  const [top, axis] = [24, height - 22];
+  const ticks = isZoomed
+    ? [59, 60, 61, 62]
+    : to > 80
+      ? [0, 60, 120]
+      : [0, 1, 2, 3, 4].map((i) => (i * to) / 4);
+  const title = isFixed ? `Window ${start / 60 + 1}` : "Last 60 s";
+  return (
+    <>
+      <rect
+        x={xOf(start)}
+        y={top}
+        width={Math.max(2, xOf(end) - xOf(start))}
+        height={axis - top}
+        rx={6}
+        strokeWidth={3}
+        style={{ fill: SCENERY.dawn, stroke: color("orange") }}
+      />
+      <Text x={Math.max(left + 30, (xOf(start) + xOf(end)) / 2)} y={13} text={title} hue="orange" />
+      {isFixed && start === 60 && (
+        <Text x={(left + xOf(60)) / 2} y={13} text="Window 1" hue="gray" />
+      )}
+      <path d={`M${left} ${axis} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
+      {!isForChild &&
+        ticks.map((t) => (
+          <Text key={t} x={xOf(t)} y={axis + 12} text={`${t} s`} size={13} hue="gray" />
+        ))}
+      <path
+        d={`M${xOf(now)} ${top} V${axis} m-5 0 l5 -7 l5 7 Z`}
+        strokeWidth={2}
+        style={{ stroke: EDGE, fill: EDGE }}
+      />
+      {rows.map(({ gate, client, name }, row) => {
+        const isHidden = deciding !== null && deciding !== gate.id;
+        const used = limit - (gate.left[client] ?? limit);
+        const own = bursts.filter(
+          (one) =>
+            !isHidden &&
+            one.gateway === gate.id &&
+            one.client === client &&
+            one.last > from * SECOND,
+        );
+        return (
+          <At key={name} y={top + ((axis - top) * (row + 0.5)) / 2}>
+            <Text x={6} text={name} anchor="start" size={13} />
+            {own.map(({ first, last, count }, i) => {
+              const [a, b] = [xOf(first / SECOND), xOf(last / SECOND)];
+              const isCrowded = i > 0 && a - xOf(own[i - 1]!.last / SECOND) < 30;
+              const hue = last / SECOND < start && !isFixed ? "gray" : hueOf(client);
+              const text =
+                limit > FEW || count > 1 ? String(count) : `${Math.floor(first / SECOND)} s`;
+              return (
+                <g key={first}>
+                  <rect
+                    x={a}
+                    y={-12}
+                    width={Math.max(4, b - a - 1)}
+                    height={24}
+                    rx={2}
+                    style={{ fill: color(hue) }}
+                  />
+                  {b - a > 24 ? (
+                    <Text x={(a + b) / 2} text={text} fill={SURFACE} size={13} />
+                  ) : (
+                    <Text
+                      x={isCrowded ? b + 7 : a - 3}
+                      anchor={isCrowded ? "start" : "end"}
+                      text={text}
+                      size={13}
+                    />
+                  )}
+                </g>
+              );
+            })}
+            <Chip
+              x={width - 4}
+              anchor="end"
+              text={isHidden ? "?" : deciding ? `${used} used` : `${used}/${limit}`}
+              hue={used >= limit && !deciding ? "warning" : "gray"}
+              size={width > 500 ? 16 : 13}
+            />
+          </At>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,221 @@
+/** The theater: callers on the street, the gateway in its wall, and the services' booths in the lobby. */
+import type { Theater } from "../../../protocols/api-gateway/theater.ts";
+import { along, At, Chip, EDGE, Emblem, Envelope, hueOf, Link, Machine } from "../kit/index.ts";
+import { Panel, SCENERY, useSurroundings } from "../kit/index.ts";
+import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
+import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
+import { Desk } from "./parts/Desk.tsx";
+
+const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
+const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 84, desk: 104 };
+const MOST_REJECTED = 21;
+
+/** Draws the night outside, the lit lobby, and the wall with its marquee lights between them. */
+function Building({
+  width,
+  height,
+  wall,
+  half,
+}: Record<"width" | "height" | "wall" | "half", number>) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect width={wall} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <rect
+        x={wall}
+        y={0.3 * height}
+        width={width - wall}
+        height={0.4 * height}
+        opacity={0.35}
+        style={{ fill: SCENERY.velvet }}
+      />
+      <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
+      {[7 - half, half - 7].map((dx) => (
+        <path
+          key={dx}
+          d={`M${wall + dx} 9 V${height - 6}`}
+          strokeWidth={7}
+          strokeDasharray="0 15"
+          strokeLinecap="round"
+          style={{ stroke: SCENERY.sun }}
+        />
+      ))}
+      <path
+        d={`M${wall - half} 0 v${height} m${2 * half} 0 V0`}
+        strokeWidth={2}
+        style={{ stroke: EDGE }}
+      />
+    </>
+  );
+}
+
+interface PathProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly messages: readonly Traveler[];
+  readonly hasLabel: boolean;
+}
+
+/** Draws a link. The bot's messages are too many to label, so they're a stream of envelopes. */
+function Path({ messages, ...link }: PathProps) {
+  const { a, b, from, to } = link;
+  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
+  const isBots = (one: Traveler): boolean => a === "bot" || one.value === "bot";
+  const flying = own.filter(({ fate }) => fate === "flying");
+  const isCrowded = own.some(isBots) || flying.length > 1;
+  return (
+    <>
+      <Link {...link} messages={isCrowded ? [] : own} />
+      {isCrowded &&
+        flying.slice(-50).map(({ id, from: sender, progress, label, value }) => {
+          const [x, y] = along(from, to, sender === a ? progress : 1 - progress);
+          const hue = /^[45]/.test(label) ? "bad" : value ? hueOf(value) : "good";
+          const scatter = flying.length > 4 ? ((id * 7) % 13) + 3 : 0;
+          return (
+            <Envelope
+              key={id}
+              x={x}
+              y={y + (sender === a ? -scatter : scatter)}
+              hue={hue}
+              size={flying.length > 4 ? 14 : 24}
+            />
+          );
+        })}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Theater>) {
+  const { facts, width, messages } = props;
+  const { isForChild } = useSurroundings();
+  const box = width > 500 ? WIDE : NARROW;
+  const hasDesk = props.height > 300;
+  const height = hasDesk ? props.height - box.desk - 8 : props.height;
+  const callers = "eve" in facts.visits ? ["alice", "eve", "bot"] : ["alice", "bot"];
+  const booths = hasDesk ? facts.booths : facts.booths.slice(1, 2);
+  const rowOf = (i: number, count: number): number => (height * (i + 0.5)) / count;
+  const gateHeight = Math.min(1.35 * box.gate, height / facts.gates.length - 22);
+  const counter = width - box.booth - 8;
+  const person = Math.min(box.person * 1.3, height / callers.length - 40);
+  const boothHeight = Math.min(0.85 * box.booth, height / booths.length - 12);
+  // After a rejection, or behind a queue, an old message in the lobby would look like the answer.
+  const isCalm =
+    facts.gates.every(({ isShut }) => !isShut) && booths.every(({ waiting }) => waiting < 2);
+  const inside = isCalm ? messages : messages.filter(({ fate }) => fate === "flying");
+  const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
+  return (
+    <>
+      <Building width={width} height={height} wall={box.wall} half={0.36 * box.gate} />
+      {facts.gates.map(({ id: gate }, g) => {
+        const y = rowOf(g, facts.gates.length);
+        const shared = { messages, hasLabel: !isForChild && box === WIDE };
+        return (
+          <g key={gate}>
+            {callers.map((id, i) => (
+              <Path
+                key={id}
+                a={id}
+                b={gate}
+                from={[box.caller + 0.62 * person, rowOf(i, callers.length) - 8]}
+                to={[box.wall - box.gate / 2, y + 14 * (i - (callers.length - 1) / 2)]}
+                {...shared}
+              />
+            ))}
+            {booths.map(({ id }, i) => (
+              <Path
+                key={id}
+                a={gate}
+                b={id}
+                from={[box.wall + box.gate / 2, y]}
+                to={[counter, rowOf(i, booths.length)]}
+                {...shared}
+                messages={inside}
+              />
+            ))}
+          </g>
+        );
+      })}
+      {facts.throttled > 1 && (
+        <At x={box.wall - box.gate / 2 - 4} y={height - 12}>
+          {Array.from({ length: box === WIDE ? heap : Math.min(heap, 6) }, (_, i) => (
+            <At
+              key={i}
+              x={-12 - 15 * (i % (box === WIDE ? 7 : 3))}
+              y={-20 - 9 * Math.floor(i / (box === WIDE ? 7 : 3))}
+              rotate={((i * 53) % 70) - 35}
+            >
+              <Envelope hue="bad" size={18} />
+            </At>
+          ))}
+          <Chip
+            x={box === WIDE || facts.gates.length > 1 ? 0 : 20}
+            anchor="end"
+            text={`${facts.throttled} ${isForChild ? "stopped" : "rejected"}`}
+            hue="bad"
+            size={13}
+          />
+        </At>
+      )}
+      {callers.map((id, i) => (
+        <At key={id} x={box.caller} y={rowOf(i, callers.length) - 4}>
+          <Caller id={id} facts={facts} size={person} />
+        </At>
+      ))}
+      {facts.gates.map((gate, g) => (
+        <At key={gate.id} x={box.wall} y={rowOf(g, facts.gates.length) - 4}>
+          <Entrance
+            isHidden={props.deciding !== null && props.deciding !== gate.id}
+            gate={gate}
+            width={box.gate}
+            height={gateHeight}
+          />
+        </At>
+      ))}
+      {booths.map((booth, i) => (
+        <At key={booth.id} x={counter} y={rowOf(i, booths.length)}>
+          <At x={-4}>
+            <Queue booth={booth} length={box.queue} />
+          </At>
+          <Machine
+            id={booth.id}
+            x={box.booth / 2}
+            width={box.booth}
+            height={boothHeight}
+            hue={booth.waiting > 100 ? "bad" : "blue"}
+          >
+            <Emblem
+              name={
+                booth.waiting > 100
+                  ? "fire"
+                  : booth.id === "tickets"
+                    ? "admission-tickets"
+                    : "clapper-board"
+              }
+              size={0.8 * (boothHeight - 26)}
+            />
+          </Machine>
+        </At>
+      ))}
+      {hasDesk && (
+        <At y={height + 7}>
+          <Panel x={1} y={0} width={width - 2} height={box.desk} />
+          <Desk {...props} height={box.desk} />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { gates, throttled, booths } }) =>
+    `Let in: ${gates.map(({ forwarded }) => forwarded).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
+  Picture,
+} satisfies Drawing<Theater>;
