@@ -15,14 +15,7 @@ import {
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
-import {
-  comparison,
-  rent,
-  sent,
-  support,
-  takeovers,
-  track,
-} from "../../protocols/leader-election/close-ups.ts";
+import { towers, track } from "../../protocols/leader-election/pictures.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
@@ -67,19 +60,11 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
     childNames: {
       ...(count === 6 && ANIMALS),
       $900: "Ball",
-      "$1,800": "2 balls",
-      "$5,400": "6 balls",
-      unpaid: "No ball",
-      "Maya’s rent": "The team has",
-      "$50 fee if late": "no game yet",
-      "paid once": "just right",
-      "paid twice": "too many",
-      "paid 6 times": "too many",
-      "Whose ID is higher?": "Who is taller?",
-      Message: "Card",
-      Receiver: "Goes to",
+      "How far does each ID get?": "How far does each card get?",
+      "gave up": "waiting",
+      down: "asleep",
+      OK: "I’m up!",
       forwarded: "passed on",
-      discarded: "tossed",
       candidate: "trying",
       leader: "captain",
       "If the rent were due now": "Who brings the ball?",
@@ -113,7 +98,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, sent, takeovers, leaders, rent, comparison, support, track],
+  metrics: [cost, leaders, ...towers, track],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

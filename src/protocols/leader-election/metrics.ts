@@ -205,7 +205,7 @@ export const cost = counting({
 });
 
 /** Returns the running nodes that act as the leader. */
-export const leadersIn = ({ nodes }: World): NodeId[] =>
+const leadersIn = ({ nodes }: World): NodeId[] =>
   nodes
     .filter(({ status, stateName }) => status !== "crashed" && stateName === "leader")
     .map(({ spec }) => spec.id);

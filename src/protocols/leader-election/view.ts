@@ -15,8 +15,8 @@ import { logEvents, RENT } from "./text.ts";
 /** Swaps two colors, because n5 and n6, the usual rivals, would both be green. */
 const SWAPPED: Readonly<Record<string, string>> = { n2: "5", n5: "2" };
 
-/** Returns the value that gives a candidate the same color in messages, nodes, and close-ups. */
-export const inkOf = (id: NodeId): string => SWAPPED[id] ?? String(rankOf(id));
+/** Returns the value that gives a candidate the same color in messages and nodes. */
+const inkOf = (id: NodeId): string => SWAPPED[id] ?? String(rankOf(id));
 
 const candidate: StateStyle = {
   role: "candidate",

@@ -1,0 +1,28 @@
+/** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Towers, Track } from "../../protocols/leader-election/pictures.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = <Facts>(run: string, seconds: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test("the bully’s worst case adds up to 29 messages", () => {
+  expect(factsAt<Towers>("2-the-weakest", 2.9, "sent")).toMatchObject({
+    messages: 29,
+    replies: 10,
+    carried: { n1: 5, n2: 4, n3: 3, n4: 2, n5: 1 },
+  });
+});
+
+test("descending IDs travel one to six hops, and only the highest comes back", () => {
+  expect(factsAt<Track>("5-worst-order", 2, "track")).toMatchObject({
+    messages: 21,
+    trips: { n1: { hops: 1 }, n5: { hops: 5, fate: "discarded" }, n6: { hops: 6, fate: "back" } },
+  });
+});
+
+test("a crashed node ends the highest ID’s trip", () => {
+  expect(factsAt<Track>("7-a-gap", 1.6, "track").trips["n6"]).toEqual({ hops: 1, fate: "lost" });
+});

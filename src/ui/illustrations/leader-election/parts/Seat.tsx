@@ -1,0 +1,69 @@
+import type { Member } from "../../../../protocols/leader-election/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  Emblem,
+  Mark,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { hueOfRank, mascotOf } from "./members.ts";
+
+interface SeatProps {
+  readonly member: Member;
+  readonly radius: number;
+  /** Hides the node from the learner, who plays another one. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a node of the ring at the origin. A large one has its mascot, and a tiny one is only a dot. */
+export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProps) {
+  const { you, isForChild } = useSurroundings();
+  const isDown = state === "down";
+  const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
+  const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;
+  const hasTag = radius > 20;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-radius - 5}
+      y={-radius - 5}
+      width={2 * radius + 10}
+      height={2 * radius + 20}
+    >
+      <circle
+        r={radius}
+        strokeWidth={Math.min(3, radius / 4)}
+        style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+      />
+      {mascot && (
+        <At y={hasTag ? -4 : 0} opacity={isDown || isHidden ? 0.35 : 1}>
+          <Emblem name={mascot} size={1.4 * radius} />
+        </At>
+      )}
+      {hasTag && (
+        <Chip
+          y={radius - 2}
+          text={you === id ? `You: ${id}` : id}
+          hue={you === id ? "blue" : hue}
+          look={you === id ? "solid" : "soft"}
+          size={radius > 30 ? 17 : 13}
+        />
+      )}
+      {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
+      {state === "leader" && !isHidden && (
+        <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />
+      )}
+      {isDown &&
+        (isForChild ? (
+          <Emblem name="zzz" x={0.8 * radius} y={-0.8 * radius} size={radius} />
+        ) : (
+          <Mark kind="cross" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
+        ))}
+    </Clickable>
+  );
+}

@@ -1,0 +1,92 @@
+import type { Member } from "../../../../protocols/leader-election/pictures.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { hueOfRank } from "./members.ts";
+
+interface StakesProps {
+  readonly leaders: readonly Member[];
+  readonly rent: number;
+  /** Draws only the verdict, for a small picture. */
+  readonly isBrief?: boolean;
+  /** Puts the verdict next to the roof, instead of under the house. */
+  readonly isHigh?: boolean;
+}
+
+const [BILL_WIDTH, BILL_HEIGHT] = [58, 26];
+
+/** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
+export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
+  const { isForChild } = useSurroundings();
+  const count = leaders.length;
+  const verdict = isForChild
+    ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
+    : (["Rent unpaid", `Maya pays $${rent}`][count] ??
+      `Maya pays $${(rent * count).toLocaleString("en-US")}!`);
+  const hue = count === 0 ? "warning" : count === 1 ? "good" : "bad";
+  const mood = count === 0 ? "worried" : count === 1 ? "happy" : "sad";
+  if (isBrief)
+    return (
+      <>
+        {!isForChild && <Person id="Maya" x={20} y={22} size={40} mood={mood} />}
+        <Chip x={isForChild ? 4 : 40} y={22} anchor="start" text={verdict} hue={hue} size={13} />
+      </>
+    );
+  return (
+    <>
+      {isForChild ? (
+        <path
+          d="M6 112 V44 H100 V112 M6 66 H100 M6 89 H100 M30 44 V112 M53 44 V112 M76 44 V112"
+          strokeWidth={2}
+          style={{ fill: "none", stroke: EDGE }}
+        />
+      ) : (
+        <>
+          <g strokeWidth={2} style={{ stroke: EDGE }}>
+            <rect x={10} y={38} width={88} height={76} style={{ fill: SCENERY.paper }} />
+            <path d="M0 40 L54 4 L108 40 Z" style={{ fill: SCENERY.velvet }} />
+          </g>
+          <Person id="Maya" x={54} y={79} size={68} mood={mood} />
+        </>
+      )}
+      {leaders.slice(0, isHigh ? 3 : 6).map(({ id, rank }, i) => (
+        <At key={id} x={146} y={(count > 3 ? 108 : 96) - i * (count > 3 ? 18 : 30)}>
+          {isForChild ? (
+            <Emblem name="soccer-ball" size={34} />
+          ) : (
+            <>
+              <rect
+                x={-BILL_WIDTH / 2}
+                y={-BILL_HEIGHT / 2}
+                width={BILL_WIDTH}
+                height={count > 3 ? 18 : BILL_HEIGHT}
+                rx={3}
+                strokeWidth={2}
+                style={{ fill: tint("green", 0.3), stroke: color(hueOfRank(rank)) }}
+              />
+              <Text y={count > 3 ? -4 : 0} text={`$${rent}`} size={count > 3 ? 13 : 16} />
+            </>
+          )}
+        </At>
+      ))}
+      <Chip
+        x={isHigh ? 116 : 90}
+        y={isHigh ? 20 : 134}
+        anchor={isHigh ? "start" : "middle"}
+        text={verdict}
+        hue={hue}
+        look={count > 1 ? "solid" : "soft"}
+        size={17}
+      />
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+/** How a node looks, and what it says about itself, in both pictures. */
+import type { Member } from "../../../../protocols/leader-election/pictures.ts";
+import { hueOf, type Hue } from "../../kit/index.ts";
+
+const MASCOTS = ["ant", "frog", "cat", "pig", "cow", "camel"];
+const HUES: readonly Hue[] = ["brown", "green", "cyan", "purple", "blue", "orange"];
+
+export const mascotOf = (rank: number): string | undefined => MASCOTS[rank - 1];
+
+export const hueOfRank = (rank: number): Hue => HUES[rank - 1] ?? hueOf(rank - 1);
+
+/** Returns the number in a node's ID, or in a message's label. */
+export const rankIn = (text: string): number => Number(/\d+/.exec(text)?.[0] ?? 0);
+
+const WITHOUT_LEADER: Readonly<Record<string, string>> = {
+  candidate: "candidate",
+  silenced: "gave up",
+  relaying: "forwarded",
+  down: "down",
+};
+
+export function statusOf({ state, leader }: Member): string {
+  if (state === "leader") return "leader";
+  return leader === null ? (WITHOUT_LEADER[state] ?? "") : `${leader} leads`;
+}
+
+export const leadersOf = (members: readonly Member[]): Member[] =>
+  members.filter(({ state }) => state === "leader");
+
+export const describeMembers = (members: readonly Member[]): string =>
+  members.map((member) => `${member.id}: ${statusOf(member) || "idle"}.`).join(" ");

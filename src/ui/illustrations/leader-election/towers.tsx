@@ -1,0 +1,104 @@
+/** The bully algorithm: servers lined up by rank, with the network under the floor and the stakes above. */
+import type { Towers } from "../../../protocols/leader-election/pictures.ts";
+import {
+  At,
+  color,
+  EDGE,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Cables } from "./parts/Cables.tsx";
+import { describeMembers, leadersOf } from "./parts/members.ts";
+import { Stakes } from "./parts/Stakes.tsx";
+import { Cost, Votes } from "./parts/Tallies.tsx";
+import { Tower } from "./parts/Tower.tsx";
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Towers>) {
+  const { isCut, you, isForChild } = useSurroundings();
+  const { members, focus, rent } = facts;
+  const isWide = width > 500;
+  const floor = isWide ? 292 : 214;
+  const [base, shelf] = isWide ? [54, 26] : [50, 17];
+  const pitch = width / members.length;
+  const xOf = (index: number) => (index + 0.5) * pitch;
+  const ids = members.map(({ id }) => id);
+  /** The number of towers on the left of a partition, or -1 if there is none. */
+  const split = ids.findIndex(
+    (_, i) => i > 0 && ids.slice(0, i).every((a) => ids.slice(i).every((b) => isCut(a, b))),
+  );
+  const seen = messages.filter(
+    ({ from, to }) => you === null || to === you || (from === you && deciding === null),
+  );
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.wall }}
+      />
+      <rect
+        y={floor}
+        width={width}
+        height={7}
+        style={{ fill: isForChild ? SCENERY.hill : SCENERY.metal }}
+      />
+      {split > 0 && (
+        <At x={split * pitch}>
+          {Array.from({ length: 12 }, (_, i) => {
+            const brick = (height - floor + 2 * base) / 12;
+            return (
+              <rect
+                key={i}
+                x={isWide ? -9 : -2}
+                y={height - (i + 1) * brick}
+                width={isWide ? 18 : 4}
+                height={brick}
+                strokeWidth={1.2}
+                style={{ fill: color("bad"), stroke: EDGE }}
+              />
+            );
+          })}
+        </At>
+      )}
+      <Cables
+        split={split}
+        ids={ids}
+        messages={seen}
+        xOf={xOf}
+        floor={floor + 7}
+        depth={height - floor - 28}
+        size={isWide ? 15 : 13}
+      />
+      {members.map((member, i) => (
+        <At key={member.id} x={xOf(i)} y={floor}>
+          <Tower
+            member={member}
+            width={isWide ? 92 : 55}
+            height={base + member.rank * shelf}
+            time={time}
+            isHidden={deciding !== null && deciding !== member.id}
+          />
+        </At>
+      ))}
+      <At x={isWide ? 16 : 8} y={isWide ? 8 : 4}>
+        {focus === "rent" && deciding === null && (
+          <Stakes leaders={leadersOf(members)} rent={rent} isBrief={!isWide} isHigh />
+        )}
+        {focus === "cost" && <Cost facts={facts} isWide={isWide} />}
+        {focus === "votes" && <Votes facts={facts} isWide={isWide} />}
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    describeMembers(facts.members.filter(({ id }) => deciding === null || id === deciding)),
+  Picture,
+} satisfies Drawing<Towers>;

@@ -1,0 +1,178 @@
+/** The ring algorithm as a running track. Each ID has its own lane, and leaves a trail as far as it got. */
+import type { Track } from "../../../protocols/leader-election/pictures.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.ts";
+import { Seat } from "./parts/Seat.tsx";
+import { Stakes } from "./parts/Stakes.tsx";
+
+/** The ring's center and radii, its seats' radius, and the width of all its lanes together. */
+const PLANS = {
+  large: { cx: 456, cy: 232, rx: 216, ry: 172, seat: 34, lanes: 72 },
+  phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, lanes: 48 },
+  short: { cx: 456, cy: 101, rx: 236, ry: 70, seat: 15, lanes: 46 },
+  tiny: { cx: 180, cy: 100, rx: 160, ry: 54, seat: 12, lanes: 36 },
+};
+/** Larger rings have dots for seats, and no labels. */
+const FEW_SEATS = 12;
+
+/** Says how the latest ID to arrive compares with its receiver's. */
+function verdictOf(
+  [candidate, receiver]: NonNullable<Track["compared"]>,
+  isForChild: boolean,
+): string {
+  const order = Math.sign(rankIn(candidate) - rankIn(receiver)) + 1;
+  return isForChild
+    ? ["Toss it!", "It’s back!", "Pass it on!"][order]!
+    : `${candidate} ${"<=>"[order]} ${receiver}\n${["discard", "lead!", "forward"][order]}`;
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
+  const { isForChild } = useSurroundings();
+  const { members, trips, compared, rent } = facts;
+  const [isWide, isTall] = [width > 500, height > 250];
+  const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];
+  const { cx, cy, rx, ry } = plan;
+  const count = members.length;
+  const isCrowd = count > FEW_SEATS;
+  const seat = isCrowd ? plan.seat / 7 : plan.seat;
+  const lanes = isCrowd ? 0.7 * ry : plan.lanes;
+  const lane = lanes / count;
+  /** Returns the point that is `position` seats clockwise from the first one, and `inset` inside the ring. */
+  const placeOf = (position: number, inset = 0): Point => {
+    const angle = (2 * Math.PI * (position + 0.5)) / count;
+    return [cx + (rx - inset) * Math.sin(angle), cy - (ry - inset) * Math.cos(angle)];
+  };
+  const indexOf = (id: string) => members.findIndex((member) => member.id === id);
+  const flying = messages.filter(
+    ({ fate, to }) => fate === "flying" && (deciding === null || to === deciding),
+  );
+  const isAlone = Object.values(trips).filter(({ fate }) => fate === "traveling").length <= 1;
+  const font = isWide && isTall ? 19 : 13;
+  const noun = facts.messages === 1 ? "message" : "messages";
+  const total = `${facts.messages} ${isForChild ? "passed" : isWide && isTall ? `Election\n${noun}` : noun}`;
+  const isBroken = Object.values(trips).some(({ fate }) => fate === "lost");
+  const hasVerdict = compared && !isBroken && isAlone && isTall && !isCrowd && deciding === null;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <ellipse
+        cx={cx}
+        cy={cy}
+        rx={rx}
+        ry={ry}
+        strokeWidth={seat}
+        style={{ fill: SURFACE, stroke: SCENERY.sand }}
+      />
+      {!isCrowd &&
+        members.map(({ id }, i) => (
+          <Arrow key={id} from={placeOf(i + 0.4)} to={placeOf(i + 0.6)} width={seat / 11} />
+        ))}
+      {members.map(({ id, rank }, i) => {
+        const trip = trips[id];
+        if (!trip || (deciding !== null && id !== deciding)) return null;
+        const flight = messages.find(
+          ({ fate, label }) => fate === "flying" && label === `election ${id}`,
+        );
+        const reach = deciding === null ? trip.hops - (flight ? 1 - flight.progress : 0) : 1;
+        const inset = 1.25 * seat + (count - rank + 0.5) * lane - (isTall ? 0 : 4);
+        const steps = Math.ceil((72 * reach) / count) + 1;
+        const points = Array.from({ length: steps + 1 }, (_, step) =>
+          placeOf(i + (reach * step) / steps, inset),
+        );
+        const [[startX, startY], [x, y]] = [points[0]!, points.at(-1)!];
+        const paint = color(hueOfRank(rank));
+        return (
+          <g key={id}>
+            <polyline
+              points={points.join(" ")}
+              strokeWidth={Math.max(1.4, 0.6 * lane)}
+              style={{ fill: "none", stroke: paint }}
+            />
+            <circle
+              cx={startX}
+              cy={startY}
+              r={0.55 * lane}
+              style={{ fill: SURFACE, stroke: paint }}
+              strokeWidth={lane / 4}
+            />
+            {isTall && !isCrowd && deciding === null && trip.fate === "discarded" && (
+              <Emblem name="wastebasket" x={x} y={y} size={0.7 * seat} />
+            )}
+            {trip.fate === "lost" && <Mark kind="cross" x={x} y={y} size={0.7 * seat} />}
+          </g>
+        );
+      })}
+      {members.map((member, i) => {
+        const [x, y] = placeOf(i);
+        return (
+          <At key={member.id} x={x} y={y}>
+            <Seat
+              member={member}
+              radius={seat}
+              isHidden={deciding !== null && deciding !== member.id}
+            />
+          </At>
+        );
+      })}
+      {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {
+        const [x, y] = placeOf(indexOf(from) + 0.42 + 0.16 * progress);
+        const isElection = label.startsWith("election");
+        return (
+          <At key={id} x={x} y={y}>
+            <Chip
+              text={isElection ? label.slice("election ".length) : label.replace(" ", "\n")}
+              hue={hueOfRank(rankIn(label))}
+              look="solid"
+              size={isElection ? font + 3 : 13}
+            />
+          </At>
+        );
+      })}
+      {hasVerdict && (
+        <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
+      )}
+      {deciding === null && (
+        <>
+          <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 110 : 4) : -4}>
+            <Stakes leaders={leadersOf(members)} rent={rent} isBrief={!isWide} />
+          </At>
+          <Text
+            x={isWide ? 102 : width - 8}
+            y={isWide ? (isTall ? 310 : 174) : 18}
+            anchor={isWide ? "middle" : "end"}
+            text={total}
+            size={isWide ? font + 3 : 13}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.members.length > FEW_SEATS
+      ? `${facts.members.length} nodes have sent ${facts.messages} messages.`
+      : describeMembers(facts.members.filter(({ id }) => deciding === null || id === deciding)),
+  Picture,
+} satisfies Drawing<Track>;
