@@ -216,7 +216,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {!hasIsland &&
         flying.map(({ id, from, to, label, progress }) => {
           const card = to.startsWith("n") ? cardOf(label, from) : undefined;
-          if (!card) return null;
+          // A narrow sea has room for only the newest postcard in each direction.
+          const newest = flying.findLast((one) => one.from === from && one.to === to);
+          if (!card || (!isWide && newest?.id !== id)) return null;
           const side = from === "n1" ? 0 : 1;
           const start = wall + 36 * props;
           const [x] = mirror(side, [start + (width - 2 * start) * progress, 0]);
