@@ -40,7 +40,7 @@ export const scenario = lesson({
     sent: "made",
     idle: "resting",
     "Offers by": "Turns from",
-    "Players’": "Kids’",
+    Players: "Kids",
   },
   board: { figure: "chunks", side: "below" },
   parameters,
