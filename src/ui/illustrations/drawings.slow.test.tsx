@@ -29,6 +29,7 @@ const surroundingsFor = (isForChild: boolean): Surroundings => ({
   faceOf: () => (isForChild ? "owl" : undefined),
   nodeOf: () => undefined,
   isCut: () => isForChild,
+  isIntroduced: () => isForChild,
   actionOn: () => null,
   emblemUrl(name) {
     expect(existsSync(`public/emblems/${name}.svg`), `the emblem “${name}”`).toBe(true);

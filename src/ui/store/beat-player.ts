@@ -28,8 +28,10 @@ export class BeatPlayer {
     playbackControls.pause();
     if (live.getState().time !== run.segment.opens) await playbackControls.seek(run.segment.opens);
     if (!isCurrent()) return;
+    // An illustration has the cast in it, but a chart or a close-up doesn't.
+    const hasCast = live.getState().figures[scene.shows ?? ""]?.type === "illustration";
     this.#show(
-      { ...scene, parts: [], figures: [], shows: null, flags: [] },
+      { ...scene, parts: [], figures: [], shows: hasCast ? scene.shows : null, flags: [] },
       0,
       run,
       run.segment.opens,

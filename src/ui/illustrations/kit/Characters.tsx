@@ -8,6 +8,7 @@ import { At, type Place } from "./At.tsx";
 import { Clickable } from "./Clickable.tsx";
 import { color, EDGE, SHADOW, SURFACE, tint, type Hue } from "./colors.ts";
 import { useSurroundings } from "./drawing.ts";
+import styles from "./kit.module.css";
 import { Crown, Mark } from "./Props.tsx";
 import { sketch } from "./svg-pen.ts";
 import { Bubble, Chip, Text, type BubbleProps } from "./Text.tsx";
@@ -43,9 +44,11 @@ function useCharacter({ id = "", look = 0, mood }: PersonProps) {
 export function Person(props: PersonProps) {
   const { x = 0, y = 0, size = 60, shirt } = props;
   const { look, mood, animal } = useCharacter(props);
+  const isIntroduced = useSurroundings().isIntroduced(props.id ?? "");
   if (animal) return <Head {...props} size={0.7 * size} />;
   return (
     <At x={x} y={y} scale={size / 80}>
+      {isIntroduced && <circle r={42} className={styles.spotlight} />}
       {sketch((pen) => drawUser(pen, look, mood, false, shirt && color(shirt)))}
     </At>
   );

@@ -13,9 +13,10 @@ interface ClickableProps {
   readonly children?: ReactNode;
 }
 
-/** Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. */
+/** Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. The area also glows while the opening card points out its node. */
 export function Clickable({ subject, children, ...area }: ClickableProps) {
-  const action = useSurroundings().actionOn(subject);
+  const { actionOn, isIntroduced } = useSurroundings();
+  const action = actionOn(subject);
   const act = ({ currentTarget }: MouseEvent<Element> | KeyboardEvent<Element>): void => {
     const { left, top, width, height } = currentTarget.getBoundingClientRect();
     action!.run({ x: left + width / 2, y: top + height / 2 });
@@ -39,6 +40,9 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
   };
   return (
     <g data-subject={Object.values(subject).join(" ")} {...button}>
+      {subject.type === "node" && isIntroduced(subject.id) && (
+        <rect {...area} rx={14} className={styles.spotlight} />
+      )}
       {action && (
         <rect {...area} rx={10} className={styles.target}>
           <title>{action.label}</title>

@@ -56,6 +56,8 @@ export interface Surroundings {
   faceOf(this: void, id: string): Face | undefined;
   /** Returns what the canvas shows of a node, such as its `status` and its `view`. */
   nodeOf(this: void, id: string): NodeFrame | undefined;
+  /** Returns whether the lesson's opening card is pointing out this node. */
+  isIntroduced(this: void, id: string): boolean;
   emblemUrl(this: void, name: string): string;
   /** Whether the picture is part of the child's story. */
   readonly isForChild: boolean;

@@ -80,6 +80,7 @@ export function usePageSurroundings(run: Run): [Surroundings, deciding: string |
     nodeOf: (id) => nodes.get(id),
     emblemUrl: (name) =>
       siteUrl(`emblems/${(isForChild && manifest?.childNames?.[`emblem ${name}`]) || name}.svg`),
+    isIntroduced: (id) => staged?.light?.introduces === true && staged.light.nodes.includes(id),
     isForChild,
     you,
     isCut: (from, to) => isCut(run, from, to),
