@@ -13,18 +13,11 @@ import {
 } from "#sdk";
 import { bankNode } from "../../protocols/exactly-once/bank.ts";
 import { payerNode, type PayerConfig } from "../../protocols/exactly-once/client.ts";
-import {
-  audit,
-  dilemma,
-  diskWrites,
-  duplicateCheck,
-  shelves,
-} from "../../protocols/exactly-once/close-ups.ts";
 import * as invariants from "../../protocols/exactly-once/invariants.ts";
 import { transferTally } from "../../protocols/exactly-once/metrics.ts";
 import { progress } from "../../protocols/exactly-once/progress.ts";
 import type { BankConfig, BankDisk } from "../../protocols/exactly-once/state.ts";
-import { tries } from "../../protocols/exactly-once/tries.ts";
+import { dilemma, street } from "../../protocols/exactly-once/street.ts";
 import { bankRenderer, payerRenderer } from "../../protocols/exactly-once/view.ts";
 import { BANK } from "../../protocols/exactly-once/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -97,15 +90,15 @@ export const scenario = lesson({
   monitors: [invariants.moneyConserved, invariants.atMostOnce, invariants.atLeastOnce, progress],
   metrics: [
     transferTally,
-    duplicateCheck,
-    diskWrites,
     latencies("latency", [
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
     dilemma,
-    shelves,
-    tries,
-    audit,
+    street("everyone", ACCOUNTS),
+    street("both-pay", ["alice", "bob"]),
+    street("alice-pays", ["alice"]),
+    street("bob-pays", ["bob"]),
+    street("writes", ["bob"], { showsWrites: true }),
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],
@@ -131,14 +124,8 @@ export const scenario = lesson({
     "= 1": "retry",
     ID: "Note",
     "Did the payment go through?": "Did the coins move?",
-    Truth: "Really",
-    silence: "nothing",
-    overpaid: "too much",
-    "emblem floppy-disk": "ledger",
-    "emblem collision": "zzz",
-    "No ID": "No number",
-    "this request": "this note",
-    "the disk": "the book",
+    "All in one write": "One stamp",
+    "Three writes": "One at a time",
     Guarantee: "Note rule",
     "Effectively once": "Numbered notes",
     "At least once": "Keep trying",

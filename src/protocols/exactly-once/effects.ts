@@ -30,8 +30,6 @@ export interface TransferEffects {
   readonly notified: EventId;
   /** Whether the client gave up. */
   readonly abandoned: boolean;
-  /** Set if the bank's “Done” reached the client after it gave up. */
-  readonly isDoneLate?: true;
 }
 
 /** The latest transfers of each client, the oldest first. */
@@ -66,12 +64,6 @@ export const afterStep = defineChecks<
     }),
   return: (effects, { node, id, data: { op, outcome } }) =>
     changed(effects, node, op, () => ({ outcome, notified: id })),
-  deliver: {
-    Done: (effects, { op }, { node }) =>
-      effects.get(node)?.findLast((transfer) => transfer.op === op)?.outcome === "unknown"
-        ? changed(effects, node, op, () => ({ isDoneLate: true }))
-        : effects,
-  },
   log: {
     "gave-up": (effects, { op }, { node }) =>
       changed(effects, node, op, () => ({ abandoned: true })),

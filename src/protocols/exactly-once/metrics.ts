@@ -1,6 +1,5 @@
 /** Counts the transfers that succeeded, happened twice, or never happened. */
 import { defineChecks, errorCount, metricValue, type Annotation, type EventId } from "#sdk";
-import { truthAndSilence } from "./close-ups.ts";
 import { annotations } from "./text.ts";
 import { afterStep, isOver, timesDone, type Effects, type TransferEffects } from "./effects.ts";
 import { totalOf } from "./state.ts";
@@ -92,6 +91,5 @@ export const transferTally = defineChecks().defineMetric<Tally>({
       tone: total === opening ? "plain" : "bad",
     }),
   ],
-  figure: ({ effects }, world) => truthAndSilence(effects, world),
   annotate: ({ annotation }, before) => (annotation === before.annotation ? null : annotation),
 });

@@ -1,0 +1,124 @@
+/** Follows each copy of a request to the bank, and its response back to the client. */
+import { defineChecks, type NodeId } from "#sdk";
+import type { BankMessage } from "./messages.ts";
+import type { Request } from "./state.ts";
+import type { bankLogEvents, payerLogEvents } from "./text.ts";
+
+/** One message's trip. */
+export interface Leg {
+  readonly message: number;
+  readonly fate: "flying" | "stalled" | "arrived" | "lost";
+  /** How far it got before it was lost, from 0 to 1. */
+  readonly lostAt?: number;
+}
+
+export interface Attempt extends Request {
+  readonly request: Leg;
+  /** What the bank did with this copy, or null if it hasn't handled it. */
+  readonly result: "paid" | "late" | "twice" | "seen" | "old" | "refused" | "crashed" | null;
+  readonly response: (Leg & { readonly answer: string }) | null;
+  /** Set if the bank will never respond to this copy. */
+  readonly isClosed?: true;
+  readonly isAbandoned?: true;
+  /** How often TCP has tried to get the stalled request through. */
+  readonly retransmissions: number;
+}
+
+export type Attempts = readonly Attempt[];
+type Payment = Pick<Request, "client" | "op">;
+
+const REMEMBERED = 12;
+
+const isCopy = (a: Payment, b: Payment): boolean => a.client === b.client && a.op === b.op;
+
+/** Whether this copy took coins from its client. */
+export function isCharged({ result }: Attempt): boolean {
+  return result === "paid" || result === "late" || result === "twice";
+}
+
+function withLeg(all: Attempts, message: number, change: Omit<Leg, "message">): Attempts {
+  return all.map((one) => {
+    if (one.request.message === message) return { ...one, request: { message, ...change } };
+    if (one.response?.message !== message) return one;
+    return { ...one, response: { ...one.response, ...change } };
+  });
+}
+
+/** Changes the oldest copy of a payment that is at the bank and doesn't have the given part yet. */
+function fill(
+  all: Attempts,
+  payment: Payment,
+  part: "result" | "response",
+  change: Partial<Attempt>,
+): Attempts {
+  const i = all.findIndex(
+    (one) => isCopy(one, payment) && one.request.fate === "arrived" && !one.isClosed && !one[part],
+  );
+  return i < 0 ? all : all.with(i, { ...all[i]!, ...change });
+}
+
+const respond = (
+  all: Attempts,
+  { op, type }: BankMessage,
+  { peer, message }: { readonly peer: NodeId; readonly message: number },
+): Attempts =>
+  fill(all, { client: peer, op }, "response", {
+    response: { message, fate: "flying", answer: type },
+  });
+
+/** Returns the latest attempts after a step, in the order that they were sent. */
+export const attemptsAfter = defineChecks<
+  typeof bankLogEvents & typeof payerLogEvents,
+  BankMessage
+>().defineReducer<Attempts>({
+  send: {
+    Transfer: (all, { op, id, to, amount }, { node, message }) => [
+      ...all.slice(1 - REMEMBERED),
+      {
+        client: node,
+        op,
+        id,
+        to,
+        amount,
+        request: { message, fate: "flying" },
+        result: null,
+        response: null,
+        retransmissions: 0,
+      },
+    ],
+    Done: respond,
+    Refused: respond,
+  },
+  deliver: (all, { message }) => withLeg(all, message, { fate: "arrived" }),
+  drop: (all, { message, data }) => withLeg(all, message, { fate: "lost", lostAt: data.at }),
+  stalled: (all, { message }) => withLeg(all, message, { fate: "stalled" }),
+  resent: (all, { message }) => withLeg(all, message, { fate: "flying" }),
+  retransmit: (all, { node }) =>
+    all.map((one) =>
+      one.client === node && one.request.fate === "stalled"
+        ? { ...one, retransmissions: one.retransmissions + 1 }
+        : one,
+    ),
+  crash: (all, { node }, world) =>
+    world.node(node).spec.kind === "client"
+      ? all
+      : all.map((one) =>
+          one.request.fate === "arrived" && !one.response
+            ? { ...one, isClosed: true, result: one.result ?? "crashed" }
+            : one,
+        ),
+  log: {
+    moved(all, payment) {
+      if (payment.part === "credit") return all;
+      const copies = all.filter((one) => isCopy(one, payment));
+      const first = copies.some((one) => one.isAbandoned) ? "late" : "paid";
+      return fill(all, payment, "result", { result: copies.some(isCharged) ? "twice" : first });
+    },
+    refused: (all, payment) => fill(all, payment, "result", { result: "refused" }),
+    "answered-again": (all, payment) => fill(all, payment, "result", { result: "seen" }),
+    "ignored-old": (all, payment) =>
+      fill(all, payment, "result", { result: "old", isClosed: true }),
+    "gave-up": (all, { op }, { node }) =>
+      all.map((one) => (isCopy(one, { client: node, op }) ? { ...one, isAbandoned: true } : one)),
+  },
+});

@@ -1,0 +1,187 @@
+/** Collects the facts for the pictures of the clients' phones, their attempts to pay, and the inside of the bank. */
+import {
+  defineChecks,
+  nodeSelectors,
+  type Illustration,
+  type NodeId,
+  type Outcome,
+  type World,
+} from "#sdk";
+import { attemptsAfter, isCharged, type Attempts } from "./attempts.ts";
+import type { PayerContext, Payment } from "./client.ts";
+import { accountsOf, bankIn, bankOf, openingOf } from "./selectors.ts";
+import {
+  DURABLE_DEDUPE,
+  ONE_TRANSACTION,
+  totalOf,
+  type Answered,
+  type BankDisk,
+  type Job,
+} from "./state.ts";
+
+export interface Customer {
+  readonly id: NodeId;
+  /** The latest payment, and what the app knows about it. */
+  readonly payment: Payment | null;
+  readonly screen: Outcome | "idle" | "waiting" | "off";
+  readonly tries: number;
+  /** The taps on “Pay” that the app has saved for later. */
+  readonly taps: number;
+  readonly attempts: Attempts;
+  readonly isOverpaid: boolean;
+}
+
+/** One of the changes that make up a payment. */
+export interface Change {
+  readonly text: string;
+  readonly state: "writing" | "saved" | "lost";
+}
+
+export interface Bank {
+  readonly id: NodeId;
+  readonly accounts: readonly { owner: NodeId; coins: number; opening: number }[];
+  /** The deduplication table, or null if the clients don't use IDs. */
+  readonly ids: readonly (Answered & { readonly client: NodeId })[] | null;
+  readonly keepsIdsInMemory: boolean;
+  /** The changes of the latest payment, or null if the picture isn't about them. */
+  readonly changes: readonly Change[] | null;
+  readonly isAtomic: boolean;
+  /** The coins that left one account and will never reach another. */
+  readonly missing: number;
+}
+
+export interface Street {
+  readonly customers: readonly Customer[];
+  readonly bank: Bank;
+}
+
+type Writing = { readonly job: Job; readonly phase: "writing" | "done" | "crashed" } | null;
+
+interface History {
+  readonly attempts: Attempts;
+  readonly writing: Writing;
+}
+
+const clients = nodeSelectors<PayerContext>("client");
+
+function writingAfter(old: Writing, world: World): Writing {
+  const bank = bankOf(world);
+  if (bank?.job) return bank.job === old?.job ? old : { job: bank.job, phase: "writing" };
+  return old?.phase === "writing" ? { ...old, phase: bank ? "done" : "crashed" } : old;
+}
+
+function changesOf(writing: Writing): Change[] {
+  if (writing?.job.answer !== "Done") return [];
+  const { job, phase } = writing;
+  const { client, to, amount, id } = job.request;
+  const change = (text: string, isSaved: boolean): Change => ({
+    text,
+    state: isSaved || phase === "done" ? "saved" : phase === "crashed" ? "lost" : "writing",
+  });
+  return [
+    change(`${client}\n−${amount}`, job.debited),
+    change(`${to}\n+${amount}`, job.credited),
+    ...(id === null ? [] : [change(`ID\n#${id}`, false)]),
+  ];
+}
+
+function customerOf(id: NodeId, all: Attempts, world: World): Customer {
+  const node = world.node(id);
+  const app = clients.getContext(node);
+  const attempts = all.filter(({ client }) => client === id);
+  const settled = app ? (app.last ?? "idle") : "off";
+  return {
+    id,
+    payment: app?.payment ?? null,
+    screen: app && node.calls.length > 0 ? "waiting" : settled,
+    tries: app?.attempts ?? 0,
+    taps: app?.queue.length ?? 0,
+    attempts,
+    isOverpaid: attempts.some(({ result }) => result === "twice"),
+  };
+}
+
+function bankAfter(writing: Writing, showsWrites: boolean, world: World): Bank {
+  const { rules, parameters } = world.settings;
+  const [id, live] = [bankIn(world), bankOf(world)];
+  const [accounts, opening] = [accountsOf(world), openingOf(world)];
+  const table = live?.answered ?? (world.node(id).disk as BankDisk).saved ?? {};
+  const moving = live?.job?.debited && !live.job.credited ? live.job.request.amount : 0;
+  const isAtomic = rules[ONE_TRANSACTION] !== false;
+  return {
+    id,
+    accounts: Object.entries(accounts).map(([owner, coins]) => ({
+      owner,
+      coins,
+      opening: opening[owner] ?? 0,
+    })),
+    ids:
+      parameters["mode"] === "effectively-once"
+        ? Object.entries(table).map(([client, row]) => ({ client, ...row }))
+        : null,
+    keepsIdsInMemory: rules[DURABLE_DEDUPE] === false,
+    changes: showsWrites || !isAtomic ? changesOf(writing) : null,
+    isAtomic,
+    missing: totalOf(opening) - totalOf(accounts) - moving,
+  };
+}
+
+const { defineMetric } = defineChecks();
+
+/** Creates a picture of these clients and the bank. */
+export const street = (id: string, cast: readonly NodeId[], { showsWrites = false } = {}) =>
+  defineMetric<History>({
+    id,
+    current: true,
+    start: () => ({ attempts: [], writing: null }),
+    step: ({ attempts, writing }, step, world) => ({
+      attempts: attemptsAfter(attempts, step, world),
+      writing: writingAfter(writing, world),
+    }),
+    read: () => [],
+    figure: ({ attempts, writing }, world): Illustration<Street> => ({
+      type: "illustration",
+      name: "exactly-once/street",
+      title: "Did the payment go through?",
+      facts: {
+        customers: cast.map((client) => customerOf(client, attempts, world)),
+        bank: bankAfter(writing, showsWrites, world),
+      },
+    }),
+  });
+
+/** The copies of one client's payment, and how many of them the bank paid. */
+export interface Case {
+  readonly client: NodeId;
+  readonly attempts: Attempts;
+  readonly charges: number;
+}
+
+export interface Dilemma {
+  readonly once: readonly Case[];
+  readonly retried: readonly Case[];
+}
+
+/** Compares how two clients' payments stood after their first request, and after a retry. */
+export const dilemma = defineMetric<Attempts>({
+  id: "dilemma",
+  current: true,
+  start: () => [],
+  step: attemptsAfter,
+  read: () => [],
+  figure(all): Illustration<Dilemma> {
+    const payers = [...new Set(all.map(({ client }) => client))].slice(0, 2);
+    const after = (copies: number): Case[] =>
+      payers.map((client) => {
+        const own = all.filter((one) => one.client === client);
+        const attempts = own.filter(({ op }) => op === own.at(-1)!.op).slice(0, copies);
+        return { client, attempts, charges: attempts.filter(isCharged).length };
+      });
+    return {
+      type: "illustration",
+      name: "exactly-once/dilemma",
+      title: "Neither choice is right for both",
+      facts: { once: after(1), retried: after(2) },
+    };
+  },
+});

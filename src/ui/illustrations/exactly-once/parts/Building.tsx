@@ -1,0 +1,270 @@
+/** The bank, with its front wall cut away to show the coins, the saved IDs, and the write in progress. */
+import type { Bank } from "../../../../protocols/exactly-once/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  Mark,
+  Panel,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+interface RoomProps {
+  readonly bank: Bank;
+  readonly width: number;
+  readonly height: number;
+}
+
+const COINS_PER_DISK = 10;
+const TALLEST_STACK = 16;
+
+/** Draws each balance as a stack of coins. Coins that have left are outlines, and new ones are green. */
+function Stacks({ bank, width, height }: RoomProps) {
+  const column = width / bank.accounts.length;
+  const isLarge = column > 60;
+  const floor = height - (isLarge ? 48 : 36);
+  const step = Math.min(15, (floor - 4) / TALLEST_STACK);
+  const half = 0.36 * column;
+  return (
+    <>
+      <rect y={floor} width={width} height={height - floor} rx={3} style={{ fill: SCENERY.wood }} />
+      {bank.accounts.map(({ owner, coins, opening }, i) => {
+        const disks = Math.min(TALLEST_STACK, Math.ceil(Math.max(coins, opening) / COINS_PER_DISK));
+        return (
+          <At key={owner} x={column * (i + 0.5)} y={floor}>
+            {Array.from({ length: disks }, (_, n) => {
+              const [isGone, isNew] = [n * COINS_PER_DISK >= coins, n * COINS_PER_DISK >= opening];
+              return (
+                <rect
+                  key={n}
+                  x={-half + ((n * 7) % 3) - 1}
+                  y={-step * (n + 1)}
+                  width={2 * half}
+                  height={step}
+                  rx={step / 2}
+                  strokeWidth={1.3}
+                  strokeDasharray={isGone ? "3 4" : undefined}
+                  style={{
+                    fill: isGone ? "none" : isNew ? tint("good", 0.5) : SCENERY.sun,
+                    stroke: color(isGone ? "gray" : isNew ? "good" : "brown"),
+                  }}
+                />
+              );
+            })}
+            <Text
+              y={isLarge ? 15 : 11}
+              text={String(coins)}
+              size={isLarge ? 21 : 15}
+              weight={800}
+            />
+            <Text y={isLarge ? 37 : 27} text={owner} size={isLarge ? 14 : 13} />
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the deduplication table: a bound book if it's on disk, and a loose note if it's only in memory. */
+function Ledger({ bank, width, height }: RoomProps) {
+  const { isForChild } = useSurroundings();
+  const { keepsIdsInMemory, ids } = bank;
+  const isLarge = width > 180;
+  const place = keepsIdsInMemory ? "IDs in memory" : "IDs on disk";
+  const step = isLarge ? 25 : 19;
+  return (
+    <>
+      {keepsIdsInMemory ? (
+        <path
+          d={`M2 0 H${width - 2} V${height - 14} l-14 14 H2 Z`}
+          strokeWidth={2}
+          strokeDasharray="6 4"
+          style={{ fill: tint("warning", 0.22), stroke: color("warning") }}
+        />
+      ) : (
+        <>
+          <rect width={width} height={height} rx={6} style={{ fill: color("indigo") }} />
+          <rect
+            x={9}
+            y={3}
+            width={width - 12}
+            height={height - 6}
+            rx={3}
+            style={{ fill: SCENERY.paper }}
+          />
+        </>
+      )}
+      <Text
+        x={width / 2 + 3}
+        y={14}
+        text={isForChild ? "Owl’s list" : place}
+        size={isLarge ? 14 : 13}
+        hue={keepsIdsInMemory ? "warning" : "indigo"}
+      />
+      {ids?.length === 0 && (
+        <Text x={width / 2 + 3} y={height / 2 + 9} text="empty" hue="gray" weight={500} />
+      )}
+      {ids?.slice(0, 2).map(({ client, id, answer }, i) => (
+        <Text
+          key={client}
+          x={width / 2 + 3}
+          y={14 + step * (i + (ids.length === 1 ? 1.3 : 1))}
+          text={`${client} #${id}: ${answer}`}
+          size={isLarge ? 19 : 13}
+          weight={800}
+        />
+      ))}
+    </>
+  );
+}
+
+const CHANGES = {
+  writing: { hue: "gray", mark: "waiting" },
+  saved: { hue: "good", mark: "check" },
+  lost: { hue: "bad", mark: "cross" },
+} as const;
+
+/** Draws a payment's changes, in one box if they're a transaction and otherwise in a box each. */
+function Writes({ bank: { changes, isAtomic }, width, height }: RoomProps) {
+  const column = width / 3;
+  const boxes = isAtomic ? changes?.slice(0, 1) : changes;
+  const boxWidth = isAtomic ? width : column;
+  return (
+    <>
+      <Text x={width / 2} y={9} text={isAtomic ? "All in one write" : "Three writes"} size={13} />
+      {changes?.length === 0 && (
+        <Panel x={1} y={22} width={width - 2} height={height - 24} hue="gray" isDashed />
+      )}
+      {boxes?.map(({ state }, i) => (
+        <At key={i} x={boxWidth * i}>
+          <Panel
+            x={1}
+            y={22}
+            width={boxWidth - 3}
+            height={height - 24}
+            hue={CHANGES[state].hue}
+            isDashed={state !== "saved"}
+          />
+          <Mark
+            kind={CHANGES[state].mark}
+            x={boxWidth - 7}
+            y={height - 5}
+            size={width > 180 ? 20 : 14}
+          />
+        </At>
+      ))}
+      {changes?.map(({ text, state }, i) => (
+        <Text
+          key={i}
+          x={column * (i + 0.5)}
+          y={height / 2 + 10}
+          text={text}
+          size={width > 180 ? 16 : 13}
+          isStruck={state === "lost"}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Draws the bank from its top left corner. If it's `isShut`, the learner plays a client and can't look inside. */
+export function Building({
+  bank,
+  width,
+  height,
+  isShut,
+}: RoomProps & { readonly isShut: boolean }) {
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const status = nodeOf(bank.id)?.status ?? "up";
+  const [isTall, isLarge] = [height > 250, width > 200];
+  const roof = isTall ? (isLarge ? 70 : 48) : 34;
+  const wall = isLarge ? 22 : 5;
+  const inside = { bank, width: width - 2 * wall };
+  const ledger = bank.ids && isTall ? (isLarge ? 82 : 66) : 0;
+  const writes = bank.changes && isTall ? (isLarge ? 76 : 62) : 0;
+  const stacks = height - roof - 18 - (ledger && ledger + 6) - writes;
+  const note = { up: null, paused: "paused", crashed: isForChild ? "asleep" : "crashed" }[status];
+  const columns = isShut ? [0, 0.25, 0.5, 0.75, 1] : isLarge ? [0, 1] : [];
+  return (
+    <Clickable
+      subject={{ type: "node", id: bank.id }}
+      x={-5}
+      y={-3}
+      width={width + 9}
+      height={height + 6}
+    >
+      <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.stone }}>
+        <rect
+          x={2}
+          y={roof}
+          width={width - 4}
+          height={height - roof - 8}
+          style={{ fill: status === "crashed" ? SCENERY.metal : SCENERY.wall }}
+        />
+        {columns.map((share) => (
+          <rect
+            key={share}
+            x={2 + share * (width - 19)}
+            y={roof}
+            width={15}
+            height={height - roof - 8}
+          />
+        ))}
+        <path d={`M-2 ${roof} v-8 L${width / 2} 0 L${width + 2} ${roof - 8} v8 Z`} />
+        <rect x={-2} y={height - 9} width={width + 4} height={9} />
+      </g>
+      {isForChild ? (
+        <Head
+          id={bank.id}
+          x={width / 2}
+          y={roof / 2}
+          size={0.85 * roof}
+          mood={status === "up" ? "happy" : "asleep"}
+        />
+      ) : (
+        <Text
+          x={width / 2}
+          y={0.62 * roof}
+          text={you === bank.id ? "You" : bank.id}
+          size={roof > 60 ? 22 : 15}
+          weight={800}
+        />
+      )}
+      {isShut ? (
+        <Mark kind="unknown" x={width / 2} y={height / 2} size={64} />
+      ) : (
+        <At x={wall} y={roof + 4}>
+          <Stacks {...inside} height={stacks} />
+          {ledger > 0 && (
+            <At y={stacks + 6}>
+              <Ledger {...inside} height={ledger} />
+            </At>
+          )}
+          {writes > 0 && (
+            <At y={height - roof - 16 - writes}>
+              <Writes {...inside} height={writes} />
+            </At>
+          )}
+        </At>
+      )}
+      {!isShut && (note || bank.missing > 0) && (
+        <Chip
+          x={width / 2}
+          y={roof + 18}
+          text={[note, bank.missing > 0 && `${bank.missing} coins missing`]
+            .filter(Boolean)
+            .join("\n")}
+          hue={status === "paused" ? "warning" : "bad"}
+          look="solid"
+          size={isLarge ? 17 : 13}
+        />
+      )}
+    </Clickable>
+  );
+}

@@ -1,0 +1,141 @@
+/** A client and their phone, whose screen shows only what the app knows. */
+import type { Customer } from "../../../../protocols/exactly-once/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  SHADOW,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+
+const SCREENS = {
+  idle: { text: "Ready", hue: "gray", mood: "neutral", mark: null },
+  waiting: { text: "Waiting", hue: "blue", mood: "worried", mark: null },
+  ok: { text: "Paid!", hue: "good", mood: "happy", mark: "check" },
+  fail: { text: "Refused", hue: "warning", mood: "neutral", mark: "cross" },
+  unknown: { text: "Did I pay?", hue: "warning", mood: "worried", mark: "unknown" },
+  off: { text: "Off", hue: "gray", mood: "neutral", mark: null },
+} as const;
+
+function statusOf({ screen, tries, taps }: Customer): string {
+  if (screen !== "waiting") return SCREENS[screen].text;
+  if (taps > 0) return `${taps + 1} taps`;
+  return tries > 1 ? `Try ${tries}` : SCREENS.waiting.text;
+}
+
+interface PhoneProps {
+  readonly customer: Customer;
+  readonly time: number;
+}
+
+/** Draws a phone that is 84 by 128 units. In the child's story, it's a notepad. */
+function Phone({ customer, time }: PhoneProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const { id, screen, payment } = customer;
+  const { hue, mark } = SCREENS[screen];
+  const timer = nodeOf(id)?.timers.reduce<{ set: number; due: number } | null>(
+    (soonest, one) => (one.due > time && one.due < (soonest?.due ?? Infinity) ? one : soonest),
+    null,
+  );
+  const frame = isForChild ? SCENERY.wood : EDGE;
+  return (
+    <>
+      <rect
+        x={-42}
+        y={-64}
+        width={84}
+        height={128}
+        rx={isForChild ? 4 : 13}
+        style={{ fill: frame }}
+      />
+      <rect
+        x={-38}
+        y={-58}
+        width={76}
+        height={116}
+        rx={isForChild ? 2 : 9}
+        style={{ fill: screen === "off" ? color("gray") : tint(hue, 0.13) }}
+      />
+      <rect x={-13} y={-61} width={26} height={8} rx={4} style={{ fill: EDGE }} />
+      {payment && <Text y={-33} text={`Pay ${payment.to}\n${payment.amount}`} size={13} />}
+      {screen === "waiting" && (
+        <Timer
+          y={9}
+          size={34}
+          hue="blue"
+          left={timer ? (timer.due - time) / (timer.due - timer.set) : 1}
+        />
+      )}
+      {screen === "idle" && <Emblem name="coin" size={36} />}
+      {mark && <Mark kind={mark} y={7} size={36} />}
+      <Text
+        y={42}
+        text={statusOf(customer)}
+        size={14}
+        weight={800}
+        {...(screen === "off" ? { fill: SURFACE } : { hue })}
+      />
+    </>
+  );
+}
+
+interface PayerProps extends PhoneProps {
+  readonly width: number;
+  readonly height: number;
+  /** Whether the learner, who plays the bank, can't see this screen. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a client in an area that starts at x = 0 and is centered on y = 0. A narrow one has no room for the phone. */
+export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
+  const { you } = useSurroundings();
+  const { id, screen, isOverpaid } = customer;
+  const known: Mood = isOverpaid ? "sad" : SCREENS[screen].mood;
+  const mood = isHidden ? "neutral" : known;
+  const name = (
+    <Chip text={you === id ? "You" : id} hue={you === id ? "blue" : "ink"} look="solid" size={13} />
+  );
+  const isTall = height > 300;
+  const isWide = width > 150;
+  const size = isWide ? (isTall ? 130 : 96) : 58;
+  const x = isTall || !isWide ? width / 2 : 50;
+  const y = isTall ? (isWide ? 118 : 76) : -14;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={4}
+      y={4 - height / 2}
+      width={width - 6}
+      height={height - 8}
+    >
+      <ellipse cx={x} cy={y + size / 2} rx={0.45 * size} ry={5} style={{ fill: SHADOW }} />
+      <Person id={id} x={x} y={y} size={size} mood={mood} />
+      <At x={x} y={y + size / 2 + 2}>
+        {name}
+      </At>
+      {!isHidden && (isTall || isWide) && (
+        <At
+          x={isTall ? x : width - 46}
+          y={isTall ? (isWide ? -72 : -36) : 0}
+          scale={isTall && isWide ? 1.7 : 1}
+        >
+          <Phone customer={customer} time={time} />
+        </At>
+      )}
+      {!isHidden && !isTall && !isWide && screen !== "idle" && (
+        <Chip x={x} y={40} text={statusOf(customer)} hue={SCREENS[screen].hue} size={13} />
+      )}
+    </Clickable>
+  );
+}

@@ -1,0 +1,193 @@
+/** One attempt to pay: the request, what the bank did with it, and the response. */
+import type { Attempt, Leg } from "../../../../protocols/exactly-once/attempts.ts";
+import {
+  Arrow,
+  At,
+  Clickable,
+  color,
+  Emblem,
+  Envelope,
+  FAINT,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+  type Traveler,
+} from "../../kit/index.ts";
+
+interface FlightProps {
+  readonly leg: Leg;
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  readonly hue: Hue;
+  readonly size: number;
+  readonly messages: readonly Traveler[];
+  /** Whether the learner can't know what became of the message. */
+  readonly isSecret: boolean;
+}
+
+/** Draws a message in flight, or the trail that it left. */
+function Flight({ leg, from, to, y, hue, size, messages, isSecret }: FlightProps) {
+  const { isForChild } = useSurroundings();
+  const line = { from: [from, y], to: [to, y], hue, width: size / 9 } as const;
+  const xAt = (share: number): number => from + (to - from) * share;
+  if (isSecret)
+    return (
+      <>
+        <Arrow {...line} progress={0.6} isDashed />
+        <Mark kind="unknown" x={xAt(0.7)} y={y} size={0.6 * size} />
+      </>
+    );
+  if (leg.fate === "arrived") return <Arrow {...line} />;
+  const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
+  const share = leg.fate === "lost" ? Math.max(0.35, Math.min(0.8, leg.lostAt ?? 0)) : flown;
+  const x = xAt(0.08 + 0.84 * share);
+  return (
+    <>
+      <path
+        d={`M${x} ${y} H${to}`}
+        strokeWidth={2}
+        strokeDasharray="2 7"
+        style={{ stroke: FAINT }}
+      />
+      <path d={`M${from} ${y} H${x}`} strokeWidth={line.width} style={{ stroke: color(hue) }} />
+      {leg.fate === "lost" ? (
+        <At x={x} y={y}>
+          <Mark kind="cross" size={0.75 * size} />
+          {isForChild && (
+            <Emblem name="dashing-away" x={Math.sign(to - from) * size} size={0.7 * size} />
+          )}
+        </At>
+      ) : (
+        <At x={x} y={y}>
+          <g pointerEvents="auto">
+            <Clickable
+              subject={{ type: "message", id: leg.message }}
+              x={-26}
+              y={-0.4 * size}
+              width={52}
+              height={0.4 * size + 22}
+            >
+              <Envelope hue={leg.fate === "stalled" ? "warning" : hue} size={size} />
+            </Clickable>
+          </g>
+        </At>
+      )}
+    </>
+  );
+}
+
+const RESULTS = {
+  paid: { hue: "gray", text: "paid" },
+  late: { hue: "warning", text: "paid\nlate" },
+  twice: { hue: "bad", text: "paid\nagain!" },
+  seen: { hue: "good", text: "seen\nit" },
+  old: { hue: "good", text: "too\nold" },
+  refused: { hue: "warning", text: "too\nmuch" },
+  crashed: { hue: "bad", text: "crash" },
+} as const;
+
+/** Draws a receipt if the bank moved coins, and otherwise a round stamp. It's 48 units wide. */
+function Result({ attempt: { result, amount } }: { readonly attempt: Attempt }) {
+  const { isForChild } = useSurroundings();
+  if (!result) return null;
+  if (result === "crashed") return <Emblem name={isForChild ? "zzz" : "collision"} size={42} />;
+  const { hue, text } = RESULTS[result];
+  const isReceipt = result === "paid" || result === "late" || result === "twice";
+  const style = { fill: hue === "gray" ? SCENERY.paper : tint(hue, 0.2), stroke: color(hue) };
+  return (
+    <>
+      {isReceipt ? (
+        <path
+          d={`M-24 -21 H24 V19 ${"l-4 5 l-4 -5 ".repeat(6)}Z`}
+          strokeWidth={1.6}
+          style={style}
+        />
+      ) : (
+        <circle r={23} strokeWidth={2.4} style={style} />
+      )}
+      <Text
+        text={result === "paid" ? `${text}\n${amount}` : text}
+        size={13}
+        hue={hue === "gray" ? undefined : hue}
+      />
+    </>
+  );
+}
+
+interface TripProps {
+  readonly attempt: Attempt;
+  readonly left: number;
+  readonly right: number;
+  /** 1 makes the trip 56 units tall. */
+  readonly zoom: number;
+  readonly messages: readonly Traveler[];
+  /** Whether a later request has overtaken this one. */
+  readonly isGhost?: boolean;
+  /** The side that the learner plays, while they decide. */
+  readonly viewer?: "client" | "bank" | undefined;
+}
+
+/** Draws an attempt as a round trip, centered on y = 0. */
+export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: TripProps) {
+  const { isForChild } = useSurroundings();
+  const { id, amount, request, response, retransmissions } = attempt;
+  const end = right - 52 * zoom;
+  const [offset, size] = [6.5 * zoom, Math.max(13, 11.5 * zoom)];
+  const label = offset + 8.5 * zoom + 0.55 * size;
+  const isBlind = viewer === "client" && response?.fate !== "arrived";
+  const flight = { size: 21 * zoom, messages };
+  const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
+  const name = `${id === null ? "" : `#${id} `}pay ${amount}`;
+  const answer = response && (isLost(response) ? `${response.answer}: lost` : response.answer);
+  const stall = `TCP retries: ${retransmissions}`;
+  return (
+    <>
+      <Text x={(left + end) / 2} y={-label} text={name} size={size} hue="blue" weight={800} />
+      <Flight
+        {...flight}
+        leg={request}
+        from={left}
+        to={end}
+        y={-offset}
+        hue="blue"
+        isSecret={isBlind}
+      />
+      {isLost(request) && (
+        <Text x={(left + end) / 2} y={0.5 * size + 3 * zoom} text="lost" size={size} hue="bad" />
+      )}
+      {request.fate === "stalled" && !isForChild && (
+        <Text x={(left + right) / 2} y={label} text={stall} size={size} hue="warning" />
+      )}
+      {response && answer && !isBlind && (
+        <>
+          <Flight
+            {...flight}
+            leg={response}
+            from={end}
+            to={left}
+            y={offset}
+            hue="green"
+            isSecret={viewer === "bank"}
+          />
+          <Text
+            x={(left + end) / 2}
+            y={label}
+            text={answer}
+            size={size}
+            hue={isLost(response) ? "bad" : "green"}
+          />
+        </>
+      )}
+      {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={18 * zoom} />}
+      {viewer !== "client" && (
+        <At x={right - 25 * zoom} scale={zoom}>
+          <Result attempt={attempt} />
+        </At>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,147 @@
+/** The clients on the left, the bank on the right, and every attempt to pay between them, from top to bottom. */
+import type { Attempt } from "../../../protocols/exactly-once/attempts.ts";
+import type { Customer, Street } from "../../../protocols/exactly-once/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  FAINT,
+  SCENERY,
+  SURFACE,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
+import { Payer } from "./parts/Payer.tsx";
+import { Trip } from "./parts/Trip.tsx";
+
+const WIDE = { payer: 186, bank: 232, zoom: 1.55 };
+const NARROW = { payer: 88, bank: 134, zoom: 1 };
+/** The height of a trip that isn't zoomed. */
+const TRIP = 56;
+const GROUND = 14;
+
+/** Returns the latest attempts that fit. A request that is still in flight, or is too old, counts as the latest. */
+function latest(attempts: readonly Attempt[], room: number): Attempt[] {
+  const isStraggler = ({ request, result }: Attempt): boolean =>
+    request.fate === "flying" || result === "old" || result === "twice";
+  const kept = attempts.toSorted((a, b) => +isStraggler(a) - +isStraggler(b)).slice(-room);
+  return attempts.filter((one) => kept.includes(one));
+}
+
+/** Whether a request is still out there, or has caused harm, after a later one reached the bank. */
+function isOvertaken({ request, result }: Attempt, all: readonly Attempt[]): boolean {
+  const later = all.filter((one) => one.request.message > request.message);
+  const isLate = request.fate === "flying" || result === "old" || result === "twice";
+  return isLate && later.some((one) => one.result === "paid");
+}
+
+interface RowProps extends PictureProps<Street> {
+  readonly customer: Customer;
+  readonly band: number;
+}
+
+/** Draws one client and their link, centered on y = 0. */
+function Row({ customer, band, facts: { bank }, width, time, messages, deciding }: RowProps) {
+  const { isCut } = useSurroundings();
+  const layout = width > 500 ? WIDE : NARROW;
+  const [left, right] = [layout.payer + 4, width - layout.bank - 10];
+  const viewer = deciding === null ? undefined : deciding === bank.id ? "bank" : "client";
+  const isNear = ({ request }: Attempt): boolean =>
+    request.fate === "arrived" ||
+    messages.some(({ id, progress }) => id === request.message && progress > 0.45);
+  const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
+  const shown = latest(known, Math.max(1, Math.min(5, Math.floor((band - 4) / TRIP))));
+  const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
+  const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
+  const area = { x: left - 4, y: 4 - band / 2, width: right - left + 8, height: band - 8 };
+  const isBroken = isCut(customer.id, bank.id) && !viewer;
+  return (
+    <>
+      <rect {...area} rx={12} opacity={0.7} style={{ fill: SURFACE }} />
+      <Clickable subject={{ type: "link", from: customer.id, to: bank.id }} {...area} />
+      <g pointerEvents="none">
+        {shown.length === 0 && (
+          <path
+            d={`M${left + 8} 0 H${right - 8}`}
+            strokeWidth={2}
+            strokeDasharray="2 7"
+            style={{ stroke: FAINT }}
+          />
+        )}
+        {shown.map((attempt, i) => (
+          <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
+            <Trip
+              {...{ attempt, left, right, zoom, messages, viewer }}
+              isGhost={width > 500 && !viewer && isOvertaken(attempt, customer.attempts)}
+            />
+          </At>
+        ))}
+      </g>
+      {isBroken && (
+        <Chip
+          x={(left + right) / 2}
+          y={Math.max(18 - band / 2, -90)}
+          text="link down"
+          hue="bad"
+          size={13}
+        />
+      )}
+      <Payer
+        customer={customer}
+        time={time}
+        width={layout.payer}
+        height={band}
+        isHidden={viewer === "bank"}
+      />
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Street>) {
+  const { facts, width, height, deciding } = props;
+  const { bank } = width > 500 ? WIDE : NARROW;
+  const ground = height > 250 ? GROUND : 0;
+  const band = (height - ground) / facts.customers.length;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={height - ground}
+        width={width}
+        height={ground}
+        rx={6}
+        style={{ fill: SCENERY.grass }}
+      />
+      <At x={width - bank - 5} y={6}>
+        <Building
+          bank={facts.bank}
+          width={bank}
+          height={height - 6 - ground / 2}
+          isShut={deciding !== null && deciding !== facts.bank.id}
+        />
+      </At>
+      {facts.customers.map((customer, i) => (
+        <At key={customer.id} y={band * (i + 0.5)}>
+          <Row {...props} customer={customer} band={band} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 172],
+  ],
+  describe: ({ facts: { customers, bank }, deciding }) =>
+    deciding !== null && deciding !== bank.id
+      ? "You can see your phone and your requests, but not the inside of the bank."
+      : `Requests sent: ${customers.map(({ id, attempts }) => `${id} ${attempts.length}`).join(", ")}. ` +
+        `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.`,
+  Picture,
+} satisfies Drawing<Street>;
