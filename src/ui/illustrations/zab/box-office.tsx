@@ -29,7 +29,7 @@ const WIRES = [
   [1, 2],
 ] as const;
 
-const WIDE = { row: [400, 124], top: 178, booth: [170, 174], sag: [34, 80], person: 76 } as const;
+const WIDE = { row: [400, 124], top: 178, booth: [170, 174], sag: [34, 74], person: 76 } as const;
 const NARROW = { row: [204, 84], top: 134, booth: [108, 130], sag: [20, 51], person: 48 } as const;
 
 /** Two runs together leave room only for the booths, which then hold four sales. */
