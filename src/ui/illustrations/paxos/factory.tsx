@@ -21,6 +21,9 @@ import { Fruit } from "./parts/Fruit.tsx";
 
 const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
 
+/** How far a promise must have traveled before a proposer who is deciding can read it. */
+const READABLE = 0.35;
+
 /** Returns the picture's main measures. Two runs together leave no room for the belt or the notepads. */
 function layoutOf({ facts, width, height }: PictureProps<Factory>) {
   const [isWide, isShort] = [width > 500, height < 250];
@@ -116,10 +119,13 @@ function Picture(props: PictureProps<Factory>) {
     (id: string) =>
     ({ from, to }: Traveler) =>
       from === id || to === id;
+  const isTooFar = ({ to, label, fate, progress }: Traveler) =>
+    to === deciding && label.startsWith("promise") && fate === "flying" && progress < READABLE;
   const news = newsIn(
     messages.filter(
       (one) =>
         one.label !== "any value?" &&
+        !isTooFar(one) &&
         ends.some(({ id }) => isOn(id)(one)) &&
         (deciding === null || isOn(deciding)(one)),
     ),
