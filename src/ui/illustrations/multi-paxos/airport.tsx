@@ -99,6 +99,7 @@ function Row({
         <>
           <Chip x={x} text={id} hue={hue} width={40} />
           {leads && <Crown x={server - 6} size={22} />}
+          {role === "down" && <Mark kind="cross" x={server - 6} />}
         </>
       ) : (
         <Machine
@@ -243,6 +244,16 @@ function Picture(props: PictureProps<Airport>) {
             winners={winnersIn(facts)}
             isHidden={deciding !== null && desk.id !== deciding && !hasReported(desk.id)}
           />
+          {isStrip && !isForChild && desk.role === "candidate" && (
+            <Chip
+              x={right}
+              y={-4}
+              anchor="end"
+              text={`needs ${facts.quorums[0]} promises`}
+              hue="purple"
+              size={13}
+            />
+          )}
         </At>
       ))}
       {terminal > 0 &&

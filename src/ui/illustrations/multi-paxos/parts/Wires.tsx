@@ -58,7 +58,10 @@ export function Wires({
           if (!last) return null;
           const hue =
             last.fate === "lost" ? "bad" : last.value === undefined ? "blue" : hueOf(last.value);
-          const text = `${last.fate === "lost" ? "Lost:" : last.from === a ? "↓" : "↑"} ${wrapped(last.label)}`;
+          const text =
+            last.fate === "lost"
+              ? `Lost “${wrapped(last.label)}”`
+              : `${last.from === a ? "↓" : "↑"} ${wrapped(last.label)}`;
           return (
             <Chip
               key={a + b}
