@@ -39,7 +39,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
     case "wasted":
       return (
         <g opacity={isNamed ? 1 : 0.45}>
-          <Arrow {...path} width={isNamed ? 3 : 1.5} label={named("already knew")} />
+          <Arrow {...path} width={isNamed ? 3 : 1.5} label={named(`${call.to} already knew`)} />
         </g>
       );
     case "repair":
@@ -202,7 +202,7 @@ function Picture(props: Props) {
         return (
           <At key={fan.id} x={x} y={y}>
             <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
-            {isFew && <Chip y={size / 2 + 29} text={isHidden ? "?" : screenOf(fan)} size={13} />}
+            {isFew && !isHidden && <Chip y={size / 2 + 29} text={screenOf(fan)} size={13} />}
           </At>
         );
       })}

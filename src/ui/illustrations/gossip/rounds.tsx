@@ -90,14 +90,14 @@ function Picture({ facts: { total, informed }, width, height }: PictureProps<Rou
             to={turn}
             y={bottom + 42}
             hue={KNOWS}
-            text={"Those who know double\nlog₂ N rounds"}
+            text={"Doubling:\nlog₂ N rounds"}
           />
           <Phase
             from={turn}
             to={width - 6}
             y={bottom + 42}
             hue="orange"
-            text={"About 36% stay missed\nln N rounds"}
+            text={"Stragglers:\nln N rounds"}
           />
         </g>
       )}

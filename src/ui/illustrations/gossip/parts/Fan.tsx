@@ -45,7 +45,7 @@ export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
   const hue = news && !isHidden && state !== "down" ? hueOf(news.city) : "gray";
   const isTelling = state === "infective";
   const mood = isHidden ? "neutral" : moodFor(fan, audience);
-  const look = isTelling ? "solid" : state === "removed" ? "soft" : "open";
+  const look = isTelling ? "solid" : state === "removed" || isHidden ? "soft" : "open";
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -58,7 +58,7 @@ export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
       <At scale={isTelling ? 1 : 0}>
         <circle r={0.68 * size} style={{ fill: SCENERY.sun }} />
       </At>
-      <At opacity={state === "down" ? 0.5 : 1}>
+      <At opacity={state === "down" || isHidden ? 0.5 : 1}>
         <Person id={id} look={lookFor(id)} mood={mood} shirt={hue} size={size} />
       </At>
       <At x={0.47 * size} y={isTelling ? -0.2 * size : 0.2 * size} scale={size / 50}>
@@ -80,6 +80,7 @@ export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
           />
         )}
       </At>
+      {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
       {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
       <Chip
         y={size / 2 + 6}
