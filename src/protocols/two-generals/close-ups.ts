@@ -11,9 +11,6 @@ const receiverOf = (number: number): number => (number % 2 === 0 ? 1 : 0);
 /** The most messages that the ladder has room for, and the most lines on each one's card. */
 const MAX_RUNGS = 3;
 
-/** The endless levels that no message brings. */
-const BEYOND: Card = { title: "the rest", value: "∞", state: "open", stamp: "never" };
-
 /** Shows the level of knowledge that each of tonight's last few messages adds. */
 export const ladder = figureMetric("ladder", (world) => {
   const ids = generals.names(world);
@@ -28,7 +25,6 @@ export const ladder = figureMetric("ladder", (world) => {
   const isComing = [...world.packets.values()].some(
     ({ message }) => (message as Letter).number === received + 1,
   );
-  const isOver = generals.contexts(world).every((general) => general.last === null);
   const cards = Array.from({ length: last + 1 }, (_, number): Card => {
     const isKnown = number <= received;
     const tokens = Array.from({ length: Math.min(number + 1, MAX_RUNGS) }, (__, depth): Token => {
@@ -49,6 +45,6 @@ export const ladder = figureMetric("ladder", (world) => {
   return {
     type: "cards",
     title: "Who knows the plan? Who knows that?",
-    rows: [{ cards: [...cards.slice(-MAX_RUNGS), ...(isOver ? [BEYOND] : [])] }],
+    rows: [{ cards: cards.slice(-MAX_RUNGS) }],
   };
 });

@@ -158,10 +158,13 @@ function Road(props: PictureProps<Valley>) {
   const { isCut } = useSurroundings();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
-  const xOf = (side: number, progress: number) =>
-    start + length * (side === 0 ? progress : 1 - progress);
-  const fan = (i: number, count: number) =>
-    (i - (count - 1) / 2) * Math.min(14, (0.25 * length) / count);
+  /** Returns the position of the `i`th of `count` copies, which all stay clear of the generals. */
+  const xOf = (side: number, progress: number, i = 0, count = 1) => {
+    const gap = Math.min(14, (0.25 * length) / count);
+    const inset = (gap * (count - 1)) / 2 + 20 * scale;
+    const along = length * (side === 0 ? progress : 1 - progress);
+    return start + Math.max(inset, Math.min(length - inset, along)) + (i - (count - 1) / 2) * gap;
+  };
   const captures = deciding === null ? facts.captures : [];
   const [runner, caught] = [messages.at(-1), captures.at(-1)];
   const sideOf = (id: string) => facts.generals.indexOf(id);
@@ -185,7 +188,7 @@ function Road(props: PictureProps<Valley>) {
       {captures.map(({ number, progress }, i) => (
         <At
           key={i}
-          x={xOf(number % 2, progress) + fan(i, captures.length)}
+          x={xOf(number % 2, progress, i, captures.length)}
           y={verge}
           scale={(runner ? 0.6 : 1) * scale}
         >
@@ -199,7 +202,7 @@ function Road(props: PictureProps<Valley>) {
       {messages.map(({ id, from, label, progress }, i) => (
         <At
           key={id}
-          x={xOf(sideOf(from), progress) + fan(i, messages.length)}
+          x={xOf(sideOf(from), progress, i, messages.length)}
           y={road + (i % 2) * 6}
           scale={scale}
         >
@@ -208,7 +211,7 @@ function Road(props: PictureProps<Valley>) {
       ))}
       {runner ? (
         <Chip
-          x={xOf(sideOf(runner.from), runner.progress)}
+          x={xOf(sideOf(runner.from), runner.progress, (messages.length - 1) / 2, messages.length)}
           y={road + 24}
           text={runner.label}
           hue={hueOfNote(runner.label)}
