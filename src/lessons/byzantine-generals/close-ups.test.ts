@@ -19,24 +19,6 @@ test("every loyal lieutenant counts the same vote for Fay", () => {
   });
 });
 
-test("the army wins together, and Adam loses alone", () => {
-  expect(stamps(closeUp("battle", "1-two-orders", 3))).toEqual(["victory", undefined]);
-  expect(stamps(closeUp("battle", "1-two-orders", 7))).toEqual(["crushed", undefined]);
-});
-
-test("a lying commander forces the lieutenants to different decisions", () => {
-  expect(stamps(closeUp("worlds", "2-commander-lies", 2.5))).toEqual([
-    "must attack",
-    "attacks too",
-    "must retreat",
-    "retreats too",
-  ]);
-});
-
-test("Adam rejects the order that Beth forged", () => {
-  expect(stamps(closeUp("signed", "6-signed-orders", 2.9))).toEqual([undefined, "forged"]);
-});
-
 test("a traitor shows no decision", () => {
   const { state } = play(scenario, "2-beth-lies.txt", 2.9).world.node("g2");
   const renderer = scenario.renderers["lieutenant"]!;
@@ -44,11 +26,6 @@ test("a traitor shows no decision", () => {
   expect(renderer.view(state, { id: "g2", isTraitor: true }).photos).toMatchObject([
     { label: "traitor" },
   ]);
-});
-
-test("two signed orders expose the commander", () => {
-  expect(closeUp("signed", "6-signed-orders", 3.5).below).toBeUndefined();
-  expect(closeUp("signed", "6-signed-orders", 7.5).below).toBe("Caught! She signed both.");
 });
 
 test("the healthy flight computers both climb", () => {

@@ -1,17 +1,15 @@
 /** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
 import {
-  battle,
   cockpit,
   cost,
   notes,
   relayedReports,
-  signedOrders,
-  threeWorlds,
 } from "../../protocols/byzantine-generals/close-ups.ts";
 import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
+import { pairs, reportTree, siege, threeWorlds } from "../../protocols/byzantine-generals/siege.ts";
 import { topics } from "../../protocols/byzantine-generals/topics.ts";
 import { byzantineBehaviors } from "../../protocols/byzantine-generals/byzantine-behaviors.ts";
 import { GENERALS, LATENCY, variant } from "./topology.ts";
@@ -64,12 +62,13 @@ export const scenario = lesson({
     messagesPerOrder,
     reportedOrders,
     relayedReports,
-    signedOrders,
+    reportTree,
     notes,
     cost,
     threeWorlds,
     cockpit,
-    battle,
+    siege,
+    pairs,
   ],
   byzantineBehaviors,
   topics,
@@ -97,12 +96,9 @@ export const scenario = lesson({
     "the order": "the plan",
     "The order": "The plan",
     "emblem crossed-swords": "snowflake",
-    "emblem skull": "snowflake",
-    "The city": "The fort",
-    "The battle": "The snowball fight",
-    crushed: "splat!",
-    victory: "hooray!",
-    "signed orders": "signed notes",
+    "All attack, or all retreat": "Stick together!",
+    "Crushed!": "Splat!",
+    "Victory!": "Hooray!",
   },
   board: { figure: "told", side: "right" },
   legend: [],

@@ -1,5 +1,5 @@
-/** Close-ups of the battle, of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
-import { figureMetric, plural, numeral, type Card, type TableCell, type Token } from "#sdk";
+/** Close-ups of what the loyal lieutenants know, and of what it costs to tolerate more traitors. */
+import { figureMetric, plural, numeral, type Card, type TableCell } from "#sdk";
 import { messagesOf } from "./counts.ts";
 import { cellsFor, loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
@@ -39,63 +39,6 @@ export const notes = figureMetric("notes", (world) => {
   };
 });
 
-/** Shows how the battle ends. The city falls only if every loyal lieutenant attacks. */
-export const battle = figureMetric("battle", (world) => {
-  const loyal = loyalIn(world);
-  const attackers = loyal.filter(({ obeys }) => obeys === "attack");
-  const isDecided = loyal.every(({ obeys }) => obeys !== null);
-  const isWon = isDecided && attackers.length === loyal.length;
-  const tokens = attackers.map(({ id }) => ({ text: id, epoch: colorOf("attack") }));
-  const troops: Card = !isDecided
-    ? { value: "?", state: "open" }
-    : attackers.length === 0
-      ? { value: "no one", severity: "good", stamp: "all safe" }
-      : isWon
-        ? { emblem: "trophy", tokens, severity: "good", stamp: "victory" }
-        : { emblem: "skull", tokens, severity: "bad", stamp: "crushed" };
-  const city: Card = { title: "The city", emblem: "castle", link: { sign: "vs." } };
-  const cards = [
-    { title: "Attacking", ...troops },
-    { ...city, ...(isWon && { state: "gone" as const }) },
-  ];
-  return { type: "cards", title: "The battle", rows: [{ cards }] };
-});
-
-/**
- * Shows the proof that three generals can't tolerate a traitor, in a run where the commander lies. Each lieutenant
- * would have the same votes if the other one were lying, and would then have to obey the order.
- */
-export const threeWorlds = figureMetric("worlds", (world) => {
-  const loyal = loyalIn(world);
-  const rows = loyal.flatMap(({ id, commander, others: [peer], tree }) => {
-    const [order, report] = [tree.heard, tree.reports[peer!]?.heard];
-    if (!order || !report) return [];
-    const fields = [
-      { label: "Order", text: order, epoch: colorOf(order) },
-      { label: "Report", text: report, epoch: colorOf(report) },
-    ];
-    const cards: Card[] = [
-      { title: `If ${peer} lies`, fields, stamp: `must ${order}` },
-      {
-        title: `If ${commander} lies`,
-        fields,
-        link: { sign: "=" },
-        severity: "bad",
-        stamp: `${order}s too`,
-      },
-    ];
-    return { label: id, cards };
-  });
-  if (rows.length === 0) return null;
-  const isSplit = new Set(loyal.map(({ tree }) => tree.heard)).size > 1;
-  return {
-    type: "cards",
-    title: "What each lieutenant hears",
-    rows,
-    ...(isSplit && { below: "On the right, the army is split.", severity: "bad" }),
-  };
-});
-
 /** Presents the generals as flight computers, for which “attack” is “climb.” */
 export const cockpit = figureMetric("cockpit", (world) => {
   const loyal = loyalIn(world);
@@ -118,36 +61,6 @@ export const cockpit = figureMetric("cockpit", (world) => {
     type: "cards",
     title: "The generals as flight computers",
     rows: [{ cards: [null, source, null] }, { cards }, { cards: [null, plane, null] }],
-  };
-});
-
-/** Shows the orders that the first loyal lieutenant of three generals received, and whether their signatures match. */
-export const signedOrders = figureMetric("signed", (world) => {
-  const [first] = loyalIn(world);
-  if (!first) return null;
-  const { commander, others, forgery, obeys } = first;
-  const signature: Token = { emblem: "fountain-pen", text: commander, tone: "leader" };
-  const letter = (plan: Plan): Card => ({
-    emblem: "scroll",
-    value: plan,
-    epoch: colorOf(plan),
-    tokens: [signature],
-  });
-  const cards = compared(first, letter);
-  if (forgery)
-    cards[1] = {
-      ...letter(forgery.plan),
-      title: `From ${others[0]}`,
-      tokens: [{ ...signature, severity: "bad", state: "gone" }],
-      severity: "bad",
-      stamp: "forged",
-    };
-  const isCaught = obeys !== null && cards[1]!.link?.sign === "≠";
-  return {
-    type: "cards",
-    title: `${first.id}’s signed orders`,
-    rows: [{ cards }],
-    ...(isCaught && { below: "Caught! She signed both.", severity: "bad" }),
   };
 });
 

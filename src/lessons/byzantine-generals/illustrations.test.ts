@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figure = (id: string, run: string, seconds: number) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("the army wins together, and two orders split it", () => {
+  expect(figure("siege", "1-two-orders", 3)).toMatchObject({ facts: { outcome: "victory" } });
+  expect(figure("siege", "1-two-orders", 7)).toMatchObject({ facts: { outcome: "split" } });
+});
+
+test("Adam rejects the order that Beth forged", () => {
+  expect(figure("siege", "6-signed-orders", 2.9)).toMatchObject({
+    facts: { lieutenants: [{ votes: [{ plan: "attack" }, { isForged: true }] }, {}] },
+  });
+});
+
+test("Adam counts “retreat” only for the two traitors", () => {
+  const results = ["attack", "attack", "attack", "retreat", "retreat"];
+  expect(figure("tree", "5-you-are-adam", 4)).toMatchObject({
+    facts: { branches: results.map((result) => ({ result })) },
+  });
+});

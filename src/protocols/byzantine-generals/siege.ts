@@ -1,0 +1,116 @@
+/** Collects the facts for the pictures of the siege, of the three-generals proof, and of a lieutenant's reports. */
+import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import { loyalIn, without } from "./figures.ts";
+import type { LieutenantContext } from "./lieutenant-state.ts";
+import { usesSignatures, type Plan } from "./messages.ts";
+import { valueOf } from "./relay-tree.ts";
+import { commanders } from "./selectors.ts";
+
+export interface Vote {
+  readonly from: NodeId;
+  /** Null until it arrives. */
+  readonly plan: Plan | null;
+  readonly isForged?: boolean;
+}
+
+export interface General {
+  readonly id: NodeId;
+  readonly isTraitor: boolean;
+  /** A loyal general's decision, or null until then. */
+  readonly obeys: Plan | null;
+  /** A loyal lieutenant's order, and then one vote for each other lieutenant. */
+  readonly votes: readonly Vote[];
+}
+
+export interface Siege {
+  readonly commander: General;
+  readonly lieutenants: readonly General[];
+  /** Null until every loyal lieutenant has decided. */
+  readonly outcome: "victory" | "safe" | "split" | null;
+}
+
+function votesOf(lieutenant: LieutenantContext): Vote[] {
+  const { commander, others, tree, depth, obeys, forgery } = lieutenant;
+  const isCounted = obeys !== null && !usesSignatures(lieutenant);
+  const reports = (depth === 0 ? [] : others).map((from): Vote => {
+    if (forgery?.path.at(-1) === from) return { from, plan: forgery.plan, isForged: true };
+    const branch = tree.reports[from];
+    const heard = branch?.heard ?? null;
+    return { from, plan: isCounted ? valueOf(branch, without(others, from), depth - 1) : heard };
+  });
+  return [{ from: commander, plan: tree.heard }, ...reports];
+}
+
+function siegeIn(world: World): Siege {
+  const loyal = loyalIn(world);
+  const [commander, ...lieutenants] = world.nodes.map((node): General => {
+    const own = loyal.find(({ id }) => id === node.spec.id);
+    const isTraitor = node.traitor !== null;
+    const obeys = isTraitor ? null : (own?.obeys ?? commanders.getContext(node)?.orders ?? null);
+    return { id: node.spec.id, isTraitor, obeys, votes: own ? votesOf(own) : [] };
+  });
+  const plans = new Set(loyal.map(({ obeys }) => obeys));
+  const isDecided = plans.size > 0 && !plans.has(null);
+  if (isDecided && commander!.obeys) plans.add(commander!.obeys);
+  const result = plans.size > 1 ? "split" : plans.has("attack") ? "victory" : "safe";
+  return { commander: commander!, lieutenants, outcome: isDecided ? result : null };
+}
+
+export const siege = figureMetric("siege", (world): Illustration<Siege> => ({
+  type: "illustration",
+  name: "byzantine-generals/siege",
+  title: "All attack, or all retreat",
+  facts: siegeIn(world),
+}));
+
+/** The proof needs a run of three generals in which the commander gives two orders. */
+export const threeWorlds = figureMetric("worlds", (world): Illustration<Siege> => ({
+  type: "illustration",
+  name: "byzantine-generals/worlds",
+  title: "Three generals, three possible worlds",
+  facts: siegeIn(world),
+}));
+
+export const pairs = figureMetric("pairs", (world): Illustration<Siege> => ({
+  type: "illustration",
+  name: "byzantine-generals/pairs",
+  title: "What if there were only six?",
+  facts: siegeIn(world),
+}));
+
+interface Branch {
+  readonly about: NodeId;
+  /** What that lieutenant said directly, and then what each other one says that it said. */
+  readonly versions: readonly Vote[];
+  /** Their majority, once all of them are in. */
+  readonly result: Plan | null;
+}
+
+export interface Reports {
+  readonly id: NodeId;
+  readonly order: Vote;
+  readonly branches: readonly Branch[];
+  readonly obeys: Plan | null;
+}
+
+/** Shows the first loyal lieutenant's two levels of majorities in OM(2). */
+export const reportTree = figureMetric("tree", (world): Illustration<Reports> | null => {
+  const [first] = loyalIn(world);
+  if (first?.depth !== 2) return null;
+  const { id, commander, others, tree, obeys } = first;
+  const branches = others.map((about): Branch => {
+    const [branch, witnesses] = [tree.reports[about], without(others, about)];
+    const versions = [
+      { from: about, plan: branch?.heard ?? null },
+      ...witnesses.map((from) => ({ from, plan: branch?.reports[from]?.heard ?? null })),
+    ];
+    const isComplete = obeys !== null || versions.every(({ plan }) => plan !== null);
+    return { about, versions, result: isComplete ? valueOf(branch, witnesses, 1) : null };
+  });
+  return {
+    type: "illustration",
+    name: "byzantine-generals/tree",
+    title: `${id} takes a majority of majorities`,
+    facts: { id, order: { from: commander, plan: tree.heard }, branches, obeys },
+  };
+});

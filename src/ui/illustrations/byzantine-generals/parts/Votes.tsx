@@ -1,0 +1,45 @@
+import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
+import { At, EDGE, Head, Mark, SCENERY } from "../../kit/index.ts";
+import { Token } from "./Props.tsx";
+
+interface VotesProps {
+  readonly votes: readonly Vote[];
+  /** The most width that the board may take. */
+  readonly room: number;
+  readonly largest: number;
+}
+
+const SMALLEST = 17;
+
+/** Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. */
+export function Votes({ votes, room, largest }: VotesProps) {
+  const hasFaces = room / votes.length >= SMALLEST;
+  const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
+  const cell = Math.min(largest, room / columns);
+  const width = cell * columns;
+  return (
+    <g>
+      <rect
+        x={-width / 2 - 3}
+        width={width + 6}
+        height={(hasFaces ? 1.8 : 2) * cell + 6}
+        rx={7}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      {votes.map(({ from, plan, isForged }, i) => (
+        <At
+          key={from}
+          x={cell * ((i % columns) + 0.5) - width / 2}
+          y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
+        >
+          {hasFaces && <Head id={from} mood="neutral" y={-0.85 * cell} size={0.62 * cell} />}
+          <At opacity={isForged ? 0.35 : 1}>
+            <Token plan={plan} size={0.9 * cell} />
+          </At>
+          {isForged && <Mark kind="cross" size={0.6 * cell} />}
+        </At>
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,308 @@
+/** The siege: orders and reports cross the field, votes collect on boards, and troops march to the city or go home. */
+import type { General, Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  Crown,
+  Emblem,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { City, HUES, Officer, Token, Troops, Village } from "./parts/Props.tsx";
+import { Votes } from "./parts/Votes.tsx";
+
+/** `row` is the outer lieutenants' height, `dip` how much lower the middle ones stand, and `props` the scenery's scale. */
+const WIDE = {
+  horizon: 104,
+  top: 72,
+  row: 258,
+  dip: 52,
+  person: 74,
+  props: 1,
+  cell: 38,
+  inset: 110,
+};
+const NARROW = {
+  horizon: 72,
+  top: 52,
+  row: 194,
+  dip: 34,
+  person: 48,
+  props: 0.6,
+  cell: 26,
+  inset: 52,
+};
+type Layout = typeof WIDE;
+
+const VERDICTS = {
+  victory: { text: "Victory!", hue: "good" },
+  safe: { text: "All safe", hue: "good" },
+  split: { text: "Crushed!", hue: "bad" },
+} as const;
+/** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
+const FEW = 3;
+
+function Landscape({
+  facts,
+  width,
+  height,
+  layout,
+}: PictureProps<Siege> & { readonly layout: Layout }) {
+  const { horizon, props } = layout;
+  const { isForChild } = useSurroundings();
+  return (
+    <g>
+      <rect width={width} height={horizon + 30} rx={12} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${horizon} Q${0.15 * width} ${horizon - 30} ${0.3 * width} ${horizon - 8} Q${width / 2} ${horizon - 70} ${0.7 * width} ${horizon - 8} Q${0.85 * width} ${horizon - 30} ${width} ${horizon} v30 H0 Z`}
+        style={{ fill: isForChild ? SCENERY.water : SCENERY.hill }}
+      />
+      <rect
+        y={horizon - 4}
+        width={width}
+        height={height - horizon + 4}
+        rx={12}
+        style={{ fill: isForChild ? SURFACE : SCENERY.grass }}
+      />
+      <At x={90 * props} y={horizon} scale={props}>
+        <Village />
+      </At>
+      <At x={width - 90 * props} y={horizon} scale={props}>
+        <City isTaken={facts.outcome === "victory"} />
+      </At>
+    </g>
+  );
+}
+
+interface CourierProps {
+  readonly message: Traveler;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend: number;
+  readonly layout: Layout;
+  readonly hasLabel: boolean;
+}
+
+/** Draws a message as a token on an arrow. A signed one has a pen. */
+function Courier({ message, from, to, bend, layout, hasLabel }: CourierProps) {
+  const { id, label, fate, progress } = message;
+  const plan = label.endsWith("attack") ? "attack" : "retreat";
+  const [x, y] = along(
+    from,
+    to,
+    (bend === 0 ? 0.34 : 0.22) + (bend === 0 ? 0.3 : 0.48) * progress,
+    bend,
+  );
+  const size = 0.8 * layout.cell;
+  return (
+    <g>
+      <Arrow
+        from={from}
+        to={to}
+        bend={bend}
+        gap={bend === 0 ? 0.5 * layout.person + 24 : 0.62 * layout.person}
+        hue={fate === "lost" ? "gray" : HUES[plan]}
+        isDashed={fate !== "arrived"}
+        width={2}
+      />
+      <At x={x} y={y}>
+        <Clickable
+          subject={{ type: "message", id }}
+          x={-size / 2 - 3}
+          y={-size / 2 - 3}
+          width={size + 6}
+          height={size + 6}
+        >
+          {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
+          {label.startsWith("signed") && (
+            <Emblem name="fountain-pen" x={size / 2} y={-size / 2} size={0.8 * size} />
+          )}
+          {hasLabel && (
+            <Chip
+              y={(bend !== 0 && from[0] < to[0] ? -1 : 1) * (size / 2 + 12)}
+              text={label}
+              hue={HUES[plan]}
+              size={13}
+            />
+          )}
+        </Clickable>
+      </At>
+    </g>
+  );
+}
+
+/** Returns the messages of the newest round that the picture is about. */
+function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly Traveler[] {
+  const { commander, lieutenants } = facts;
+  const isOrder = ({ from }: Traveler): boolean => from === commander.id;
+  const isSuspect = ({ from }: Traveler): boolean =>
+    lieutenants.some(({ id, isTraitor }) => id === from && isTraitor);
+  const last = messages.at(-1);
+  const shown = messages.filter((one) => {
+    if (isOrder(one) !== isOrder(last!) || one.label.includes("said")) return false;
+    if (deciding !== null) return one.to === deciding;
+    return (
+      isOrder(one) ||
+      isSuspect(one) ||
+      (lieutenants.length <= FEW && (one.fate !== "arrived" || lieutenants.length < FEW))
+    );
+  });
+  return [...new Map(shown.map((one) => [`${one.from} ${one.to}`, one])).values()];
+}
+
+/** Returns how far a report curves. Opposite directions get separate lanes, and long trips arch over those in between. */
+function bendOf(distance: number, lieutenants: number, width: number): number {
+  if (lieutenants > FEW) return 0.2 * distance;
+  const isLong = lieutenants === FEW && Math.abs(distance) > width / 2;
+  return isLong ? 0.13 * distance + 0.025 * width : 14 + 0.02 * width;
+}
+
+function Picture(picture: PictureProps<Siege>) {
+  const { facts, width, height, deciding } = picture;
+  const { commander, lieutenants, outcome } = facts;
+  const { you } = useSurroundings();
+  const layout = width > 500 ? WIDE : NARROW;
+  const { horizon, person, props } = layout;
+  const count = lieutenants.length;
+  const inset = Math.min(layout.inset, width / count / 2);
+  const places = new Map<string, Point>([[commander.id, [width / 2, layout.top]]]);
+  lieutenants.forEach(({ id }, i) => {
+    const t = i / Math.max(1, count - 1);
+    const dip = count === 2 ? 0.6 : 4 * t * (1 - t);
+    places.set(id, [inset + t * (width - 2 * inset), layout.row + dip * layout.dip]);
+  });
+  const generals = [commander, ...lieutenants];
+  const isKnown = ({ id }: General): boolean => deciding === null || id === deciding;
+  const isCrushed = ({ obeys }: General): boolean => outcome === "split" && obeys === "attack";
+  const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
+  const shown = outcome ? [] : featured(picture);
+  const verdict = outcome && VERDICTS[outcome];
+  return (
+    <g>
+      <Landscape {...picture} layout={layout} />
+      {generals.map((general) => {
+        if (general.isTraitor && deciding === null) return null;
+        const plan = planOf(general);
+        const rank = generals.filter((one) => planOf(one) === plan).indexOf(general);
+        const [x, y] = places.get(general.id)!;
+        const offset = (34 + 48 * rank) * props;
+        const camp = x + (x > width / 2 ? 1 : -1) * Math.min(0.82 * person, inset - 22 * props);
+        if (!plan && count >= FEW) return null;
+        return (
+          <At
+            key={general.id}
+            x={plan ? (plan === "attack" ? width - offset : offset) : camp}
+            y={plan ? horizon + 56 * props : y + person / 2}
+            scale={props}
+          >
+            <Troops
+              id={general.id}
+              hue={plan ? HUES[plan] : "gray"}
+              hasFallen={isCrushed(general)}
+            />
+          </At>
+        );
+      })}
+      {verdict && (
+        <Chip
+          {...verdict}
+          x={outcome === "safe" ? 100 * props : width - 100 * props}
+          y={horizon + 72 * props + 8}
+          look="solid"
+          size={props < 1 ? 14 : 18}
+        />
+      )}
+      {generals.map((general) => {
+        const { id, votes, obeys } = general;
+        const [x, y] = places.get(id)!;
+        const hasHorns = general.isTraitor && deciding === null;
+        const mood = isCrushed(general)
+          ? "sad"
+          : !obeys || !outcome
+            ? "neutral"
+            : outcome === "split"
+              ? "worried"
+              : "happy";
+        return (
+          <At key={id} x={x} y={y}>
+            <Clickable
+              subject={{ type: "node", id }}
+              x={-person / 2}
+              y={-person / 2 - 6}
+              width={person}
+              height={person + 12}
+            >
+              <Officer id={id} size={person} mood={mood} hasHorns={hasHorns} />
+            </Clickable>
+            {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
+            <Chip
+              y={person / 2 + 6}
+              text={id === you ? "You" : id}
+              hue={hasHorns ? "bad" : "gray"}
+              size={13}
+            />
+            {votes.length > 0 && isKnown(general) && (
+              <At y={person / 2 + 20}>
+                <Votes votes={votes} room={2 * inset - 10} largest={layout.cell} />
+              </At>
+            )}
+            {obeys && general !== commander && count <= FEW && (
+              <Chip
+                y={-person / 2 - 14}
+                text={`${obeys}s`}
+                hue={HUES[obeys]}
+                look="solid"
+                size={13}
+              />
+            )}
+          </At>
+        );
+      })}
+      {shown.map((message) => {
+        const [from, to] = [places.get(message.from)!, places.get(message.to)!];
+        const isOrder = message.from === commander.id;
+        const bend = isOrder ? 0 : bendOf(to[0] - from[0], count, width);
+        return (
+          <Courier
+            key={message.id}
+            {...{ message, from, to, bend, layout }}
+            hasLabel={count === 2 && (isOrder || props === 1)}
+          />
+        );
+      })}
+      {(["retreat", "attack"] as const).map((plan, i) => (
+        <At key={plan} x={i === 0 ? 16 : width - 16} y={height - 14}>
+          <Token plan={plan} size={18} />
+          <Text x={i === 0 ? 14 : -14} text={plan} anchor={i === 0 ? "start" : "end"} size={13} />
+        </At>
+      ))}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.lieutenants
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, isTraitor, votes, obeys }) =>
+        isTraitor
+          ? `${id} is a traitor.`
+          : `${id} has ${votes.map(({ plan }) => plan ?? "nothing").join(", ")}, and ${obeys ?? "wait"}s.`,
+      )
+      .join(" ") || "The generals surround the city.",
+  Picture,
+} satisfies Drawing<Siege>;

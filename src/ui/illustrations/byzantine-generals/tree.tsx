@@ -1,0 +1,102 @@
+/** One lieutenant's reports in OM(2). Each column's majority becomes one vote, and the votes' majority decides. */
+import type { Reports } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Head,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { HUES, Officer, Token } from "./parts/Props.tsx";
+
+const WIDE = { top: 50, step: 36, votes: 290, person: 74, size: 16 };
+const NARROW = { top: 48, step: 25, votes: 212, person: 50, size: 13 };
+
+function Picture({ facts: { id, order, branches, obeys }, width, height }: PictureProps<Reports>) {
+  const { top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
+  const columns = [{ about: order.from, versions: [order], result: order.plan }, ...branches];
+  const room = width / columns.length;
+  const floor = height - person / 2 - 8;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      {columns.map(({ about, versions, result }, i) => {
+        const x = room * (i + 0.5);
+        const bottom = top + step * versions.length + 4;
+        const hue = result ? HUES[result] : "gray";
+        return (
+          <g key={about}>
+            <Text x={x} y={top / 2} text={i === 0 ? "Own\norder" : `${about}\nsaid…`} size={size} />
+            <rect
+              x={x - 1.12 * step}
+              y={top - 3}
+              width={2.24 * step}
+              height={bottom - top + 3}
+              rx={8}
+              strokeWidth={1.6}
+              style={{ fill: SCENERY.paper, stroke: EDGE }}
+            />
+            {versions.map(({ from, plan }, k) => (
+              <At key={from} x={x} y={top + step * (k + 0.5)}>
+                <Head id={from} mood="neutral" x={-step / 2} size={0.7 * step} />
+                <Token x={step / 2} plan={plan} size={0.84 * step} />
+              </At>
+            ))}
+            <Arrow
+              from={[x, bottom + 2]}
+              to={[x, votes - 0.65 * step]}
+              hue={hue}
+              isDashed={!result}
+            />
+            <Arrow
+              from={[x, votes]}
+              to={[width / 2, floor - person / 3]}
+              gap={0.8 * step}
+              hue={hue}
+              isDashed={!result}
+              width={2}
+            />
+            <Token x={x} y={votes} plan={result} size={1.2 * step} />
+          </g>
+        );
+      })}
+      <Officer
+        id={id}
+        x={width / 2}
+        y={floor}
+        size={person}
+        hasHorns={false}
+        mood={obeys ? "happy" : "neutral"}
+      />
+      <Chip
+        x={width / 2 + person / 2}
+        y={floor + 14}
+        anchor="start"
+        text={obeys ? `${id} ${obeys}s` : id}
+        hue={obeys ? HUES[obeys] : "gray"}
+        look={obeys ? "solid" : "soft"}
+        size={size}
+      />
+      {(["attack", "retreat"] as const).map((plan, i) => (
+        <At key={plan} x={18} y={height - 40 + 22 * i}>
+          <Token plan={plan} size={18} />
+          <Text x={14} text={plan} anchor="start" size={13} />
+        </At>
+      ))}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `${facts.id} counts ${facts.branches.map(({ about, result }) => `${result ?? "nothing yet"} for ${about}`).join(", ")}.`,
+  Picture,
+} satisfies Drawing<Reports>;

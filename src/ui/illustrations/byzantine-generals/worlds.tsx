@@ -1,0 +1,168 @@
+/** The three-generals proof. This run is in the middle, and each side is a what-if that one lieutenant can't rule out. */
+import type { Plan } from "../../../protocols/byzantine-generals/messages.ts";
+import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  color,
+  Panel,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { HUES, Officer, Token } from "./parts/Props.tsx";
+
+const WIDE = { top: 86, low: 250, person: 58, token: 28, spread: 76, floor: 350, size: 16 };
+const NARROW = { top: 72, low: 180, person: 34, token: 18, spread: 38, floor: 250, size: 13 };
+
+interface WorldProps {
+  readonly ids: readonly string[];
+  readonly liar: string;
+  /** What each lieutenant is told, and what each reports. */
+  readonly orders: readonly Plan[];
+  readonly reports: readonly Plan[];
+  readonly layout: typeof WIDE;
+}
+
+function World({ ids, liar, orders, reports, layout }: WorldProps) {
+  const { top, low, person, token, spread, size } = layout;
+  const places: Point[] = [
+    [-spread, low],
+    [spread, low],
+    [0, top],
+  ];
+  return (
+    <g>
+      {[0, 1].map((i) => {
+        const [own, other] = [places[i]!, places[1 - i]!];
+        const legs = [
+          { from: places[2]!, to: own, plan: orders[i]!, bend: 0 },
+          { from: own, to: other, plan: reports[i]!, bend: 0.62 * token },
+        ];
+        return (
+          <g key={i}>
+            {legs.map(({ plan, ...leg }, k) => {
+              const [x, y] = along(leg.from, leg.to, 0.5, leg.bend);
+              return (
+                <g key={k}>
+                  <Arrow
+                    {...leg}
+                    gap={(k === 0 ? 0.6 : 0.45) * person}
+                    hue={HUES[plan]}
+                    width={2}
+                  />
+                  <Token x={x} y={y} plan={plan} size={token} />
+                </g>
+              );
+            })}
+            <Text x={0.85 * own[0]} y={low + person / 2 + 16} text={ids[i]!} size={size} />
+            {ids[i] !== liar && (
+              <Chip
+                x={(liar === ids[2] ? 0.85 : 0.6) * own[0]}
+                y={low + person / 2 + 38}
+                text={orders[i]!}
+                hue={HUES[orders[i]!]}
+                look="solid"
+                size={size}
+              />
+            )}
+          </g>
+        );
+      })}
+      {ids.map((id, i) => (
+        <Officer
+          key={id}
+          id={id}
+          x={places[i]![0]}
+          y={places[i]![1]}
+          size={person}
+          hasHorns={id === liar}
+          mood={id !== liar && liar === ids[2] ? "sad" : "neutral"}
+        />
+      ))}
+    </g>
+  );
+}
+
+function Picture({ facts: { commander, lieutenants }, width, height }: PictureProps<Siege>) {
+  const [left, right] = lieutenants;
+  const [a, b] = [left?.votes[0]?.plan, right?.votes[0]?.plan];
+  if (!left || !right || !a || !b)
+    return <Text x={width / 2} y={height / 2} text="No orders yet" />;
+  const layout = width > 500 ? WIDE : NARROW;
+  const { floor, size } = layout;
+  const third = width / 3;
+  const worlds = [
+    { liar: right.id, orders: [a, a], title: `If ${right.id} lies` },
+    { liar: commander.id, orders: [a, b], title: "This run" },
+    { liar: left.id, orders: [b, b], title: `If ${left.id} lies` },
+  ];
+  return (
+    <g>
+      {worlds.map(({ title, ...world }, i) => (
+        <At key={i} x={third * (i + 0.5)}>
+          <Panel
+            x={2 - third / 2}
+            y={2}
+            width={third - 4}
+            height={floor}
+            hue={i === 1 && a !== b ? "bad" : "gray"}
+            isDashed={i !== 1}
+          />
+          <Text y={22} text={title} size={size} />
+          <World
+            {...world}
+            ids={[left.id, right.id, commander.id]}
+            reports={[a, b]}
+            layout={layout}
+          />
+        </At>
+      ))}
+      {(
+        [
+          [left.id, a, 0.5, 1.5],
+          [right.id, b, 2.5, 1.5],
+        ] as const
+      ).map(([id, plan, from, to], i) => {
+        const shift = (i === 0 ? -0.8 : 0.8) * layout.spread;
+        return (
+          <g key={id}>
+            <path
+              d={`M${from * third + shift} ${floor + 4} v16 H${to * third + shift} v-16`}
+              strokeWidth={3}
+              style={{ fill: "none", stroke: color(HUES[plan]) }}
+            />
+            <rect
+              x={(i * width) / 2 + 4}
+              y={floor + 28}
+              width={width / 2 - 8}
+              height={46}
+              rx={8}
+              style={{ fill: tint(HUES[plan]) }}
+            />
+            <Text
+              x={((2 * i + 1) * width) / 4}
+              y={floor + 51}
+              text={`${id} hears the same,\nso ${plan}s in both`}
+              size={size}
+            />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "Each lieutenant hears the same as in a world where the other one lies, so each must obey the order that it got.",
+  Picture,
+} satisfies Drawing<Siege>;
