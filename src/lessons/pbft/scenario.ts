@@ -13,8 +13,9 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { checkpoint, envelopes, ladder, replies } from "../../protocols/pbft/close-ups.ts";
-import { traffic, waits } from "../../protocols/pbft/costs.ts";
+import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.ts";
+import { banks, pattern } from "../../protocols/pbft/banks.ts";
+import { waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { conflicts, phases } from "../../protocols/pbft/figures.ts";
 import {
@@ -88,7 +89,7 @@ export const scenario = lesson({
     phases,
     throughput,
     conflicts,
-    ladder,
+    banks,
     replies,
     forgery,
     checkpoint,
@@ -97,7 +98,7 @@ export const scenario = lesson({
     tooFew,
     handover,
     envelopes,
-    traffic,
+    pattern,
     waits,
   ],
   dashboard: ["phases", "throughput"],
@@ -118,6 +119,9 @@ export const scenario = lesson({
     "Ship to": "I pick",
     "Sequence number": "Line",
     "pre-prepare": "the wish",
+    "Where does the gold go?": "Do the lists match?",
+    prepare: "heard",
+    commit: "ready",
     prepares: "first check",
     commits: "second check",
     executed: "inked",

@@ -1,58 +1,10 @@
-/** Close-ups of the votes that one replica counts, of a client's replies, and of a checkpoint. */
-import { formatValue, figureMetric, nodeSelectors, valueColor, type Card, type Token } from "#sdk";
+/** Close-ups of the primary's proposals, of a client's replies, and of a checkpoint. */
+import { formatValue, figureMetric, nodeSelectors, valueColor, type Card } from "#sdk";
 import type { Client } from "./client.ts";
-import { digestOf, nameOf, type PbftMessage, type Vote } from "./messages.ts";
-import { matching, needed } from "./ordering.ts";
+import { digestOf, nameOf, type PbftMessage } from "./messages.ts";
 import { replicas } from "./selectors.ts";
-import { primaryOf, type Replica, type Slot } from "./state.ts";
 
 const chip = (text: string) => ({ text, epoch: valueColor(text) });
-
-/** Returns a card with each replica's vote in one phase. A vote for another request doesn't count. */
-function votesCard(replica: Replica, type: Vote["type"], slot: Slot | undefined): Card {
-  const card = { title: `${type}s`, link: { sign: "to" } } as const;
-  const needs = needed(replica, type);
-  if (needs === 0) return { ...card, state: "idle", value: "–", stamp: "skipped" };
-  const counted = slot ? matching(replica, type, slot) : [];
-  const primary = primaryOf(replica, slot?.prePrepare.view ?? replica.view);
-  const fields = replica.replicas
-    .filter((id) => type === "Commit" || id !== primary)
-    .map((label): Token & { label: string } => {
-      const vote = replica.votes[type][1]?.[label];
-      if (slot && counted.includes(label)) return { label, ...chip(nameOf(slot.digest)) };
-      return vote?.view === replica.view
-        ? { label, ...chip(nameOf(vote.digest)), state: "gone" }
-        : { label, text: "…", state: "open" };
-    });
-  const stamp = counted.length >= needs ? "enough" : `${counted.length} of ${needs}`;
-  return {
-    ...card,
-    fields,
-    stamp,
-    ...(counted.length >= needs ? { severity: "good" } : counted.length === 0 && { state: "open" }),
-  };
-}
-
-/** Shows the last replica's progress through the three phases of the first request. */
-export const ladder = figureMetric("ladder", (world) => {
-  const replica = replicas.getContext(replicas.all(world).at(-1)!);
-  if (!replica) return null;
-  const slot = replica.log[1];
-  const proposal: Card = slot
-    ? { emblem: "crown", tokens: [chip(nameOf(slot.digest))], severity: "good" }
-    : { value: "?", state: "open" };
-  const cards = [
-    { title: "Pre-prepare", ...proposal },
-    votesCard(replica, "Prepare", slot),
-    votesCard(replica, "Commit", slot),
-  ];
-  const done = replica.done[1];
-  const title =
-    done === undefined
-      ? `What ${replica.id} has heard about #1`
-      : `${replica.id} executed ${nameOf(done)} as #1`;
-  return { type: "cards", title, rows: [{ cards }] };
-});
 
 /** Opens the pre-prepares that are on their way from the first replica to each of the others. */
 export const envelopes = figureMetric("envelopes", (world) => {

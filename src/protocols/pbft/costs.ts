@@ -1,41 +1,10 @@
-/** Close-ups of what a request costs: its messages, and the time for which a primary can delay it. */
+/** A close-up of the time for which a primary can delay a request. */
 import { defineChecks, MILLISECOND, type Bar, type Micros } from "#sdk";
 import { TIMEOUT } from "./replica.ts";
 import { replicas } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
-
-const STEPS = Object.entries({
-  Request: "request",
-  PrePrepare: "pre-prepare",
-  Prepare: "prepare",
-  Commit: "commit",
-  Reply: "reply",
-});
-
-/** Counts the messages that have been delivered in each step of the normal case. */
-export const traffic = defineMetric<Readonly<Record<string, number>>>({
-  id: "traffic",
-  current: true,
-  start: () => ({}),
-  on: {
-    deliver: (counts, { data: { message } }) => ({
-      ...counts,
-      [message.type]: (counts[message.type] ?? 0) + 1,
-    }),
-  },
-  read: () => [],
-  figure(counts) {
-    const bars = STEPS.map(([type, label]): Bar => {
-      const value = counts[type] ?? 0;
-      return { label, value, text: String(value), tone: "follower" };
-    });
-    const title = `${bars.reduce((sum, { value }) => sum + value, 0)} messages`;
-    const max = Math.max(1, ...bars.map(({ value }) => value));
-    return { type: "bars", title, direction: "rows", max, bars };
-  },
-});
 
 /** When the first request reached the replicas, was proposed, and was executed or timed out at a backup. */
 interface Wait {

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figure = (id: string, run: string, seconds: number) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("D counts only the prepares that match what the primary told it", () => {
+  const alone = { prepares: { voters: ["r3"] }, hasCertificate: false, gold: null };
+  expect(figure("banks", "3-two-orders", 1.41)).toMatchObject({
+    facts: { isSplit: false, banks: [{}, { gold: "Rome" }, {}, alone] },
+  });
+});
+
+test("one request takes 32 messages", () => {
+  const phases = [4, 3, 9, 12, 4].map((length) => ({
+    hops: Array.from({ length }, () => expect.anything()),
+  }));
+  expect(figure("pattern", "1-three-phases", 1.55)).toMatchObject({ facts: { phases } });
+});
+
+test("two quorums share an honest replica only if there are at least 3f + 1", () => {
+  expect(figure("overlap", "3-two-orders", 0.5)).toMatchObject({ facts: { shared: ["r2"] } });
+  expect(figure("too-few", "3-two-orders", 0.5)).toMatchObject({ facts: { shared: [] } });
+  expect(figure("overlap", "3-toy", 0.5)).toMatchObject({ facts: { shared: [] } });
+});

@@ -1,0 +1,138 @@
+/** Collects the facts for the pictures of the banks and of one request's messages. */
+import { figureMetric, formatValue, nodeSelectors, type Illustration, type NodeId } from "#sdk";
+import { digestOf, nameOf, type Vote } from "./messages.ts";
+import { matching, needed } from "./ordering.ts";
+import { replicas } from "./selectors.ts";
+import { isPrimary, primaryOf, type Replica } from "./state.ts";
+
+export interface Tally {
+  /** The replicas whose votes match, up to the number that is needed. */
+  readonly voters: readonly NodeId[];
+  /** It's 0 if the phase is turned off. */
+  readonly needs: number;
+}
+
+export interface Bank {
+  readonly id: NodeId;
+  readonly isLiar: boolean;
+  readonly isPrimary: boolean;
+  readonly view: number;
+  /** The request that the tallies are about: the next to execute, or else the latest. */
+  readonly request: string | null;
+  readonly prepares: Tally;
+  readonly commits: Tally;
+  readonly hasCertificate: boolean;
+  /** Where this bank's gold is. */
+  readonly gold: string | null;
+}
+
+export interface Banks {
+  readonly banks: readonly Bank[];
+  readonly clients: readonly NodeId[];
+  /** Whether correct replicas have executed different requests under one number. */
+  readonly isSplit: boolean;
+}
+
+const clients = nodeSelectors("client");
+const NO_VOTES: Tally = { voters: [], needs: 0 };
+/** The pictures have room for this many replicas. */
+const SHOWN = 4;
+
+function progressOf(replica: Replica) {
+  const slot = replica.log[replica.executed + 1] ?? replica.log[replica.executed];
+  const tally = (type: Vote["type"]): Tally => {
+    const needs = needed(replica, type);
+    return { needs, voters: slot ? matching(replica, type, slot).slice(0, needs) : [] };
+  };
+  const certificate = slot && replica.prepared[slot.prePrepare.seq];
+  const prepares = tally("Prepare");
+  return {
+    isPrimary: isPrimary(replica),
+    request: slot ? nameOf(slot.digest) : null,
+    prepares,
+    commits: tally("Commit"),
+    hasCertificate:
+      prepares.needs > 0 &&
+      certificate !== undefined &&
+      digestOf(certificate.request) === slot?.digest,
+  };
+}
+
+const DOWN = {
+  isPrimary: false,
+  request: null,
+  prepares: NO_VOTES,
+  commits: NO_VOTES,
+  hasCertificate: false,
+};
+
+export const banks = figureMetric("banks", (world): Illustration<Banks> => {
+  const nodes = replicas.all(world).slice(0, SHOWN);
+  const executed = nodes
+    .filter(({ traitor }) => traitor === null)
+    .flatMap((node) => Object.entries(replicas.contextOrDisk(node).done ?? {}));
+  const last = new Map(executed);
+  return {
+    type: "illustration",
+    name: "pbft/banks",
+    title: "Where does the gold go?",
+    facts: {
+      banks: nodes.map((node): Bank => {
+        const replica = replicas.getContext(node);
+        const { view = 0, service } = replicas.contextOrDisk(node);
+        const gold = service?.value ? formatValue(service.value) : null;
+        return {
+          id: node.spec.id,
+          isLiar: node.traitor !== null,
+          view,
+          gold,
+          ...(replica ? progressOf(replica) : DOWN),
+        };
+      }),
+      clients: clients.names(world).slice(0, 2),
+      isSplit: executed.some(([seq, digest]) => last.get(seq) !== digest),
+    },
+  };
+});
+
+export interface Pattern {
+  readonly lanes: readonly NodeId[];
+  readonly phases: readonly {
+    readonly name: string;
+    readonly hops: readonly (readonly [from: NodeId, to: NodeId])[];
+  }[];
+}
+
+/** Rebuilds the first request's messages from what the replicas hold, as in Figure 1 of the paper. */
+export const pattern = figureMetric("pattern", (world): Illustration<Pattern> => {
+  const client = clients.names(world)[0]!;
+  const ids = replicas.names(world).slice(0, SHOWN);
+  const involved = ids
+    .flatMap((id) => replicas.getContext(world.node(id)) ?? [])
+    .filter(({ log }) => log[1]);
+  const votes = (type: Vote["type"]) =>
+    involved.flatMap(({ id, votes: heard }) =>
+      ids.filter((from) => heard[type][1]?.[from]).map((from) => [from, id] as const),
+    );
+  const phases = [
+    { name: "request", hops: involved.map(({ id }) => [client, id] as const) },
+    {
+      name: "pre-prepare",
+      hops: involved
+        .filter((one) => !isPrimary(one))
+        .map((one) => [primaryOf(one, one.view), one.id] as const),
+    },
+    { name: "prepare", hops: votes("Prepare") },
+    { name: "commit", hops: votes("Commit") },
+    {
+      name: "reply",
+      hops: involved.filter(({ executed }) => executed > 0).map(({ id }) => [id, client] as const),
+    },
+  ];
+  return {
+    type: "illustration",
+    name: "pbft/pattern",
+    title: "The messages for one request",
+    facts: { lanes: [client, ...ids], phases },
+  };
+});

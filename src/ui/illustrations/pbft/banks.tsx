@@ -1,0 +1,227 @@
+/** Four banks around a town square, with their clients and the letters between them. */
+import type { Banks } from "../../../protocols/pbft/banks.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Envelope,
+  hueOf,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Branch } from "./parts/Branch.tsx";
+
+/** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights in the two rows. */
+const WIDE = { bank: 106, door: 216, roofs: [58, 286], doors: [128, 322], client: 46, person: 58 };
+const NARROW = { bank: 67, door: 138, roofs: [43, 207], doors: [108, 222], client: 24, person: 36 };
+/** With more letters than this, only those to one bank have labels. */
+const FEW = 4;
+/** A label stays this far from the sides, clear of the banks. */
+const LABEL_INSET = 252;
+
+const kindOf = ({ label }: Traveler): string =>
+  /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
+
+/** Returns the letters in flight, or else the last wave to have ended. There is one per direction, about the lowest number. */
+function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly Traveler[] {
+  // A backup that trusts the primary still sends its votes, but nothing depends on them.
+  const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
+  const ignored = isTrusting ? ["missed", "prepare", "commit", "ok"] : ["missed"];
+  const all = messages.filter(
+    (one) => !ignored.includes(kindOf(one)) && (deciding === null || one.to === deciding),
+  );
+  const flying = all.filter(({ fate }) => fate === "flying");
+  const wave =
+    flying.length > 0 ? flying : all.filter((one) => kindOf(one) === kindOf(all.at(-1)!));
+  const lost = all.filter(
+    (one) => one.fate === "lost" && wave.some((other) => kindOf(other) === kindOf(one)),
+  );
+  const letters = [...lost, ...wave].toSorted(
+    (a, b) => Number(a.label.includes("#1")) - Number(b.label.includes("#1")),
+  );
+  return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
+}
+
+function Letter({
+  message,
+  from,
+  to,
+  hasLabel,
+  width,
+}: {
+  readonly width: number;
+  readonly message: Traveler;
+  readonly from: Point;
+  readonly to: Point;
+  readonly hasLabel: boolean;
+}) {
+  const { id, label, value, fate, progress } = message;
+  const hue = value === undefined ? "gray" : hueOf(value);
+  const [x, y] = along(from, to, fate === "flying" ? 0.1 + 0.62 * progress : 0.41, 10);
+  const reach = hasLabel ? 46 : 17;
+  return (
+    <At x={hasLabel ? Math.max(LABEL_INSET, Math.min(width - LABEL_INSET, x)) : x} y={y}>
+      <Clickable subject={{ type: "message", id }} x={-reach} y={-18} width={2 * reach} height={36}>
+        {fate === "lost" ? (
+          <Mark kind="cross" />
+        ) : hasLabel ? (
+          <Chip text={label.replace(" #", "\n#")} hue={hue} look="solid" size={13} />
+        ) : (
+          <Envelope hue={hue} size={24} />
+        )}
+      </Clickable>
+    </At>
+  );
+}
+
+function Picture(picture: PictureProps<Banks>) {
+  const { facts, width, height, time, deciding } = picture;
+  const { banks, clients, isSplit } = facts;
+  const { you } = useSurroundings();
+  const isWide = width > 500;
+  const layout = isWide ? WIDE : NARROW;
+  // The banks go clockwise from the top left.
+  const corner = (i: number, inset: number, rows: readonly number[]): Point => [
+    i === 1 || i === 2 ? width - inset : inset,
+    rows[i < 2 ? 0 : 1]!,
+  ];
+  const seat = (i: number): number => (i === 0 ? layout.client : height - layout.client);
+  const doors = new Map<string, Point>([
+    ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
+    ...clients.map((id, i) => [id, [width / 2, seat(i) + (0.5 - i) * layout.person]] as const),
+  ]);
+  const letters = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
+  const reader = you ?? banks.at(letters.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
+  const isNamed = (one: Traveler): boolean =>
+    one.fate === "flying" && one.progress < 0.35
+      ? false
+      : letters.length <= FEW || (one.to === reader && !clients.includes(one.from));
+  const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <rect
+        x={layout.door - 6}
+        y={4}
+        width={width - 2 * layout.door + 12}
+        height={height - 8}
+        rx={26}
+        style={{ fill: SCENERY.wall }}
+      />
+      {banks.map((bank, i) => {
+        const [x, y] = corner(i, layout.bank, layout.roofs);
+        return (
+          <At key={bank.id} x={x} y={y}>
+            <Branch
+              {...{ bank, isWide, isSplit, time }}
+              isShut={deciding !== null && deciding !== bank.id}
+            />
+          </At>
+        );
+      })}
+      {banks.flatMap(({ id: a }, i) =>
+        banks.slice(i + 1).map(({ id: b }, k) => (
+          // The diagonals curve, so that their middles can be clicked separately.
+          <Link
+            key={a + b}
+            a={a}
+            b={b}
+            from={doors.get(a)!}
+            to={doors.get(b)!}
+            bend={k === 1 ? 26 : 0}
+          />
+        )),
+      )}
+      {banks.map(({ id }) => (
+        <circle
+          key={id}
+          cx={doors.get(id)![0]}
+          cy={doors.get(id)![1]}
+          r={6}
+          style={{ fill: EDGE }}
+        />
+      ))}
+      {letters.map(
+        ({ id, from, to, value, fate }) =>
+          fate !== "lost" &&
+          (letters.length <= FEW || to === reader) && (
+            <Arrow
+              key={id}
+              from={doors.get(from)!}
+              to={doors.get(to)!}
+              bend={10}
+              gap={9}
+              width={1.8}
+              hue={value === undefined ? "gray" : hueOf(value)}
+              isDashed={fate === "flying"}
+            />
+          ),
+      )}
+      {clients.map((id, i) => (
+        <At key={id} x={width / 2} y={seat(i)}>
+          <Person id={id} size={layout.person} />
+          <Text x={-0.42 * layout.person} text={id} anchor="end" size={13} />
+          {isWide ? (
+            <Speech id={id} x={26} side="right" max={104} size={13} />
+          ) : (
+            <Speech
+              id={id}
+              y={i === 0 ? 18 : -18}
+              side={i === 0 ? "below" : "above"}
+              max={90}
+              size={13}
+            />
+          )}
+        </At>
+      ))}
+      {letters
+        .toSorted((a, b) => Number(isNamed(a)) - Number(isNamed(b)))
+        .map((message) => (
+          <Letter
+            key={message.id}
+            width={width}
+            message={message}
+            from={doors.get(message.from)!}
+            to={doors.get(message.to)!}
+            hasLabel={isWide && isNamed(message)}
+          />
+        ))}
+      {!isWide && headline && (
+        <Chip
+          x={width / 2}
+          y={layout.doors[0]! - 22}
+          text={kindOf(headline) === "other" ? headline.label : kindOf(headline)}
+          size={13}
+        />
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.banks
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(
+        ({ id, prepares, commits, gold }) =>
+          `${id} has ${prepares.voters.length} prepares and ${commits.voters.length} commits, and has executed ${gold ?? "nothing"}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Banks>;

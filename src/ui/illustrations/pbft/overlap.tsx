@@ -1,0 +1,109 @@
+/** Two quorums as two loops around a street of banks. What matters is who stands inside both. */
+import type { Overlap } from "../../../protocols/pbft/overlap.ts";
+import {
+  At,
+  Chip,
+  color,
+  Emblem,
+  hueOf,
+  Mark,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
+
+const LOOPS = {
+  contest: [
+    { text: "Signed Oslo", hue: hueOf("Oslo") },
+    { text: "Needed for Rome", hue: hueOf("Rome") },
+  ],
+  handover: [
+    { text: "Sent a commit", hue: "green" },
+    { text: "Asked for a new view", hue: "purple" },
+  ],
+} as const;
+
+function verdictOf({ topic, shared }: Overlap): string {
+  if (topic === "handover")
+    return shared.length > 0 ? `${shared[0]} passes its certificate on` : "The certificate is lost";
+  return shared.length > 0
+    ? `${shared[0]} won’t sign twice. Only Oslo wins.`
+    : "Both win. The gold splits!";
+}
+
+function Picture({ facts, width, height }: PictureProps<Overlap>) {
+  const { topic, first, shared, second, neither, liars } = facts;
+  const street = [...first, ...liars, ...shared, ...second, ...neither];
+  const room = (width - 20) / street.length;
+  const size = Math.min(0.72 * room, 0.26 * height);
+  const both = liars.length + shared.length;
+  const font = width > 500 ? 20 : 14;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {LOOPS[topic].map(({ text, hue }, i) => {
+        const x = 10 + i * first.length * room;
+        const span = (first.length + both) * room;
+        return (
+          <g key={text}>
+            <rect
+              x={x}
+              y={(0.1 + 0.1 * i) * height}
+              width={span}
+              height={0.57 * height}
+              rx={30}
+              strokeWidth={4}
+              fillOpacity={0.14}
+              style={{ fill: color(hue), stroke: color(hue) }}
+            />
+            <Chip
+              x={x + span / 2}
+              y={(0.1 + 0.67 * i) * height}
+              text={text}
+              hue={hue}
+              look="solid"
+              size={font}
+            />
+          </g>
+        );
+      })}
+      {street.map((id, i) => (
+        <At key={id} x={10 + room * (i + 0.5)} y={0.38 * height}>
+          <Building
+            width={size}
+            height={0.55 * size}
+            roof={0.42 * size}
+            columns={5}
+            hasHorns={liars.includes(id)}
+          />
+          <Text y={0.55 * size + 26} text={id} size={font} />
+          {shared.includes(id) &&
+            (topic === "handover" ? (
+              <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
+            ) : (
+              <Mark kind="check" y={0.28 * size} size={0.45 * size} />
+            ))}
+        </At>
+      ))}
+      <Chip
+        x={width / 2}
+        y={0.91 * height}
+        text={verdictOf(facts)}
+        hue={shared.length > 0 ? "good" : "bad"}
+        size={font}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `The two quorums share ${facts.shared.length} honest banks. ${verdictOf(facts)}`,
+  Picture,
+} satisfies Drawing<Overlap>;

@@ -1,0 +1,201 @@
+/** One bank in the town: its ledger, the seals that it has counted, and its truck. */
+import type { Bank, Tally } from "../../../../protocols/pbft/banks.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  Timer,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+import { Building, Truck } from "./Building.tsx";
+
+/** `seals` is the height of the first row of seals, and `line` the distance between rows. */
+const WIDE = { width: 196, height: 106, roof: 40, seals: 54, line: 31, seal: 26, road: 42 };
+const NARROW = { width: 126, height: 87, roof: 30, seals: 57, line: 19, seal: 15, road: 27 };
+type Layout = typeof WIDE;
+
+/** Draws a place for each vote that a phase needs. A vote that has arrived is a seal with its sender on it. */
+function Seals({
+  name,
+  tally,
+  hue,
+  layout,
+}: {
+  readonly name: string;
+  readonly tally: Tally;
+  readonly hue: Hue;
+  readonly layout: Layout;
+}) {
+  const { isForChild } = useSurroundings();
+  const { width, seal } = layout;
+  return (
+    <g>
+      <Text
+        x={-0.41 * width}
+        text={name}
+        anchor="start"
+        size={13}
+        hue="gray"
+        isStruck={tally.needs === 0}
+      />
+      {Array.from({ length: tally.needs }, (_, i) => {
+        const voter = tally.voters[i];
+        return (
+          <At key={i} x={0.43 * width - (2.5 - i) * (seal + 2)}>
+            <circle
+              r={seal / 2}
+              strokeWidth={1.5}
+              strokeDasharray={voter ? undefined : "3 3"}
+              style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
+            />
+            {voter &&
+              layout === WIDE &&
+              (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
+          </At>
+        );
+      })}
+    </g>
+  );
+}
+
+interface BranchProps {
+  readonly bank: Bank;
+  readonly isWide: boolean;
+  /** Whether the learner, who plays another bank, can't see inside. */
+  readonly isShut: boolean;
+  readonly isSplit: boolean;
+  readonly time: number;
+}
+
+/** Draws a bank. The origin is the middle of its roof's lower edge. */
+export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
+  const { id, gold, request } = bank;
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const layout = isWide ? WIDE : NARROW;
+  const { width, height, roof, seals, line, seal, road } = layout;
+  const node = nodeOf(id);
+  const isDown = node?.status === "crashed";
+  const timer = node?.timers.find(({ label }) => /view/i.test(label));
+  const hue = request === null ? "gray" : hueOf(request);
+  const street = height + 6 + road / 2;
+  const isChanging = node?.stateName === "changing";
+  return (
+    <g>
+      <rect
+        x={-width / 2 - 2}
+        y={height + 6}
+        width={width + 4}
+        height={road}
+        rx={6}
+        style={{ fill: isForChild ? SCENERY.sand : SCENERY.metal }}
+      />
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-width / 2 - 5}
+        y={-roof - 3}
+        width={width + 10}
+        height={height + roof + 12}
+      >
+        <At opacity={isDown ? 0.45 : 1}>
+          <Building {...layout} hasHorns={bank.isLiar && !isShut} columns={isShut ? 6 : 2} />
+        </At>
+      </Clickable>
+      {isForChild ? (
+        <Head id={id} y={-0.45 * roof} size={0.8 * roof} />
+      ) : (
+        <Text y={-0.4 * roof} text={id === you ? `${id} (you)` : id} size={isWide ? 18 : 14} />
+      )}
+      {bank.isPrimary && <Crown y={-roof - 2} size={0.7 * roof} />}
+      {isDown && <Mark kind="cross" y={height / 2} size={40} />}
+      {!isShut && !isDown && (
+        <g>
+          {isForChild ? (
+            <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
+          ) : (
+            <Chip
+              x={-width / 2}
+              y={-12}
+              anchor="start"
+              text={`v${bank.view}`}
+              hue={hueOf(bank.view)}
+              size={13}
+            />
+          )}
+          {timer && (
+            <Timer
+              x={width / 2 - 12}
+              y={-14}
+              size={0.66 * roof}
+              left={(timer.due - time) / Math.max(1, timer.due - timer.set)}
+            />
+          )}
+          {node?.view.rows?.map(({ text = "", value, pending }, i) => (
+            <Chip
+              key={i}
+              x={isWide ? 88 * i - 44 : 0}
+              y={isWide ? 19 : 13 + 22 * i}
+              width={82}
+              text={text}
+              hue={hueOf(value)}
+              look={pending ? "open" : "solid"}
+              size={13}
+            />
+          ))}
+          {bank.prepares.needs > 0 && (
+            <g>
+              <At y={seals}>
+                <Seals name="prepare" tally={bank.prepares} hue={hue} layout={layout} />
+                {bank.hasCertificate && (
+                  <Emblem name="ticket" x={0.43 * width - seal / 2} size={1.25 * seal} />
+                )}
+              </At>
+              <At y={seals + line}>
+                <Seals name="commit" tally={bank.commits} hue={hue} layout={layout} />
+              </At>
+            </g>
+          )}
+          {!isForChild && (
+            <At x={(gold === null ? -0.33 : -0.22) * width} y={height + road + 2} scale={road / 42}>
+              <Truck hue={gold === null ? "gray" : hueOf(gold)} />
+            </At>
+          )}
+          {isChanging ? (
+            <Chip
+              x={width / 2}
+              y={street}
+              anchor="end"
+              text={isForChild ? "New caller!" : `wants v${bank.view}`}
+              hue="warning"
+              size={13}
+            />
+          ) : (
+            gold !== null && (
+              <Chip
+                x={width / 2 - 2}
+                y={street}
+                anchor="end"
+                text={gold}
+                hue={hueOf(gold)}
+                size={isWide ? 17 : 13}
+              />
+            )
+          )}
+          {isSplit && gold !== null && !bank.isLiar && (
+            <Mark kind="alert" x={10 - width / 2} y={street} />
+          )}
+        </g>
+      )}
+    </g>
+  );
+}

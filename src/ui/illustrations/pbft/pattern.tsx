@@ -1,0 +1,80 @@
+/** The textbook diagram of PBFT: a lane for each node, and a colored band for each phase. */
+import type { Pattern } from "../../../protocols/pbft/banks.ts";
+import { Arrow, Chip, FAINT, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
+
+const HUES = ["gray", "orange", "blue", "green", "gray"] as const;
+const NAMES = 48;
+
+function Picture({ facts: { lanes, phases }, width, height }: PictureProps<Pattern>) {
+  const isWide = width > 500;
+  const band = (width - NAMES) / phases.length;
+  const size = isWide ? 18 : 13;
+  const laneOf = (id: string): number =>
+    60 + (lanes.indexOf(id) * (height - 124)) / (lanes.length - 1);
+  return (
+    <g>
+      {phases.map(({ name, hops }, i) => {
+        const [x, hue] = [NAMES + i * band, HUES[i]!];
+        return (
+          <g key={name}>
+            <rect
+              x={x + 1}
+              y={2}
+              width={band - 2}
+              height={height - 4}
+              rx={10}
+              style={{ fill: tint(hue, 0.13) }}
+            />
+            <Text
+              x={x + band / 2}
+              y={26}
+              text={isWide ? name : name.replace("-", "-\n")}
+              hue={hue}
+              size={size}
+            />
+            {lanes.map((id) => (
+              <path
+                key={id}
+                d={`M${x} ${laneOf(id)} h${band}`}
+                strokeWidth={2}
+                style={{ stroke: FAINT }}
+              />
+            ))}
+            {hops.map(([from, to]) => (
+              <Arrow
+                key={from + to}
+                from={[x + 5, laneOf(from)]}
+                to={[x + band - 8, laneOf(to)]}
+                gap={4}
+                hue={hue}
+                width={isWide ? 2 : 1.3}
+              />
+            ))}
+            <Chip
+              x={x + band / 2}
+              y={height - 28}
+              text={String(hops.length)}
+              hue={hue}
+              look="solid"
+              width={40}
+              size={size + 4}
+            />
+          </g>
+        );
+      })}
+      {lanes.map((id) => (
+        <Text key={id} x={NAMES / 2} y={laneOf(id)} text={id} size={isWide ? 16 : 13} />
+      ))}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `Messages by phase: ${facts.phases.map(({ name, hops }) => `${name}, ${hops.length}`).join("; ")}.`,
+  Picture,
+} satisfies Drawing<Pattern>;
