@@ -40,29 +40,7 @@ test("Bob’s phone looks the same whether Alice is down or slow", () => {
   expect(closeUp("phone", "2-slow", 1.61)).toEqual(phone);
 });
 
-test("a round is bivalent only while the scheduler is winning", () => {
-  const valences = (script: string) =>
-    closeUp("endless", script, 1.55).rows[1]!.cards.map((card) => card!.stamp);
-  expect(valences("4-mirrored")).toEqual(["bivalent", "bivalent", "bivalent"]);
-  expect(valences("4-fallback-1")).toEqual([undefined]);
-});
-
 test("the hikers outwait the scheduler only if its delays are limited", () => {
   expect(stamps(closeUp("standoff", "5-patient", 2))).toEqual([undefined, "wins"]);
   expect(stamps(closeUp("standoff", "5-limited", 2))).toEqual(["long enough", undefined]);
-});
-
-test("the coins match in the round that decides", () => {
-  expect(closeUp("coins", "6-coins", 1.26).below).toBe("No match this time.");
-  expect(closeUp("coins", "6-coins", 2.3).below).toBe("They all match!");
-});
-
-test("the inputs on either side of the flip look the same once Bob has crashed", () => {
-  const decisions = closeUp("flip", "4-mirrored", 2).rows[1]!.cards.map((card) => card!.title);
-  expect(decisions).toEqual(["Bridge", "Bridge", "Cabin", "Cabin"]);
-  expect(closeUp("masked", "4-mirrored", 2).rows[0]!.cards[0]!.tokens).toMatchObject([
-    { text: "n1", emblem: "house" },
-    { text: "n2", state: "gone" },
-    { text: "n3", emblem: "footbridge" },
-  ]);
 });

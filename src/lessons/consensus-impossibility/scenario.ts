@@ -14,7 +14,6 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/consensus-impossibility/text.ts";
 import { childNames, presetTexts } from "./text.ts";
 import {
-  coins,
   phone,
   rulebook,
   standoff,
@@ -29,6 +28,7 @@ import {
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
+import { mountain } from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
 import type { Group } from "../../protocols/consensus-impossibility/round.ts";
@@ -76,7 +76,7 @@ export const scenario = lesson({
     odds,
     trick,
     standoff,
-    coins,
+    mountain,
     phone,
     endless,
     pivot,

@@ -1,4 +1,4 @@
-/** Close-ups of the scheduler's trick and of the two ways to beat it, and of what one node can see. */
+/** Close-ups of the scheduler's trick and of waiting it out, and of what one node can see. */
 import { defineChecks, figureMetric, MILLISECOND, type Card, type NodeId, type World } from "#sdk";
 import { heard, waitOf, type BenOrMessage } from "./machine.ts";
 import { EMPTY_ROUND, roundsFigure, type Round } from "./recent-rounds.ts";
@@ -18,7 +18,7 @@ const MAX_NAMED = 3;
 const LONG_WAIT = 450;
 
 /** Returns a card with each node's vote in a round. */
-export function roundCard({ round, votes, decided }: Omit<Round, "instance">, world: World): Card {
+function roundCard({ round, votes, decided }: Omit<Round, "instance">, world: World): Card {
   const ids = peers.names(world);
   const named = ids.length <= MAX_NAMED;
   return {
@@ -34,7 +34,7 @@ export function roundCard({ round, votes, decided }: Omit<Round, "instance">, wo
 }
 
 /** Returns a round's messages that came too late, followed by those that the scheduler or a script is delaying now. */
-function delayedIn({ round, late }: Round, { packets, nodes }: World): Round["late"] {
+export function delayedIn({ round, late }: Round, { packets, nodes }: World): Round["late"] {
   const held = packets
     .values()
     .filter(({ progress, since, sent }) => progress >= 1 || since > sent)
@@ -132,35 +132,6 @@ export const standoff = figureMetric("standoff", ({ settings }) => {
     },
   ];
   return { type: "cards", title: "Who can hold out longer?", rows: [{ cards }] };
-});
-
-/** Shows the coins that the nodes flipped for the latest round, and whether they match. */
-export const coins = roundsFigure("coins", (rounds, world) => {
-  const { round, votes, flipped } = rounds.at(-1)!;
-  const ids = peers.names(world);
-  const sides = ids.map((id) => (flipped.includes(id) ? votes[id] : undefined));
-  const landed = !sides.includes(undefined);
-  const match = landed && new Set(sides).size === 1;
-  const cards = sides.map((side, i): Card => ({
-    title: ids[i]!,
-    emblem: side === undefined ? "coin" : lookOf(side).emblem,
-    ...(side === undefined
-      ? { state: "open", tokens: [{ text: "?", state: "open" }] }
-      : { epoch: lookOf(side).epoch, tokens: [{ emblem: "coin", text: formatValue(side) }] }),
-    ...(i > 0 && { link: { sign: !landed ? "vs." : side === sides[i - 1] ? "=" : "≠" } }),
-    ...(match && { severity: "good" }),
-  }));
-  return {
-    type: "cards",
-    title: flipped.length > 0 ? `Coin flips for round ${round}` : "Coin flips",
-    rows: [{ cards }],
-    below: match
-      ? "They all match!"
-      : landed
-        ? "No match this time."
-        : "Heads is Cabin. Tails is Bridge.",
-    ...(landed && { severity: match ? "good" : "warning" }),
-  };
 });
 
 /** The node whose phone the close-up shows, and the number of messages that it has room for. */

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figure = (id: string, run: string, seconds: number) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("the scheduler holds both of Alice’s votes", () => {
+  const delayed = ["n2", "n3"].map((to) => ({ from: "n1", to, type: "Vote" }));
+  expect(figure("mountain", "3-hostile", 1.11)).toMatchObject({
+    facts: { delayed, decisions: [] },
+  });
+});
+
+test("every hiker flips a coin after a tie", () => {
+  const flipped = { hasFlipped: true };
+  expect(figure("mountain", "6-coins", 1.26)).toMatchObject({
+    facts: { hikers: [flipped, flipped, flipped] },
+  });
+});
+
+test("a round is bivalent only while the scheduler is winning", () => {
+  const both = { reachable: [1, 0] };
+  expect(figure("endless", "4-mirrored", 1.55)).toMatchObject({
+    facts: { rounds: [both, both, both] },
+  });
+  expect(figure("endless", "4-fallback-1", 1.55)).toMatchObject({
+    facts: { rounds: [{ reachable: [1] }] },
+  });
+});

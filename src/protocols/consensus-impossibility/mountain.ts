@@ -1,0 +1,64 @@
+/** Collects the facts for the picture of the mountain: what each hiker's phone shows, and what the scheduler holds. */
+import type { Illustration, NodeId } from "#sdk";
+import { delayedIn } from "./close-ups.ts";
+import { heard, type Durable } from "./machine.ts";
+import { roundsFigure, type Round } from "./recent-rounds.ts";
+import type { Bit, Proposed } from "./round.ts";
+import { peers } from "./scheduler.ts";
+
+export interface Hiker extends Pick<Durable, "step" | "round" | "value" | "proposal"> {
+  readonly id: NodeId;
+  /** The values that it has for the current step, including its own. */
+  readonly heard: Readonly<Record<NodeId, Proposed>>;
+  readonly hasFlipped: boolean;
+}
+
+export interface Mountain {
+  readonly hikers: readonly Hiker[];
+  readonly isHostile: boolean;
+  /** The messages that the scheduler has delayed in the latest round. */
+  readonly delayed: Round["late"];
+  readonly decisions: readonly Bit[];
+}
+
+/** The picture has room for this many hikers. */
+const SHOWN = 3;
+
+export const mountain = roundsFigure("mountain", (rounds, world): Illustration<Mountain> => {
+  const hikers = peers
+    .all(world)
+    .slice(0, SHOWN)
+    .map((node): Hiker => {
+      const { id } = node.spec;
+      const peer = peers.getContext(node);
+      const {
+        step = "idle",
+        round = 0,
+        value = 0,
+        proposal = null,
+      } = peers.contextOrDisk(node) as Partial<Durable>;
+      const hasFlipped = rounds.some((one) => one.round === round && one.flipped.includes(id));
+      return {
+        id,
+        step,
+        round,
+        value,
+        proposal,
+        hasFlipped,
+        heard: peer && step !== "idle" ? heard(peer) : {},
+      };
+    });
+  const delayed = delayedIn(rounds.at(-1)!, world).slice(0, SHOWN * SHOWN);
+  const isHostile =
+    world.settings.parameters["scheduler"] === "hostile" ||
+    rounds.some((round) => delayedIn(round, world).length > 0);
+  const decisions = [
+    ...new Set(hikers.filter(({ step }) => step === "decided").map(({ value }) => value)),
+  ];
+  return {
+    type: "illustration",
+    name: "consensus-impossibility/mountain",
+    title: "Cabin or bridge?",
+    facts: { hikers, isHostile, delayed, decisions },
+  };
+});

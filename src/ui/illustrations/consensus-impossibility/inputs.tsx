@@ -1,0 +1,109 @@
+/** The first half of the proof, as a what-if: each column changes one input, so the decision flips somewhere. */
+import type { Inputs } from "../../../protocols/consensus-impossibility/valence.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Head,
+  Mark,
+  Panel,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Bridge, Cabin, hueFor, nameOf, Token } from "./parts/Places.tsx";
+
+function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Inputs>) {
+  const room = width / (ids.length + 1);
+  const middle = ids.length >> 1;
+  const row = Math.min((0.4 * height) / ids.length, 0.42 * room);
+  const size = width > 500 ? 18 : 13;
+  const [top, ground] = [0.08 * height, 0.76 * height];
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Panel
+        x={middle * room}
+        y={8}
+        width={2 * room}
+        height={0.84 * height}
+        hue={isMasked ? "bad" : "warning"}
+      />
+      {Array.from({ length: ids.length + 1 }, (_, ones) => {
+        const decision = ones > middle ? 1 : 0;
+        const isAtFlip = ones === middle || ones === middle + 1;
+        return (
+          <At key={ones} x={room * (ones + 0.5)} opacity={isMasked && !isAtFlip ? 0.25 : 1}>
+            <Panel x={-1.05 * row} y={top - 4} width={2.1 * row} height={ids.length * row + 8} />
+            {ids.map((id, i) => {
+              const isDead = isMasked && isAtFlip && i === middle;
+              return (
+                <At key={id} y={top + (i + 0.5) * row}>
+                  <Head
+                    id={id}
+                    x={-row / 2}
+                    size={0.66 * row}
+                    mood={isDead ? "asleep" : "neutral"}
+                  />
+                  {isDead ? (
+                    <Mark kind="cross" x={row / 2} size={0.6 * row} />
+                  ) : (
+                    <Token x={row / 2} value={i < ones ? 1 : 0} size={0.8 * row} />
+                  )}
+                </At>
+              );
+            })}
+            <Arrow
+              from={[0, top + ids.length * row + 8]}
+              to={[0, ground - 0.42 * room]}
+              hue={hueFor(decision)}
+            />
+            <At y={ground} scale={room / 190}>
+              {decision === 1 ? <Cabin /> : <Bridge />}
+            </At>
+            {(isAtFlip || !isMasked) && (
+              <Text y={ground + 20} text={nameOf(decision)} hue={hueFor(decision)} size={size} />
+            )}
+          </At>
+        );
+      })}
+      <Text
+        x={(middle + 1) * room}
+        y={top + (middle + 0.5) * row}
+        text={isMasked ? "=" : "≠"}
+        size={1.6 * size}
+      />
+      <Text
+        x={(middle + 1) * room}
+        y={ground - 0.15 * room}
+        text="≠"
+        size={1.6 * size}
+        hue={isMasked ? "bad" : undefined}
+      />
+      <Chip
+        x={width / 2}
+        y={0.93 * height}
+        text={
+          isMasked
+            ? "Same texts, different decisions? Impossible."
+            : `Only ${ids[middle]}’s input changed at the flip.`
+        }
+        hue={isMasked ? "bad" : "warning"}
+        size={size}
+      />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.isMasked
+      ? "Without the hiker whose input differs, two starts look the same but decide differently."
+      : "From three Bridges to three Cabins, one changed input flips the decision.",
+  Picture,
+} satisfies Drawing<Inputs>;

@@ -1,0 +1,77 @@
+import type { Hiker } from "../../../../protocols/consensus-impossibility/mountain.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Token } from "./Places.tsx";
+
+interface PhoneProps {
+  readonly hiker: Hiker;
+  readonly senders: readonly string[];
+  /** The height of a row. */
+  readonly row: number;
+  readonly isHidden: boolean;
+}
+
+/** Draws a hiker's phone, or a child's notepad, with what each sender has said in this step. */
+export function Phone({
+  hiker: { id, step, round, value, heard },
+  senders,
+  row,
+  isHidden,
+}: PhoneProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const status = nodeOf(id)?.status ?? "up";
+  const [width, height] = [44 + 1.5 * row, 44 + senders.length * row];
+  const isOff = status === "crashed" && !isHidden;
+  const heading =
+    status === "paused"
+      ? "paused"
+      : {
+          idle: "",
+          voting: "votes",
+          proposing: isForChild ? "news" : "proposals",
+          decided: "decided",
+        }[step];
+  const isOn = !isOff && !isHidden;
+  return (
+    <At y={-height / 2}>
+      <rect
+        x={-width / 2}
+        width={width}
+        height={height}
+        rx={isForChild ? 3 : 12}
+        strokeWidth={isForChild ? 1.6 : 4}
+        style={{ fill: !isOn ? SCENERY.metal : isForChild ? SCENERY.paper : SURFACE, stroke: EDGE }}
+      />
+      {isOff &&
+        (isForChild ? (
+          <Emblem name="zzz" y={height / 2} />
+        ) : (
+          <path
+            d={`M-18 ${height / 2 - 10} h33 v6 h4 v8 h-4 v6 h-33 Z m5 5 v10`}
+            strokeWidth={3}
+            style={{ fill: "none", stroke: color("bad") }}
+          />
+        ))}
+      {isOn && round > 0 && <Text y={14} text={`Round ${round}`} size={13} hue="gray" />}
+      {isOn && heading !== "" && <Text y={30} text={heading} size={13} />}
+      {isOn && step === "decided" && <Token y={(height + 36) / 2} value={value} size={1.9 * row} />}
+      {isOn &&
+        step !== "decided" &&
+        senders.map((sender, i) => (
+          <At key={sender} y={40 + (i + 0.5) * row}>
+            <Head id={sender} mood="neutral" x={-0.6 * row} size={0.72 * row} />
+            <Token x={0.6 * row} value={heard[sender]} size={0.88 * row} />
+          </At>
+        ))}
+    </At>
+  );
+}
