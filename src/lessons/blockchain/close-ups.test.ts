@@ -12,13 +12,6 @@ const cardsAt = (run: string, seconds: number, id: string) =>
 const fieldOf = (card: Card | null | undefined, name: string) =>
   card!.fields!.find(({ label }) => label === name)!.text;
 
-test("only the miner that found the block has a hash below the target", () => {
-  const winners = (seconds: number) =>
-    cardsAt("2-nobody-in-charge", seconds, "lottery").filter((card) => Number(card!.value) < 100);
-  expect(winners(1.4)).toEqual([]);
-  expect(winners(1.56)).toMatchObject([{ title: "m5", stamp: "wins" }]);
-});
-
 test("block 2 holds block 1's hash, until block 1 is edited", () => {
   const [first, second] = cardsAt("2-nobody-in-charge", 2.6, "blocks");
   expect(fieldOf(second, "previous")).toBe(fieldOf(first, "hash"));
@@ -35,9 +28,7 @@ test("the miners win three, three, two, one, and one of ten blocks", () => {
   ).toBe("3 3 2 1 1");
 });
 
-test("the shop's block 2 pays the shop, and later Mallory", () => {
-  expect(cardsAt("5-one-coin-twice", 6.25, "ledger")[1]).toMatchObject({ stamp: "to shop" });
-  expect(cardsAt("5-one-coin-twice", 6.82, "ledger")[1]).toMatchObject({ stamp: "to mallory" });
+test("Mallory steals the shop's only coin", () => {
   expect(cardsAt("5-one-coin-twice", 6.82, "takings")).toMatchObject([
     { value: "0" },
     { value: "1" },

@@ -17,8 +17,6 @@ import { attackerNode, type AttackerConfig } from "../../protocols/nakamoto/atta
 import {
   blockContents,
   editedBlock,
-  ledger,
-  lottery,
   takings,
   winnings,
 } from "../../protocols/nakamoto/close-ups.ts";
@@ -29,6 +27,7 @@ import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
+import { ledger, lottery, town } from "../../protocols/nakamoto/town.ts";
 import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view.ts";
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -170,6 +169,7 @@ export const scenario = lesson({
     chainMetric,
     attackMetric,
     blockTree,
+    town,
     ledger,
     lottery,
     blockContents,

@@ -1,8 +1,7 @@
-/** Close-ups of the mining lottery, the insides of a block, and the shop's coins. */
+/** Close-ups of the miners' winnings, the insides of a block, and the shop's coins. */
 import {
   defineChecks,
   figureMetric,
-  MILLISECOND,
   nodeSelectors,
   valueColor,
   type Card,
@@ -14,10 +13,10 @@ import {
 import { downFrom, EMPTY, heightOf, newest, type Chain } from "./chain.ts";
 import type { Block } from "./messages.ts";
 import { honestShare, type PeerContext } from "./peer.ts";
-import { hashOf, isWinner, losingTicket, winningTicket } from "./puzzle.ts";
-import { honestChains, MINER, shops } from "./selectors.ts";
+import { hashOf, isWinner, winningTicket } from "./puzzle.ts";
+import { honestChains, MINER } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
-import { inkOf, takesBack } from "./view.ts";
+import { inkOf } from "./view.ts";
 
 const miners = nodeSelectors<PeerContext>(MINER);
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -26,41 +25,12 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 const [MAX_MINERS, MAX_TOKENS] = [5, 18];
 /** The fraction of the hash power that one die stands for. */
 const DIE = 0.05;
-/** How long one hash would take with all of the hash power, in µs. */
-const HASH_TIME = 20 * MILLISECOND;
 
 const colorOf = (miner: NodeId) => ({ epoch: valueColor(inkOf(miner)) });
 const pile = (count: number, token: Token): Token[] =>
   Array.from({ length: Math.min(count, MAX_TOKENS) }, () => token);
-const heightIn = (peer: PeerContext | null): number[] => (peer ? [heightOf(peer.chain)] : []);
 const longestChain = (world: World): Chain =>
   honestChains(world).reduce((a, { chain }) => (heightOf(chain) > heightOf(a) ? chain : a), EMPTY);
-
-/** Shows each miner's latest hash. A winner stays in view until the other miners have its block. */
-export const lottery = figureMetric("lottery", (world) => {
-  const all = miners.all(world).slice(0, MAX_MINERS);
-  const lowest = Math.min(...all.flatMap((node) => heightIn(miners.getContext(node))));
-  const cards = all.map((node): Card => {
-    const [title, miner] = [node.spec.id, miners.getContext(node)];
-    if (!miner) return { title, value: "down", state: "idle" };
-    const tip = miner.chain.blocks[miner.chain.tip];
-    const hasWon = tip?.miner === title && tip.height > lowest;
-    const tries = Math.floor((world.time * honestShare(miner)) / HASH_TIME);
-    const { hash } = hasWon ? winningTicket(tip) : losingTicket(miner.chain.tip + title, tries);
-    return {
-      title,
-      value: hash,
-      ...colorOf(title),
-      ...(hasWon ? { state: "current", severity: "good", stamp: "wins" } : { stamp: "no" }),
-    };
-  });
-  return {
-    type: "cards",
-    title: "Each miner’s latest hash",
-    rows: [{ cards }],
-    below: "Only a hash below 0100 wins.",
-  };
-});
 
 function blockCard(block: Block, { blocks }: Chain, editor?: NodeId): Card {
   const { nonce, hash } = winningTicket(block);
@@ -127,26 +97,6 @@ export const winnings = figureMetric("winnings", (world) => {
     });
   const rows = [0, 1].map((row) => ({ cards: columns.map((column) => column[row]!) }));
   return { type: "cards", title: "Hash power (top) and blocks won (bottom)", rows };
-});
-
-/** Shows the last three blocks of the shop's chain, and who gets the coin in each. */
-export const ledger = figureMetric("ledger", (world) => {
-  const blocks = newest(shops.getContext(shops.one(world))?.chain ?? EMPTY, 3);
-  const cards = [0, 1, 2].map((i): Card => {
-    const block = blocks[i];
-    const link = i > 0 && ({ link: { sign: "from" } } as const);
-    if (!block) return { title: `Block ${i + 1}`, value: "?", state: "open", ...link };
-    const page = { title: `Block ${block.height}`, ...colorOf(block.miner), ...link };
-    const payment = block.transactions.at(-1);
-    if (!payment) return { ...page, emblem: "ledger" };
-    return {
-      ...page,
-      emblem: "coin",
-      stamp: `to ${payment.to}`,
-      severity: takesBack(block) ? "bad" : "good",
-    };
-  });
-  return { type: "cards", title: "Who gets the coin?", rows: [{ cards }] };
 });
 
 /** Counts the coins of all delivered sales: those that the shop still has, and those that the attacker took back. */

@@ -5,6 +5,7 @@ import {
   nodeSelectors,
   plural,
   valueColor,
+  type Figure,
   type NodeId,
   type TreeBlock,
   type World,
@@ -57,60 +58,62 @@ export const blockTree = defineMetric<Found>({
     };
   },
   read: () => [],
-  figure(found, world) {
-    const { blocks, secret } = found;
-    const followed = new Set(Object.values(found.tips).flatMap((tip) => [...downTo(tip, blocks)]));
-    const stateOf = (block: Block): Pick<TreeBlock, "state"> =>
-      secret.includes(block) ? { state: "open" } : followed.has(block.id) ? {} : { state: "gone" };
-    const attacking = new Set(attackers.names(world));
-    // Sorting the attacker's blocks last puts its branch below the honest one.
-    const ordered = blocks.toSorted(
-      (a, b) => Number(attacking.has(a.miner)) - Number(attacking.has(b.miner)),
-    );
-    const shop = shops.getContext(shops.one(world));
-    const isReversed = ({ transactions }: Block): boolean =>
-      transactions.some(
-        ({ coin, to }) =>
-          to === shop?.id &&
-          shop.sales.some((sale) => sale.coin === coin && sale.state === "reversed"),
-      );
-    // An attacker with secret blocks builds on them instead of on its public chain.
-    const hidden = secret.at(-1);
-    const tips = { ...found.tips, ...(hidden && { [hidden.miner]: hidden.id }) };
-    const followers = (id: BlockId): readonly NodeId[] =>
-      world.nodes.flatMap(({ spec }) => (tips[spec.id] === id ? [spec.id] : []));
-    const first: TreeBlock = {
-      id: GENESIS,
-      parent: null,
-      height: 0,
-      by: "",
-      followers: followers(GENESIS),
-    };
-    return {
-      type: "tree",
-      title: "The blocks, and who is on each branch",
-      blocks: [
-        ...(blocks.length < KEPT ? [first] : []),
-        ...ordered.map((block): TreeBlock => {
-          const { id, parent, height, miner } = block;
-          const payment = block.transactions.at(-1);
-          return {
-            id,
-            parent,
-            height,
-            by: miner,
-            followers: followers(id),
-            epoch: valueColor(inkOf(miner)),
-            ...(payment && { mark: `pays ${payment.to === miner ? "self" : payment.to}` }),
-            ...(isReversed(block) && { conflict: true }),
-            ...stateOf(block),
-          };
-        }),
-      ],
-      ...saleCaption(world),
-    };
-  },
+  figure: treeOf,
 });
+
+export function treeOf(found: Found, world: World): Extract<Figure, { type: "tree" }> {
+  const { blocks, secret } = found;
+  const followed = new Set(Object.values(found.tips).flatMap((tip) => [...downTo(tip, blocks)]));
+  const stateOf = (block: Block): Pick<TreeBlock, "state"> =>
+    secret.includes(block) ? { state: "open" } : followed.has(block.id) ? {} : { state: "gone" };
+  const attacking = new Set(attackers.names(world));
+  // Sorting the attacker's blocks last puts its branch below the honest one.
+  const ordered = blocks.toSorted(
+    (a, b) => Number(attacking.has(a.miner)) - Number(attacking.has(b.miner)),
+  );
+  const shop = shops.getContext(shops.one(world));
+  const isReversed = ({ transactions }: Block): boolean =>
+    transactions.some(
+      ({ coin, to }) =>
+        to === shop?.id &&
+        shop.sales.some((sale) => sale.coin === coin && sale.state === "reversed"),
+    );
+  // An attacker with secret blocks builds on them instead of on its public chain.
+  const hidden = secret.at(-1);
+  const tips = { ...found.tips, ...(hidden && { [hidden.miner]: hidden.id }) };
+  const followers = (id: BlockId): readonly NodeId[] =>
+    world.nodes.flatMap(({ spec }) => (tips[spec.id] === id ? [spec.id] : []));
+  const first: TreeBlock = {
+    id: GENESIS,
+    parent: null,
+    height: 0,
+    by: "",
+    followers: followers(GENESIS),
+  };
+  return {
+    type: "tree",
+    title: "The blocks, and who is on each branch",
+    blocks: [
+      ...(blocks.length < KEPT ? [first] : []),
+      ...ordered.map((block): TreeBlock => {
+        const { id, parent, height, miner } = block;
+        const payment = block.transactions.at(-1);
+        return {
+          id,
+          parent,
+          height,
+          by: miner,
+          followers: followers(id),
+          epoch: valueColor(inkOf(miner)),
+          ...(payment && { mark: `pays ${payment.to === miner ? "self" : payment.to}` }),
+          ...(isReversed(block) && { conflict: true }),
+          ...stateOf(block),
+        };
+      }),
+    ],
+    ...saleCaption(world),
+  };
+}
 
 /** Yields the IDs of a block and its ancestors. */
 function* downTo(tip: BlockId, blocks: readonly Block[]): Generator<BlockId> {

@@ -109,7 +109,7 @@ export function inkOf(miner: NodeId): string {
 }
 
 /** Returns whether a block pays a coin to its own miner, as the attacker's first secret block does. */
-export function takesBack({ miner, transactions }: Block): boolean {
+function takesBack({ miner, transactions }: Block): boolean {
   return transactions.some(({ to }) => to === miner);
 }
 

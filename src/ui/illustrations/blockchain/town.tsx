@@ -1,0 +1,248 @@
+/** The chain hangs over a street with the miners, the shop, and its customer. */
+import type { Miner, Town } from "../../../protocols/nakamoto/town.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  hueOf,
+  Link,
+  Machine,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Chain } from "./parts/Chain.tsx";
+import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
+
+/** `street` is where the ground starts, `middle` is the miners' height, and `mines` is the width that they share. */
+const WIDE = {
+  rows: [68, 148, 228],
+  block: 48,
+  street: 282,
+  middle: 366,
+  mines: 450,
+  rig: 62,
+  shop: 526,
+  customer: 640,
+  scale: 1,
+};
+const NARROW = {
+  rows: [50, 104, 158],
+  block: 30,
+  street: 200,
+  middle: 268,
+  mines: 236,
+  rig: 38,
+  shop: 272,
+  customer: 338,
+  scale: 0.55,
+};
+type Layout = typeof WIDE;
+
+/** Draws a miner with its latest block. Under it is its hash power, or its latest hash during the lottery. */
+function Rig({
+  miner: { id, ink, share, tip, ticket },
+  layout: { rig, scale },
+}: {
+  readonly miner: Miner;
+  readonly layout: Layout;
+}) {
+  const { you } = useSurroundings();
+  const height = 28 + 0.72 * rig;
+  const below = height / 2 + (id === you ? 31 : 18);
+  return (
+    <g>
+      <Emblem
+        name="pick"
+        y={-height / 2 - 12 * scale}
+        size={(22 + 0.6 * share) * Math.max(0.7, scale)}
+      />
+      <Machine id={id} hue={hueOf(ink)} width={rig} height={height}>
+        <At x={-2} y={2}>
+          <Cube size={0.46 * rig} hue={hueFor(tip.ink)} text={String(tip.height)} />
+        </At>
+      </Machine>
+      {ticket ? (
+        <Chip
+          y={below}
+          text={ticket.hash}
+          hue={ticket.hasWon ? "good" : "gray"}
+          look={ticket.hasWon ? "solid" : "open"}
+          size={scale < 1 ? 13 : 20}
+        />
+      ) : (
+        <Text y={below} text={`${share}%`} size={13} />
+      )}
+    </g>
+  );
+}
+
+/** Draws the shop and its customer, each with the goods and the coin if it has them. */
+function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
+  const { shop, customer, customerShare, sale } = facts;
+  const { you } = useSurroundings();
+  const { middle, scale } = layout;
+  const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
+  const isSold = sale === "delivered" || sale === "reversed";
+  const floor = 40 * scale;
+  return (
+    <g>
+      <At x={layout.shop} y={middle + floor}>
+        <Storefront scale={scale} />
+        <Person
+          id={shop}
+          look={3}
+          x={-24 * scale}
+          y={-36 * scale}
+          size={50 * scale}
+          mood={sale === "reversed" ? "sad" : isSold ? "happy" : "neutral"}
+        />
+        <Text y={15} text={shop === you ? "You" : shop} size={13} />
+      </At>
+      <At x={layout.customer} y={middle}>
+        <Clickable
+          subject={{ type: "node", id: customer }}
+          x={-32 * scale}
+          y={-floor}
+          width={64 * scale}
+          height={2 * floor}
+        >
+          <Person
+            id={customer}
+            size={76 * scale}
+            mood={sale === "reversed" ? "happy" : "neutral"}
+          />
+        </Clickable>
+        <Text y={floor + 15} text={customer} size={13} />
+        {customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />}
+      </At>
+      {!isShipping && (
+        <At
+          x={isSold ? layout.customer + (scale < 1 ? 12 : 46) : layout.shop + 22 * scale}
+          y={middle + (isSold ? 20 : 6) * scale}
+        >
+          <Goods size={(isSold ? 62 : 48) * scale} />
+        </At>
+      )}
+      <At
+        x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 34 * scale}
+        y={middle + 8 * scale}
+        opacity={sale === "unpaid" ? 0.4 : 1}
+      >
+        <Emblem name="coin" size={36 * scale} />
+      </At>
+    </g>
+  );
+}
+
+/** Draws a block, a payment, or the goods on an arc over the street. */
+function Parcel({
+  message: { label, value, progress },
+  from,
+  to,
+  scale,
+}: {
+  readonly message: Traveler;
+  readonly from: Point;
+  readonly to: Point;
+  readonly scale: number;
+}) {
+  const bend = Math.sign(to[0] - from[0]) * Math.min(34 * scale, 0.3 * Math.abs(to[0] - from[0]));
+  const [x, y] = along(from, to, progress, bend);
+  const hue = value === undefined ? "gray" : hueOf(value);
+  return (
+    <g>
+      <Arrow from={from} to={to} bend={bend} hue={hue} width={1.6} isDashed />
+      <At x={x} y={y}>
+        {label === "Bike" ? (
+          <Goods size={52 * scale} />
+        ) : label === "Payment" ? (
+          <Emblem name="coin" size={28 * scale} />
+        ) : (
+          <Cube size={22 * scale} hue={hue} text="" />
+        )}
+      </At>
+    </g>
+  );
+}
+
+function Picture(picture: PictureProps<Town>) {
+  const { facts, width, height, messages } = picture;
+  const { miners, headline, sale } = facts;
+  const layout = width > 500 ? WIDE : NARROW;
+  const { street, middle, mines, rig, scale } = layout;
+  const xs = new Map([
+    ...miners.map(({ id }, i) => [id, 4 + (mines * (i + 0.5)) / miners.length] as const),
+    [facts.shop, layout.shop],
+    [facts.customer, layout.customer],
+  ]);
+  const roof = middle - 20 - 0.4 * rig;
+  const parcels = messages.filter(
+    ({ fate, label, from, to }) =>
+      fate === "flying" && !label.endsWith("?") && xs.has(from) && xs.has(to),
+  );
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={street}
+        width={width}
+        height={height - street}
+        rx={12}
+        style={{ fill: SCENERY.sand }}
+      />
+      <Chain facts={facts} width={width} heights={layout.rows} largest={layout.block} />
+      {headline !== null && (
+        <Chip
+          x={width / 2}
+          y={scale < 1 ? 14 : 19}
+          text={headline}
+          hue={sale === "reversed" ? "bad" : "gray"}
+          size={scale < 1 ? 13 : 16}
+        />
+      )}
+      {miners.map((miner) => (
+        <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
+          <Rig miner={miner} layout={layout} />
+        </At>
+      ))}
+      {miners.slice(1).map(({ id }, i) => (
+        <Link
+          key={id}
+          a={miners[i]!.id}
+          b={id}
+          from={[xs.get(miners[i]!.id)! + rig / 2, middle]}
+          to={[xs.get(id)! - rig / 2, middle]}
+        />
+      ))}
+      <Trade {...picture} layout={layout} />
+      {parcels.map((message) => (
+        <Parcel
+          key={message.id}
+          message={message}
+          from={[xs.get(message.from)!, roof]}
+          to={[xs.get(message.to)!, roof]}
+          scale={scale}
+        />
+      ))}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `${facts.miners.map(({ id, tip }) => `${id} is at block ${tip.height}`).join(", ")}. ${facts.headline ?? ""}`,
+  Picture,
+} satisfies Drawing<Town>;
