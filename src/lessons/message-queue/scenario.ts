@@ -14,15 +14,8 @@ import {
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
-import {
-  blindSpot,
-  deadline,
-  deliveries,
-  door,
-  fans,
-  line,
-  sale,
-} from "../../protocols/message-queue/close-ups.ts";
+import { door, timeline } from "../../protocols/message-queue/deliveries.ts";
+import { mailroom } from "../../protocols/message-queue/mailroom.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
   JOB,
@@ -110,16 +103,15 @@ function withWorkers(count: number) {
       DLQ: "Box",
       "Ack after work": "Wait for the bell",
       "emblem ticket": "pizza",
-      "emblem gear": "cook",
       "emblem collision": "zzz",
       ticket: "pizza",
       tickets: "pizzas",
       job: "order",
-      "Deliveries of": "Cooks for",
-      acked: "ding!",
-      "only copy": "no note",
-      "time left": "timer",
-      "no ack": "no bell",
+      "Does an ack beat the timeout?": "Does the bell beat the egg timer?",
+      ack: "OK",
+      reject: "not now,",
+      timeout: "timer",
+      work: "bake",
       fan: "kid",
       fans: "kids",
       ...byWorker((i) => COOKS[i]!),
@@ -143,7 +135,16 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...queueInvariants, jobsAccepted(producer, broker), noDuplicates],
-  metrics: [queueTally, jobs, fans, deliveries, sale, blindSpot, line, deadline, door],
+  metrics: [
+    queueTally,
+    jobs,
+    mailroom("mailroom"),
+    mailroom("with-dlq", { hasBin: true }),
+    timeline("race", 1_400 * MILLISECOND),
+    timeline("silence", 3_600 * MILLISECOND),
+    timeline("deliveries", 5_500 * MILLISECOND),
+    door,
+  ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: [{ f: "send", label: "send", arguments: ["key"] }],
   keys: [JOB, POISON],

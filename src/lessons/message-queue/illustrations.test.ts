@@ -1,0 +1,29 @@
+/** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Deliveries } from "../../protocols/message-queue/deliveries.ts";
+import type { Mailroom } from "../../protocols/message-queue/mailroom.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = <Facts = Mailroom>(run: string, seconds: number, id = "mailroom") =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test("a lost ack gets Ann a second ticket", () => {
+  expect(factsAt("4-ack-lost", 4.97).fans).toMatchObject([{ name: "Ann", tickets: 2 }]);
+});
+
+test("a job that was deleted before the crash is lost", () => {
+  expect(factsAt("3-ack-first", 1.6)).toMatchObject({ queue: [], fans: [{ state: "lost" }] });
+});
+
+test("backpressure at least doubles the fans who get in", () => {
+  expect(factsAt("7-rush", 12).admitted).toBeGreaterThan(2 * factsAt("7-no-bound", 12).admitted);
+});
+
+test("the first ack arrives 0.1 s after a timeout of 1 s", () => {
+  expect(factsAt<Deliveries>("5-too-short", 2.22, "race").rounds[0]).toMatchObject({
+    due: 2_100_000,
+    acked: expect.closeTo(2_200_000, -3),
+  });
+});

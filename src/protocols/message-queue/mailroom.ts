@@ -1,0 +1,186 @@
+/** Collects the facts for the picture of the queue, its workers, and the fans at the theater's door. */
+import {
+  defineChecks,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { jobInk, jobName, POISON_INK } from "./job-name.ts";
+import type { Job, QueueMessage } from "./messages.ts";
+import type { ProducerContext } from "./producer.ts";
+import { brokerIn, deadOf, isStillLive, PRODUCER, queueOf, WORKER } from "./selectors.ts";
+import { capacityOf, visibilityOf } from "./state.ts";
+import type { logEvents } from "./text.ts";
+import type { WorkerContext } from "./worker.ts";
+
+export interface Parcel {
+  readonly name: string;
+  /** The value whose color marks the job. */
+  readonly ink: string;
+  readonly isPoison: boolean;
+}
+
+export interface Queued extends Parcel {
+  readonly id: number;
+  readonly tries: number;
+  /** When its visibility timeout expires, or null if it's ready. */
+  readonly visibleAt: Micros | null;
+}
+
+export interface Desk {
+  readonly id: NodeId;
+  /** The job that the worker has, or had last. */
+  readonly job: Parcel | null;
+  readonly work: "idle" | "busy" | "stuck" | "sent" | "dropped";
+}
+
+export interface Fan {
+  readonly job: string;
+  readonly name: string;
+  readonly tickets: number;
+  readonly state: "waiting" | "rejected" | "dead" | "lost" | "inside";
+}
+
+export interface Mailroom {
+  readonly broker: NodeId;
+  readonly producers: readonly NodeId[];
+  readonly queue: readonly Queued[];
+  readonly capacity: number;
+  readonly visibility: Micros;
+  readonly isOutOfMemory: boolean;
+  /** The latest dead letters, or null if the picture has no dead-letter queue. */
+  readonly dead: readonly Parcel[] | null;
+  readonly desks: readonly Desk[];
+  /** The latest fans. Those who are inside come in the order of their tickets. */
+  readonly fans: readonly Fan[];
+  readonly admitted: number;
+}
+
+interface History {
+  readonly orders: readonly { readonly job: string; readonly tickets: number }[];
+  readonly last: Readonly<Record<NodeId, { readonly job: Job; readonly isSent: boolean } | null>>;
+  readonly admitted: number;
+  readonly isOutOfMemory: boolean;
+}
+
+const [MAX_FANS, MAX_DESKS, MAX_DEAD] = [60, 3, 2];
+
+const { defineMetric } = defineChecks<typeof logEvents, QueueMessage>();
+const workers = nodeSelectors<WorkerContext>(WORKER);
+const producers = nodeSelectors<ProducerContext>(PRODUCER);
+
+const parcelOf = ({ id, poison }: Job): Parcel => ({
+  name: jobName(id),
+  ink: poison ? POISON_INK : jobInk(id),
+  isPoison: poison,
+});
+
+function stateOf(job: string, world: World): Fan["state"] {
+  if (queueOf(world).some(({ body }) => body.id === job)) return "waiting";
+  if (deadOf(world).some(({ body }) => body.id === job)) return "dead";
+  const isRejected = world.nodes.some((node) => {
+    const producer = producers.getContext(node);
+    return producer?.job?.id === job && producer.refusals > 0;
+  });
+  if (isRejected) return "rejected";
+  return isStillLive(job, world) ? "waiting" : "lost";
+}
+
+function desksIn(world: World, last: History["last"]): Desk[] {
+  const nodes = world.nodes.filter(({ spec }) => spec.kind === WORKER).slice(0, MAX_DESKS);
+  return nodes.map((node): Desk => {
+    const { id } = node.spec;
+    const task = workers.getContext(node)?.tasks[0]?.body;
+    if (task) return { id, job: parcelOf(task), work: task.poison ? "stuck" : "busy" };
+    const old = last[id];
+    if (old?.isSent) return { id, job: parcelOf(old.job), work: "sent" };
+    return old && node.status === "crashed"
+      ? { id, job: parcelOf(old.job), work: "dropped" }
+      : { id, job: null, work: "idle" };
+  });
+}
+
+function factsOf(history: History, hasBin: boolean, world: World): Mailroom {
+  const { orders, last, admitted, isOutOfMemory } = history;
+  const isBusy = world.settings.parameters["workload"] !== "off";
+  return {
+    broker: brokerIn(world),
+    producers: world.nodes
+      .filter(({ spec }) => spec.kind === PRODUCER)
+      .slice(0, isBusy ? 2 : 1)
+      .map(({ spec }) => spec.id),
+    queue: queueOf(world).map(({ id, body, receiveCount, visibleAt }) => ({
+      ...parcelOf(body),
+      id,
+      tries: receiveCount,
+      visibleAt,
+    })),
+    capacity: capacityOf(world.settings),
+    visibility: visibilityOf(world.settings),
+    isOutOfMemory,
+    dead: hasBin
+      ? deadOf(world)
+          .slice(-MAX_DEAD)
+          .map(({ body }) => parcelOf(body))
+      : null,
+    desks: desksIn(world, last),
+    fans: orders.map(({ job, tickets }) => ({
+      job,
+      name: jobName(job),
+      tickets,
+      state: tickets > 0 ? "inside" : stateOf(job, world),
+    })),
+    admitted,
+  };
+}
+
+/** Creates the picture, with or without the dead-letter queue's bin. */
+export const mailroom = (id: string, { hasBin = false } = {}) =>
+  defineMetric<History>({
+    id,
+    current: true,
+    start: () => ({ orders: [], last: {}, admitted: 0, isOutOfMemory: false }),
+    on: {
+      send: {
+        SendMessage: (state, { body }) =>
+          state.orders.some(({ job }) => job === body.id)
+            ? state
+            : {
+                ...state,
+                orders: [...state.orders, { job: body.id, tickets: 0 }].slice(-MAX_FANS),
+              },
+      },
+      deliver: {
+        ReceiveMessageResult: (state, { messages }, { node }) => ({
+          ...state,
+          last: { ...state.last, [node]: { job: messages[0]!.body, isSent: false } },
+        }),
+      },
+      log: {
+        done(state, { job }, { node }) {
+          const tickets = (state.orders.find((one) => one.job === job)?.tickets ?? 0) + 1;
+          const others = state.orders.filter((one) => one.job !== job);
+          return {
+            ...state,
+            orders: [...others, { job, tickets }].slice(-MAX_FANS),
+            last: { ...state.last, [node]: { job: { id: job, poison: false }, isSent: true } },
+            admitted: state.admitted + Number(tickets === 1),
+          };
+        },
+        failed: (state, _, { node }) => ({ ...state, last: { ...state.last, [node]: null } }),
+        "out-of-memory": (state) => ({ ...state, isOutOfMemory: true }),
+        woke: (state) => ({ ...state, isOutOfMemory: false }),
+      },
+    },
+    // Any event can change the picture, and a new state makes the page redraw it.
+    step: (state, { events }) => (events.length > 0 ? { ...state } : state),
+    read: () => [],
+    figure: (history, world): Illustration<Mailroom> => ({
+      type: "illustration",
+      name: "message-queue/mailroom",
+      title: "Who gets a ticket?",
+      facts: factsOf(history, hasBin, world),
+    }),
+  });

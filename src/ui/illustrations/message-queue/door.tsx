@@ -1,0 +1,154 @@
+/** What the theater's door would do with one job's tickets, under two ways of numbering them. */
+import type { Tickets } from "../../../protocols/message-queue/deliveries.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type Hue,
+  type Mood,
+  type PictureProps,
+} from "../kit/index.ts";
+import { lookOfFan } from "./parts/Theater.tsx";
+
+const FIRST_NUMBER = 101;
+const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
+
+interface HolderProps {
+  readonly name: string;
+  readonly ticket: number | null;
+  readonly mood: Mood;
+  readonly isWide: boolean;
+}
+
+/** Draws someone who stands on y = 0 and holds up a ticket. */
+function Holder({ name, ticket, mood, isWide }: HolderProps) {
+  const size = isWide ? 104 : 66;
+  const hue: Hue = ticket === FIRST_NUMBER ? "orange" : "purple";
+  return (
+    <>
+      <Person id={name} look={lookOfFan(name)} y={-size / 2 - 18} size={size} mood={mood} />
+      <Text y={-8} text={name} />
+      {ticket !== null && (
+        <At y={isWide ? -38 : -30}>
+          <path
+            d={STUB}
+            transform={isWide ? undefined : "scale(0.8 0.65)"}
+            strokeWidth={2}
+            style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+          />
+          <Text text={`#${ticket}`} size={isWide ? 19 : 14} weight={800} />
+        </At>
+      )}
+    </>
+  );
+}
+
+function Entrance({
+  facts: { fan, tickets },
+  width,
+  height,
+  isIdempotent,
+}: PictureProps<Tickets> & { readonly isIdempotent: boolean }) {
+  const isWide = width > 500;
+  const [top, floor] = [isWide ? 34 : 26, height - 8];
+  const hasSpare = tickets > 1;
+  const isInside = hasSpare && !isIdempotent;
+  const spare = isIdempotent ? FIRST_NUMBER : FIRST_NUMBER + 1;
+  const verdict = isIdempotent ? `#${FIRST_NUMBER} is already used` : "Two people, one seat!";
+  return (
+    <>
+      <Text
+        x={8}
+        y={top / 2 + 1}
+        anchor="start"
+        size={isWide ? 18 : 14}
+        weight={800}
+        text={
+          isIdempotent ? "If the number comes from the order" : "If each email gets a new number"
+        }
+      />
+      <rect
+        y={top}
+        width={width / 2}
+        height={height - top - 4}
+        rx={8}
+        style={{ fill: SCENERY.night }}
+      />
+      <rect
+        x={0.45 * width}
+        y={top}
+        width={0.55 * width}
+        height={height - top - 4}
+        rx={8}
+        style={{ fill: SCENERY.velvet }}
+      />
+      <At x={0.45 * width} y={height - 4} scale={(height - top - 4) / 180}>
+        <g strokeWidth={2.5} style={{ stroke: EDGE }}>
+          <rect x={-46} y={-180} width={92} height={180} style={{ fill: SCENERY.wood }} />
+          <path d="M-34 0 V-100 a34 34 0 0 1 68 0 V0 Z" style={{ fill: SCENERY.sun }} />
+          <circle
+            cy={-157}
+            r={12}
+            style={{ fill: color(hasSpare && isIdempotent ? "warning" : "good") }}
+          />
+          <At x={-34} y={-55} rotate={hasSpare && isIdempotent ? 0 : -65}>
+            <rect y={-5} width={70} height={10} rx={5} style={{ fill: color("warning") }} />
+          </At>
+        </g>
+      </At>
+      <At x={(tickets > 0 ? 0.86 : 0.28) * width} y={floor}>
+        <Holder
+          name={fan}
+          ticket={tickets > 0 ? FIRST_NUMBER : null}
+          mood={isInside ? "worried" : "happy"}
+          isWide={isWide}
+        />
+      </At>
+      <At x={(isInside ? 0.66 : 0.2) * width} y={floor}>
+        <Holder
+          name="Her friend"
+          ticket={hasSpare ? spare : null}
+          mood={isInside ? "happy" : "neutral"}
+          isWide={isWide}
+        />
+      </At>
+      {hasSpare && (
+        <Chip
+          x={(isIdempotent ? 0.19 : 0.76) * width}
+          y={top + (isWide ? 26 : 18)}
+          text={verdict}
+          hue={isIdempotent ? "good" : "bad"}
+          look="solid"
+          size={isWide ? 18 : 13}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Tickets>) {
+  const height = props.height / 2;
+  return [false, true].map((isIdempotent, i) => (
+    <At key={i} y={i * height}>
+      <Entrance {...props} height={height} isIdempotent={isIdempotent} />
+    </At>
+  ));
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { fan, tickets } }) =>
+    tickets > 1
+      ? `With a new number, ${fan}’s spare ticket would let her friend in. With the same number, it wouldn’t.`
+      : `${fan} has no spare ticket yet.`,
+  Picture,
+} satisfies Drawing<Tickets>;

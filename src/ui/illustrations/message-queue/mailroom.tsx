@@ -1,0 +1,209 @@
+/** From top to bottom: the websites, the broker's belt, the workers, and the fans at the theater's door. */
+import type { Mailroom } from "../../../protocols/message-queue/mailroom.ts";
+import {
+  along,
+  At,
+  Clickable,
+  EDGE,
+  Head,
+  Link,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Belt } from "./parts/Belt.tsx";
+import { Box } from "./parts/Box.tsx";
+import { Website, Worker } from "./parts/Staff.tsx";
+import { Theater } from "./parts/Theater.tsx";
+
+/** The top of the belt, its bottom, the top of the workers, and the floor. Then the half widths of a site and the sign. */
+const WIDE = { roof: 60, belt: 178, heads: 254, floor: 350, site: 56, sign: 62, parcel: 52 };
+const NARROW = { roof: 48, belt: 136, heads: 190, floor: 258, site: 29, sign: 29, parcel: 36 };
+
+/** Polls and connection notices would only clutter the picture. */
+const isShown = ({ label }: Traveler): boolean => !/^(next job|connection)/.test(label);
+const isReply = ({ label }: Traveler): boolean => /^(ack|reject) /.test(label);
+const isJob = (message: Traveler): boolean => message.fate === "flying" && !isReply(message);
+
+interface ChuteProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly messages: readonly Traveler[];
+  readonly parcel: number;
+  readonly isDeciding: boolean;
+}
+
+/** Draws a link on which jobs travel as parcels, from `a` to `b`. */
+function Chute({ messages, parcel, isDeciding, ...ends }: ChuteProps) {
+  const { a, b, from, to } = ends;
+  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
+  const jobs = own.filter(isJob);
+  const rest = own.filter((one) => !isJob(one) && (jobs.length === 0 || one.fate === "flying"));
+  // A job that has arrived needs no label, because its parcel is in plain sight.
+  const hasLabel =
+    jobs.length === 0 && rest.slice(-1).some((one) => isReply(one) || one.fate === "lost");
+  return (
+    <>
+      <path
+        d={`M${from.join(" ")} L${to.join(" ")}`}
+        strokeWidth={0.5 * parcel}
+        strokeLinecap="butt"
+        style={{ stroke: tint("gray", 0.16) }}
+      />
+      <Link {...ends} messages={rest} hasLabel={hasLabel} />
+      {jobs.map(({ id, label, value = "", progress }) => {
+        const [x, y] = along(from, to, 0.28 + 0.44 * progress);
+        const name = label.replace(/^job |!$/g, "");
+        return (
+          <At key={id} x={x} y={y}>
+            <Clickable
+              subject={{ type: "message", id }}
+              x={-0.6 * parcel}
+              y={-0.46 * parcel}
+              width={1.2 * parcel}
+              height={0.92 * parcel}
+            >
+              <Box
+                parcel={{ name, ink: value, isPoison: label.endsWith("!") }}
+                width={parcel}
+                isDeciding={isDeciding}
+              />
+            </Clickable>
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws only the belt and the fans, to compare two runs. */
+function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
+  const belt = width > 500 ? 120 : 86;
+  return (
+    <>
+      <At y={belt + 4}>
+        <Theater facts={facts} width={width} height={height - belt - 4} isUnseen={false} />
+      </At>
+      <At x={1} y={1}>
+        <Belt facts={facts} width={width - 2} height={belt} time={time} isDeciding={false} />
+      </At>
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Mailroom>) {
+  const { facts, width, height, time, deciding } = props;
+  const { isForChild, you } = useSurroundings();
+  if (height < 250) return <Strip {...props} />;
+  const { broker, producers, desks } = facts;
+  const isWide = width > 500;
+  const { roof, belt, heads, floor, site, sign, parcel } = isWide ? WIDE : NARROW;
+  const isDeciding = deciding !== null;
+  const messages = props.messages.filter(
+    (one) => isShown(one) && !(isDeciding && one.fate === "lost"),
+  );
+  const chute = { messages, parcel, isDeciding };
+  const [middle, street] = [width / 2, isWide ? 32 : 30];
+  const hasFace = isForChild && isWide;
+  return (
+    <>
+      <rect width={width} height={floor + 8} rx={10} style={{ fill: SCENERY.wall }} />
+      <At y={floor + 3}>
+        <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
+      </At>
+      <Clickable
+        subject={{ type: "node", id: broker }}
+        x={2}
+        y={roof - 3}
+        width={width - 4}
+        height={belt - roof + 6}
+      >
+        <path
+          d={`M${middle - sign} ${roof + 2} V20 L${middle} 4 L${middle + sign} 20 V${roof + 2} Z`}
+          strokeWidth={2}
+          style={{ fill: tint("orange", 0.3), stroke: EDGE }}
+        />
+        {hasFace && (
+          <Head
+            id={broker}
+            x={middle - 28}
+            y={37}
+            size={38}
+            mood={facts.isOutOfMemory ? "sad" : "happy"}
+          />
+        )}
+        <Text
+          x={middle + (hasFace ? 22 : 0)}
+          y={street + 4}
+          text={you === broker ? "You" : broker}
+          size={isWide ? 20 : 14}
+          weight={800}
+        />
+        <At x={5} y={roof}>
+          <Belt
+            facts={facts}
+            width={width - 10}
+            height={belt - roof}
+            time={time}
+            isDeciding={isDeciding}
+          />
+        </At>
+      </Clickable>
+      {desks.map((desk, i) => {
+        const x = (width * (i + 0.5)) / desks.length;
+        return (
+          <g key={desk.id}>
+            <At x={x} y={floor}>
+              <Worker desk={desk} time={time} isWide={isWide} isUnseen={isDeciding} />
+            </At>
+            <Chute
+              {...chute}
+              a={broker}
+              b={desk.id}
+              from={[x, belt + (isWide ? 0 : 4)]}
+              to={[x, heads]}
+            />
+          </g>
+        );
+      })}
+      {producers.map((id, i) => {
+        const side = i === 0 ? -1 : 1;
+        const x = middle + side * (middle - site - 6);
+        return (
+          <g key={id}>
+            <At x={x} y={street - 1}>
+              <Website id={id} isWide={isWide} />
+            </At>
+            <Chute
+              {...chute}
+              a={id}
+              b={broker}
+              from={[x - side * (site + 1), street + 3]}
+              to={[middle + side * (sign + 1), street + 3]}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 196],
+    [360, 160],
+  ],
+  describe: ({ facts: { queue, admitted }, deciding }) =>
+    `Jobs in the queue: ${queue.map(({ name, visibleAt }) => (visibleAt === null ? name : `${name} (hidden)`)).join(", ") || "none"}.` +
+    (deciding === null ? ` Fans with a ticket: ${admitted}.` : ""),
+  Picture,
+} satisfies Drawing<Mailroom>;

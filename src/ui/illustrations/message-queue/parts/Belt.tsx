@@ -1,0 +1,182 @@
+/** The inside of the broker: a conveyor belt with the oldest job at its front, and the bin for dead letters. */
+import type { Mailroom, Parcel, Queued } from "../../../../protocols/message-queue/mailroom.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  FAINT,
+  SCENERY,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Box, BOX_HEIGHT } from "./Box.tsx";
+
+interface BinProps {
+  readonly dead: readonly Parcel[];
+  readonly width: number;
+  readonly isDeciding: boolean;
+}
+
+/** Draws the dead-letter queue, standing on y = 0. */
+function Bin({ dead, width, isDeciding }: BinProps) {
+  const [half, height] = [width / 2, 0.55 * width];
+  return (
+    <Clickable
+      subject={{ type: "choice", label: "Dead-letter it" }}
+      x={-half - 3}
+      y={-height - 6}
+      width={width + 6}
+      height={height + 9}
+    >
+      {dead.slice(-1).map((parcel) => (
+        <At key={parcel.name} y={-height - 0.27 * width}>
+          <Box parcel={parcel} width={0.8 * width} isDeciding={isDeciding} />
+        </At>
+      ))}
+      <path
+        d={`M${-half} ${-height} H${half} L${half - 5} 0 H${5 - half} Z`}
+        strokeWidth={2}
+        style={{ fill: tint("warning", 0.3), stroke: EDGE }}
+      />
+      <Text y={-height / 2} text="DLQ" size={Math.max(13, 0.25 * width)} weight={800} />
+    </Clickable>
+  );
+}
+
+interface CountdownProps {
+  readonly job: Queued;
+  readonly visibility: number;
+  readonly time: number;
+  readonly isWide: boolean;
+}
+
+/** Draws a hidden job's visibility timeout, and its number of deliveries once that's more than one. */
+function Countdown({ job: { visibleAt, tries }, visibility, time, isWide }: CountdownProps) {
+  const left = visibleAt === null ? null : Math.max(0, visibleAt - time);
+  const size = isWide ? 22 : 16;
+  const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
+  const count = tries > 1 || (tries === 1 && left === null) ? `try ${tries}` : null;
+  return (
+    <>
+      {left !== null && <Timer x={isWide ? -21 : 0} left={left / visibility} size={size} />}
+      {left !== null && isWide && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
+      {count && (
+        <Text
+          y={left === null ? 0 : isWide ? -20 : -18}
+          text={isWide ? count : `×${tries}`}
+          size={13}
+        />
+      )}
+    </>
+  );
+}
+
+interface BeltProps {
+  readonly facts: Mailroom;
+  readonly width: number;
+  readonly height: number;
+  readonly time: number;
+  readonly isDeciding: boolean;
+}
+
+/** Draws the queue from its top left corner. Jobs beyond its capacity pile up on top of the others. */
+export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
+  const { isForChild, nodeOf } = useSurroundings();
+  const { queue, capacity, dead, visibility, isOutOfMemory } = facts;
+  const isWide = width > 500;
+  const isDown = isOutOfMemory || nodeOf(facts.broker)?.status === "crashed";
+  const bin = dead ? (isWide ? 76 : 46) : 0;
+  const length = width - 16 - (bin && bin + 6);
+  const slot = length / capacity;
+  const box = Math.min(66, slot - (isWide ? 10 : 2));
+  const top = height - 22;
+  const tall = BOX_HEIGHT * box;
+  const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
+  const fault = isOutOfMemory ? "Out of memory" : "Crashed";
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={10}
+        strokeWidth={2}
+        style={{
+          fill: isDown ? tint("bad", 0.14) : isForChild ? SCENERY.sand : SCENERY.sky,
+          stroke: isDown ? color("bad") : EDGE,
+        }}
+      />
+      <rect
+        x={6}
+        y={top}
+        width={length + 4}
+        height={18}
+        rx={isForChild ? 2 : 9}
+        strokeWidth={2}
+        style={{ fill: isForChild ? SCENERY.wood : SCENERY.metal, stroke: EDGE }}
+      />
+      {Array.from({ length: capacity }, (_, i) => (
+        <At key={i} x={8 + slot * (i + 0.5)} y={top}>
+          {i >= queue.length && (
+            <rect
+              x={-box / 2}
+              y={-tall - 2}
+              width={box}
+              height={tall}
+              rx={3}
+              strokeWidth={1.2}
+              style={{ fill: "none", stroke: FAINT }}
+            />
+          )}
+          {!isForChild && i > 1 && i < capacity - 2 && (
+            <circle cy={9} r={5} style={{ fill: EDGE }} />
+          )}
+        </At>
+      ))}
+      <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
+      <Text
+        x={length}
+        y={top + 9}
+        text={fullness}
+        size={13}
+        anchor="end"
+        hue={queue.length > capacity ? "bad" : undefined}
+      />
+      {queue.slice(0, 2 * capacity).map((job, i) => {
+        const isOnTop = i >= capacity;
+        const place = isOnTop ? 2 * capacity - 1 - i : i;
+        const isCovered = !isOnTop && 2 * capacity - 1 - i < queue.length;
+        return (
+          <At key={job.id} x={8 + slot * (place + 0.5)} y={top - 2 - tall * (isOnTop ? 1.5 : 0.5)}>
+            <Box
+              parcel={job}
+              width={box}
+              isHidden={job.visibleAt !== null}
+              isDeciding={isDeciding}
+            />
+            {!isOnTop && !isCovered && (
+              <At y={-tall / 2 - (isWide ? 14 : 12)}>
+                <Countdown {...{ job, visibility, time, isWide }} />
+              </At>
+            )}
+          </At>
+        );
+      })}
+      {dead && (
+        <At x={width - 6 - bin / 2} y={height - 5}>
+          <Bin dead={dead} width={bin} isDeciding={isDeciding} />
+        </At>
+      )}
+      {isDown && (
+        <At x={width / 2} y={height - 12}>
+          <Emblem name={isForChild ? "zzz" : "fire"} x={-74} y={-2} size={26} />
+          <Chip text={isForChild ? "Everything stops" : fault} hue="bad" look="solid" size={14} />
+        </At>
+      )}
+    </>
+  );
+}

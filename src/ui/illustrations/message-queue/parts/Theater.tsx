@@ -1,0 +1,164 @@
+/** The fans who wait outside, the door, and the fans who got in. */
+import type { Fan, Mailroom } from "../../../../protocols/message-queue/mailroom.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Head,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Hue,
+  type Mood,
+} from "../../kit/index.ts";
+
+const STATES: Record<Fan["state"], { mood: Mood; text: string; hue: Hue }> = {
+  waiting: { mood: "neutral", text: "waiting", hue: "gray" },
+  rejected: { mood: "worried", text: "not now", hue: "warning" },
+  dead: { mood: "worried", text: "set aside", hue: "warning" },
+  lost: { mood: "sad", text: "job lost", hue: "bad" },
+  inside: { mood: "happy", text: "1 ticket", hue: "good" },
+};
+
+/** Picks a fan's look, so that it's the same in every picture. */
+export const lookOfFan = (name: string): number => name.charCodeAt(0);
+
+interface GuestProps {
+  readonly fan: Fan;
+  /** The width that the fan may take up. The more there is, the more is said about them. */
+  readonly room: number;
+  readonly height: number;
+}
+
+function Guest({ fan: { name, state, tickets }, room, height }: GuestProps) {
+  const look =
+    tickets > 1
+      ? ({ mood: "worried", text: `${tickets} tickets`, hue: "bad" } as const)
+      : STATES[state];
+  const who = { id: name, look: lookOfFan(name), mood: look.mood };
+  if (room < 34) return <Head {...who} y={-height / 2} size={Math.min(26, room + 2)} />;
+  if (room < 100)
+    return (
+      <>
+        <Head {...who} y={-0.45 * height - 10} size={Math.min(0.5 * height, room - 4)} />
+        <Text y={-12} text={name} size={13} hue={state === "waiting" ? undefined : look.hue} />
+      </>
+    );
+  const size = Math.min(80, height - 8);
+  const x = 0.375 * size - 0.5 * Math.min(room, 150) + 4;
+  const text = Math.min(room, 150) / 2 - 38;
+  return (
+    <>
+      <Person
+        {...who}
+        x={room < 130 ? -34 : x}
+        y={-size / 2}
+        size={room < 130 ? 0.7 * size : size}
+      />
+      {Array.from({ length: Math.min(3, tickets) }, (_, i) => (
+        <Emblem
+          key={i}
+          name="ticket"
+          x={text + 26 * (i - (Math.min(3, tickets) - 1) / 2)}
+          y={-0.5 * height - 21}
+          size={0.5 * height - 12}
+        />
+      ))}
+      <Text x={text} y={-35} text={name} weight={800} />
+      <Chip
+        x={text}
+        y={-13}
+        text={look.text}
+        hue={look.hue}
+        look={look.hue === "bad" ? "solid" : "soft"}
+        size={13}
+      />
+    </>
+  );
+}
+
+const MAX_OUTSIDE = 16;
+/** The room that a head needs in the crowd. */
+const SEAT = 16;
+
+interface TheaterProps {
+  readonly facts: Mailroom;
+  readonly width: number;
+  readonly height: number;
+  readonly isUnseen: boolean;
+}
+
+/** Draws the strip from its top left corner. A fan glides through the door on getting a ticket. */
+export function Theater({ facts: { fans, admitted }, width, height, isUnseen }: TheaterProps) {
+  const { isForChild } = useSurroundings();
+  const door = width > 500 ? 64 : 40;
+  const side = (width - door) / 2;
+  const perRow = Math.floor((side - 8) / (width > 500 ? 1.5 * SEAT : SEAT));
+  const outside = fans.filter(({ state }) => state !== "inside").slice(0, MAX_OUTSIDE);
+  const inside = fans.filter(({ state }) => state === "inside").slice(-4 * perRow);
+  const places = (crowd: readonly Fan[], direction: number) => {
+    const room = Math.min(160, (side - 8) / Math.min(perRow, crowd.length));
+    const rows = Math.ceil(crowd.length / perRow);
+    return crowd.map((fan, i) => ({
+      fan,
+      room,
+      x: width / 2 + direction * (door / 2 + 4 + room * ((i % perRow) + 0.5)),
+      y:
+        height -
+        2 +
+        ((height - 14) / Math.max(3, rows)) * (Math.floor(i / perRow) - (rows - 1) / 2),
+    }));
+  };
+  const guests = isUnseen ? [] : [...places(outside, -1), ...places(inside, 1)];
+  const hint = (x: number, text: string) => (
+    <Text x={x} y={height / 2} text={text} hue="gray" weight={500} />
+  );
+  return (
+    <>
+      <rect width={width / 2} height={height} rx={8} style={{ fill: SCENERY.night }} />
+      <rect
+        x={width / 2}
+        width={width / 2}
+        height={height}
+        rx={8}
+        style={{ fill: SCENERY.velvet }}
+      />
+      <At x={width / 2}>
+        <g strokeWidth={2} style={{ stroke: EDGE }}>
+          <rect
+            x={-door / 2}
+            y={1}
+            width={door}
+            height={height - 2}
+            style={{ fill: SCENERY.wood }}
+          />
+          <path
+            d={`M${6 - door / 2} ${height - 1} V${0.62 * height} a${door / 2 - 6} ${door / 3} 0 0 1 ${door - 12} 0 V${height - 1} Z`}
+            style={{ fill: SCENERY.sun }}
+          />
+        </g>
+        <Emblem
+          name={isForChild ? "fork-and-knife-with-plate" : "guitar"}
+          y={0.2 * height}
+          size={0.32 * height}
+        />
+        {!isUnseen && admitted > 2 && (
+          <Text y={0.78 * height} text={String(admitted)} size={0.38 * door} weight={800} />
+        )}
+      </At>
+      {(isUnseen || outside.length === 0) &&
+        hint(side / 2, isUnseen ? "?" : isForChild ? "Hungry" : "Outside")}
+      {(isUnseen || inside.length === 0) &&
+        hint(width - side / 2, isUnseen ? "?" : isForChild ? "Eating" : "At the show")}
+      {guests
+        .toSorted((a, b) => (a.fan.job < b.fan.job ? -1 : 1))
+        .map(({ fan, room, x, y }) => (
+          <At key={fan.job} x={x} y={y}>
+            <Guest fan={fan} room={room} height={height} />
+          </At>
+        ))}
+    </>
+  );
+}

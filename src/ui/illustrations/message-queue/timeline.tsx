@@ -1,0 +1,209 @@
+/** One job's deliveries over time. The broker's line has its timeouts, and each worker's line has its work. */
+import type { Deliveries, Round } from "../../../protocols/message-queue/deliveries.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  FAINT,
+  Mark,
+  Person,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { lookOfFan } from "./parts/Theater.tsx";
+
+const seconds = (span: number): string => `${(span / 1e6).toFixed(1)} s`;
+
+interface RoundProps {
+  readonly round: Round;
+  readonly time: number;
+  readonly xAt: (time: number) => number;
+  /** The lines of the broker and of the worker, and half of a bar's height. */
+  readonly top: number;
+  readonly y: number;
+  readonly half: number;
+  /** Whether there's room to write how long each leg takes. */
+  readonly isDetailed: boolean;
+}
+
+/** Draws a delivery, the work, and the ack, below the timeout that has to cover all three. */
+function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
+  const { sent, due, received, done, crashed, ackDue, ackLost, acked } = round;
+  const isInTime = acked !== undefined && acked <= due;
+  const hue = isInTime ? "good" : "orange";
+  const bar = (from: number, to: number, middle: number) => ({
+    x: xAt(from),
+    y: middle - half,
+    width: Math.max(0, xAt(to) - xAt(from)),
+    height: 2 * half,
+    rx: 4,
+  });
+  const stop = done ?? crashed ?? time;
+  const size = isDetailed && half > 15 ? 17 : 13;
+  const share = done && ackDue ? Math.min(1, (time - done) / (ackDue - done)) : 0;
+  const ackHue = ackLost || (acked && !isInTime) ? "bad" : "good";
+  const wait = xAt(due) - xAt(sent);
+  return (
+    <>
+      <rect
+        {...bar(sent, due, top)}
+        strokeWidth={1.5}
+        style={{ fill: tint(hue, 0.06), stroke: color(hue) }}
+      />
+      <rect
+        {...bar(sent, Math.min(time, due, acked ?? due), top)}
+        style={{ fill: tint(hue, 0.4) }}
+      />
+      {wait > 34 && xAt(due) < xAt(Infinity) && (
+        <Text
+          x={xAt(sent) + wait / 2}
+          y={top}
+          size={size}
+          text={`${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`}
+        />
+      )}
+      {received && (
+        <>
+          <Arrow from={[xAt(sent), top + half]} to={[xAt(received), y - half]} hue="blue" />
+          <rect
+            {...bar(received, stop, y)}
+            strokeWidth={1.5}
+            style={{ fill: tint("blue", 0.3), stroke: color("blue") }}
+          />
+          {xAt(stop) - xAt(received) > 70 && (
+            <Text
+              x={(xAt(received) + xAt(stop)) / 2}
+              y={y}
+              size={size}
+              text={isDetailed ? `work ${seconds(stop - received)}` : "work"}
+            />
+          )}
+          {isDetailed && done && (
+            <Chip
+              x={xAt(sent) + 0.5 * (xAt(received) - xAt(sent))}
+              y={(top + y) / 2}
+              size={size}
+              hue="blue"
+              text={`deliver\n${seconds(received - sent)}`}
+            />
+          )}
+        </>
+      )}
+      {done && ackDue && (
+        <Arrow
+          from={[xAt(done), y - half]}
+          to={[xAt(ackDue), top + half]}
+          hue={ackHue}
+          progress={ackLost ? 0.55 : share}
+          isLost={ackLost !== undefined}
+        />
+      )}
+      {done && ackDue && isDetailed && (
+        <Chip
+          x={xAt(done) - 8}
+          y={(top + y) / 2}
+          size={size}
+          hue={ackHue}
+          text={`ack\n${seconds(ackDue - done)}`}
+        />
+      )}
+      {(done ?? crashed) !== undefined && (
+        <Emblem
+          name={done ? "ticket" : "collision"}
+          x={xAt(stop) + 1.3 * half}
+          y={y}
+          size={2.6 * half}
+        />
+      )}
+      {ackLost && (
+        <Chip x={xAt(stop) + 3 * half} y={y} text="ack lost" anchor="start" hue="bad" size={13} />
+      )}
+      {time >= due && !isInTime && (
+        <Mark kind="waiting" x={xAt(due)} y={top - half - 3} size={1.5 * half} />
+      )}
+      {isInTime && <Mark kind="check" x={xAt(acked)} y={top - half - 3} size={1.5 * half} />}
+    </>
+  );
+}
+
+function Picture({
+  facts: { broker, fan, rounds, span },
+  width,
+  height,
+  time,
+}: PictureProps<Deliveries>) {
+  const [isWide, isTall] = [width > 500, height > 250];
+  const [left, right] = [isWide ? 92 : 66, width - (isTall ? 16 : isWide ? 118 : 74)];
+  const start = rounds[0]?.sent ?? time;
+  const xAt = (at: number): number => left + (right - left) * Math.min(1, (at - start) / span);
+  const half = isTall && isWide ? 20 : 11;
+  const top = 2.6 * half + 4;
+  const workers = [...new Set(rounds.map(({ worker }) => worker))];
+  const first = top + (isTall ? 0.42 * height : 56);
+  const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.4 : 1, workers.length - 1);
+  const yOf = (worker: string): number => first + pitch * workers.indexOf(worker);
+  const tickets = rounds.flatMap(({ done }) => done ?? []);
+  const hue = tickets.length > 1 ? "bad" : tickets.length === 1 ? "good" : "gray";
+  const verdict =
+    tickets.length === 0 ? "waiting" : `${tickets.length} ticket${tickets.length > 1 ? "s" : ""}`;
+  return (
+    <>
+      <rect
+        x={2}
+        y={2}
+        width={right + 4}
+        height={top + half + 6}
+        rx={8}
+        style={{ fill: tint("orange", 0.09) }}
+      />
+      {[broker, ...workers].map((id) => (
+        <At key={id} y={id === broker ? top : yOf(id)}>
+          <Text x={left - 6} text={id} anchor="end" size={isWide ? 16 : 13} />
+          <path d={`M${left} 0 H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
+        </At>
+      ))}
+      {rounds.map((round) => (
+        <Trip
+          key={round.sent}
+          {...{ round, time, xAt, top, half }}
+          y={yOf(round.worker)}
+          isDetailed={isTall}
+        />
+      ))}
+      {!isTall && (
+        <At x={(right + width) / 2 + 3} y={height / 2}>
+          <Person
+            id={fan}
+            look={lookOfFan(fan)}
+            y={-38}
+            size={isWide ? 84 : 64}
+            mood={(["neutral", "happy"] as const)[tickets.length] ?? "worried"}
+          />
+          <Chip y={14} text={verdict} hue={hue} look="solid" size={13} />
+          <Text
+            y={48}
+            text={`${fan} waits\n${seconds(Math.min(time, ...tickets) - start)}`}
+            size={isWide ? 16 : 13}
+          />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 170],
+    [720, 400],
+    [370, 300],
+  ],
+  describe: ({ facts: { fan, rounds } }) =>
+    `Deliveries of ${fan}’s job: ${rounds.length}. Tickets sent: ${rounds.filter(({ done }) => done).length}. ` +
+    `Acks that arrived in time: ${rounds.filter(({ acked, due }) => acked && acked <= due).length}.`,
+  Picture,
+} satisfies Drawing<Deliveries>;
