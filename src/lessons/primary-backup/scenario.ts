@@ -37,8 +37,9 @@ import { replicationLegend, replicationRenderers } from "../../protocols/primary
 import { OPERATOR, SERVER } from "../../protocols/primary-backup/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { costs, risk, uploads } from "../../protocols/primary-backup/close-ups.ts";
-import { pings, plug, steps } from "../../protocols/primary-backup/operator-close-ups.ts";
+import { uploads } from "../../protocols/primary-backup/close-ups.ts";
+import { pings, plug } from "../../protocols/primary-backup/operator-close-ups.ts";
+import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
 
@@ -129,11 +130,9 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       staleReads,
       primaries,
       uploads,
-      costs,
-      steps,
       pings,
-      risk,
       plug,
+      ...illustrations,
     ],
   };
 }
@@ -196,13 +195,12 @@ export const scenario = lesson({
     "Semi-sync": "One helper",
     Async: "No one",
     Sync: "Everyone",
-    Detect: "Call",
-    Fence: "Count",
-    Promote: "Crown",
-    Redirect: "Show",
-    "The failover": "Picking a new keeper",
-    "The wait for “Saved,” and what it buys": "Who does Owl wait for?",
-    "emblem locked": "framed-picture",
+    "Asynchronous: reply right away": "The keeper doesn’t wait",
+    "Semi-synchronous: wait for one backup": "The keeper waits for one helper",
+    "Synchronous: wait for both backups": "The keeper waits for both helpers",
+    "holding its reply": "waiting",
+    sealed: "counting",
+    Cover: "Newest",
     e1: "1",
     e2: "2",
     stranded: "stuck",

@@ -1,14 +1,11 @@
-/** Close-ups of how safe each photo is, and of what each replication mode costs. */
+/** A close-up of how safe each photo is. */
 import {
   defineChecks,
-  formatSeconds,
   formatValue,
   nodeSelectors,
   plural,
-  SECOND,
   valueColor,
   type Card,
-  type Micros,
   type NodeId,
   type Outcome,
   type World,
@@ -87,104 +84,5 @@ export const uploads = defineMetric<readonly Upload[]>({
       };
     });
     return { type: "cards", title: "Who has each photo?", rows: [{ cards }] };
-  },
-});
-
-const MODES = { asynchronous: "Async", "semi-synchronous": "Semi-sync", synchronous: "Sync" };
-
-interface Cost {
-  readonly photo: string;
-  readonly took: Micros;
-  readonly copies: number;
-}
-
-interface Costs {
-  /** How many servers had each client's latest write when the primary replied. */
-  readonly copies: Readonly<Record<NodeId, number>>;
-  readonly byMode: Readonly<Record<string, Cost>>;
-}
-
-/** Shows the latest successful write in each mode: how long it took, and its copies when it was acknowledged. */
-export const costs = defineMetric<Costs>({
-  id: "costs",
-  start: () => ({ copies: {}, byMode: {} }),
-  on: {
-    send: {
-      ClientReply: (state, { op }, { peer: client }, world) => ({
-        ...state,
-        copies: { ...state.copies, [client]: holdersOf(world, { client, op }).length },
-      }),
-    },
-    return(state, { node, time, data: { operation, outcome, began } }, { settings }) {
-      if (operation.f !== "write" || outcome !== "ok") return state;
-      const photo = formatValue(operation.value);
-      const cost = { photo, took: time - began, copies: state.copies[node]! };
-      return { ...state, byMode: { ...state.byMode, [settings.parameters["replication"]!]: cost } };
-    },
-  },
-  read: () => [],
-  figure({ byMode }, world) {
-    const longest = Math.max(...Object.values(byMode).map(({ took }) => took));
-    const cards = Object.entries(MODES).map(([mode, title]): Card => {
-      const cost = byMode[mode];
-      if (!cost) return { title, value: "?", state: "open" };
-      const { photo, took, copies } = cost;
-      const emblem = emblemOf(photo);
-      return {
-        title,
-        epoch: valueColor(photo),
-        value: formatSeconds(took),
-        meter: { value: took, max: longest },
-        tokens: servers
-          .all(world)
-          .map((_, i) => ({ emblem, ...(i >= copies && { state: "open" }) })),
-        severity: copies === 1 ? "warning" : "good",
-        stamp: plural(copies, "{n} copy", "{n} copies"),
-      };
-    });
-    return { type: "cards", title: "The wait for “Saved,” and what it buys", rows: [{ cards }] };
-  },
-});
-
-/** The times of the latest write, in simulated µs. Each is null until it happens. */
-interface Risk extends Request {
-  readonly began: Micros;
-  readonly saved: Micros | null;
-  /** When a second server had the write. */
-  readonly copied: Micros | null;
-}
-
-/** Shows how long the latest write's client waited, and how long the write then had only one copy. */
-export const risk = defineMetric<Risk | null>({
-  id: "risk",
-  start: () => null,
-  on: {
-    call: (last, { node, time, data: { op, operation } }) =>
-      operation.f === "write" ? { client: node, op, began: time, saved: null, copied: null } : last,
-    return: (last, { node, time, data: { op, outcome } }) =>
-      last?.client === node && last.op === op && outcome === "ok" ? { ...last, saved: time } : last,
-  },
-  step: (last, _, world) =>
-    last?.copied === null && holdersOf(world, last).length > 1
-      ? { ...last, copied: world.time }
-      : last,
-  read: () => [],
-  figure(last, { time }) {
-    if (!last) return null;
-    const saved = last.saved ?? time;
-    const bar = (label: string, value: Micros) => ({ label, value, text: formatSeconds(value) });
-    return {
-      type: "bars",
-      title: "Wait, or risk the photo?",
-      direction: "rows",
-      max: SECOND,
-      bars: [
-        { ...bar(`${last.client} waits`, saved - last.began), severity: "warning" },
-        {
-          ...bar("“Saved,” with one copy", Math.max(0, (last.copied ?? time) - saved)),
-          severity: "bad",
-        },
-      ],
-    };
   },
 });

@@ -1,4 +1,4 @@
-/** Close-ups of what the operator knows about the primary, and of the steps of a failover. */
+/** Close-ups of what the operator knows about the primary, and of the order in which it replaces one. */
 import {
   defineChecks,
   formatSeconds,
@@ -24,11 +24,7 @@ interface Failover {
   readonly pings: readonly boolean[];
   readonly heardAt: Micros;
   readonly suspected: boolean;
-  /** The log length that each sealed server reported. */
-  readonly sealed: Readonly<Record<NodeId, number>>;
   readonly chosen: NodeId | null;
-  /** The first client that the new primary answered. */
-  readonly served: NodeId | null;
 }
 
 function silenceOf({ heardAt, suspected }: Failover, world: World): Card {
@@ -38,17 +34,15 @@ function silenceOf({ heardAt, suspected }: Failover, world: World): Card {
   return { emblem: "stopwatch", value: seconds, meter: { value, max }, tone: "candidate" };
 }
 
-/** Shows the four steps of the first failover. */
-export const steps = defineChecks<typeof logEvents, ReplicationMessage>().defineMetric<Failover>({
-  id: "steps",
+/** Follows the first failover, for the close-ups below. */
+const failover = defineChecks<typeof logEvents, ReplicationMessage>().defineMetric<Failover>({
+  id: "failover",
   current: true,
   start: () => ({
     pings: [],
     heardAt: 0,
     suspected: false,
-    sealed: {},
     chosen: null,
-    served: null,
   }),
   on: {
     send: {
@@ -56,16 +50,12 @@ export const steps = defineChecks<typeof logEvents, ReplicationMessage>().define
         state.suspected || peer !== primary
           ? state
           : { ...state, pings: [...state.pings, false].slice(-MAX_PINGS) },
-      Sealed: (state, { length }, { node }) =>
-        state.chosen ? state : { ...state, sealed: { ...state.sealed, [node]: length } },
     },
     deliver: {
       Pong: (state, { primary }, { time }) =>
         state.suspected || !primary
           ? state
           : { ...state, heardAt: time, pings: [...state.pings.slice(0, -1), true] },
-      ClientReply: (state, { ok }, { node, peer }) =>
-        ok && peer === state.chosen && !state.served ? { ...state, served: node } : state,
     },
     log: {
       suspects: (state) => ({ ...state, suspected: true }),
@@ -73,31 +63,11 @@ export const steps = defineChecks<typeof logEvents, ReplicationMessage>().define
     },
   },
   read: () => [],
-  figure(state, world) {
-    const { suspected, sealed, chosen, served } = state;
-    const reports = Object.entries(sealed).map(([id, length]) => ({
-      text: `${id} has ${length}`,
-      ...(id === chosen && ({ severity: "good" } as const)),
-    }));
-    const done = [suspected, chosen, served, served].filter(Boolean).length;
-    const cards: Card[] = [
-      { title: "1. Detect", ...silenceOf(state, world) },
-      { title: "2. Fence", emblem: "locked", tokens: reports, tokensPerLine: 1 },
-      { title: "3. Promote", emblem: "crown", value: chosen ?? "?" },
-      { title: "4. Redirect", emblem: "mobile-phone", value: served ?? "?" },
-    ];
-    const staged = cards.map((card, i): Card => ({
-      tone: "candidate",
-      ...card,
-      ...(i < done ? { severity: "good" } : { state: i === done ? "current" : "idle" }),
-    }));
-    return { type: "cards", title: "The failover", rows: [{ cards: staged }] };
-  },
 });
 
 /** Shows everything that the operator knows about the first primary: which pings it answered, and how long it has been silent. */
-export const pings: typeof steps = {
-  ...steps,
+export const pings: typeof failover = {
+  ...failover,
   id: "pings",
   figure(state, world) {
     const { first } = configOf(world);
@@ -122,8 +92,8 @@ export const pings: typeof steps = {
 };
 
 /** Shows whether the first primary still has power, and which server the operator has promoted in its place. */
-export const plug: typeof steps = {
-  ...steps,
+export const plug: typeof failover = {
+  ...failover,
   id: "plug",
   figure({ chosen }, world) {
     const { first } = configOf(world);

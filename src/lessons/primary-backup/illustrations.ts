@@ -1,0 +1,283 @@
+/** The facts for the pictures of the albums, of what each write waits for, and of passive and active replication. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type Outcome,
+  type World,
+} from "#sdk";
+import type { LogPosition, ReplicationMessage } from "../../protocols/primary-backup/messages.ts";
+import type { OperatorContext } from "../../protocols/primary-backup/operator.ts";
+import {
+  logOf,
+  OPERATOR,
+  presentPrimary,
+  SERVER,
+} from "../../protocols/primary-backup/selectors.ts";
+import type { ServerContext, ServerDisk } from "../../protocols/primary-backup/state.ts";
+import type { logEvents } from "../../protocols/primary-backup/text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ReplicationMessage>();
+const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
+const operators = nodeSelectors<OperatorContext, Partial<OperatorContext>>(OPERATOR);
+
+/** The most servers, photos per album, and writes that a picture has room for. */
+const MAX_SHOWN = 3;
+const MAX_HOPS = 12;
+
+/** A client's latest request. A read has no photo until it's answered. */
+export interface Screen {
+  readonly isUpload: boolean;
+  readonly photo: string | null;
+  readonly outcome: Outcome | null;
+}
+
+export interface Album {
+  readonly id: NodeId;
+  readonly epoch: number;
+  readonly isPrimary: boolean;
+  readonly isSealed: boolean;
+  readonly isDown: boolean;
+  /** Whether it's holding a reply until enough backups confirm. */
+  readonly isWaiting: boolean;
+  readonly erased: number;
+  readonly photos: readonly { readonly photo: string; readonly epoch: number }[];
+  /** What it told the operator in the latest failover. */
+  readonly report: LogPosition | null;
+}
+
+/** A client's latest acknowledged photo. It's lost if the current primary doesn't have it. */
+interface Saved {
+  readonly client: NodeId;
+  readonly photo: string;
+  readonly copies: number;
+  readonly reachable: number;
+  readonly isLost: boolean;
+}
+
+export interface Albums {
+  readonly albums: readonly Album[];
+  readonly screens: Readonly<Record<NodeId, Screen>>;
+  /** The newest one is last. */
+  readonly saved: readonly Saved[];
+  /** The index of the failover's current step, or null if the picture doesn't list the steps. */
+  readonly step: number | null;
+}
+
+interface Story extends Pick<Albums, "screens"> {
+  readonly saved: readonly { client: NodeId; op: number; photo: string }[];
+  readonly reports: Readonly<Record<NodeId, LogPosition>>;
+  /** Whether a client has been served since the operator last chose a primary. */
+  readonly isServing: boolean;
+}
+
+const holdersOf = (world: World, client: NodeId, op: number) =>
+  servers
+    .all(world)
+    .filter((node) => logOf(node).findLast((entry) => entry.client === client && entry.op === op));
+
+function albumsIn(world: World, { reports }: Story): Album[] {
+  return servers
+    .all(world)
+    .slice(0, MAX_SHOWN)
+    .map((node) => {
+      const { id } = node.spec;
+      const { epoch = 1, primary } = servers.contextOrDisk(node);
+      const running = servers.getContext(node);
+      return {
+        id,
+        epoch,
+        isPrimary: running !== null && primary === id,
+        isSealed: running !== null && primary === null,
+        isDown: running === null,
+        isWaiting: (running?.waiting.length ?? 0) > 0,
+        erased: running?.dropped ?? 0,
+        photos: logOf(node)
+          .slice(-MAX_SHOWN)
+          .map((entry) => ({ photo: formatValue(entry.value), epoch: entry.epoch })),
+        report: reports[id] ?? null,
+      };
+    });
+}
+
+function stepIn(world: World, { isServing }: Story): number {
+  const { epoch = 1, primary } = operators.contextOrDisk(operators.one(world));
+  if (epoch === 1) return 0;
+  if (primary === null) return 1;
+  return isServing ? 3 : 2;
+}
+
+const RULES: Readonly<Record<string, string>> = {
+  asynchronous: "Asynchronous: reply right away",
+  "semi-synchronous": "Semi-synchronous: wait for one backup",
+  synchronous: "Synchronous: wait for both backups",
+};
+const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
+
+function albumsOf(id: string, hasSteps: boolean) {
+  return defineMetric<Story>({
+    id,
+    start: () => ({ screens: {}, saved: [], reports: {}, isServing: true }),
+    on: {
+      call(story, { node, data: { operation } }) {
+        const isUpload = operation.f === "write";
+        const photo = isUpload ? formatValue(operation.value) : null;
+        return {
+          ...story,
+          screens: { ...story.screens, [node]: { isUpload, photo, outcome: null } },
+        };
+      },
+      return(story, { node: client, data: { op, operation, outcome, value } }) {
+        const [isUpload, isOk] = [operation.f === "write", outcome === "ok"];
+        const photo = formatValue(isUpload ? operation.value : value);
+        const others = story.saved.filter((one) => one.client !== client);
+        const screen = { isUpload, photo: isUpload || isOk ? photo : null, outcome };
+        return {
+          ...story,
+          screens: { ...story.screens, [client]: screen },
+          saved: isUpload && isOk ? [...others, { client, op, photo }] : story.saved,
+          isServing: story.isServing || isOk,
+        };
+      },
+      send: {
+        Sealed: (story, { synced, length }, { node }) => ({
+          ...story,
+          reports: { ...story.reports, [node]: { synced, length } },
+        }),
+      },
+      log: {
+        suspects: (story) => ({ ...story, reports: {} }),
+        chose: (story) => ({ ...story, isServing: false }),
+      },
+    },
+    read: () => [],
+    figure(story, world): Illustration<Albums> {
+      const primary = presentPrimary(world);
+      const saved = story.saved.map(({ client, op, photo }) => {
+        const holders = holdersOf(world, client, op);
+        return {
+          client,
+          photo,
+          copies: holders.length,
+          reachable: holders.filter(({ status }) => status !== "crashed").length,
+          isLost: primary !== null && !holders.some(({ spec }) => spec.id === primary.id),
+        };
+      });
+      return {
+        type: "illustration",
+        name: "primary-backup/albums",
+        title: RULES[modeOf(world)]!,
+        facts: {
+          albums: albumsIn(world, story),
+          screens: story.screens,
+          saved,
+          step: hasSteps ? stepIn(world, story) : null,
+        },
+      };
+    },
+  });
+}
+
+/** A message on a write's behalf. Times are simulated µs since the write began. */
+interface Hop {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly sent: Micros;
+  readonly arrived: Micros | null;
+}
+
+export interface Write {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly photo: string;
+  readonly mode: string;
+  readonly began: Micros;
+  readonly hops: readonly Hop[];
+  /** When the client got its reply, and when a second server had the photo. */
+  readonly saved: Micros | null;
+  readonly copied: Micros | null;
+}
+
+/** Records each write's messages until the next write begins, and shows the latest `count` writes. */
+function waitsOf(id: string, count: number) {
+  const withLast = (all: readonly Write[], change: (last: Write) => Partial<Write>) =>
+    all.length === 0 ? all : all.with(-1, { ...all.at(-1)!, ...change(all.at(-1)!) });
+  type Passage = { readonly node: NodeId; readonly peer: NodeId; readonly time: Micros };
+  const leave = (all: readonly Write[], _: unknown, { node, peer, time }: Passage) =>
+    withLast(all, ({ hops, began }) => ({
+      hops: [...hops, { from: node, to: peer, sent: time - began, arrived: null }].slice(
+        0,
+        MAX_HOPS,
+      ),
+    }));
+  const arrive = (all: readonly Write[], _: unknown, { node, peer, time }: Passage) =>
+    withLast(all, ({ hops, began }) => {
+      const i = hops.findIndex(
+        (hop) => hop.from === peer && hop.to === node && hop.arrived === null,
+      );
+      return i < 0 ? {} : { hops: hops.with(i, { ...hops[i]!, arrived: time - began }) };
+    });
+  // A backup that hasn't received this write is confirming an earlier one.
+  const confirm: typeof leave = (all, message, event) =>
+    all.at(-1)?.hops.some(({ to, arrived }) => to === event.node && arrived !== null)
+      ? leave(all, message, event)
+      : all;
+  return defineMetric<readonly Write[]>({
+    id,
+    start: () => [],
+    on: {
+      call(all, { node: client, time: began, data: { op, operation } }, world) {
+        if (operation.f !== "write") return all;
+        const [photo, mode] = [formatValue(operation.value), modeOf(world)];
+        const write = { client, op, photo, mode, began, hops: [], saved: null, copied: null };
+        return [...all, write].slice(-count);
+      },
+      return: (all, { node, time, data: { op, outcome } }) =>
+        withLast(all, (last) =>
+          last.client === node && last.op === op && outcome === "ok"
+            ? { saved: time - last.began }
+            : {},
+        ),
+      send: { ClientRequest: leave, ClientReply: leave, Update: leave, UpdateAck: confirm },
+      deliver: { ClientRequest: arrive, ClientReply: arrive, Update: arrive, UpdateAck: arrive },
+    },
+    step(all, _, world) {
+      const last = all.at(-1);
+      return last?.copied === null && holdersOf(world, last.client, last.op).length > 1
+        ? withLast(all, ({ began }) => ({ copied: world.time - began }))
+        : all;
+    },
+    read: () => [],
+    figure: (writes): Illustration<readonly Write[]> => ({
+      type: "illustration",
+      name: "primary-backup/waits",
+      title: "Wait, or risk the photo?",
+      facts: writes,
+    }),
+  });
+}
+
+export interface Designs {
+  readonly hasActive: boolean;
+}
+
+const designsOf = (id: string, hasActive: boolean) =>
+  figureMetric(id, (): Illustration<Designs> => ({
+    type: "illustration",
+    name: "primary-backup/designs",
+    title: "What if every photo has to be resized?",
+    facts: { hasActive },
+  }));
+
+export const illustrations = [
+  albumsOf("albums", false),
+  albumsOf("failover", true),
+  waitsOf("waits", MAX_SHOWN),
+  waitsOf("last-wait", 1),
+  designsOf("passive", false),
+  designsOf("active", true),
+];

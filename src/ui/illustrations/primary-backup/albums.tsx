@@ -1,0 +1,262 @@
+/** The lesson's main scene: three albums on shelves, the phones that use them, and the operator who watches them. */
+import type { Album, Albums } from "../../../lessons/primary-backup/illustrations.ts";
+import {
+  along,
+  At,
+  Chip,
+  Link,
+  SCENERY,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Book } from "./parts/Book.tsx";
+import { Client, Operator } from "./parts/People.tsx";
+import { Photo } from "./parts/Photo.tsx";
+
+const CLIENTS = ["c1", "c2"];
+const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
+/** A report that has come this far counts as being in the operator's hands. */
+const ARRIVING = 0.7;
+
+function layoutOf(width: number, height: number) {
+  const [isWide, isTall] = [width > 500, height > 200];
+  const floor = height - (isTall ? 34 : 0);
+  const pitch = (floor - 10) / 3;
+  const phone = isTall ? (isWide ? 112 : 72) : 72;
+  const row = (i: number) => (isTall ? 12 : 6) + (i + 0.5) * pitch;
+  return {
+    isTall,
+    floor,
+    phone,
+    row,
+    seat: (i: number) => (isTall ? row(i) : ((i + 0.5) * height) / 2),
+    phoneX: isWide ? 130 : 78,
+    left: isWide ? 296 : 156,
+    book: { width: isWide ? 310 : 168, height: isTall ? 0.7 * pitch : pitch - 6 },
+    /** How far the cable between the first and last albums bulges. */
+    bulge: isWide ? 76 : 20,
+  };
+}
+
+/** Returns the photo that a message carries, if it has exactly one. */
+const photoIn = ({ label }: Traveler) =>
+  /^(?:upload |Update: )(\w+)$/.exec(label)?.[1] ?? /^(?!Ping|Pong)[A-Z][a-z]+$/.exec(label)?.[0];
+
+const SHORTER: readonly (readonly [RegExp, string])[] = [
+  [/^done$/, "Saved"],
+  [/^get cover$/, "cover?"],
+  [/^(?:sealed, )?has (\d+).*/, "has $1"],
+  [/^Seal, epoch (\d+)/, "seal e$1"],
+  [/^refused.* (\d+)$/, "no: e$1"],
+  [/.*: (\w+) is primary/, "$1 leads"],
+  [/.*full log|^Update, .*/, "log"],
+  [/^not the leader$/, "not me"],
+];
+const shorten = (message: Traveler): Traveler => ({
+  ...message,
+  label: SHORTER.reduce((label, [long, short]) => label.replace(long, short), message.label),
+});
+
+interface WireProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend?: number;
+  readonly messages: readonly Traveler[];
+  readonly size: number;
+}
+
+/** Draws a link on which photos travel as themselves. Of the messages that have ended, only a lost one is labeled. */
+function Wire({ messages, size, ...link }: WireProps) {
+  const { isForChild } = useSurroundings();
+  const { a, b, from, to, bend } = link;
+  const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
+  const flying = own.filter(({ fate }) => fate === "flying");
+  const photos = flying.filter(photoIn);
+  const words =
+    photos.length > 0
+      ? []
+      : flying.length > 0
+        ? flying
+        : own.filter(({ fate }) => fate === "arrived");
+  const last = words.at(-1);
+  return (
+    <>
+      <Link
+        {...link}
+        messages={words.map(shorten)}
+        hasLabel={!isForChild && last !== undefined && !photoIn(last)}
+      />
+      {photos.map((one) => {
+        const [x, y] = along(
+          from,
+          to,
+          0.1 + 0.8 * (one.from === a ? one.progress : 1 - one.progress),
+          bend,
+        );
+        return <Photo key={one.id} x={x} y={y} photo={photoIn(one)!} size={size} />;
+      })}
+    </>
+  );
+}
+
+/** Says how safe an acknowledged photo is. A lost one comes first. */
+function verdictOf({ saved, screens }: Albums) {
+  const lost = saved.filter(({ isLost }) => isLost);
+  const last = lost.at(-1) ?? saved.at(-1);
+  if (!last || (!last.isLost && screens[last.client]?.photo !== last.photo)) return null;
+  const { photo, copies, reachable } = last;
+  if (lost.length > 1)
+    return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
+  if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
+  if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
+  if (last.isLost) return { text: `The primary doesn’t have ${photo}`, hue: "bad" } as const;
+  return reachable === 1
+    ? ({ text: `${photo}: only 1 copy in reach`, hue: "warning" } as const)
+    : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
+}
+
+/** Returns what the operator knows about an album. */
+function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): string {
+  const isFar = messages.some(
+    (one) => one.from === id && one.label.startsWith("sealed") && one.progress < ARRIVING,
+  );
+  if (isDown) return "no answer";
+  if (!report || isFar) return "?";
+  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nlog from epoch ${report.synced}`;
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
+  const { isForChild } = useSurroundings();
+  const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
+  const { albums, screens, saved, step } = facts;
+  const right = left + book.width + 2;
+  const size = width > 500 && isTall ? 46 : 30;
+  const isSilent = (id: string) =>
+    !albums.some(({ isPrimary }) => isPrimary) && albums.some((one) => one.id === id && one.isDown);
+  const known = messages.filter((one) =>
+    /^P[io]ng$/.test(one.label)
+      ? one.fate === "flying" && isSilent(one.to)
+      : deciding === null || (one.fate === "arrived" && one.to === deciding),
+  );
+  /** Returns a caller's messages: a client's newest one, or the operator's that are still in flight. */
+  const callsOf = (id: string) => {
+    const own = known.filter((one) => one.from === id || one.to === id);
+    return id === "op" ? own.filter(({ fate }) => fate === "flying") : own.slice(-1);
+  };
+  const verdict = deciding === null ? verdictOf(facts) : null;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {isTall && (
+        <path
+          d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+          style={{ fill: SCENERY.sand }}
+        />
+      )}
+      {albums.map((album, i) => (
+        <At key={album.id} x={left} y={row(i)}>
+          <Book
+            album={album}
+            {...book}
+            hasEpochs={albums.some(({ epoch }) => epoch > 1)}
+            cover={deciding === null ? null : coverOf(album, messages)}
+          />
+        </At>
+      ))}
+      {CLIENTS.map((id, i) => (
+        <At key={id} x={phoneX} y={seat(i)}>
+          <Client
+            id={id}
+            screen={screens[id]}
+            isRobbed={saved.some((one) => one.client === id && one.isLost)}
+            size={phone}
+          />
+        </At>
+      ))}
+      {isTall && (
+        <At x={phoneX} y={row(2)}>
+          <Operator size={phone} time={time} />
+        </At>
+      )}
+      {albums.flatMap((a, i) =>
+        albums
+          .slice(i + 1)
+          .map((b, skipped) => {
+            const inset = (skipped > 0 ? -0.2 : 0.2) * book.height;
+            return (
+              <Wire
+                key={a.id + b.id}
+                a={a.id}
+                b={b.id}
+                from={[right, row(i) + inset]}
+                to={[right, row(i + 1 + skipped) - inset]}
+                bend={skipped > 0 ? bulge : 0.3 * bulge}
+                messages={isTall ? known : known.filter(({ fate }) => fate === "flying")}
+                size={size}
+              />
+            );
+          })
+          .toReversed(),
+      )}
+      {(isTall ? [...CLIENTS, "op"] : CLIENTS).flatMap((id, i) =>
+        albums.map((album, j) => {
+          const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
+          const isWatched = id === "op" && album.isPrimary;
+          if (calls.length === 0 && !isWatched) return null;
+          return (
+            <Wire
+              key={id + album.id}
+              a={id}
+              b={album.id}
+              from={[phoneX + 0.4 * phone, seat(i)]}
+              to={[left - 3, row(j) + 10 * (i - 1)]}
+              messages={calls}
+              size={size}
+            />
+          );
+        }),
+      )}
+      {isTall && verdict && (step === null || isForChild) && (
+        <Chip x={width / 2} y={floor + 17} {...verdict} look="solid" size={16} />
+      )}
+      {isTall &&
+        step !== null &&
+        !isForChild &&
+        STEPS.map((text, i) => (
+          <Chip
+            key={text}
+            x={((i + 0.5) * width) / STEPS.length}
+            y={floor + 17}
+            width={width / STEPS.length - 10}
+            text={text}
+            hue={i < step ? "good" : i === step ? "purple" : "gray"}
+            look={i < step ? "soft" : i === step ? "solid" : "open"}
+            size={width > 500 ? 16 : 13}
+          />
+        ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, messages, deciding }) =>
+    facts.albums
+      .map((album) =>
+        deciding === null
+          ? `${album.id}${album.isDown ? " is down and" : ""} has ${album.photos.map(({ photo }) => photo).join(", ") || "no photos"}.`
+          : `${album.id}: ${coverOf(album, messages)}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Albums>;

@@ -1,0 +1,154 @@
+import type { Album } from "../../../../lessons/primary-backup/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Emblem,
+  FAINT,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Photo } from "./Photo.tsx";
+
+const SLOTS = [0, 1, 2];
+
+interface BookProps {
+  readonly album: Album;
+  readonly width: number;
+  readonly height: number;
+  /** Whether each photo shows the epoch in which it was written. */
+  readonly hasEpochs: boolean;
+  /** The words on the cover, if the album is closed because the learner can't see inside it. */
+  readonly cover: string | null;
+}
+
+function statusOf({ isDown, isSealed, isWaiting, erased }: Album) {
+  if (isDown) return { text: "crashed", hue: "bad" } as const;
+  if (isSealed) return { text: "sealed", hue: "purple" } as const;
+  if (isWaiting) return { text: "holding its reply", hue: "warning" } as const;
+  return erased > 0 ? ({ text: `erased ${erased}`, hue: "bad" } as const) : null;
+}
+
+/** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
+export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
+  const { isForChild } = useSurroundings();
+  const { id, epoch, photos } = album;
+  const isOpen = cover === null;
+  const isDown = album.isDown && isOpen;
+  const [top, spine] = [-height / 2, 0.22 * width];
+  const pitch = (width - spine - 8) / SLOTS.length;
+  const size = Math.min(pitch - 5, height - 14);
+  const isRoomy = height > 60;
+  const status = isOpen && isRoomy ? statusOf(album) : null;
+  const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-6}
+      y={top - 6}
+      width={width + 12}
+      height={height + 12}
+    >
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        {isRoomy && (
+          <rect
+            x={-8}
+            y={-top}
+            width={width + 16}
+            height={7}
+            rx={3}
+            style={{ fill: SCENERY.wood }}
+          />
+        )}
+        <rect y={top} width={width} height={height} rx={8} style={{ fill: tint(hue, 0.45) }} />
+        {isOpen && (
+          <rect
+            x={spine}
+            y={top + 4}
+            width={width - spine - 4}
+            height={height - 8}
+            rx={4}
+            strokeWidth={1.2}
+            style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
+          />
+        )}
+        {[-0.3, -0.1, 0.1, 0.3].map((at) => (
+          <path key={at} d={`M${spine - 4} ${at * height} q4 -4 8 0`} fill="none" />
+        ))}
+      </g>
+      <At x={spine / 2 - 1} y={isRoomy ? -0.14 * height : 0}>
+        {isForChild ? (
+          <Head id={id} size={Math.min(0.75 * spine, 0.7 * height)} />
+        ) : (
+          <Text text={id} size={width > 200 ? 30 : 22} weight={800} />
+        )}
+      </At>
+      {isRoomy && (
+        <At x={spine / 2 - 1} y={0.28 * height}>
+          {isForChild ? (
+            <Text text={id} size={13} />
+          ) : (
+            <Chip text={`e${epoch}`} hue={hueOf(epoch)} look="solid" size={13} />
+          )}
+        </At>
+      )}
+      {!isOpen && <Text x={(width + spine) / 2} text={cover} size={width > 200 ? 20 : 14} />}
+      {isOpen &&
+        SLOTS.map((i) => (
+          <At key={i} x={spine + 2 + (i + 0.5) * pitch} opacity={isDown ? 0.55 : 1}>
+            {photos[i] ? (
+              <Photo photo={photos[i].photo} size={size} />
+            ) : (
+              <rect
+                x={-size / 2}
+                y={-size / 2}
+                width={size}
+                height={size}
+                rx={3}
+                strokeDasharray="4 4"
+                style={{ fill: "none", stroke: FAINT }}
+              />
+            )}
+            {photos[i] && hasEpochs && isRoomy && !isForChild && (
+              <Chip
+                x={size / 2 - 11}
+                y={(size > 60 ? 3 : -8) - size / 2}
+                text={`e${photos[i].epoch}`}
+                hue={hueOf(photos[i].epoch)}
+                size={13}
+              />
+            )}
+          </At>
+        ))}
+      {album.isSealed && (
+        <>
+          <path
+            d={`M${width - 14} ${top} v${height}`}
+            strokeWidth={10}
+            strokeLinecap="butt"
+            style={{ stroke: color("purple") }}
+          />
+          <Emblem name="locked" x={width - 14} size={0.4 * height} />
+        </>
+      )}
+      {album.isPrimary && (
+        <Crown x={spine / 2} y={top - (isRoomy ? 9 : 0)} size={isRoomy ? 0.65 * spine : 22} />
+      )}
+      {isDown &&
+        (isForChild ? (
+          <Emblem name="zzz" x={spine} y={top} size={28} />
+        ) : (
+          <Mark kind="cross" x={4} y={top + 3} size={24} />
+        ))}
+      {status && <Chip x={(width + spine) / 2} y={-top + 6} look="solid" size={13} {...status} />}
+    </Clickable>
+  );
+}

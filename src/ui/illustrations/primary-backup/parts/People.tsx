@@ -1,0 +1,106 @@
+import type { Screen } from "../../../../lessons/primary-backup/illustrations.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+import { Photo } from "./Photo.tsx";
+
+interface ClientProps {
+  readonly id: string;
+  readonly screen: Screen | undefined;
+  /** Whether the album has lost this client's acknowledged photo. */
+  readonly isRobbed: boolean;
+  /** The height of the phone. The origin is its center. */
+  readonly size: number;
+}
+
+function wordsOn({ isUpload, outcome }: Screen) {
+  if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
+  if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;
+  return isUpload
+    ? ({ text: "Saved", hue: "good" } as const)
+    : ({ text: "Cover", hue: "blue" } as const);
+}
+
+/** Draws a client beside a phone that shows their latest request. */
+export function Client({ id, screen, isRobbed, size }: ClientProps) {
+  const width = Math.max(54, 0.68 * size);
+  const mood: Mood | undefined = isRobbed
+    ? "sad"
+    : screen?.outcome === null
+      ? "neutral"
+      : undefined;
+  const left = -width / 2 - 0.34 * size;
+  return (
+    <>
+      <Person id={id} x={left} y={-4} size={0.76 * size} mood={mood} />
+      <Text x={left} y={0.36 * size + 6} text={id} size={size > 90 ? 15 : 13} />
+      <rect
+        x={-width / 2}
+        y={-size / 2}
+        width={width}
+        height={size}
+        rx={10}
+        strokeWidth={3.5}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      <path d={`M-7 ${5 - size / 2} h14`} strokeWidth={2.5} style={{ stroke: EDGE }} />
+      {screen?.photo && <Photo photo={screen.photo} y={-0.11 * size} size={0.52 * size} />}
+      {screen && !screen.photo && screen.outcome === null && (
+        <Mark kind="waiting" y={-0.11 * size} size={0.3 * size} />
+      )}
+      {screen && (
+        <Chip
+          y={size / 2 - 0.17 * size}
+          {...wordsOn(screen)}
+          look={screen.outcome ? "solid" : "open"}
+          size={13}
+        />
+      )}
+      {isRobbed && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
+    </>
+  );
+}
+
+/** Draws the operator at a desk, with the timer that runs out if the primary stays silent. */
+export function Operator({ size, time }: { readonly size: number; readonly time: number }) {
+  const { nodeOf, you, isForChild } = useSurroundings();
+  const timer = nodeOf("op")?.timers.find(({ label }) => label === "suspicion");
+  return (
+    <At x={-0.3 * size}>
+      {isForChild ? (
+        <Person id="op" x={-0.3 * size} y={-0.1 * size} size={0.66 * size} mood="neutral" />
+      ) : (
+        <Emblem name="robot" x={-0.3 * size} y={-0.05 * size} size={0.56 * size} />
+      )}
+      {timer && (
+        <Timer
+          x={0.33 * size}
+          y={0.02 * size}
+          size={0.38 * size}
+          left={(timer.due - time) / (timer.due - timer.set)}
+        />
+      )}
+      <rect
+        x={-0.68 * size}
+        y={0.22 * size}
+        width={1.34 * size}
+        height={22}
+        rx={4}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Text y={0.22 * size + 11} text={you === "op" ? "You" : "op"} />
+    </At>
+  );
+}

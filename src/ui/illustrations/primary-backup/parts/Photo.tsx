@@ -1,0 +1,43 @@
+import { At, EDGE, Emblem, hueOf, SURFACE, Text, tint } from "../../kit/index.ts";
+
+const SUBJECTS: Readonly<Record<string, string>> = {
+  Puppy: "dog-face",
+  Wedding: "woman-with-veil",
+  Beach: "beach-with-umbrella",
+  Cake: "birthday-cake",
+};
+
+interface PhotoProps {
+  readonly photo: string;
+  readonly size: number;
+  readonly x?: number;
+  readonly y?: number;
+}
+
+/** Draws an instant photo. A large one has its name on it. */
+export function Photo({ photo, size, ...place }: PhotoProps) {
+  const half = size / 2;
+  const strip = size > 64 ? 15 : 0;
+  return (
+    <At {...place}>
+      <rect
+        x={-half}
+        y={-half}
+        width={size}
+        height={size}
+        rx={3}
+        strokeWidth={1.6}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      <rect
+        x={3 - half}
+        y={3 - half}
+        width={size - 6}
+        height={size - 6 - strip}
+        style={{ fill: tint(hueOf(photo), 0.35) }}
+      />
+      <Emblem name={SUBJECTS[photo] ?? "framed-picture"} y={-strip / 2} size={size - 9 - strip} />
+      {strip > 0 && <Text y={half - 10} text={photo} size={13} />}
+    </At>
+  );
+}

@@ -1,0 +1,161 @@
+/** A space-time diagram of each write, which marks the client's wait and the time that the photo has only one copy. */
+import type { Write } from "../../../lessons/primary-backup/illustrations.ts";
+import {
+  Arrow,
+  At,
+  color,
+  FAINT,
+  Head,
+  hueOf,
+  Mark,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Photo } from "./parts/Photo.tsx";
+
+const LANES = ["c1", "n1", "n2", "n3"];
+const MODES: Readonly<Record<string, string>> = {
+  asynchronous: "Async",
+  "semi-synchronous": "Semi-sync",
+  synchronous: "Sync",
+};
+/** The least time that a write's panel covers, in simulated µs. */
+const SPAN = 900_000;
+const MARGIN = 48;
+
+const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
+
+function Picture({ facts: writes, width, height, time, messages }: PictureProps<readonly Write[]>) {
+  const { isForChild } = useSurroundings();
+  const isTall = height > 200;
+  const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - 14];
+  const laneOf = (id: string) => top + (Math.max(0, LANES.indexOf(id)) * (bottom - top)) / 3;
+  const panel = (width - MARGIN) / Math.max(1, writes.length);
+  const isRoomy = isTall && width > 500;
+  const photoSize = isRoomy ? 32 : 20;
+  const span = Math.max(
+    SPAN,
+    ...writes.flatMap(({ hops }) => hops.map((hop) => hop.arrived ?? hop.sent)),
+  );
+  const xOf = (at: number) => 6 + (Math.min(at, span) / span) * (panel - 24);
+  return (
+    <>
+      {LANES.map((id) => (
+        <At key={id} y={laneOf(id)}>
+          <path d={`M${MARGIN} 0 H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
+          {id === "c1" || isForChild ? (
+            <Head id={id} x={22} size={isTall ? 34 : 22} mood="neutral" />
+          ) : (
+            <Text x={22} text={id} size={isTall ? 24 : 16} />
+          )}
+        </At>
+      ))}
+      {isTall && <Text x={width - 4} y={height - 10} anchor="end" text="time →" hue="gray" />}
+      {writes.map(({ op, client, mode, photo, began, hops, saved, copied }, i) => {
+        const now = Math.max(0, time - began);
+        const [waited, safe] = [saved ?? now, copied ?? now];
+        return (
+          <At key={`${client} ${op}`} x={MARGIN + i * panel}>
+            {isTall && (
+              <Text
+                x={6}
+                y={0.08 * height}
+                anchor="start"
+                text={MODES[mode] ?? mode}
+                size={isRoomy ? 22 : 15}
+              />
+            )}
+            {safe > waited && (
+              <>
+                <rect
+                  x={xOf(waited)}
+                  y={top}
+                  width={xOf(safe) - xOf(waited)}
+                  height={bottom - top}
+                  style={{ fill: tint("bad", 0.22) }}
+                />
+                <Text
+                  x={isTall ? xOf(waited) : xOf(waited) + 16}
+                  y={(top + laneOf("n1")) / 2}
+                  anchor="start"
+                  hue="bad"
+                  text={isTall ? "only\n1 copy" : `only 1 copy for ${seconds(safe - waited)}`}
+                  size={isRoomy ? 17 : 13}
+                />
+              </>
+            )}
+            <path
+              d={`M6 ${top} H${xOf(waited)}`}
+              strokeWidth={9}
+              style={{ stroke: color("warning") }}
+            />
+            <Text
+              x={2}
+              y={top - 21}
+              anchor="start"
+              text={`waits ${seconds(waited)}`}
+              hue="warning"
+              size={isRoomy ? 18 : 14}
+            />
+            {hops.map(({ from, to, sent, arrived }, j) => {
+              const isPhoto = LANES.indexOf(from) < LANES.indexOf(to);
+              const flight = messages.find(
+                (one) => one.fate === "flying" && one.from === from && one.to === to,
+              );
+              const share = arrived === null ? (flight?.progress ?? 0) : 1;
+              const end = [
+                xOf(arrived ?? now),
+                laneOf(from) + share * (laneOf(to) - laneOf(from)),
+              ] as const;
+              return (
+                share > 0.1 && (
+                  <g key={j}>
+                    <Arrow
+                      from={[xOf(sent), laneOf(from)]}
+                      to={end}
+                      hue={isPhoto ? hueOf(photo) : to === client ? "good" : "gray"}
+                      isDashed={!isPhoto && to !== client}
+                      width={isRoomy ? 3 : 2}
+                    />
+                    {isPhoto && (
+                      <Photo
+                        photo={photo}
+                        x={end[0]}
+                        y={end[1] + (isTall ? photoSize / 2 : 0)}
+                        size={photoSize}
+                      />
+                    )}
+                  </g>
+                )
+              );
+            })}
+            {saved !== null && (
+              <Mark kind="check" x={xOf(saved)} y={top} size={isRoomy ? 24 : 18} />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 170],
+    [360, 150],
+    [360, 115],
+  ],
+  describe: ({ facts }) =>
+    facts
+      .map(
+        ({ mode, saved }) =>
+          `The ${mode} write ${saved === null ? "is waiting" : `took ${seconds(saved)}`}.`,
+      )
+      .join(" ") || "There are no writes yet.",
+  Picture,
+} satisfies Drawing<readonly Write[]>;
