@@ -14,6 +14,7 @@ import {
   totalsAt,
   withSample,
   numeral,
+  type Illustration,
   type Micros,
   type NodeId,
   type SlidingWindow,
@@ -23,8 +24,7 @@ import {
 import type { logEvents } from "./text.ts";
 import type { ChainMessage } from "./messages.ts";
 import { chainIn, LIMITS, servers } from "./invariants.ts";
-import { departures, gates, lookup, tradeOff } from "./close-ups.ts";
-import { countdowns } from "./countdowns.ts";
+import { airport, countdowns, MAX_SERVERS, tradeOff, type Desks } from "./airport.ts";
 import { offeredLoad } from "./clients.ts";
 import { READ_TIME } from "./read-queue.ts";
 import { readsAnywhere } from "./server.ts";
@@ -242,15 +242,33 @@ const readsByServer: typeof throughput = {
   },
 };
 
+/** Shows the same rates as help desks, with the travelers that they serve or leave waiting. */
+const desks: typeof throughput = {
+  ...readsByServer,
+  id: "desks",
+  figure: (served, world): Illustration<Desks> => ({
+    type: "illustration",
+    name: "chain-replication/desks",
+    title: `${numeral(loadIn(world))} reads per second: who answers?`,
+    facts: {
+      load: loadIn(world),
+      capacity: SECOND / READ_TIME,
+      desks: servers
+        .names(world)
+        .slice(0, MAX_SERVERS)
+        .map((id) => ({ id, rate: Math.round(rateAt(served, id, world)) })),
+    },
+  }),
+};
+
 export const metrics = [
   latency,
   throughput,
   chain,
   readsByServer,
-  gates,
-  lookup,
-  countdowns,
+  desks,
   staleReads,
-  departures,
+  airport,
+  countdowns,
   tradeOff,
 ];

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Airport } from "../../protocols/chain-replication/airport.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const airportAt = (run: string, time: number) =>
+  (figureOf(play(scenario, run, time), "airport") as Illustration<Airport>).facts;
+
+test("an uncommitted answer sends Bob to a gate without a plane", () => {
+  expect(airportAt("2-anywhere.txt", 1.8)).toMatchObject({
+    plane: "12",
+    directions: [
+      { gate: "43", isRight: false },
+      { gate: "12", isRight: true },
+    ],
+  });
+});
+
+test("a write stays in a Sent list until the ack comes back", () => {
+  expect(airportAt("1-write.txt", 1.42).boards.map(({ sent }) => sent.length)).toEqual([1, 0, 0]);
+});
+
+test("the lease ends while the master is still waiting", () => {
+  const { lease, patience } = airportAt("5-cut-off.txt", 3.6).boards[2]!;
+  expect(lease!.left).toBeLessThanOrEqual(0);
+  expect(patience!.left).toBeGreaterThan(0);
+});
+
+test("a server that rejoins moves to the end of the row", () => {
+  expect(airportAt("4-middle.txt", 6.95).boards.map(({ id }) => id)).toEqual(["n1", "n3", "n2"]);
+});
+
+test("no arrow of the chain crosses a partition", () => {
+  expect(figureOf(play(scenario, "5-cut-off.txt", 1.6), "chain")).toMatchObject({
+    arrows: [{ from: "n1", to: "n2" }],
+  });
+});

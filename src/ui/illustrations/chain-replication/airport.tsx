@@ -1,0 +1,324 @@
+/** The lesson's main scene: a chain of departure boards, above the gates that they send Bob to. */
+import type { Airport } from "../../../protocols/chain-replication/airport.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Display, Stopwatch } from "./parts/Display.tsx";
+import { Gate, Plane } from "./parts/Hall.tsx";
+import { layoutOf } from "./parts/layout.ts";
+
+const MASTER = "master";
+const GATES = ["12", "43", "7"];
+
+const isBetween = (a: string, b: string) => (one: Traveler) =>
+  (one.from === a && one.to === b) || (one.from === b && one.to === a);
+
+const shorten = (message: Traveler): Traveler => ({
+  ...message,
+  label: message.label
+    .replace(/^(write gate|gate =) /, "")
+    .replace(/^read gate$/, "gate?")
+    .replace(/^version (\d)/, "v$1"),
+});
+
+function moodOfBob({ directions, plane }: Airport): Mood | undefined {
+  const last = directions.at(-1);
+  if (!last) return undefined;
+  if (!last.isRight) return "sad";
+  return last.gate === plane && directions.every(({ isRight }) => isRight) ? "happy" : "worried";
+}
+
+interface MasterProps {
+  readonly chain: readonly string[];
+  readonly width: number;
+}
+
+/** Draws the master with its list of the chain. */
+function Master({ chain, width }: MasterProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const isDown = nodeOf(MASTER)?.status === "crashed";
+  return (
+    <Clickable
+      subject={{ type: "node", id: MASTER }}
+      x={-width / 2 - 4}
+      y={-22}
+      width={width + 8}
+      height={44}
+    >
+      <rect
+        x={-width / 2}
+        y={-19}
+        width={width}
+        height={38}
+        rx={8}
+        strokeWidth={2}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper, stroke: EDGE }}
+      />
+      {isForChild ? (
+        <Head id={MASTER} x={-width / 2} size={32} />
+      ) : (
+        <Emblem name="clipboard" x={-width / 2} size={32} />
+      )}
+      <Text x={6} y={-8} text={MASTER} size={13} hue="gray" />
+      <Text x={6} y={8} text={chain.join(isForChild ? ", " : " → ")} size={13} />
+      {isDown && <Mark kind="cross" x={width / 2} y={-12} />}
+    </Clickable>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
+  const { isCut, actionOn, isForChild, nodeOf } = useSurroundings();
+  const { boards, chain, plane, directions, isCraq } = facts;
+  const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
+  const isLarge = height > 400;
+  const board =
+    (row.right - row.left) / (boards.length + (isLarge ? 0.62 : 0.46) * (boards.length - 1));
+  const slotOf = (id: string) => boards.findIndex((one) => one.id === id);
+  const xOf = (id: string) =>
+    row.left +
+    board / 2 +
+    (slotOf(id) * (row.right - row.left - board)) / Math.max(1, boards.length - 1);
+  const [middle, bottom] = [row.top + row.height / 2, row.top + row.height];
+  const gates = hasStaff ? GATES : GATES.slice(0, 2);
+  const pitch = (width - 6 - hall.left) / gates.length;
+  const gateAt = (gate: string) => hall.left + (Math.max(0, gates.indexOf(gate)) + 0.5) * pitch;
+  const [first, last] = [directions[0], directions.at(-1)];
+  const standing = height - 0.5 * person - (hasStaff ? 17 : 3);
+  const alice: Point = [0.8 * person, standing];
+  const bob: Point = [last ? gateAt(last.gate) - 0.36 * pitch : hall.left - 0.7 * person, standing];
+  const master: Point = [isLarge ? width / 2 : 92, 24];
+
+  const known = messages
+    .filter((one) => deciding === null || one.from === deciding || one.to === deciding)
+    .map(shorten);
+  const flying = known.filter(({ fate }) => fate === "flying");
+  const isSilent = ({ id, isDown }: Airport["boards"][number]) => isDown || isCut(id, MASTER);
+  const overdue = boards.find((one) => isSilent(one) && one.patience);
+  const elapsed = time - facts.now;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.stone }}
+      />
+      {gates.map((gate) => (
+        <At key={gate} x={gateAt(gate)} y={hall.top}>
+          <Gate gate={gate} width={pitch - 8} height={hall.height} />
+          {deciding !== null && <Mark kind="unknown" y={0.6 * hall.height} size={22} />}
+          {deciding === null &&
+            gate !== plane &&
+            directions.some((one) => one.gate === gate && !one.isRight) && (
+              <Chip
+                y={(hasStaff ? 0.5 : 0.72) * hall.height}
+                text="no plane!"
+                hue="bad"
+                look="solid"
+                size={13}
+              />
+            )}
+        </At>
+      ))}
+      {deciding === null && plane !== null && (
+        <At
+          x={gateAt(plane)}
+          y={hall.top + 0.65 * hall.height}
+          scale={Math.min(pitch / 150, hall.height / 95)}
+        >
+          <Plane />
+        </At>
+      )}
+      {first && last && first.gate !== last.gate && (
+        <Arrow
+          from={[gateAt(first.gate), height - 12]}
+          to={[bob[0], height - 12]}
+          gap={0.45 * person}
+          hue={first.isRight ? "gray" : "bad"}
+          isDashed
+        />
+      )}
+      {hasStaff && (
+        <>
+          <Person id="c1" x={alice[0]} y={standing - 6} size={person} />
+          <rect
+            x={alice[0] - 0.65 * person}
+            y={height - 30}
+            width={1.3 * person}
+            height={26}
+            rx={4}
+            strokeWidth={2}
+            style={{ fill: SCENERY.wood, stroke: EDGE }}
+          />
+          <Text x={alice[0]} y={height - 17} text="c1" />
+          {boards.map((one) => {
+            const [from, to]: [Point, Point] = [
+              [master[0], 43],
+              [xOf(one.id), row.top],
+            ];
+            const orders = flying.filter(({ label }) => label.startsWith("chain "));
+            const beats = flying.filter(
+              ({ from: id, label }) => id === one.id && label === "heartbeat",
+            );
+            return (
+              <g key={one.id}>
+                <Link
+                  a={MASTER}
+                  b={one.id}
+                  from={from}
+                  to={to}
+                  messages={orders}
+                  hasLabel={false}
+                />
+                {beats.map(({ id, progress }) => {
+                  const [x, y] = along(to, from, progress);
+                  return <Emblem key={id} name="green-heart" x={x} y={y} size={16} />;
+                })}
+              </g>
+            );
+          })}
+          <At x={master[0]} y={master[1]}>
+            <Master chain={chain} width={isLarge ? 170 : 134} />
+          </At>
+          {overdue?.patience && deciding === null && (
+            <At x={master[0] + (isLarge ? 116 : 88)} y={26}>
+              <Stopwatch
+                countdown={overdue.patience}
+                elapsed={elapsed}
+                label={`removes ${overdue.id} in`}
+                over={`removes ${overdue.id}`}
+                size={isLarge ? 32 : 24}
+              />
+            </At>
+          )}
+        </>
+      )}
+      <At x={bob[0]} y={bob[1]}>
+        <Person id="c2" size={person} mood={deciding === null ? moodOfBob(facts) : "neutral"} />
+        {hasStaff && <Text y={0.5 * person + 8} text="c2" size={13} />}
+        {hasStaff && isLarge && nodeOf("c2")?.waitingSince && (
+          <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
+        )}
+      </At>
+      {boards.map((one) => (
+        <At key={one.id} x={xOf(one.id)} y={row.top}>
+          <Display
+            board={one}
+            width={board}
+            height={row.height}
+            isCraq={isCraq}
+            isHidden={deciding !== null && deciding !== one.id}
+          >
+            {one.lease && isSilent(one) && (
+              <Stopwatch
+                countdown={one.lease}
+                elapsed={elapsed}
+                label="lease"
+                over="no lease"
+                size={isLarge ? 26 : 16}
+              />
+            )}
+          </Display>
+        </At>
+      ))}
+      {boards.flatMap(({ id: a }, i) =>
+        boards.slice(i + 1).map(({ id: b }, skipped) => {
+          const isNext = chain.includes(a) && chain[chain.indexOf(a) + 1] === b;
+          // A chain link is an arrow already, so only messages that haven't arrived are added to it.
+          const own = (isNext ? known.filter(({ fate }) => fate !== "arrived") : known)
+            .filter(isBetween(a, b))
+            .filter(({ fate }) => fate !== "lost" || (isNext && isLarge));
+          if (!isNext && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
+            return null;
+          const [inset, y, bend] =
+            skipped > 0 ? [0.35 * board, bottom, isLarge ? -42 : -24] : [board / 2, middle, 0];
+          const ends = {
+            from: [xOf(a) + inset, y] as Point,
+            to: [xOf(b) - inset, y] as Point,
+            bend,
+          };
+          return (
+            <g key={a + b}>
+              {isNext && !isCut(a, b) && <Arrow {...ends} width={isLarge ? 6 : 4} gap={2} />}
+              <Link
+                a={a}
+                b={b}
+                {...ends}
+                messages={own}
+                isBare={isNext}
+                hasLabel={!isForChild || own.at(-1)?.value !== undefined}
+              />
+            </g>
+          );
+        }),
+      )}
+      {(hasStaff ? ["c1", "c2"] : ["c2"]).map((client) => {
+        const message = known.findLast(
+          (one) => (one.from === client || one.to === client) && one.fate !== "lost",
+        );
+        const server = message && (message.from === client ? message.to : message.from);
+        if (!message || !server || slotOf(server) < 0) return null;
+        const [x, y] = client === "c1" ? alice : bob;
+        // The wire rises past the gates first, so that no message covers a sign.
+        const elbow = Math.max(hall.top - 8, bottom + 16);
+        return (
+          <g key={client}>
+            <path
+              d={`M${x} ${y - 0.56 * person} V${elbow}`}
+              strokeWidth={2}
+              style={{ stroke: color("blue") }}
+            />
+            <Link
+              a={client}
+              b={server}
+              from={[x, elbow]}
+              to={[xOf(server), bottom + 2]}
+              messages={[message]}
+              hasLabel={hasStaff && (!isForChild || /^(\d+|done|gate\?)$/.test(message.label))}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { boards, chain, plane }, deciding }) =>
+    [
+      `The chain is ${chain.join(", ")}.`,
+      ...boards
+        .filter(({ id }) => deciding === null || id === deciding)
+        .map(
+          ({ id, committed, sent }) =>
+            `${id} has gate ${committed?.gate ?? "none"}${sent.map(({ gate }) => `, and ${gate} in its Sent list`).join("")}.`,
+        ),
+      deciding === null && plane !== null ? `The plane is at gate ${plane}.` : "",
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Airport>;

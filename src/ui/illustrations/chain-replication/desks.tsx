@@ -1,0 +1,105 @@
+/** The servers as help desks in a storm. Each figure stands for the reads that one server can answer. */
+import type { Desks } from "../../../protocols/chain-replication/airport.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const numeral = (count: number) => count.toLocaleString("en-US");
+
+function Picture({ facts: { load, capacity, desks }, width, height }: PictureProps<Desks>) {
+  const isTall = height > 200;
+  const pitch = (width - 12) / Math.max(10, desks.length);
+  const person = Math.min(1.15 * pitch, isTall ? 76 : 46);
+  const counter = (isTall ? 0.24 : 0.14) * height;
+  const left = (width - pitch * desks.length) / 2;
+  const waiting = Math.max(
+    0,
+    Math.round((load - desks.reduce((sum, { rate }) => sum + rate, 0)) / capacity),
+  );
+  const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
+  const crowd = height - (isTall ? 0.24 * height : 50);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.stone }}
+      />
+      {desks.map(({ id, rate }, i) => {
+        const isBusy = rate > capacity / 2;
+        return (
+          <At key={id} x={left + (i + 0.5) * pitch} y={counter}>
+            {isTall && (
+              <Emblem
+                name={isBusy ? "airplane-departure" : "zzz"}
+                y={-18 - 0.4 * pitch}
+                size={0.6 * pitch}
+              />
+            )}
+            <rect
+              x={3 - pitch / 2}
+              y={-16}
+              width={pitch - 6}
+              height={32}
+              rx={5}
+              strokeWidth={2}
+              style={{ fill: isBusy ? tint("good", 0.45) : SCENERY.wood, stroke: EDGE }}
+            />
+            <Text text={id} size={17} />
+            {isBusy && <Person look={i} y={20 + person / 2} size={person} mood="happy" />}
+          </At>
+        );
+      })}
+      {Array.from({ length: waiting }, (_, i) => (
+        <Person
+          key={i}
+          look={i + 3}
+          x={width / 2 + (i - (waiting - 1) / 2) * step}
+          y={crowd - (isTall ? 14 * (i % 2) : 0)}
+          size={person}
+          mood="sad"
+        />
+      ))}
+      <Chip
+        x={width / 2}
+        y={height - (isTall ? 30 : 14)}
+        text={
+          waiting > 0
+            ? `About ${numeral(waiting * capacity)} per second are left waiting`
+            : "No one is left waiting"
+        }
+        hue={waiting > desks.length / 2 ? "bad" : "warning"}
+        size={isTall && width > 500 ? 18 : 13}
+      />
+      {isTall && (
+        <Text
+          x={width / 2}
+          y={20}
+          text={`Each traveler is ${numeral(capacity)} reads per second.`}
+          hue="gray"
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { load, desks } }) =>
+    `Of ${numeral(load)} reads per second, the servers answer ${numeral(desks.reduce((sum, { rate }) => sum + rate, 0))}.`,
+  Picture,
+} satisfies Drawing<Desks>;

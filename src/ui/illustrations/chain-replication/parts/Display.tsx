@@ -1,0 +1,165 @@
+import type { ReactNode } from "react";
+import type { Board, Countdown } from "../../../../protocols/chain-replication/airport.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+interface DisplayProps {
+  readonly board: Board;
+  readonly width: number;
+  readonly height: number;
+  readonly isCraq: boolean;
+  /** Whether the learner plays another server, and so can't see this one's data. */
+  readonly isHidden: boolean;
+  /** Takes the place of an empty Sent list. */
+  readonly children?: ReactNode;
+}
+
+/** Draws a server as a departure board, with its committed gate above its Sent list. The origin is its top center. */
+export function Display({ board, width, height, isCraq, isHidden, children }: DisplayProps) {
+  const { isForChild, you } = useSurroundings();
+  const { id, role, isDown, committed, sent } = board;
+  const [left, header, tray] = [-width / 2, height > 110 ? 28 : 20, height > 110 ? 36 : 24];
+  const screen = height - header - tray;
+  const isWide = width > 110;
+  const hasVersions = isCraq && !isForChild;
+  const hue =
+    isDown || role === "removed"
+      ? "gray"
+      : role === "head"
+        ? "orange"
+        : role === "middle"
+          ? "blue"
+          : "purple";
+  const hasNotice = Boolean(children) && sent.length === 0;
+  const name = you === id ? "You" : id;
+  const ink = isForChild || isHidden || isDown || !committed;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={left - 6}
+      y={-6}
+      width={width + 12}
+      height={height + 12}
+    >
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect x={left} width={width} height={height} rx={8} style={{ fill: tint(hue, 0.35) }} />
+        <rect
+          x={left + 5}
+          y={header}
+          width={width - 10}
+          height={screen}
+          rx={4}
+          style={{
+            fill: isDown ? SCENERY.stone : ink ? SCENERY.paper : shade(hueOf(committed.gate)),
+          }}
+        />
+      </g>
+      <Text
+        y={header / 2 + 1}
+        text={isWide || (width > 85 && role.length < 7 && !isForChild) ? `${name} · ${role}` : name}
+        size={isWide ? 15 : 13}
+      />
+      {isForChild && <Head id={id} x={left + 6} y={header + 6} size={isWide ? 42 : 26} />}
+      <Text
+        y={header + screen / 2}
+        text={isHidden ? "?" : (committed?.gate ?? "–")}
+        size={0.72 * screen}
+        weight={800}
+        fill={ink ? "var(--ink)" : SURFACE}
+      />
+      {!isHidden && hasVersions && committed && isWide && (
+        <Chip x={left + 22} y={header + 15} text={`v${committed.seq}`} size={13} />
+      )}
+      {!isHidden && hasNotice && (
+        <At x={left + (isWide ? 24 : 2)} y={height - tray / 2 + 1}>
+          {children}
+        </At>
+      )}
+      {!isHidden && !hasNotice && (
+        <At y={height - tray / 2}>
+          {(isWide || sent.length < 2) && !(hasVersions && sent.length > (isWide ? 1 : 0)) && (
+            <Text
+              x={left + 7}
+              anchor="start"
+              size={13}
+              text={
+                hasVersions
+                  ? sent.length > 0
+                    ? "dirty"
+                    : "clean"
+                  : isForChild
+                    ? isWide && sent.length > 0
+                      ? "in pencil"
+                      : ""
+                    : isWide
+                      ? sent.length > 0
+                        ? "Sent list"
+                        : "Sent list: empty"
+                      : "Sent"
+              }
+            />
+          )}
+          {sent.map(({ seq, gate }, i) => (
+            <Chip
+              key={seq}
+              x={-left - 5 - (sent.length - 1 - i) * Math.min(66, 0.47 * width)}
+              anchor="end"
+              text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
+              width={0.36 * width}
+              hue={hueOf(gate)}
+              look="open"
+              size={isWide && tray > 30 ? (hasVersions ? 15 : 19) : 13}
+            />
+          ))}
+        </At>
+      )}
+      {isDown &&
+        (isForChild ? (
+          <Emblem name="zzz" x={-left} size={30} />
+        ) : (
+          <Mark kind="cross" x={-left - 8} y={-2} size={26} />
+        ))}
+    </Clickable>
+  );
+}
+
+interface StopwatchProps {
+  readonly countdown: Countdown;
+  /** The simulated µs since the countdown was read. */
+  readonly elapsed: number;
+  readonly label: string;
+  readonly over: string;
+  readonly size: number;
+}
+
+/** Draws a countdown as its own node sees it, with the words to the right of the origin. */
+export function Stopwatch({ countdown, elapsed, label, over, size }: StopwatchProps) {
+  const left = countdown.left - elapsed * countdown.rate;
+  return (
+    <>
+      <Timer left={left / countdown.span} size={size} />
+      <Chip
+        x={size / 2 + 3}
+        anchor="start"
+        text={left > 0 ? `${label} ${(left / 1e6).toFixed(1)} s` : over}
+        hue={left > 0 ? "orange" : "bad"}
+        size={13}
+      />
+    </>
+  );
+}
