@@ -33,7 +33,7 @@ import type { ReplicaConfig } from "../../protocols/crdt/state.ts";
 import { crdtLegend, crdtRenderers } from "../../protocols/crdt/view.ts";
 import { REPLICA, valuesHeld } from "../../protocols/crdt/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { inbox, invitations, laws, mergeable, merges } from "../../protocols/crdt/close-ups.ts";
+import { illustrations } from "../../protocols/crdt/party.ts";
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
 
@@ -170,12 +170,9 @@ export const scenario = lesson({
     Replication: "They mail",
     "Operation-based": "Just the news",
     "State-based": "Whole pages",
-    "Merged at": "Now at",
-    "How will they merge?": "Two notebooks",
-    "Keep the larger number in each entry": "Keep the bigger number on each line",
-    "Keep every cake baked and every sale": "Count every cake that’s given away",
-    "Keep the higher timestamp": "Only one name can stay",
-    "Keep every tag, unless it has a tombstone": "Keep every sticker that isn’t all done",
+    "Cakes for sale": "Cakes to give away",
+    "The shopping cart": "The shopping list",
+    "The party’s title": "The party’s name",
   },
   dashboard: ["copies"],
   // Operation-based is the default, because its messages are easy to follow and both rules apply.
@@ -223,7 +220,7 @@ export const scenario = lesson({
         groupFault(world, [id, id.replace("c", "n")], { maxDelay: 0.45 * TIMEOUT }),
     }),
   ],
-  metrics: [agreement, lostWrites, load, copies, ...merges, ...laws, mergeable, inbox, invitations],
+  metrics: [agreement, lostWrites, load, copies, ...illustrations],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   operations: crdtOperations,
   keys: Object.keys(schema),

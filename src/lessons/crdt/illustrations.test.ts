@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Party } from "../../protocols/crdt/party.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const partyAt = (run: string, time: number, id = "party") =>
+  (figureOf(play(scenario, run, time), id) as Illustration<Party>).facts;
+
+test("Alice loses her title, and Bob doesn’t", () => {
+  const { replicas } = partyAt("1-last-write-wins.txt", 2.2);
+  expect(replicas.map(({ lost }) => lost)).toEqual(["Picnic", null]);
+});
+
+test("a duplicate state changes nothing", () => {
+  expect(partyAt("3-any-order.txt", 1.57, "a-into-c").letters.at(-1)).toMatchObject({
+    sent: { value: "2" },
+    merge: [{ value: "3" }, { value: "3" }],
+  });
+});
+
+test("two valid sales merge to a negative stock", () => {
+  expect(partyAt("7-below-zero.txt", 4.13).replicas[0]).toHaveProperty("copy.value", "−1");
+});
+
+test("three paths end in the same state", () => {
+  const { facts } = figureOf(
+    play(scenario, "3-any-order.txt", 1.95),
+    "paths",
+  ) as Illustration<object>;
+  for (const path of Object.values(facts)) expect(path.at(-1)).toEqual([2, 1]);
+});
+
+test.each([
+  ["3-duplicates-op.txt", "add one", "2"],
+  ["3-duplicates-state.txt", "n1 = 1", "1"],
+])("%s delivers “%s” twice, and B shows %s", (run, text, value) => {
+  expect(figureOf(play(scenario, run, 2.4), "inbox")).toMatchObject({
+    facts: { arrived: [text, text], receiver: { value } },
+  });
+});

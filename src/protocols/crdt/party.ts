@@ -1,0 +1,271 @@
+/** The facts for the pictures of the party's boards, of a duplicate message, and of the paths to one state. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  type GCounter,
+  type Illustration,
+  type LWWRegister,
+  type NodeId,
+  type Operation,
+  type ORSet,
+  type PNCounter,
+  type RGA,
+  type World,
+} from "#sdk";
+import type { ReplicaMessage } from "./messages.ts";
+import { answerOf, payloadOf, valueOf, type ObjectType, type Payloads } from "./objects.ts";
+import { contextOrDisk, payloadsBefore, schemaOf } from "./selectors.ts";
+import { OBJECT, OP_BASED, SPREAD, type ReplicaContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
+
+const PAIR = ["n1", "n2"];
+const TRIO = [...PAIR, "n3"];
+/** The most items in a copy, and letters in the mail, that the picture keeps. */
+const MAX_ITEMS = 6;
+const MAX_LETTERS = 16;
+
+/** A counter's entry, a register's value, a set's tag, or a text's letter. `count` is the entry's or the tag's number. */
+export interface Item {
+  readonly text: string;
+  readonly by: NodeId;
+  readonly count: number;
+  readonly isGone: boolean;
+}
+
+/** One copy of the selected object. */
+export interface Copy {
+  readonly type: ObjectType;
+  readonly value: string;
+  readonly items: readonly Item[];
+}
+
+function itemsOf(type: ObjectType, payload: unknown): readonly Item[] {
+  const entries = (text: string, counter: GCounter) =>
+    TRIO.flatMap((by) => (counter[by] ? [{ text, by, count: counter[by], isGone: false }] : []));
+  const tagged = (text: string, tag: RGA[number]["id"], isGone: boolean): Item => ({
+    text,
+    by: tag.by,
+    count: tag.counter,
+    isGone,
+  });
+  switch (type) {
+    case "g-counter":
+      return entries("like", payload as GCounter);
+    case "pn-counter":
+      return [
+        ...entries("baked", (payload as PNCounter).up),
+        ...entries("sold", (payload as PNCounter).down),
+      ];
+    case "lww-register": {
+      const register = payload as LWWRegister;
+      return register ? [tagged(register.value, register.stamp, false)] : [];
+    }
+    case "or-set":
+      return (payload as ORSet).flatMap(({ element, tags, removed }) => [
+        ...removed.slice(-MAX_ITEMS).map((tag) => tagged(element, tag, true)),
+        ...tags.slice(-MAX_ITEMS).map((tag) => tagged(element, tag, false)),
+      ]);
+    case "rga":
+      return (payload as RGA)
+        .slice(0, MAX_ITEMS)
+        .map(({ text, id, deleted }) => tagged(text, id, deleted));
+  }
+}
+
+const payloadsAt = (world: World, id: NodeId) => contextOrDisk(world.node(id)).payloads ?? {};
+
+function copyOf(world: World, payloads: Payloads): Copy {
+  const schema = schemaOf(world.node("n1"));
+  const key = world.settings.parameters[OBJECT] ?? "likes";
+  const type = schema[key]!;
+  const items = itemsOf(type, payloadOf(schema, payloads, key)).slice(0, MAX_ITEMS);
+  return { type, value: valueOf(schema, payloads, key).replace("-", "−"), items };
+}
+
+/** A state in the mail. Once it has arrived, it has the receiver's copy from before and after the merge. */
+export interface Letter<Contents = Copy> {
+  readonly id: number;
+  readonly sent: Contents;
+  readonly merge: readonly [before: Contents, after: Contents] | null;
+}
+
+export interface Replica {
+  readonly id: NodeId;
+  readonly client: NodeId;
+  readonly copy: Copy;
+  /** How many operations are waiting for their dependencies. */
+  readonly held: number;
+  /** The value that the client last added or assigned, if a replica that has seen that update no longer has it. */
+  readonly lost: string | null;
+}
+
+export interface Party {
+  readonly replicas: readonly Replica[];
+  readonly letters: readonly Letter[];
+  readonly isOpBased: boolean;
+}
+
+interface Mail {
+  readonly letters: readonly Letter<Payloads>[];
+  /** Each client's latest acknowledged update. */
+  readonly wishes: Readonly<Record<NodeId, Operation>>;
+}
+
+function lostBy(wish: Operation | undefined, home: NodeId, ids: readonly NodeId[], world: World) {
+  if (wish?.f !== "add" && wish?.f !== "assign") return null;
+  const seenAt = (id: NodeId) => contextOrDisk(world.node(id)).seen?.[home] ?? 0;
+  const holds = (id: NodeId) =>
+    [answerOf(schemaOf(world.node(id)), payloadsAt(world, id), wish.key!)]
+      .flat()
+      .includes(wish.value);
+  return ids.some((id) => seenAt(id) >= seenAt(home) && !holds(id))
+    ? formatValue(wish.value)
+    : null;
+}
+
+const TITLES: Readonly<Record<ObjectType, string>> = {
+  "g-counter": "The party’s likes",
+  "pn-counter": "Cakes for sale",
+  "lww-register": "The party’s title",
+  "or-set": "The shopping cart",
+  rga: "The invitation: “Come for the…”",
+};
+
+/** Creates the picture of these replicas. It opens the letters on the listed links, such as `n2>n1`. */
+function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
+  return defineMetric<Mail>({
+    id,
+    start: () => ({ letters: [], wishes: {} }),
+    on: {
+      return: (mail, { node, data: { operation, outcome } }) =>
+        outcome === "ok" && operation.f !== "read" && ids.includes(node.replace("c", "n"))
+          ? { ...mail, wishes: { ...mail.wishes, [node]: operation } }
+          : mail,
+    },
+    step(mail, step, world) {
+      let { letters } = mail;
+      for (const event of step.events) {
+        if (event.type !== "send" && event.type !== "deliver") continue;
+        const message = event.data.message as ReplicaMessage;
+        if (message.type !== "State") continue;
+        if (event.type === "send" && links.includes(`${event.node}>${event.peer}`))
+          letters = [...letters, { id: event.message!, sent: message.payloads, merge: null }].slice(
+            -MAX_LETTERS,
+          );
+        if (event.type === "deliver" && links.includes(`${event.peer}>${event.node}`)) {
+          const merge = [payloadsBefore(step), payloadsAt(world, event.node!)] as const;
+          letters = letters.map((one) => (one.id === event.message ? { ...one, merge } : one));
+        }
+      }
+      return letters === mail.letters ? mail : { ...mail, letters };
+    },
+    read: () => [],
+    figure({ letters, wishes }, world): Illustration<Party> {
+      const replicas = ids.map((home) => {
+        const client = home.replace("n", "c");
+        const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
+        const copy = copyOf(world, payloadsAt(world, home));
+        return {
+          id: home,
+          client,
+          copy,
+          held: waiting.length,
+          lost: lostBy(wishes[client], home, ids, world),
+        };
+      });
+      const opened = letters.map(({ sent, merge, ...letter }): Letter => ({
+        ...letter,
+        sent: copyOf(world, sent),
+        merge: merge && [copyOf(world, merge[0]), copyOf(world, merge[1])],
+      }));
+      return {
+        type: "illustration",
+        name: "crdt/party",
+        title: TITLES[replicas[0]!.copy.type],
+        facts: {
+          replicas,
+          letters: opened,
+          isOpBased: world.settings.parameters[SPREAD] === OP_BASED,
+        },
+      };
+    },
+  });
+}
+
+export interface Inbox {
+  readonly sender: Copy;
+  readonly receiver: Copy;
+  /** What the first two messages from n1 to n2 said. */
+  readonly arrived: readonly string[];
+}
+
+const inbox = defineMetric<readonly string[]>({
+  id: "inbox",
+  start: () => [],
+  step(arrived, { events }, world) {
+    const event = events.find(({ type }) => type === "deliver");
+    if (arrived.length === 2 || event?.type !== "deliver") return arrived;
+    const message = event.data.message as ReplicaMessage;
+    if (event.node !== "n2" || event.peer !== "n1" || message.type === "Acknowledge")
+      return arrived;
+    return [
+      ...arrived,
+      message.type === "State" ? `n1 = ${copyOf(world, message.payloads).value}` : "add one",
+    ];
+  },
+  read: () => [],
+  figure: (arrived, world): Illustration<Inbox> => ({
+    type: "illustration",
+    name: "crdt/inbox",
+    title: "What n2 receives from n1",
+    facts: {
+      sender: copyOf(world, payloadsAt(world, "n1")),
+      receiver: copyOf(world, payloadsAt(world, "n2")),
+      arrived,
+    },
+  }),
+});
+
+/** The first states that each replica's likes went through, as n1's entry and n2's entry. */
+export type Paths = Readonly<Record<NodeId, readonly (readonly [number, number])[]>>;
+
+const paths = defineMetric<Paths>({
+  id: "paths",
+  start: () => Object.fromEntries(TRIO.map((id) => [id, [[0, 0]]])),
+  step(all, { node }, world) {
+    const id = node?.spec.id ?? "";
+    const path = all[id];
+    if (!path || path.length === MAX_ITEMS) return all;
+    const { n1 = 0, n2 = 0 } = (payloadsAt(world, id)["likes"] ?? {}) as GCounter;
+    const [x, y] = path.at(-1)!;
+    return x === n1 && y === n2 ? all : { ...all, [id]: [...path, [n1, n2]] };
+  },
+  read: () => [],
+  figure: (facts): Illustration<Paths> => ({
+    type: "illustration",
+    name: "crdt/paths",
+    title: "The path that each copy took",
+    facts,
+  }),
+});
+
+const mergeable = figureMetric("mergeable", (): Illustration<object> => ({
+  type: "illustration",
+  name: "crdt/mergeable",
+  title: "Are both updates still valid together?",
+  facts: {},
+}));
+
+export const illustrations = [
+  partyOf("party", PAIR, ["n2>n1"]),
+  partyOf("a-into-b", PAIR, ["n1>n2"]),
+  partyOf("relay", TRIO, ["n1>n2", "n2>n3"]),
+  partyOf("a-into-c", TRIO, ["n1>n3"]),
+  partyOf("trio", TRIO, ["n2>n1", "n3>n1"]),
+  inbox,
+  paths,
+  mergeable,
+];

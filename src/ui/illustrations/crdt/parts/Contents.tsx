@@ -1,0 +1,290 @@
+/** Draws what is inside one copy of an object. The origin is the top center of the space that it has. */
+import type { Copy, Item } from "../../../../protocols/crdt/party.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  hueOf,
+  Mark,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+const EMBLEMS: Readonly<Record<string, string>> = {
+  milk: "glass-of-milk",
+  tea: "hot-beverage",
+  egg: "egg",
+  Disco: "drum",
+  Picnic: "sandwich",
+  Gala: "trophy",
+  baked: "birthday-cake",
+  sold: "person-running",
+  cat: "cat-face",
+  chat: "speech-balloon",
+  chart: "bar-chart",
+};
+export const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
+
+/** Returns the color of everything that a replica wrote. */
+export const hueOfReplica = (id: string): Hue =>
+  ({ n1: "purple", n2: "orange", n3: "cyan" } as const)[id] ?? "gray";
+
+export const isSame = (a: Item, b: Item) =>
+  a.text === b.text && a.by === b.by && a.count === b.count && a.isGone === b.isGone;
+
+interface ContentsProps {
+  readonly copy: Copy;
+  readonly width: number;
+  readonly height: number;
+  /** The replicas that have an entry in a counter. */
+  readonly ids: readonly string[];
+  /** The items that a merge just added, which are highlighted. */
+  readonly news?: readonly Item[];
+}
+
+function Glow({
+  item,
+  news = [],
+  ...area
+}: Pick<ContentsProps, "width" | "height"> & {
+  readonly item: Item | undefined;
+  readonly news: readonly Item[] | undefined;
+}) {
+  if (!item || !news.some((one) => isSame(one, item))) return null;
+  return (
+    <rect
+      x={-area.width / 2}
+      y={-area.height / 2}
+      {...area}
+      rx={7}
+      strokeWidth={2}
+      style={{ fill: tint("good", 0.2), stroke: color("good") }}
+    />
+  );
+}
+
+/** Draws a row of hearts for each replica's entry, above their sum. */
+function Likes({ copy, width, height, ids, news }: ContentsProps) {
+  const row = Math.min(50, height / (ids.length + 1));
+  const label = Math.min(76, 0.5 * width);
+  const heart = Math.min(0.75 * row, (width - label - 10) / 3);
+  return (
+    <>
+      {ids.map((id, i) => {
+        const item = copy.items.find(({ by }) => by === id);
+        return (
+          <At key={id} y={(i + 0.5) * row}>
+            <Glow item={item} news={news} width={width} height={row - 2} />
+            <Chip
+              x={3 - width / 2}
+              anchor="start"
+              text={`${id} = ${item?.count ?? 0}`}
+              hue={hueOfReplica(id)}
+              look={item ? "solid" : "open"}
+              size={width > 150 && row > 28 ? 16 : 13}
+            />
+            {Array.from({ length: Math.min(3, item?.count ?? 0) }, (_, j) => (
+              <Emblem
+                key={j}
+                name="red-heart"
+                x={label + 10 - width / 2 + (j + 0.5) * heart}
+                size={heart}
+              />
+            ))}
+          </At>
+        );
+      })}
+      <Text
+        y={(height + ids.length * row) / 2}
+        text={`${copy.value} ${copy.value === "1" ? "like" : "likes"}`}
+        size={Math.min(32, 0.72 * row, 0.24 * width)}
+        weight={800}
+      />
+    </>
+  );
+}
+
+/** Draws a poster with the title and its timestamp. */
+function Title({ copy, width, height, news }: ContentsProps) {
+  const { isForChild } = useSurroundings();
+  const [item] = copy.items;
+  if (!item) return <Text y={height / 2} text="no title" hue="gray" />;
+  const isLarge = height > 130 && width > 150;
+  return (
+    <At y={height / 2}>
+      <Glow item={item} news={news} width={width} height={height - 2} />
+      <Emblem name={emblemOf(item.text)} y={-0.25 * height} size={0.4 * height} />
+      <Text
+        y={0.08 * height}
+        text={item.text}
+        hue={hueOf(item.text)}
+        size={isLarge ? 30 : 17}
+        weight={800}
+      />
+      <Chip
+        y={0.34 * height}
+        text={isForChild ? `from ${item.by}` : `(${item.count}, ${item.by})`}
+        hue={hueOfReplica(item.by)}
+        look="solid"
+        size={isLarge ? 18 : 13}
+      />
+    </At>
+  );
+}
+
+/** Draws each add with its tag. A tombstone is crossed out. The child's story has a sticker for a tag. */
+function Cart({ copy, width, height, news }: ContentsProps) {
+  const { isForChild } = useSurroundings();
+  if (copy.items.length === 0)
+    return <Emblem name="shopping-cart" y={height / 2} size={0.5 * Math.min(width, height)} />;
+  const row = Math.min(0.34 * width, height / Math.max(2, copy.items.length));
+  const isWide = width > 150;
+  return copy.items.map((item, i) => {
+    const { text, by, count, isGone } = item;
+    const tag = isForChild
+      ? by === "n1"
+        ? "★"
+        : "♥"
+      : by === ""
+        ? String(count)
+        : `${by}:${count}`;
+    return (
+      <At key={i} y={(i + 0.5) * row}>
+        <Glow item={item} news={news} width={width} height={row - 2} />
+        <At x={0.5 * row - width / 2}>
+          <At opacity={isGone ? 0.35 : 1}>
+            <Emblem name={emblemOf(text)} size={0.8 * row} />
+          </At>
+          {isGone && <Mark kind="cross" size={0.5 * row} />}
+        </At>
+        {isWide && (
+          <Text
+            x={row + 2 - width / 2}
+            anchor="start"
+            text={text}
+            size={17}
+            isStruck={isGone}
+            hue={isGone ? "gray" : undefined}
+          />
+        )}
+        <Chip
+          x={width / 2 - 5}
+          anchor="end"
+          text={tag}
+          hue={hueOfReplica(by)}
+          look={isGone ? "open" : "solid"}
+          size={isWide ? 17 : 14}
+        />
+      </At>
+    );
+  });
+}
+
+/** Draws the letters with their tags. An arrow points from each one to the letter that it was typed after. */
+function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
+  const pitch = width / Math.max(5, items.length);
+  const xOf = (i: number) => (i - (items.length - 1) / 2) * pitch;
+  const [y, tile] = [0.66 * height, Math.min(pitch - 3, 36)];
+  return (
+    <>
+      <Emblem
+        name={EMBLEMS[value.replace(/s$/, "")] ?? "red-question-mark"}
+        y={0.17 * height}
+        size={0.3 * height}
+      />
+      {items.map((item, i) => {
+        // Letters that follow the same one are sorted newest first, so that one is the nearest older letter.
+        const parent = items.slice(0, i).findLastIndex(({ count }) => count < item.count);
+        const hue = hueOfReplica(item.by);
+        return (
+          <g key={`${item.by} ${item.count}`}>
+            <At x={xOf(i)} y={y + 10}>
+              <Glow item={item} news={news} width={pitch + 2} height={tile + 36} />
+              <rect
+                x={-tile / 2}
+                y={-10 - tile / 2}
+                width={tile}
+                height={tile}
+                rx={4}
+                strokeWidth={2}
+                style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+              />
+              <Text
+                y={-11}
+                text={item.text}
+                size={Math.max(14, 0.7 * tile)}
+                isStruck={item.isGone}
+              />
+              <Text
+                y={tile / 2 + 4}
+                text={pitch > 30 ? `${item.by}:${item.count}` : String(item.count)}
+                hue={hue}
+                size={13}
+              />
+            </At>
+            {parent >= 0 && (
+              <Arrow
+                from={[xOf(i) - 3, y - tile / 2 - 2]}
+                to={[xOf(parent) + 3, y - tile / 2 - 2]}
+                bend={-0.35 * pitch * (i - parent)}
+                hue={hue}
+                width={1.6}
+              />
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the cakes that were baked and sold, above the difference. */
+function Stock({ copy, width, height, news }: ContentsProps) {
+  const row = height / Math.max(4, copy.items.length + 1);
+  return (
+    <>
+      {copy.items.map((item, i) => (
+        <At key={i} y={(i + 0.5) * row}>
+          <Glow item={item} news={news} width={width} height={row - 2} />
+          <Chip
+            x={3 - width / 2}
+            anchor="start"
+            text={`${item.by} ${item.text} ${item.count}`}
+            hue={hueOfReplica(item.by)}
+            look={item.text === "sold" ? "open" : "solid"}
+            size={width > 180 ? 17 : 13}
+          />
+          <Emblem
+            name={emblemOf(item.text)}
+            x={width / 2 - Math.min(0.5 * row, 0.11 * width)}
+            size={Math.min(0.85 * row, 0.21 * width)}
+          />
+        </At>
+      ))}
+      <Text
+        y={height - row / 2}
+        text={`${copy.value} left`}
+        hue={copy.value.startsWith("−") ? "bad" : undefined}
+        size={0.72 * row}
+        weight={800}
+      />
+    </>
+  );
+}
+
+const BY_TYPE = {
+  "g-counter": Likes,
+  "pn-counter": Stock,
+  "lww-register": Title,
+  "or-set": Cart,
+  rga: Word,
+};
+
+export function Contents(props: ContentsProps) {
+  const Drawn = BY_TYPE[props.copy.type];
+  return <Drawn {...props} />;
+}

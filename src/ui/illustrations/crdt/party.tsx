@@ -1,0 +1,232 @@
+/** The lesson's main scene: each replica's board in the party room, and the copy that is in the mail between them. */
+import type { Copy, Letter, Party, Replica } from "../../../protocols/crdt/party.ts";
+import {
+  along,
+  At,
+  Chip,
+  Emblem,
+  Link,
+  Mark,
+  Person,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Contents, emblemOf, isSame } from "./parts/Contents.tsx";
+import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
+
+const RULES: Readonly<Record<Copy["type"], string>> = {
+  "g-counter": "Keep the larger number in each entry",
+  "pn-counter": "Keep every cake baked and every sale",
+  "lww-register": "Keep the higher timestamp",
+  "or-set": "Keep every tag, unless it has a tombstone",
+  rga: "Keep every letter after the one it followed",
+};
+
+/** Places the first two boards at the sides, a third on the floor between them, and the open letter in the middle. */
+function layoutOf(width: number, height: number, count: number) {
+  const [isWide, isPair] = [width > 500, count === 2];
+  const board = isWide
+    ? { width: isPair ? 220 : 196, height: isPair ? 236 : 166 }
+    : { width: 118, height: isPair ? 168 : 126 };
+  const [top, side] = isWide ? [36, 12 + board.width / 2] : [22, 3 + board.width / 2];
+  const tops: readonly Point[] = [
+    [side, top],
+    [width - side, top],
+    [width / 2, height - board.height - 5],
+  ];
+  const sheet = isWide
+    ? { width: 176, height: isPair ? 184 : 150, y: 84 }
+    : { width: 114, height: isPair ? 138 : 116, y: 52 };
+  return { isWide, isPair, board, tops, sheet, person: isWide ? 92 : 54 };
+}
+
+/** Returns the letter to open: the next to arrive or the last that did, whichever is newer. */
+function openedOf(letters: readonly Letter[], messages: readonly Traveler[]) {
+  const own = messages.filter(({ id }) => letters.some((one) => one.id === id));
+  const next = own
+    .filter(({ fate }) => fate === "flying")
+    .toSorted((a, b) => b.progress - a.progress)[0];
+  const last = own.findLast(({ fate }) => fate === "arrived");
+  const message = next && (!last || next.id > last.id) ? next : last;
+  return message && { message, ...letters.find(({ id }) => id === message.id)! };
+}
+
+interface GuestProps {
+  readonly replica: Replica;
+  readonly isOversold: boolean;
+  readonly size: number;
+  /** The direction of the room's middle: 1 for the right, and −1 for the left. */
+  readonly inward: number;
+  readonly hasRoom: boolean;
+}
+
+/** Draws a replica's client, with anything that a merge threw away. */
+function Guest({ replica: { client, lost }, isOversold, size, inward, hasRoom }: GuestProps) {
+  const [side, text] = [inward > 0 ? ("right" as const) : ("left" as const), size > 60 ? 15 : 13];
+  return (
+    <>
+      <Person id={client} size={size} mood={lost !== null || isOversold ? "sad" : undefined} />
+      <Text y={0.5 * size + 9} text={client} size={text} />
+      {lost === null && hasRoom && (
+        <Speech
+          id={client}
+          x={0.36 * inward * size}
+          y={-0.1 * size}
+          side={side}
+          size={text}
+          max={1.7 * size}
+        />
+      )}
+      {lost !== null && (
+        <At x={1.15 * inward * size}>
+          <Emblem name={emblemOf(lost)} y={-0.26 * size} size={0.5 * size} />
+          <Emblem name="wastebasket" y={0.1 * size} size={0.66 * size} />
+          <Chip y={0.5 * size + 7} text={`${lost} lost`} hue="bad" look="solid" size={text} />
+        </At>
+      )}
+    </>
+  );
+}
+
+function Picture({
+  facts: { replicas, letters, isOpBased },
+  width,
+  height,
+  messages,
+  deciding,
+}: PictureProps<Party>) {
+  const { isForChild, isCut } = useSurroundings();
+  const { isWide, isPair, board, tops, sheet, person } = layoutOf(width, height, replicas.length);
+  const ids = replicas.map(({ id }) => id);
+  const opened = openedOf(letters, messages);
+  const merge = opened?.message.fate === "arrived" ? opened.merge : null;
+  const news = merge
+    ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
+    : [];
+  const isOversold = replicas.some(({ copy }) => copy.value.startsWith("−"));
+  const shown = messages
+    .filter(
+      (one) => isOpBased || one.id === opened?.id || (one.fate === "flying" && one.label !== "ack"),
+    )
+    .filter((one) => deciding === null || one.to === deciding)
+    .map((one) => ({ ...one, label: one.label.replace(/^n\d:\d+: assign title /, "") }));
+  const inside = { width: board.width - 16, height: board.height - HEADING - 11, ids };
+  const edge = (i: number, dx: number, dy: number): Point => [
+    tops[i]![0] + dx * board.width,
+    tops[i]![1] + dy * board.height,
+  ];
+  const wires = [
+    { a: "n1", b: "n2", from: edge(0, 0.5, 0.08), to: edge(1, -0.5, 0.08) },
+    ...(isPair
+      ? []
+      : [
+          { a: "n1", b: "n3", from: edge(0, 0, 1), to: edge(2, -0.5, 0.3) },
+          { a: "n2", b: "n3", from: edge(1, 0, 1), to: edge(2, 0.5, 0.3) },
+        ]),
+  ];
+  return (
+    <>
+      <Room width={width} height={height} floor={0.76 * height} />
+      {replicas.map(({ id, copy, held }, i) => (
+        <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
+          <Board id={id} {...board} legs={isPair ? 0.78 * height - edge(i, 0, 1)[1] : 0}>
+            {deciding !== null && deciding !== id ? (
+              <Mark kind="unknown" y={inside.height / 2} size={40} />
+            ) : (
+              <Contents copy={copy} {...inside} news={id === opened?.message.to ? news : []} />
+            )}
+          </Board>
+          {held > 0 && (
+            <Chip
+              y={board.height - 18}
+              text={`${held} held`}
+              hue="warning"
+              look="solid"
+              size={16}
+            />
+          )}
+        </At>
+      ))}
+      {replicas.slice(0, 2).map((replica, i) => {
+        const x = isPair ? 0.75 * person : 0.5 * person;
+        return (
+          <At key={replica.id} x={i === 0 ? x : width - x} y={height - 0.5 * person - 22}>
+            <Guest
+              replica={replica}
+              isOversold={isOversold}
+              size={person}
+              inward={i === 0 ? 1 : -1}
+              hasRoom={isPair && (deciding === null || deciding === replica.id)}
+            />
+          </At>
+        );
+      })}
+      {isOversold && isWide && (
+        <At x={width / 2} y={height - 58}>
+          <Person look={3} x={-50} size={64} mood="happy" />
+          <Emblem name="birthday-cake" x={-22} y={18} size={44} />
+          <Person look={6} x={44} size={64} mood="sad" />
+          <Chip x={44} y={42} text="no cake" hue="bad" look="solid" size={13} />
+        </At>
+      )}
+      {opened && (
+        <At key={opened.id} x={width / 2} y={sheet.y}>
+          <Sheet
+            from={opened.message.from}
+            heading={
+              isWide
+                ? `${opened.message.from}’s copy, for ${opened.message.to}`
+                : `${opened.message.from}’s copy`
+            }
+            {...sheet}
+          >
+            <Contents
+              copy={opened.sent}
+              width={sheet.width - 10}
+              height={sheet.height - HEADING - 6}
+              ids={ids}
+            />
+          </Sheet>
+          {merge && !isForChild && (isWide || isPair || news.length === 0) && (
+            <Chip
+              y={sheet.height + (isPair ? 12 : 4) + (isWide ? 16 : 12)}
+              max={isPair ? (isWide ? 220 : 200) : width}
+              text={news.length === 0 && !isPair ? "Nothing changes" : RULES[opened.sent.type]}
+              hue="good"
+              size={isWide ? 15 : 13}
+            />
+          )}
+        </At>
+      )}
+      {wires.map((wire) => (
+        <g key={wire.a + wire.b}>
+          {isForChild &&
+            isCut(wire.a, wire.b) &&
+            [0.2, 0.8].map((at) => {
+              const [x, y] = along(wire.from, wire.to, at);
+              return <Emblem key={at} name="snowflake" x={x} y={y} size={isWide ? 36 : 22} />;
+            })}
+          <Link {...wire} messages={shown} hasLabel={isOpBased} />
+        </g>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.replicas
+      .filter(({ id }) => deciding === null || id === deciding)
+      .map(({ id, copy }) => `${id} shows ${copy.value || "nothing"}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Party>;
