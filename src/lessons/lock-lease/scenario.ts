@@ -12,7 +12,7 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
-import { countdowns, fence, seats } from "../../protocols/lease-lock/close-ups.ts";
+import { illustrations } from "../../protocols/lease-lock/depot.ts";
 import { lockTurns } from "../../protocols/lease-lock/figure.ts";
 import { holderNode } from "../../protocols/lease-lock/holder.ts";
 import * as invariants from "../../protocols/lease-lock/invariants.ts";
@@ -111,7 +111,7 @@ export const scenario = lesson({
     invariants.boundedWait,
     assuming(turnsServed(CLIENTS.length), disksSurvive),
   ],
-  metrics: [lockTally, lockTurns, seats, countdowns, fence],
+  metrics: [lockTally, lockTurns, ...illustrations],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, down: 2 },
   renderers,
   variant: ({ tokens }) => ({ renderers: tokens === "hidden" ? tokenless : renderers }),
@@ -129,20 +129,17 @@ export const scenario = lesson({
     storage: "Grandpa",
     count: "coins",
     sold: "coins",
-    Seat: "Coin",
-    "emblem seat": "coin",
     "The night bus": "Grandpa’s note",
-    taken: "counted",
-    free: "not yet",
     "sold twice": "counted as one",
     token: "number",
-    read: "question",
-    write: "coin",
+    Read: "How many?",
+    Rejected: "Too late!",
+    "From the check to the write": "Was it still her turn?",
+    "write gets in": "adds her coin",
+    "the gap": "nap",
+    expired: "over",
     accepted: "okay",
     rejected: "too late",
-    "The fence is the highest token seen before": "Is this number too old?",
-    "The fence": "Biggest so far",
-    "Old fence": "Biggest before",
     crashed: "went home",
     Lease: "Turn",
     lease: "turn",

@@ -3,8 +3,14 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test("a late write sells a seat twice", () => {
-  expect(figureOf(play(scenario, "4-after-the-check.txt", 8), "seats")).toMatchObject({
-    rows: [{ cards: [{}, { title: "Seat 6", stamp: "sold twice" }, { state: "open" }] }],
+  expect(figureOf(play(scenario, "4-after-the-check.txt", 8), "bus")).toMatchObject({
+    facts: {
+      sold: 6,
+      tickets: [
+        { client: "bob", seat: 6 },
+        { client: "alice", seat: 6 },
+      ],
+    },
   });
 });
 
@@ -16,20 +22,23 @@ test("the timeline marks a pause, before and after the lease expires", () => {
 });
 
 test("a slow clock shows time left on an expired lease", () => {
-  expect(figureOf(play(scenario, "3-two-holders.txt", 5.2), "countdowns")).toMatchObject({
-    bars: [{ text: "expired" }, { label: "alice", severity: "bad" }],
+  expect(figureOf(play(scenario, "3-two-holders.txt", 5.2), "bus")).toMatchObject({
+    facts: {
+      service: { holder: "bob" },
+      riders: [{ token: 33, countdown: { rate: 0.5 } }, { token: 34 }],
+    },
   });
 });
 
 test("a newer token raises the fence", () => {
-  expect(figureOf(play(scenario, "5-fencing-token.txt", 5.45), "fence")).toMatchObject({
-    rows: [{ cards: [{ value: "#34" }, { title: "Old fence", value: "#33", stamp: "now #34" }] }],
+  expect(figureOf(play(scenario, "5-fencing-token.txt", 5.45), "bus")).toMatchObject({
+    facts: { fence: 34, check: { token: 34, newest: 33, isAccepted: true } },
   });
 });
 
 test("the storage rejects the older token", () => {
-  expect(figureOf(play(scenario, "5-fencing-token.txt", 7.55), "fence")).toMatchObject({
-    rows: [{ cards: [{ value: "#33", stamp: "rejected" }, { value: "#34" }] }],
+  expect(figureOf(play(scenario, "5-fencing-token.txt", 7.55), "bus")).toMatchObject({
+    facts: { check: { token: 33, newest: 34, isAccepted: false } },
   });
 });
 

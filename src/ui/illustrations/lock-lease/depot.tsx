@@ -1,0 +1,198 @@
+/** The lesson's main scene: the lock service's booth, the riders with their padlocks, and the bus behind its fence. */
+import type { Depot } from "../../../protocols/lease-lock/depot.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Link,
+  Mark,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Bus, Fence, Jar } from "./parts/Bus.tsx";
+import { Booth, Passenger } from "./parts/People.tsx";
+import { Square } from "./parts/Props.tsx";
+
+/** A message that has come this far is visible to the node that the learner plays. */
+const ARRIVING = 0.65;
+
+/** Places the props. The picture of one run in a pair has no room for the booth. */
+function layoutOf(width: number, height: number) {
+  if (height > 400)
+    return {
+      booth: { x: 76, y: 150, width: 134, height: 190 },
+      riders: 280,
+      person: 84,
+      bus: { x: 490, y: 126, width: 222, height: 240 },
+      fence: 460,
+      ground: 104,
+    };
+  if (height > 200)
+    return {
+      booth: { x: 294, y: 6, width: 144, height: 104 },
+      riders: 66,
+      person: 56,
+      bus: { x: 222, y: 168, width: 144, height: 154 },
+      fence: 200,
+      ground: 70,
+    };
+  if (width > 500)
+    return {
+      booth: null,
+      riders: 130,
+      person: 60,
+      bus: { x: 450, y: 8, width: 250, height: 174 },
+      fence: 416,
+      ground: 56,
+    };
+  return {
+    booth: null,
+    riders: 66,
+    person: 52,
+    bus: { x: 214, y: 8, width: 142, height: 154 },
+    fence: 192,
+    ground: 52,
+  };
+}
+
+const shorten = (message: Traveler): Traveler => ({
+  ...message,
+  label: message.label.replace(/^Rejected.*/, "Rejected").replace(/^(Write \d+) #/, "$1, #"),
+});
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
+  const { isForChild, you } = useSurroundings();
+  const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
+  const { riders, check } = facts;
+  const rowOf = (i: number) => ((i + 0.5) * height) / riders.length - 8;
+  const foot = bus.y + bus.height;
+  const Storage = isForChild ? Jar : Bus;
+  const known = messages
+    .filter((one) => deciding === null || (one.to === deciding && one.progress > ARRIVING))
+    .map(shorten);
+  const isLarge = height > 400;
+  /** Returns a link's messages. Of those that have ended, only the rider's latest one stays. */
+  const messagesOf = (id: string, end: string) => {
+    const own = known.filter((one) => one.from === id || one.to === id);
+    const last = own.at(-1);
+    const isKept =
+      deciding !== null ||
+      (end === "storage" ? last?.label !== "Done" : last?.label.startsWith("Grant"));
+    return own.filter((one) => one.fate === "flying" || (one === last && isKept));
+  };
+  const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
+  return (
+    <>
+      <Square width={width} height={height} ground={ground} />
+      {booth && (
+        <At x={booth.x} y={booth.y}>
+          {deciding === "storage" ? (
+            <Mark kind="unknown" y={booth.height / 2} size={40} />
+          ) : (
+            <Booth facts={facts} time={time} {...booth} />
+          )}
+        </At>
+      )}
+      <At x={bus.x} y={bus.y}>
+        {deciding === "lock" ? (
+          <Mark kind="unknown" x={bus.width / 2} y={bus.height / 2} size={40} />
+        ) : (
+          <Clickable
+            subject={{ type: "node", id: "storage" }}
+            x={-4}
+            y={-4}
+            width={bus.width + 8}
+            height={bus.height + 8}
+          >
+            <Storage facts={facts} name={you === "storage" ? "You" : "storage"} {...bus} />
+          </Clickable>
+        )}
+      </At>
+      {facts.fence !== null && deciding !== "lock" && (
+        <At x={fence} y={foot}>
+          <Fence highest={facts.fence} height={(isLarge ? 0.9 : 0.75) * bus.height} />
+        </At>
+      )}
+      {facts.fence !== null && booth && check && check.newest > 0 && deciding === null && (
+        <Chip
+          x={width - 8}
+          anchor="end"
+          y={bus.y - (isLarge ? 34 : 18)}
+          text={`${check.client}: ${check.token} ${sign} ${check.newest}, ${check.isAccepted ? "accepted" : "rejected"}`}
+          hue={check.isAccepted ? "good" : "bad"}
+          look="solid"
+          size={isLarge ? 20 : 13}
+        />
+      )}
+      {riders.map((rider, i) => (
+        <At key={rider.id} x={x} y={rowOf(i)}>
+          <Passenger
+            facts={facts}
+            rider={rider}
+            time={time}
+            size={person}
+            isHidden={deciding !== null}
+          />
+        </At>
+      ))}
+      {riders.map(({ id }, i) => {
+        const spread = i - (riders.length - 1) / 2;
+        const right: Point = [x + person, rowOf(i)];
+        const door: Point = [
+          facts.fence === null ? bus.x - 2 : fence - 22,
+          bus.y + (0.7 + 0.2 * spread) * bus.height,
+        ];
+        return (
+          <g key={id}>
+            {booth && (
+              <Link
+                a={id}
+                b="lock"
+                from={isLarge ? [x - person, rowOf(i)] : right}
+                to={[
+                  booth.x + ((isLarge ? 1 : -1) * booth.width) / 2,
+                  booth.y + (0.5 + 0.3 * spread) * booth.height,
+                ]}
+                messages={messagesOf(id, "lock")}
+                hasLabel={!isForChild}
+                isBare={!isLarge}
+              />
+            )}
+            <Link
+              a={id}
+              b="storage"
+              from={right}
+              to={door}
+              messages={messagesOf(id, "storage")}
+              isBare={!isLarge}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { service, sold, tickets }, deciding }) =>
+    [
+      deciding === "storage"
+        ? ""
+        : service.holder === null
+          ? "No one has the lock."
+          : `It’s ${service.holder}’s turn.`,
+      deciding === "lock"
+        ? ""
+        : `The count is ${sold}.${tickets.map(({ client, seat }) => ` ${client} has seat ${seat}.`).join("")}`,
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Depot>;

@@ -1,0 +1,206 @@
+import type { Depot, Rider } from "../../../../protocols/lease-lock/depot.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+import { Ice, Padlock, Watch } from "./Props.tsx";
+
+interface Scene {
+  readonly facts: Depot;
+  readonly time: number;
+}
+
+interface BoothProps extends Scene {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
+export function Booth({ facts: { service, hasTokens }, time, width, height }: BoothProps) {
+  const { isForChild, you } = useSurroundings();
+  const { isDown, holder, token, next, countdown } = service;
+  const isTall = height > 150;
+  const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
+  return (
+    <Clickable
+      subject={{ type: "node", id: "lock" }}
+      x={-width / 2 - 6}
+      y={-6}
+      width={width + 12}
+      height={height + 12}
+    >
+      {isForChild && isTall && <Person id="lock" y={-32} size={76} mood="happy" />}
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          x={4 - width / 2}
+          width={width - 8}
+          height={height}
+          rx={4}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
+        />
+        {Array.from({ length: 6 }, (_, i) => (
+          <path
+            key={i}
+            d={`M${i * stripe - width / 2} 0 h${stripe} v${0.08 * height} a${stripe / 2} 7 0 0 1 ${-stripe} 0 Z`}
+            style={{ fill: i % 2 === 0 && !isDown ? color("orange") : SCENERY.paper }}
+          />
+        ))}
+        <rect
+          x={-width / 2}
+          y={height - 22}
+          width={width}
+          height={22}
+          rx={3}
+          style={{ fill: SCENERY.wood }}
+        />
+      </g>
+      <Text y={height - 11} text={you === "lock" ? "You" : "lock"} size={size} />
+      {isDown ? (
+        <Mark kind="cross" y={0.45 * height} size={prop} />
+      ) : (
+        <>
+          <Padlock
+            x={countdown ? -0.22 * width : 0}
+            y={0.37 * height}
+            size={prop}
+            token={hasTokens ? token : null}
+            isOpen={holder === null}
+          />
+          {countdown && (
+            <Watch
+              x={0.22 * width}
+              y={0.32 * height}
+              size={0.92 * prop}
+              countdown={countdown}
+              time={time}
+            />
+          )}
+          <Text
+            y={(isTall ? 0.65 : 0.68) * height}
+            text={`${holder === null ? "free" : `${holder}’s turn`}${hasTokens && !isTall ? ` · next ${next}` : ""}`}
+            size={isTall ? 17 : 13}
+          />
+          {hasTokens && isTall && (
+            <Text y={0.78 * height} text={`next token: ${next}`} hue="gray" size={13} />
+          )}
+        </>
+      )}
+    </Clickable>
+  );
+}
+
+interface PassengerProps extends Scene {
+  readonly rider: Rider;
+  readonly size: number;
+  /** Whether the learner plays a node that can't see what this client is doing. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
+export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
+  const { isForChild, nodeOf } = useSurroundings();
+  const { id, status, token, countdown, seat } = rider;
+  if (isHidden)
+    return (
+      <>
+        <Person id={id} size={size} mood="neutral" />
+        <Chip y={0.5 * size + 6} text={id} size={13} />
+      </>
+    );
+  const doing = nodeOf(id)?.view.caption ?? "";
+  const isDouble = facts.tickets.filter((one) => one.seat === seat).length > 1;
+  const isRejected = doing === "not saved";
+  const mood: Mood =
+    status !== "up"
+      ? "asleep"
+      : isDouble || isRejected
+        ? "sad"
+        : seat !== null
+          ? "happy"
+          : doing.startsWith("wants")
+            ? "worried"
+            : "neutral";
+  const ticket = isForChild ? "coin added" : `seat ${seat}`;
+  const state = {
+    crashed: "crashed",
+    paused: "frozen",
+    up:
+      doing === "done"
+        ? ticket
+        : isRejected
+          ? "rejected"
+          : doing.replace("wants the lock", "waiting").replace("about to write", "will write"),
+  }[status];
+  const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-0.5 * size}
+      y={-0.56 * size}
+      width={size}
+      height={1.1 * size}
+    >
+      <At opacity={status === "crashed" ? 0.45 : 1}>
+        <Person id={id} size={size} mood={mood} />
+      </At>
+      {status === "paused" &&
+        (isForChild ? (
+          <Emblem name="zzz" x={0.3 * size} y={-0.45 * size} size={0.4 * size} />
+        ) : (
+          <Ice size={size} />
+        ))}
+      {status === "crashed" && (
+        <Mark kind="cross" x={0.3 * size} y={-0.35 * size} size={0.32 * size} />
+      )}
+      {token !== null && (
+        <Padlock
+          x={0.66 * size}
+          y={0.04 * size}
+          size={0.5 * size}
+          token={facts.hasTokens ? token : null}
+        />
+      )}
+      {isStale && <Mark kind="alert" x={0.9 * size} y={-0.1 * size} size={0.25 * size} />}
+      {countdown && (
+        <Watch
+          x={-0.5 * size - 20}
+          y={-0.16 * size}
+          size={0.44 * size}
+          countdown={countdown}
+          time={time}
+        />
+      )}
+      {countdown && Math.abs(countdown.rate - 1) > 0.01 && (
+        <Emblem
+          name={countdown.rate < 1 ? "snail" : "dashing-away"}
+          x={-0.5 * size - 20}
+          y={-0.58 * size}
+          size={0.32 * size}
+        />
+      )}
+      <Chip
+        x={size > 70 ? 0 : 8}
+        y={0.5 * size + 8}
+        text={state === "" ? id : `${id}: ${state}`}
+        hue={
+          isDouble || isRejected || status === "crashed"
+            ? "bad"
+            : doing === "done"
+              ? "good"
+              : "gray"
+        }
+        size={size > 70 ? 15 : 13}
+      />
+    </Clickable>
+  );
+}
