@@ -27,13 +27,8 @@ import { presetTexts } from "./text.ts";
 import { handler, type Handler } from "../../protocols/event-sourcing/handler.ts";
 import { lab } from "./lab.ts";
 import { HANDLER, QUEUE, STORE, VIEW } from "../../protocols/event-sourcing/messages.ts";
-import {
-  fold,
-  outboxPath,
-  spending,
-  twoSums,
-  versionCheck,
-} from "../../protocols/event-sourcing/close-ups.ts";
+import { branch } from "../../protocols/event-sourcing/branch.ts";
+import { twoSums } from "../../protocols/event-sourcing/close-ups.ts";
 import { balances, lag } from "../../protocols/event-sourcing/metrics.ts";
 import { projection } from "../../protocols/event-sourcing/projection.ts";
 import { invariants } from "../../protocols/event-sourcing/invariants.ts";
@@ -165,7 +160,20 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [...invariants, progress],
-  metrics: [lag, fold, twoSums, versionCheck, balances, spending, outboxPath],
+  metrics: [
+    lag,
+    twoSums,
+    balances,
+    branch("fold", "What’s the balance?", { tellers: 1 }),
+    branch("race", "Who gets the money?", { tellers: 2 }),
+    branch("publishing", "Do the two sums agree?", { tellers: 1, showsQueue: true }),
+    branch("outbox", "Does the news get through?", {
+      tellers: 1,
+      showsQueue: true,
+      showsOutbox: true,
+    }),
+    branch("busy-day", "Has the log changed?", { tellers: 2, showsQueue: true, showsOutbox: true }),
+  ],
   dashboard: ["sums", "lag"],
   operations: [
     { f: "deposit", label: "deposit", arguments: ["key"] },
@@ -197,15 +205,16 @@ export const scenario = lesson({
     [QUEUE]: "Mailbox",
     [VIEW]: "Chalkboard",
     outbox: "tray",
-    "One transaction": "One step",
+    "What’s the balance?": "How many coins?",
+    ack: "Got it!",
     Relay: "Mail truck",
-    "no ack yet": "waiting",
     "Events waiting": "Notes waiting",
     Outbox: "Tray",
     events: "lines",
     log: "book",
     conflict: "stop",
-    expects: "read up to",
+    expects: "read to",
+    "is down": "is asleep",
     Balance: "Coins",
     Withdrew: "Took",
     Deposited: "Put in",

@@ -1,0 +1,180 @@
+/** Collects the facts for the picture of the bank: its handlers, its ledger, and the path to the projection. */
+import { defineChecks, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
+import { balanceOf, type AccountEvent } from "./account.ts";
+import type { Handler } from "./handler.ts";
+import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
+import type { Projected } from "./projection.ts";
+import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
+import type { Stored } from "./store.ts";
+import type { logEvents } from "./text.ts";
+
+export type Entry = Pick<AccountEvent, "version" | "amount">;
+
+/** An event in the log, with the balance that the log adds up to at that point. */
+export interface Line extends Entry {
+  readonly balance: number;
+}
+
+/** The store's comparison of an expected version with the log's. */
+export interface Check {
+  readonly expected: number;
+  readonly found: number;
+  readonly isAppended: boolean;
+}
+
+/** A client and its handler. */
+export interface Teller {
+  readonly client: NodeId;
+  readonly handler: NodeId;
+  readonly phase: "idle" | "loading" | "appending" | "refused";
+  /** The result of the handler's latest fold. */
+  readonly saw: { readonly balance: number; readonly version: number } | null;
+  readonly check: Check | null;
+}
+
+export interface Letter extends Entry {
+  readonly state: "unread" | "read" | "repeat" | "missing";
+}
+
+export interface Pipeline {
+  readonly queue: NodeId;
+  readonly view: NodeId;
+  /** The events in the outbox, or null if the picture has none. */
+  readonly outbox: readonly Entry[] | null;
+  readonly isDualWrite: boolean;
+  readonly letters: readonly Letter[];
+  /** The number of queue entries that the projection has yet to apply. */
+  readonly backlog: number;
+  readonly balance: number;
+  readonly version: number;
+  readonly verdict: "right" | "behind" | "wrong";
+}
+
+export interface Branch {
+  readonly store: NodeId;
+  readonly tellers: readonly Teller[];
+  /** The end of the log. */
+  readonly lines: readonly Line[];
+  /** The version of the snapshot, or 0. */
+  readonly snapshot: number;
+  readonly hasFolded: boolean;
+  readonly pipeline: Pipeline | null;
+}
+
+interface History {
+  /** The client whose event the store is checking. */
+  readonly client: NodeId;
+  readonly checks: Readonly<Record<NodeId, Check | null>>;
+  readonly hasFolded: boolean;
+}
+
+interface Cast {
+  readonly tellers: number;
+  readonly showsQueue?: boolean;
+  readonly showsOutbox?: boolean;
+}
+
+const [MAX_LINES, MAX_LETTERS] = [6, 5];
+
+const handlers = nodeSelectors<Handler>(HANDLER);
+
+function tellersIn(world: World, checks: History["checks"]): Teller[] {
+  const clients = world.nodes.filter(({ spec }) => spec.kind === "client");
+  const nodes = world.nodes.filter(({ spec }) => spec.kind === HANDLER);
+  return nodes.map((node, i): Teller => {
+    const client = clients[i]!.spec.id;
+    const { command, account, refused } = handlers.getContext(node) ?? {};
+    const isRefused = command && refused?.[client] === command.op;
+    const busy = (["loading", "appending"] as const).find((name) => name === node.stateName);
+    return {
+      client,
+      handler: node.spec.id,
+      phase: (command && busy) ?? (isRefused ? "refused" : "idle"),
+      saw: account?.version ? { balance: account.balance, version: account.version } : null,
+      check: checks[client] ?? null,
+    };
+  });
+}
+
+/** Returns the end of the queue, with a placeholder wherever it skips a version. */
+function lettersOf(queued: readonly Entry[], offset: number): Letter[] {
+  const first = Math.max(0, queued.length - MAX_LETTERS);
+  const recent = queued.slice(first);
+  return recent
+    .flatMap(({ version, amount }, i): Letter[] => {
+      const newest = Math.max(0, ...recent.slice(0, i).map((one) => one.version));
+      const state = version <= newest ? "repeat" : first + i < offset ? "read" : "unread";
+      const letter: Letter = { version, amount, state };
+      const isAfterGap = i > 0 && version > newest + 1;
+      return isAfterGap
+        ? [{ version: version - 1, amount: 0, state: "missing" }, letter]
+        : [letter];
+    })
+    .slice(-MAX_LETTERS);
+}
+
+function pipelineIn(world: World, showsOutbox: boolean): Pipeline {
+  const { outbox = [] } = world.node(STORE).disk as Partial<Stored>;
+  const { offset = 0 } = world.node(VIEW).disk as Partial<Projected>;
+  const isDualWrite = world.settings.rules["outbox"] === false;
+  const [queued, projected] = [queuedIn(world), projectedIn(world)];
+  const progress = projected.version < logOf(world).length ? "behind" : "right";
+  return {
+    queue: QUEUE,
+    view: VIEW,
+    outbox: showsOutbox && !isDualWrite ? outbox.slice(0, MAX_LETTERS) : null,
+    isDualWrite,
+    letters: lettersOf(queued, offset),
+    backlog: Math.max(0, queued.length - offset),
+    ...projected,
+    verdict: projectionMatches(world) ? progress : "wrong",
+  };
+}
+
+function linesOf(log: readonly AccountEvent[]): Line[] {
+  let balance = balanceOf(log.slice(0, -MAX_LINES));
+  return log.slice(-MAX_LINES).map(({ version, amount }) => {
+    balance += amount;
+    return { version, amount, balance };
+  });
+}
+
+const withCheck = (state: History, client: NodeId, check: Check | null): History => ({
+  ...state,
+  checks: { ...state.checks, [client]: check },
+});
+
+/** Creates a picture of the bank. Without the queue, it shows the fold instead. */
+export const branch = (id: string, title: string, cast: Cast) =>
+  defineChecks<typeof logEvents, Message>().defineMetric<History>({
+    id,
+    current: true,
+    start: () => ({ client: "", checks: {}, hasFolded: false }),
+    on: {
+      send: { Append: (state, { event }) => withCheck(state, event.client, null) },
+      deliver: { Append: (state, { event }) => ({ ...state, client: event.client }) },
+      log: {
+        folded: (state) => ({ ...state, hasFolded: true }),
+        appended: (state, { expected, version }) =>
+          withCheck(state, state.client, { expected, found: version - 1, isAppended: true }),
+        conflict: (state, { expected, version }) =>
+          withCheck(state, state.client, { expected, found: version, isAppended: false }),
+      },
+    },
+    // Any event can change the picture, and a new state makes the page redraw it.
+    step: (state, { events }) => (events.length > 0 ? { ...state } : state),
+    read: () => [],
+    figure: ({ checks, hasFolded }, world): Illustration<Branch> => ({
+      type: "illustration",
+      name: "event-sourcing/branch",
+      title,
+      facts: {
+        store: STORE,
+        tellers: tellersIn(world, checks).slice(0, cast.tellers),
+        lines: linesOf(logOf(world)),
+        snapshot: (world.node(STORE).disk as Partial<Stored>).snapshot?.version ?? 0,
+        hasFolded,
+        pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,
+      },
+    }),
+  });

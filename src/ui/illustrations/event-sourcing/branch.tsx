@@ -1,0 +1,234 @@
+/** The bank as a loop: a command goes right to the ledger, and its event comes back along the bottom to the board. */
+import type { Branch, Pipeline } from "../../../protocols/event-sourcing/branch.ts";
+import {
+  At,
+  Chip,
+  Link,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Calculator, Counter, COUNTER } from "./parts/Counter.tsx";
+import { Fold, Ledger } from "./parts/Ledger.tsx";
+import { Belt, Board, Tray } from "./parts/Mail.tsx";
+import { money, signed } from "./parts/money.ts";
+
+/** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
+const WIDE = { ledger: 492, page: 238, floor: 278, lower: 336, board: 196, belt: 330, relay: 650 };
+const NARROW = {
+  ledger: 260,
+  page: 164,
+  floor: 192,
+  lower: 244,
+  board: 104,
+  belt: 166,
+  relay: 322,
+};
+
+type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
+
+const sumOf = ({ lines }: Branch): number => lines.at(-1)?.balance ?? 0;
+
+/** Draws the path from the ledger to the projection, below the counter. */
+function Publishing({ facts, pipeline, width, height, messages, deciding }: Props) {
+  const isWide = width > 500;
+  const { ledger, page, floor, lower, board, belt, relay } = isWide ? WIDE : NARROW;
+  const { client, handler, width: calculator } = isWide ? COUNTER.wide : COUNTER.narrow;
+  const { queue, view, outbox, isDualWrite } = pipeline;
+  const [first] = facts.tellers;
+  const isAlone = facts.tellers.length === 1;
+  const [tall, middle] = [height - lower - 6, (lower + height) / 2];
+  const isUnseen = deciding !== null;
+  return (
+    <>
+      <At x={belt} y={lower}>
+        <Belt pipeline={pipeline} width={width - belt - 6} height={tall} isUnseen={isUnseen} />
+      </At>
+      {!isUnseen && (
+        <>
+          <At x={6} y={lower}>
+            <Board pipeline={pipeline} sum={sumOf(facts)} width={board - 6} height={tall} />
+          </At>
+          <Link
+            a={queue}
+            b={view}
+            from={[belt - 2, middle]}
+            to={[board + 2, middle]}
+            messages={messages}
+          />
+        </>
+      )}
+      {outbox && (
+        <>
+          <At x={ledger} y={page + 3}>
+            <Tray events={outbox} width={width - ledger - 6} height={floor - page - 5} />
+          </At>
+          {isWide && (
+            <Text x={relay - 70} y={(floor + lower) / 2} text="Relay" anchor="end" size={16} />
+          )}
+        </>
+      )}
+      {!isDualWrite && (
+        <Link
+          a={facts.store}
+          b={queue}
+          from={[relay, outbox ? floor : page + 2]}
+          to={[relay, lower - 1]}
+          messages={messages.filter(({ label }) => outbox !== null || label !== "ack")}
+        />
+      )}
+      {isDualWrite && isAlone && first && (
+        <Link
+          a={first.handler}
+          b={queue}
+          from={[handler + calculator / 4, 0.84 * floor]}
+          to={[belt + 0.22 * (width - belt), lower - 1]}
+          messages={messages.filter(({ label }) => label !== "ack")}
+        />
+      )}
+      {isAlone && first && (
+        <Link
+          a={first.client}
+          b={view}
+          from={[client, 0.85 * floor]}
+          to={[client, lower - 2]}
+          messages={messages}
+          hasLabel={isWide}
+        />
+      )}
+    </>
+  );
+}
+
+/** Draws the same path in one row, to compare two runs. */
+function Strip({ facts, pipeline, width, height, messages }: Props) {
+  const isWide = width > 500;
+  const [ledger, page, belt, length, board] = isWide
+    ? [104, 112, 330, 130, 166]
+    : [2, 100, 144, 88, 98];
+  const [top, middle] = [height - 104, height - 52];
+  const teller = facts.tellers[0]!;
+  const isDown = useSurroundings().nodeOf(teller.handler)?.status === "crashed";
+  const link = { messages, hasLabel: isWide };
+  return (
+    <>
+      {isWide ? (
+        <At x={48} y={height / 2}>
+          <Calculator teller={teller} width={76} height={100} keepsSum={false} isUnseen={false} />
+        </At>
+      ) : (
+        isDown && (
+          <Chip
+            x={width - 6}
+            y={24}
+            text={`${teller.handler} is down`}
+            anchor="end"
+            hue="bad"
+            size={13}
+          />
+        )
+      )}
+      <At x={ledger} y={4}>
+        <Ledger facts={facts} width={page} height={height - 8} />
+      </At>
+      {pipeline.outbox && (
+        <>
+          <At x={ledger + page + 2} y={top - 34}>
+            <Tray events={pipeline.outbox} width={104} height={26} />
+          </At>
+          <Link
+            a={facts.store}
+            b={pipeline.queue}
+            from={[ledger + page + 20, top - 7]}
+            to={[belt - 2, middle]}
+            {...link}
+          />
+        </>
+      )}
+      <At x={belt} y={top}>
+        <Belt pipeline={pipeline} width={length} height={98} isUnseen={false} />
+      </At>
+      <At x={width - board - 4} y={top}>
+        <Board pipeline={pipeline} sum={sumOf(facts)} width={board} height={98} />
+      </At>
+      <Link
+        a={pipeline.queue}
+        b={pipeline.view}
+        from={[belt + length + 2, middle]}
+        to={[width - board - 6, middle]}
+        {...link}
+      />
+    </>
+  );
+}
+
+function Picture(all: PictureProps<Branch>) {
+  const { facts, width, height, deciding } = all;
+  const { store, tellers, pipeline } = facts;
+  // The projection's polls would only clutter the picture, and a node can't see that a message was lost.
+  const messages = all.messages.filter(
+    ({ label, fate }) => label !== "what’s new?" && (deciding === null || fate !== "lost"),
+  );
+  const props = { ...all, messages };
+  const isShort = height < 250;
+  const layout = width > 500 ? WIDE : NARROW;
+  const [page, floor] = isShort ? [height - 4, height] : [layout.page, layout.floor];
+  const row = floor / tellers.length;
+  const wall = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
+  if (isShort && pipeline)
+    return (
+      <>
+        {wall}
+        <Strip {...props} pipeline={pipeline} />
+      </>
+    );
+  const bottom = tellers.length > 1 && !pipeline ? floor - 4 : page;
+  return (
+    <>
+      {wall}
+      <rect
+        width={width}
+        height={floor + (isShort ? 0 : 2)}
+        rx={10}
+        style={{ fill: SCENERY.sky }}
+      />
+      <At x={layout.ledger} y={4}>
+        <Ledger facts={facts} width={width - layout.ledger - 6} height={bottom - 4} />
+      </At>
+      {pipeline && <Publishing {...props} pipeline={pipeline} />}
+      {tellers.map((teller, i) => (
+        <At key={teller.client} y={row * i}>
+          <Counter
+            {...{ teller, store, messages }}
+            right={layout.ledger}
+            height={row}
+            isRace={tellers.length > 1}
+            isUnseen={deciding !== null}
+          />
+        </At>
+      ))}
+      {!pipeline && !isShort && (
+        <At y={floor + 6}>
+          <Fold facts={facts} width={width} height={height - floor - 6} />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [366, 174],
+  ],
+  describe: ({ facts: { lines, pipeline }, deciding }) =>
+    `The log ends with ${lines.map(({ version, amount }) => `v${version}: ${signed(amount)}`).join(", ")}.` +
+    (pipeline && deciding === null
+      ? ` The projection says ${money(pipeline.balance)}, which is ${pipeline.verdict}.`
+      : ""),
+  Picture,
+} satisfies Drawing<Branch>;

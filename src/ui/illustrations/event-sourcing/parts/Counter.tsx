@@ -1,0 +1,224 @@
+/** A client, and the handler that adds up the log for them. */
+import type { Teller } from "../../../../protocols/event-sourcing/branch.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  tint,
+  useSurroundings,
+  type Traveler,
+} from "../../kit/index.ts";
+import { money, type Area } from "./money.ts";
+
+interface CalculatorProps extends Area {
+  readonly teller: Teller;
+  /** Whether the display keeps the last sum after the command is over. */
+  readonly keepsSum: boolean;
+  readonly isUnseen: boolean;
+}
+
+/** Draws a handler as a calculator, centered on its origin. In the child's story, a parent holds it. */
+export function Calculator({
+  teller: { handler, phase, saw },
+  width,
+  height,
+  keepsSum,
+  isUnseen,
+}: CalculatorProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const status = isUnseen ? "up" : (nodeOf(handler)?.status ?? "up");
+  const [left, top] = [-width / 2, -height / 2];
+  const isLarge = width > 100;
+  const [head, screen] = isLarge ? [28, 46] : [18, 33];
+  const hasSum = saw && phase !== "loading" && (phase !== "idle" || keepsSum);
+  const sum =
+    hasSum && `${phase === "appending" ? "sees" : "saw"} ${money(saw.balance)}\nat v${saw.version}`;
+  const down = status === "crashed" && (isForChild ? "asleep" : "crashed");
+  const display = isUnseen ? "?" : down || sum || (phase === "loading" ? "reading" : "");
+  const keys = Math.floor((height - head - screen - 8) / 17);
+  return (
+    <Clickable
+      subject={{ type: "node", id: handler }}
+      x={left - 4}
+      y={top - 4}
+      width={width + 8}
+      height={height + 8}
+    >
+      <rect
+        x={left}
+        y={top}
+        width={width}
+        height={height}
+        rx={10}
+        strokeWidth={2}
+        style={{ fill: tint(status === "up" ? "blue" : "gray", 0.35), stroke: EDGE }}
+      />
+      <rect
+        x={left + 6}
+        y={top + head}
+        width={width - 12}
+        height={screen}
+        rx={4}
+        style={{ fill: down ? SCENERY.stone : SCENERY.paper }}
+      />
+      {Array.from({ length: 4 * Math.max(0, keys) }, (_, i) => (
+        <rect
+          key={i}
+          x={left + 8 + ((i % 4) * (width - 12)) / 4}
+          y={top + head + screen + 6 + 17 * Math.floor(i / 4)}
+          width={(width - 12) / 4 - 4}
+          height={12}
+          rx={3}
+          style={{ fill: i % 4 === 3 && !down ? color("orange") : SCENERY.paper }}
+        />
+      ))}
+      {isForChild && (keys > 1 || isLarge) && (
+        <Head
+          id={handler}
+          x={keys > 1 ? 0 : left}
+          y={keys > 1 ? top - 0.2 * width : top + 4}
+          size={(keys > 1 ? 0.5 : 0.33) * width}
+          mood={down ? "asleep" : "happy"}
+        />
+      )}
+      <Text y={top + head / 2 + 1} text={handler} size={isLarge ? 16 : 13} />
+      <Text
+        y={top + head + screen / 2}
+        text={display}
+        size={isLarge ? 17 : 13}
+        hue={down ? "bad" : undefined}
+      />
+      {status !== "up" && (
+        <Mark
+          kind={down ? "cross" : "waiting"}
+          x={-left - 2}
+          y={top + 2}
+          size={isLarge ? 26 : 18}
+        />
+      )}
+    </Clickable>
+  );
+}
+
+interface CounterProps {
+  readonly teller: Teller;
+  readonly store: string;
+  /** The left edge of the ledger, and the height of this row. */
+  readonly right: number;
+  readonly height: number;
+  readonly isRace: boolean;
+  readonly isUnseen: boolean;
+  readonly messages: readonly Traveler[];
+}
+
+/** The centers of the client and the handler, and the handler's width. */
+export const COUNTER = {
+  wide: { client: 66, handler: 284, width: 108 },
+  narrow: { client: 32, handler: 118, width: 72 },
+};
+
+/** Draws one row from its top left corner. In a race, it also shows the store's version check. */
+export function Counter({
+  teller,
+  store,
+  right,
+  height,
+  isRace,
+  isUnseen,
+  messages,
+}: CounterProps) {
+  const { client, handler, check } = teller;
+  const isWide = right > 400;
+  const at = isWide ? COUNTER.wide : COUNTER.narrow;
+  const size = isRace ? Math.min(84, height - 44) : isWide ? 120 : 68;
+  const y = isRace ? height - size / 2 - 10 : 0.58 * height;
+  const tall = isRace ? (isWide ? Math.min(104, height - 12) : 56) : isWide ? 140 : 80;
+  const middle = isRace && isWide ? height / 2 + 2 : y;
+  const wire = isRace && check ? middle - 14 : middle;
+  // In a race, a second line in the bubble would cover the other client.
+  const latest = useSurroundings().nodeOf(client)?.outcomes?.latest;
+  const brief = isRace && latest?.note !== undefined ? latest.text : null;
+  const bubble = {
+    x: at.client,
+    y: y - size / 2 - 1,
+    shift: isWide ? 10 : 23,
+    size: isWide && !isRace ? 17 : 13,
+    max: isWide ? 140 : 100,
+  };
+  const verdict = check && (check.isAppended ? "saved" : "conflict");
+  const sign = check?.expected === check?.found ? "=" : "≠";
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id: client }}
+        x={at.client - 0.42 * size}
+        y={y - size / 2}
+        width={0.84 * size}
+        height={size + 8}
+      >
+        <Person
+          id={client}
+          x={at.client}
+          y={y}
+          size={size}
+          mood={isUnseen ? "neutral" : undefined}
+        />
+        <Chip x={at.client} y={y + size / 2 - 2} text={client} hue="ink" look="solid" size={13} />
+      </Clickable>
+      <At x={at.handler} y={middle}>
+        <Calculator
+          teller={teller}
+          width={at.width}
+          height={tall}
+          keepsSum={isRace}
+          isUnseen={isUnseen}
+        />
+      </At>
+      <Link
+        a={client}
+        b={handler}
+        from={[at.client + 0.42 * size, middle]}
+        to={[at.handler - at.width / 2 - 2, middle]}
+        messages={isUnseen ? [] : messages}
+        hasLabel={false}
+      />
+      <Link
+        a={handler}
+        b={store}
+        from={[at.handler + at.width / 2 + 2, wire]}
+        to={[right - 3, wire]}
+        messages={messages}
+      />
+      {isRace && check && (
+        <Chip
+          x={(at.handler + at.width / 2 + right) / 2}
+          y={middle + (isWide ? 24 : 14)}
+          text={
+            isWide
+              ? `expects v${check.expected}\nlog at v${check.found}: ${verdict}`
+              : `v${check.expected} ${sign} v${check.found}`
+          }
+          hue={sign === "=" ? "good" : check.isAppended ? "bad" : "warning"}
+          look="solid"
+          size={13}
+        />
+      )}
+      {!isUnseen &&
+        (brief ? (
+          <Bubble {...bubble} text={brief} hue="bad" />
+        ) : (
+          <Speech {...bubble} id={client} />
+        ))}
+    </>
+  );
+}

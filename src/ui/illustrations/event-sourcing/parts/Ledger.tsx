@@ -1,0 +1,217 @@
+/** The event store as a ledger, and the fold that turns its lines into a balance. */
+import type { Branch } from "../../../../protocols/event-sourcing/branch.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  FAINT,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { hueOfAmount, money, signed, type Area } from "./money.ts";
+
+interface Props extends Area {
+  readonly facts: Branch;
+}
+
+const RULES = 6;
+
+/** Draws the log from its top left corner, with one event on each line and a pen at the next free one. */
+export function Ledger({ facts: { store, lines, snapshot }, width, height }: Props) {
+  const { nodeOf, you, isForChild } = useSurroundings();
+  const status = nodeOf(store)?.status ?? "up";
+  const isWide = width > 180;
+  const head = isWide ? 32 : 22;
+  const pitch = (height - head - 8) / RULES;
+  const spine = isWide ? 18 : 8;
+  const size = Math.max(13, Math.min(22, 0.66 * pitch));
+  const verbs = isForChild ? ["in", "out"] : ["deposited", "withdrew"];
+  return (
+    <Clickable
+      subject={{ type: "node", id: store }}
+      x={-4}
+      y={-3}
+      width={width + 8}
+      height={height + 6}
+    >
+      <rect
+        width={width}
+        height={height}
+        rx={8}
+        style={{ fill: shade(status === "up" ? "brown" : "gray") }}
+      />
+      <rect
+        x={spine}
+        y={head}
+        width={width - spine - 5}
+        height={height - head - 5}
+        rx={3}
+        style={{ fill: status === "up" ? SCENERY.paper : SCENERY.stone }}
+      />
+      <Text
+        x={width / 2}
+        y={head / 2}
+        text={you === store ? "You" : store}
+        size={isWide ? 17 : 13}
+        fill={SURFACE}
+      />
+      {Array.from({ length: RULES }, (_, i) => (
+        <At key={i} y={head + pitch * (i + 1)}>
+          <path d={`M${spine + 3} 0 H${width - 9}`} strokeWidth={1} style={{ stroke: FAINT }} />
+          <path
+            d={`M2 ${-pitch / 2} h${spine}`}
+            strokeWidth={3}
+            style={{ stroke: SCENERY.metal }}
+          />
+        </At>
+      ))}
+      {lines.map(({ version, amount, balance }, i) => {
+        const hue = balance < 0 && amount < 0 ? "bad" : hueOfAmount(amount);
+        return (
+          <At key={version} y={head + pitch * (i + 0.5)}>
+            <rect
+              x={spine + 3}
+              y={1.5 - pitch / 2}
+              width={width - spine - 11}
+              height={pitch - 3}
+              rx={3}
+              style={{ fill: tint(hue, 0.15) }}
+            />
+            <Text x={spine + 7} text={`v${version}`} anchor="start" size={isWide ? 15 : 13} />
+            {isWide && (
+              <Text
+                x={spine + 42}
+                text={
+                  hue === "bad"
+                    ? "overdrawn"
+                    : version === snapshot && !isForChild
+                      ? "snapshot"
+                      : verbs[amount < 0 ? 1 : 0]!
+                }
+                anchor="start"
+                weight={500}
+              />
+            )}
+            {version === snapshot && !isForChild && isWide && (
+              <Emblem name="camera" x={spine + 122} y={-2} size={24} />
+            )}
+            <Text
+              x={width - 13}
+              text={signed(amount)}
+              anchor="end"
+              size={size}
+              weight={800}
+              hue={hue}
+            />
+          </At>
+        );
+      })}
+      {lines.length < RULES && (
+        <Emblem
+          name="fountain-pen"
+          x={spine + 20}
+          y={head + pitch * (lines.length + 0.5)}
+          size={0.85 * pitch}
+        />
+      )}
+      {status !== "up" && (
+        <Mark kind={status === "paused" ? "waiting" : "cross"} x={width - 10} y={11} size={22} />
+      )}
+    </Clickable>
+  );
+}
+
+/** Draws the balance after each event as a pile of coins. The piles before a snapshot are faded. */
+export function Fold({ facts: { lines, snapshot, hasFolded }, width, height }: Props) {
+  const isWide = width > 500;
+  const total = isWide ? 150 : 78;
+  const column = (width - total) / Math.max(5, lines.length);
+  const floor = height - (isWide ? 32 : 26);
+  const scale = (floor - 26) / Math.max(100, ...lines.map(({ balance }) => Math.abs(balance)));
+  const sum = lines.at(-1)?.balance ?? 0;
+  const start = snapshot < (lines.at(-1)?.version ?? 0) ? snapshot : 0;
+  const half = 0.24 * column;
+  return (
+    <>
+      <rect y={floor} width={width} height={height - floor} rx={6} style={{ fill: SCENERY.wood }} />
+      {hasFolded &&
+        lines.map(({ version, amount, balance }, i) => {
+          const coins = Math.min(20, Math.ceil(Math.abs(balance) / 10));
+          const tall = Math.abs(balance) * scale;
+          const isDebt = balance < 0;
+          return (
+            <At key={version} x={column * (i + 0.5)} y={floor}>
+              <g opacity={version < start ? 0.25 : 1}>
+                {Array.from({ length: coins }, (_, n) => (
+                  <rect
+                    key={n}
+                    x={-half}
+                    y={(-tall * (n + 1)) / coins}
+                    width={2 * half}
+                    height={tall / coins}
+                    rx={4}
+                    strokeWidth={1.2}
+                    strokeDasharray={isDebt ? "4 3" : undefined}
+                    style={{
+                      fill: isDebt ? tint("bad") : SCENERY.sun,
+                      stroke: color(isDebt ? "bad" : "brown"),
+                    }}
+                  />
+                ))}
+              </g>
+              <Text
+                y={-tall - 13}
+                text={money(balance)}
+                size={isWide ? 19 : 14}
+                weight={800}
+                hue={isDebt ? "bad" : version < start ? "gray" : undefined}
+              />
+              <Chip
+                y={(height - floor) / 2}
+                size={13}
+                hue={version < start ? "gray" : hueOfAmount(amount)}
+                text={
+                  isWide
+                    ? version === start
+                      ? `snapshot v${version}`
+                      : `v${version}: ${signed(amount)}`
+                    : version === start
+                      ? `v${version}`
+                      : signed(amount)
+                }
+                look={version === start ? "solid" : "soft"}
+              />
+            </At>
+          );
+        })}
+      <At x={width - total / 2} y={floor / 2}>
+        <rect
+          x={6 - total / 2}
+          y={-0.36 * floor}
+          width={total - 12}
+          height={0.72 * floor}
+          rx={12}
+          strokeWidth={2}
+          strokeDasharray="6 5"
+          style={{ fill: SURFACE, stroke: sum < 0 ? color("bad") : EDGE }}
+        />
+        <Text y={-0.18 * floor} text={isWide ? "Adds up to" : "Sum"} size={isWide ? 16 : 13} />
+        <Text
+          y={0.11 * floor}
+          text={hasFolded ? money(sum) : "?"}
+          size={isWide ? 42 : 24}
+          weight={800}
+          hue={sum < 0 ? "bad" : undefined}
+        />
+      </At>
+    </>
+  );
+}

@@ -1,0 +1,225 @@
+/** The path of a saved event: the outbox, the queue, and the projection's board. */
+import type { Entry, Letter, Pipeline } from "../../../../protocols/event-sourcing/branch.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Envelope,
+  FAINT,
+  Head,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { hueOfAmount, money, signed, type Area } from "./money.ts";
+
+/** Draws the outbox as a tray, from its top left corner. */
+export function Tray({ events, width, height }: Area & { readonly events: readonly Entry[] }) {
+  const [first] = events;
+  const isWide = width > 180;
+  const more = events.length > 1 ? "…" : "";
+  return (
+    <>
+      <path
+        d={`M0 0 H${width} l-7 ${height} H7 Z`}
+        strokeWidth={2}
+        style={{ fill: SCENERY.metal, stroke: EDGE }}
+      />
+      <Text
+        x={isWide ? 22 : 10}
+        y={height / 2}
+        text="Outbox"
+        anchor="start"
+        size={isWide ? 16 : 13}
+      />
+      {first && (
+        <Chip
+          x={width - (isWide ? 22 : 10)}
+          y={height / 2}
+          anchor="end"
+          look="solid"
+          hue={hueOfAmount(first.amount)}
+          size={isWide ? 16 : 13}
+          text={`v${first.version}${isWide ? `: ${signed(first.amount)}` : ""}${more}`}
+        />
+      )}
+      {!first && isWide && (
+        <Text x={width - 24} y={height / 2} text="empty" anchor="end" weight={500} />
+      )}
+    </>
+  );
+}
+
+function Slip({
+  letter: { version, amount, state },
+  width,
+  height,
+}: Area & { readonly letter: Letter }) {
+  const hue = state === "missing" ? "bad" : state === "repeat" ? "warning" : hueOfAmount(amount);
+  const size = width > 50 ? 17 : 13;
+  const note = { missing: "gap", repeat: "again", read: null, unread: null }[state];
+  return (
+    <>
+      <path
+        d={`M${-width / 2} 0 V${-height} h${width - 9} l9 9 V0 Z`}
+        strokeWidth={1.8}
+        strokeDasharray={state === "missing" ? "5 4" : undefined}
+        style={{
+          fill: state === "missing" ? SURFACE : tint(hue, state === "read" ? 0.1 : 0.3),
+          stroke: color(hue),
+        }}
+      />
+      <Text y={-0.7 * height} text={`v${version}`} size={size} weight={800} />
+      <Text y={-0.28 * height} text={note ?? signed(amount)} size={size} hue={hue} />
+      {state === "read" && <Mark kind="check" x={3 - width / 2} y={-height} size={size} />}
+    </>
+  );
+}
+
+interface PipelineProps extends Area {
+  readonly pipeline: Pipeline;
+}
+
+const PILE_ROWS = 5;
+
+/** Draws the queue as a belt of slips, from its top left corner. A long backlog is a pile of envelopes instead. */
+export function Belt({
+  pipeline: { queue, letters, backlog },
+  width,
+  height,
+  isUnseen,
+}: PipelineProps & { readonly isUnseen: boolean }) {
+  const isDown = useSurroundings().nodeOf(queue)?.status === "crashed";
+  const slots = width > 180 ? 5 : 2;
+  const [pitch, floor] = [(width - 12) / slots, height - 22];
+  const isPile = backlog > 5;
+  const perRow = 14;
+  return (
+    <Clickable
+      subject={{ type: "node", id: queue }}
+      x={-3}
+      y={-3}
+      width={width + 6}
+      height={height + 6}
+    >
+      <rect
+        width={width}
+        height={height - 4}
+        rx={10}
+        strokeWidth={1.5}
+        style={{ fill: isDown ? SCENERY.stone : SURFACE, stroke: FAINT }}
+      />
+      <rect
+        y={floor}
+        width={width}
+        height={22}
+        rx={11}
+        strokeWidth={2}
+        style={{ fill: SCENERY.metal, stroke: EDGE }}
+      />
+      {slots > 2 &&
+        [11, width - 11].map((x) => (
+          <circle key={x} cx={x} cy={floor + 11} r={6} style={{ fill: EDGE }} />
+        ))}
+      <Text
+        x={width / 2}
+        y={floor + 11}
+        text={isPile ? `${queue}: ${backlog} waiting` : queue}
+        size={width > 300 ? 15 : 13}
+      />
+      {isUnseen && <Mark kind="unknown" x={width / 2} y={floor / 2} size={34} />}
+      {!isUnseen &&
+        !isPile &&
+        letters.slice(-slots).map((letter, i) => (
+          <At
+            key={`${letter.version} ${letter.state === "repeat" && i}`}
+            x={6 + pitch * (i + 0.5)}
+            y={floor - 2}
+          >
+            <Slip
+              letter={letter}
+              width={pitch - (pitch > 50 ? 12 : 3)}
+              height={Math.min(62, floor - 14)}
+            />
+          </At>
+        ))}
+      {isPile &&
+        Array.from({ length: Math.min(backlog, perRow * PILE_ROWS) }, (_, i) => (
+          <At
+            key={i}
+            x={((i % perRow) + 1) * (width / (perRow + 1))}
+            y={floor - (Math.floor(i / perRow) + 0.6) * (floor / (PILE_ROWS + 0.4))}
+            rotate={((i * 37) % 21) - 10}
+          >
+            <Envelope hue="orange" size={width / perRow} />
+          </At>
+        ))}
+      {isDown && <Mark kind="cross" x={width - 6} y={4} />}
+    </Clickable>
+  );
+}
+
+/** Draws the projection as a board with one number on it. `sum` is what the log adds up to. */
+export function Board({
+  pipeline: { view, balance, version, verdict },
+  sum,
+  width,
+  height,
+}: PipelineProps & { readonly sum: number }) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const isDown = nodeOf(view)?.status === "crashed";
+  const isWide = width > 150;
+  const hue = ({ right: "good", behind: "warning", wrong: "bad" } as const)[verdict];
+  const truth = verdict === "right" ? `up to v${version}` : `log says ${money(sum)}`;
+  return (
+    <Clickable
+      subject={{ type: "node", id: view }}
+      x={-3}
+      y={-3}
+      width={width + 6}
+      height={height + 6}
+    >
+      <rect
+        width={width}
+        height={height}
+        rx={8}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <rect
+        x={6}
+        y={22}
+        width={width - 12}
+        height={height - 28}
+        rx={4}
+        style={{ fill: shade(isDown ? "gray" : isForChild ? "green" : "ink") }}
+      />
+      <Text x={width / 2} y={12} text={view} size={isWide ? 15 : 13} />
+      <Text
+        x={width / 2}
+        y={height / 2 - 3}
+        text={money(balance)}
+        size={Math.min(0.4 * height, 0.3 * width) - (isWide ? 0 : 4)}
+        weight={800}
+        fill={SURFACE}
+      />
+      <Chip
+        x={width / 2}
+        y={height - 17}
+        text={isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth}
+        hue={hue}
+        size={13}
+      />
+      {isForChild && isWide && (
+        <Head look={7} x={30} y={height / 2 - 3} size={40} mood={isDown ? "asleep" : "happy"} />
+      )}
+      {isDown && <Mark kind="cross" x={width - 4} y={4} />}
+    </Clickable>
+  );
+}
