@@ -41,7 +41,8 @@ import type { StoreTimes } from "../../protocols/replicated-store/state.ts";
 import * as view from "../../protocols/replicated-store/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules, splitText } from "./text.ts";
-import { headCount, meeting, rivals } from "../../protocols/replicated-store/close-ups.ts";
+import { meeting } from "../../protocols/replicated-store/close-ups.ts";
+import { pictures } from "../../protocols/replicated-store/pictures.ts";
 import { lab } from "./lab.ts";
 
 const times: StoreTimes = {
@@ -201,8 +202,7 @@ function variantOf({ servers = "5", delay = "120ms" }: Choices) {
       ),
       staleReads,
       meeting,
-      headCount,
-      rivals,
+      ...pictures,
     ],
   };
 }

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("only Bob's side has a majority", () => {
+  expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "majority")).toMatchObject({
+    facts: {
+      counts: { c1: { heard: ["n1", "n2"], isRefused: true }, c2: { heard: { length: 3 } } },
+    },
+  });
+});
+
+test("a request that never reaches a replica doesn't inherit the last one's majority", () => {
+  const script =
+    "set workload off; at 100ms client c1 write x Zoo; at 1s cut c1-n1; at 1.1s client c1 write x Park";
+  expect(figureOf(play(scenario, script, 1.5), "majority")).toHaveProperty("facts.counts.c1", null);
+});
+
+test("Park is erased after the partition heals, but Alice still goes there", () => {
+  expect(figureOf(play(scenario, "6-after-the-heal.txt", 3), "town")).toMatchObject({
+    facts: {
+      places: { c1: "Park", c2: "Lake" },
+      copies: Array.from({ length: 5 }, () => ({ values: ["Lake"] })),
+    },
+  });
+});

@@ -1,0 +1,147 @@
+/** Collects the facts for the pictures of the town, of two majorities, of the proof, and of the three guarantees. */
+import {
+  defineChecks,
+  figureMetric,
+  formatValue,
+  nodeSelectors,
+  type Illustration,
+  type NodeId,
+  type NodeState,
+  type VisualMetric,
+  type World,
+} from "#sdk";
+import { meeting, type Meeting } from "./close-ups.ts";
+import type { Mode, StoreMessage } from "./messages.ts";
+import { settingsOf, type ReplicaContext } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, StoreMessage>();
+const replicas = nodeSelectors<ReplicaContext>("replica");
+
+/** The replicas that count toward a client's latest request in CP mode, starting with its coordinator. */
+export interface Count {
+  readonly op: number;
+  /** A write counts the replicas that answered its query, and then starts over with those that stored it. */
+  readonly phase: "query" | "store";
+  readonly isWrite: boolean;
+  readonly heard: readonly NodeId[];
+  readonly isRefused: boolean;
+}
+
+/** A client has no count until its coordinator sends a query. */
+type Counts = Readonly<Record<NodeId, Count | null>>;
+
+export interface Copy {
+  readonly id: NodeId;
+  /** More than one value is a conflict. */
+  readonly values: readonly string[];
+  readonly version: number;
+}
+
+export interface Majorities {
+  readonly copies: readonly Copy[];
+  readonly counts: Counts;
+}
+
+export interface Town extends Majorities, Omit<Meeting, "results"> {
+  readonly mode: Mode;
+}
+
+function copyIn(node: NodeState): Copy {
+  const held = replicas.contextOrDisk(node).copies?.["x"] ?? [];
+  const values = held.map(({ value }) => formatValue(value));
+  return { id: node.spec.id, values, version: held[0]?.tag.counter ?? 0 };
+}
+
+const copiesIn = (world: World): Copy[] => replicas.all(world).map(copyIn);
+
+/** Counts a reply, unless it's late: the request has moved on, or it already has a majority. */
+const countReply =
+  (phase: Count["phase"]) =>
+  (
+    counts: Counts,
+    reply: { client: NodeId; op: number },
+    { peer }: { peer: NodeId },
+    world: World,
+  ) => {
+    const count = counts[reply.client];
+    if (count?.op !== reply.op || count.phase !== phase || count.heard.includes(peer))
+      return counts;
+    if (2 * count.heard.length > replicas.names(world).length) return counts;
+    return { ...counts, [reply.client]: { ...count, heard: [...count.heard, peer] } };
+  };
+
+const majorities = defineMetric<Counts>({
+  id: "majority",
+  start: () => ({}),
+  on: {
+    call: (counts, { node }) => ({ ...counts, [node]: null }),
+    send: {
+      Query(counts, { client, op }, { node }, world) {
+        if (counts[client]?.op === op) return counts;
+        const isWrite = replicas.getContext(world.node(node))?.current?.request.f === "write";
+        const count: Count = { op, phase: "query", isWrite, heard: [node], isRefused: false };
+        return { ...counts, [client]: count };
+      },
+      Store(counts, { client }, { node }) {
+        const count = counts[client];
+        if (!count?.isWrite || count.phase === "store") return counts;
+        return { ...counts, [client]: { ...count, phase: "store", heard: [node] } };
+      },
+    },
+    deliver: { QueryReply: countReply("query"), StoreReply: countReply("store") },
+    log: {
+      refused: (counts, { client }) =>
+        counts[client] ? { ...counts, [client]: { ...counts[client], isRefused: true } } : counts,
+    },
+  },
+  read: () => [],
+  figure: (counts, world): Illustration<Majorities> => ({
+    type: "illustration",
+    name: "cap/majorities",
+    title: "Who answered?",
+    facts: { copies: copiesIn(world), counts },
+  }),
+});
+
+/** Combines the clients' plans with their counts. */
+const town: VisualMetric<readonly [Meeting, Counts]> = {
+  id: "town",
+  start: (world) => [meeting.start(world), majorities.start(world)],
+  observe(state, ...step) {
+    const next = [
+      meeting.observe(state[0], ...step),
+      majorities.observe(state[1], ...step),
+    ] as const;
+    return next.every((part, i) => part === state[i]) ? state : next;
+  },
+  read: () => [],
+  figure: ([{ places, wasStale, wasRefused }, counts], world): Illustration<Town> => ({
+    type: "illustration",
+    name: "cap/town",
+    title: "Do c1 and c2 agree?",
+    facts: {
+      ...{ places, wasStale, wasRefused, counts },
+      copies: copiesIn(world),
+      mode: settingsOf(world.settings).mode,
+    },
+  }),
+};
+
+/** Alice's replica and Bob's. */
+export type Proof = readonly [Copy, Copy];
+
+const proof = figureMetric("proof", (world): Illustration<Proof> => {
+  const all = replicas.all(world);
+  const facts = [copyIn(all[0]!), copyIn(all.at(-1)!)] as const;
+  return { type: "illustration", name: "cap/proof", title: "The proof", facts };
+});
+
+const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
+  type: "illustration",
+  name: "cap/guarantees",
+  title: "The CAP theorem",
+  facts: null,
+}));
+
+export const pictures = [town, majorities, proof, guarantees];

@@ -1,0 +1,85 @@
+/** The textbook's three circles, with what each overlap does during a partition. */
+import { At, Chip, color, Mark, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+
+/** Places are in radii from the middle of the figure. */
+const CIRCLES = [
+  {
+    name: "Consistency",
+    meaning: "acts like one copy",
+    hue: "blue",
+    center: [-0.56, -0.32],
+    label: [-1.06, -0.5],
+  },
+  {
+    name: "Availability",
+    meaning: "always responds",
+    hue: "green",
+    center: [0.56, -0.32],
+    label: [1.06, -0.5],
+  },
+  {
+    name: "Partition tolerance",
+    meaning: "even if messages are lost",
+    hue: "orange",
+    center: [0, 0.5],
+    label: [0, 1.02],
+  },
+] as const;
+
+const PAIRS = [
+  { name: "CP", price: "errors", x: -0.56, y: 0.26 },
+  { name: "AP", price: "stale reads", x: 0.56, y: 0.26 },
+] as const;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const isWide = width > 500;
+  const [rx, ry] = [Math.min(200, width / 3.16), height / 2.87];
+  const [large, small] = isWide ? [23, 16] : [14, 13];
+  return (
+    <At x={width / 2} y={1.345 * ry}>
+      {CIRCLES.map(({ name, hue, center: [x, y] }) => (
+        <ellipse
+          key={name}
+          cx={x * rx}
+          cy={y * ry}
+          rx={rx}
+          ry={ry}
+          strokeWidth={3}
+          fillOpacity={0.16}
+          style={{ fill: color(hue), stroke: color(hue) }}
+        />
+      ))}
+      {CIRCLES.map(({ name, meaning, hue, label: [x, y] }) => (
+        <At key={name} x={x * rx} y={y * ry}>
+          <Text y={-12} text={name} hue={hue} size={large} weight={800} />
+          <Text
+            y={x === 0 || isWide ? 14 : 16}
+            text={meaning}
+            size={small}
+            max={x === 0 ? 1.6 * rx : 0.72 * rx}
+          />
+        </At>
+      ))}
+      {PAIRS.map(({ name, price, x, y }) => (
+        <At key={name} x={x * rx} y={y * ry}>
+          <Chip y={-2} text={name} hue="ink" look="solid" size={large} />
+          <Chip y={large + 6} text={price} hue="warning" size={small} />
+        </At>
+      ))}
+      <Chip y={-0.86 * ry} text="CA" look="gone" size={large} />
+      <Text y={-0.64 * ry} text={isWide ? "partitions happen" : "not a choice"} size={small} />
+      <Mark kind="cross" y={-0.2 * ry} size={1.5 * large} />
+      <Text y={0.02 * ry} text="impossible" hue="bad" size={small} />
+    </At>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "Three overlapping circles: consistency, availability, and partition tolerance. CP costs errors, and AP costs stale reads. CA is crossed out, because partitions happen, and all three together are impossible.",
+  Picture,
+} satisfies Drawing<null>;

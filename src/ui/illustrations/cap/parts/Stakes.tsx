@@ -1,0 +1,198 @@
+/** What the clients' answers lead to: a meeting in town, a picnic cart, or the last seat at a concert. */
+import type { Town } from "../../../../protocols/replicated-store/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  hueOf,
+  Mark,
+  Person,
+  SCENERY,
+  tint,
+  type Mood,
+} from "../../kit/index.ts";
+import { Thing } from "./Things.tsx";
+
+export const FRIENDS = ["c1", "c2"];
+const PLACES = ["Park", "Zoo", "Lake"];
+
+interface StakesProps {
+  readonly facts: Town;
+  readonly width: number;
+  readonly height: number;
+  /** The replica that is deciding, which can't see where anyone has gone. */
+  readonly deciding: string | null;
+}
+
+/** Tells the three stories apart by the values that the replicas hold. */
+export function storyOf({ copies }: Town): "meeting" | "cart" | "seat" {
+  const values = new Set(copies.flatMap((copy) => copy.values));
+  if (values.has("Chips") || values.has("Soda")) return "cart";
+  return values.has("Alice") || values.has("Bob") ? "seat" : "meeting";
+}
+
+/** Returns whether both clients were promised something, and only one of the promises can be kept. */
+export function isBroken(facts: Town): boolean {
+  const { c1, c2 } = facts.places;
+  if (c1 === undefined || c2 === undefined || c1 === c2) return false;
+  return storyOf(facts) !== "cart" || !facts.copies.some(({ values }) => values.includes(c1));
+}
+
+/** Draws a place's grounds, standing on the origin. */
+function Grounds({ place }: { readonly place: string }) {
+  const edge = { stroke: EDGE, strokeWidth: 1.5 };
+  if (place === "Zoo")
+    return (
+      <>
+        <Thing value={place} y={-22} size={40} />
+        <path
+          d="M-44 0 V-40 Q0 -82 44 -40 V0 H32 V-36 Q0 -64 -32 -36 V0 Z"
+          style={{ ...edge, fill: tint(hueOf(place), 0.5) }}
+        />
+      </>
+    );
+  if (place === "Lake")
+    return (
+      <>
+        <ellipse cy={-5} rx={48} ry={11} style={{ ...edge, fill: SCENERY.water }} />
+        <Thing value={place} y={-30} size={52} />
+      </>
+    );
+  return (
+    <>
+      <Thing value={place} x={-26} y={-21} size={42} />
+      <Thing value={place} x={26} y={-19} size={38} />
+      <Thing value={place} y={-31} size={62} />
+    </>
+  );
+}
+
+function Meeting({ facts, width, height, deciding }: StakesProps) {
+  const { places } = facts;
+  const ground = height - 23;
+  const scale = Math.min(width / 560, (ground - 4) / 66);
+  const xOf = (place: string): number => (width * (PLACES.indexOf(place) + 0.5)) / PLACES.length;
+  const isTogether = places["c1"] === places["c2"];
+  const mood: Mood = isTogether ? "happy" : isBroken(facts) ? "sad" : "neutral";
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect y={ground - 4} width={width} height={27} rx={10} style={{ fill: SCENERY.grass }} />
+      {PLACES.map((place) => (
+        <At key={place} x={xOf(place)} y={ground}>
+          <Clickable
+            subject={{ type: "choice", label: place }}
+            x={-56 * scale}
+            y={2 - ground}
+            width={112 * scale}
+            height={height - 4}
+          >
+            <At scale={scale}>
+              <Grounds place={place} />
+            </At>
+            <Chip y={11} text={place} hue={hueOf(place)} look="solid" size={13} />
+          </Clickable>
+        </At>
+      ))}
+      {FRIENDS.map((id, i) => {
+        const place = places[id] ?? "";
+        if (deciding !== null || !PLACES.includes(place)) return null;
+        return (
+          <Person
+            key={id}
+            id={id}
+            x={xOf(place) + (i === 0 ? -68 : 68) * scale}
+            y={ground - 18 * scale}
+            size={56 * scale}
+            mood={mood}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the cart as Alice's replica has it. An item that she added and that no replica has lies on the floor. */
+function Cart({ facts, width, height }: StakesProps) {
+  const scale = height / 100;
+  const items = facts.copies[0]!.values;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <Chip x={10} y={18} anchor="start" text={`${facts.copies[0]!.id}’s cart`} />
+      <At x={width / 2} y={height / 2} scale={scale}>
+        {items.map((item, i) => (
+          <Thing key={item} value={item} x={46 * (i - (items.length - 1) / 2)} y={-16} size={52} />
+        ))}
+        <g strokeWidth={3} style={{ fill: "none", stroke: EDGE }}>
+          <path d="M-88 -32 H-70 L-50 30 H52 M-63 -10 H66 L54 20 H-53 M-58 5 H60 M-30 -10 V20 M0 -10 V20 M30 -10 V20" />
+          <circle cx={-38} cy={40} r={6} />
+          <circle cx={42} cy={40} r={6} />
+        </g>
+        {isBroken(facts) && (
+          <At x={130} y={20}>
+            <At rotate={70}>
+              <Thing value={facts.places["c1"]!} size={48} />
+            </At>
+            <Mark kind="cross" x={18} y={-28} size={28} />
+          </At>
+        )}
+      </At>
+    </>
+  );
+}
+
+/** Draws a full row, and in its middle the last seat with everyone who has a ticket for it. */
+function Seats({ facts, width, height, deciding }: StakesProps) {
+  const scale = height / 100;
+  const owners = deciding === null ? FRIENDS.filter((id) => id in facts.places) : [];
+  const count = Math.floor((width / scale / 2 - 66) / 62);
+  const seat = (half: number, fill: string) => (
+    <g strokeWidth={1.6} style={{ fill, stroke: EDGE }}>
+      <rect x={-half} y={-14} width={2 * half} height={48} rx={12} />
+      <rect x={-half - 3} y={24} width={2 * half + 6} height={18} rx={6} />
+    </g>
+  );
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <At x={width / 2} y={height / 2} scale={scale}>
+        <path d="M-26 -50 H26 L66 50 H-66 Z" style={{ fill: SCENERY.sun }} />
+        {Array.from({ length: 2 * count }, (_, i) => (
+          <At key={i} x={(i % 2 === 0 ? -1 : 1) * (96 + 62 * Math.floor(i / 2))} opacity={0.6}>
+            {seat(24, SCENERY.velvet)}
+            <Head look={i + 3} y={4} size={34} mood="neutral" />
+          </At>
+        ))}
+        {seat(34, color("purple"))}
+        {owners.map((id, i) => (
+          <At
+            key={id}
+            x={38 * (i - (owners.length - 1) / 2)}
+            y={-4}
+            rotate={28 * (i - (owners.length - 1) / 2)}
+          >
+            <Person id={id} size={66} mood={owners.length > 1 ? "sad" : "happy"} />
+          </At>
+        ))}
+      </At>
+      <Chip
+        x={width / 2}
+        y={height - 12}
+        size={13}
+        look="solid"
+        {...(owners.length > 1
+          ? { text: "Sold twice!", hue: "bad" }
+          : { text: "The last seat", hue: "purple" })}
+      />
+    </>
+  );
+}
+
+export function Stakes(props: StakesProps) {
+  const Story = { meeting: Meeting, cart: Cart, seat: Seats }[storyOf(props.facts)];
+  return <Story {...props} />;
+}

@@ -1,0 +1,134 @@
+/** Gilbert and Lynch's proof: two worlds that look the same from Bob's side of the partition. */
+import type { Proof } from "../../../protocols/replicated-store/pictures.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  color,
+  hueOf,
+  Machine,
+  Mark,
+  Panel,
+  Person,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Crack, Note } from "./parts/Things.tsx";
+
+interface WorldProps {
+  readonly facts: Proof;
+  readonly didWrite: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Where the partition is, as a fraction of the width. */
+const CRACK = 0.5;
+
+function World({ facts: [hers, his], didWrite, width, height }: WorldProps) {
+  const isWide = width > 500;
+  const old = his.values[0] ?? "nothing";
+  const plan = didWrite ? (hers.values[0] ?? old) : old;
+  const y = 0.56 * height;
+  const [size, person] = isWide ? [16, 76] : [13, 46];
+  const body = isWide ? { width: 104, height: 76 } : { width: 78, height: 58 };
+  const [near, far] = [0.28 * width, 0.67 * width];
+  return (
+    <>
+      <Text
+        x={12}
+        y={isWide ? 22 : 20}
+        anchor="start"
+        size={isWide ? 18 : 13}
+        max={CRACK * width - 30}
+        text={didWrite ? `This run: c1 wrote ${plan}` : "What if she hadn’t?"}
+      />
+      <Person id="c1" x={0.085 * width} y={y} size={person} mood={plan === old ? "happy" : "sad"} />
+      <Machine id={hers.id} x={near} y={y} {...body}>
+        <Note value={plan} size={size} />
+      </Machine>
+      {didWrite && (
+        <Arrow
+          from={[near + body.width / 2 + 3, y]}
+          to={[CRACK * width - 22, y]}
+          hue={hueOf(plan)}
+          width={4}
+          isLost
+        />
+      )}
+      <Machine id={his.id} x={far} y={y} {...body}>
+        <Note value={old} size={size} />
+      </Machine>
+      <Bubble x={far} y={y - body.height / 2 - 2} text={`It’s ${old}.`} size={size} />
+      <Arrow
+        from={[far + body.width / 2 + 3, y]}
+        to={[0.9 * width - person / 2, y]}
+        hue={hueOf(old)}
+        width={isWide ? 4 : 2}
+      />
+      <Person id="c2" x={0.9 * width} y={y} size={person} mood={plan === old ? "happy" : "sad"} />
+      <Mark
+        kind={plan === old ? "check" : "cross"}
+        x={0.9 * width}
+        y={y - 0.8 * person}
+        size={0.4 * person}
+      />
+      <Chip
+        x={0.9 * width}
+        y={y + person / 2 + 14}
+        text={plan === old ? "right" : "stale"}
+        hue={plan === old ? "good" : "bad"}
+        look="solid"
+        size={size}
+      />
+    </>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Proof>) {
+  const row = height / 2 - 8;
+  const isWide = width > 500;
+  const [left, span] = isWide ? [0.57 * width, 0.2 * width] : [0.55 * width, 0.24 * width];
+  return (
+    <>
+      <Panel x={1} y={1} width={width - 2} height={row} />
+      <Panel x={1} y={height - row - 1} width={width - 2} height={row} isDashed />
+      <rect
+        x={left}
+        y={12}
+        width={span}
+        height={height - 24}
+        rx={16}
+        strokeWidth={3}
+        style={{ fill: tint("blue", 0.14), stroke: color("blue") }}
+      />
+      <Crack from={[CRACK * width, 6]} to={[CRACK * width, height - 6]} />
+      {[true, false].map((didWrite, i) => (
+        <At key={i} y={i * (height - row)}>
+          <World facts={facts} didWrite={didWrite} width={width} height={row} />
+        </At>
+      ))}
+      <Chip
+        x={left + span / 2}
+        y={height / 2 - 4}
+        text={`${facts[1].id} sees\nthe same`}
+        hue="blue"
+        look="solid"
+        size={isWide ? 18 : 13}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: [hers, his] }) =>
+    `${hers.id} has ${hers.values.join()}, but no message crosses the partition. ${his.id} would see the same if there had been no write, so it answers ${his.values.join()} either way.`,
+  Picture,
+} satisfies Drawing<Proof>;

@@ -1,0 +1,146 @@
+/** Alice, Bob, and the replicas between them, above the places where their answers send them. */
+import type { Town } from "../../../protocols/replicated-store/pictures.ts";
+import {
+  At,
+  Bubble,
+  Chip,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Network, placesIn } from "./parts/Network.tsx";
+import { FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
+
+const RULES = { CP: "ask a majority", AP: "answer alone", CA: "one primary" };
+
+/** Draws a guarantee: checked while the mode promises it and it holds, and crossed once it has been violated. */
+function Guarantee({ facts, letter, size }: { facts: Town; letter: "C" | "A"; size: number }) {
+  const [text, isViolated] =
+    letter === "C" ? ["Consistent", facts.wasStale] : ["Available", facts.wasRefused];
+  const kind = isViolated ? "cross" : facts.mode.includes(letter) ? "check" : "unknown";
+  return (
+    <>
+      <Mark kind={kind} size={1.35 * size} />
+      <Text
+        x={size}
+        anchor="start"
+        text={text}
+        size={size}
+        hue={isViolated ? "bad" : undefined}
+        isStruck={isViolated}
+      />
+    </>
+  );
+}
+
+function Friends({
+  facts,
+  width,
+  height,
+  deciding,
+}: Omit<PictureProps<Town>, "time" | "messages">) {
+  const isWide = width > 500;
+  const at = placesIn(facts, width, height);
+  const size = isWide ? 76 : 46;
+  return FRIENDS.map((id, i) => {
+    const inward = i === 0 ? 1 : -1;
+    const bubble = isWide
+      ? ({ y: -size / 2 - 2, max: 98, size: 15 } as const)
+      : ({ x: 19 * inward, y: -4, side: i === 0 ? "right" : "left", max: 112, size: 13 } as const);
+    const hasSeat = storyOf(facts) === "seat" && id in facts.places;
+    const isHurt = isBroken(facts) && deciding === null && (i === 0 || storyOf(facts) !== "cart");
+    // A replica that is deciding hears only from its own client.
+    const isHeard = deciding === null || deciding === facts.copies.at(-i)!.id;
+    return (
+      <At key={id} x={at(id)[0]} y={at(id)[1]}>
+        <Person
+          id={id}
+          size={size}
+          mood={!isHeard ? "neutral" : isHurt && storyOf(facts) !== "meeting" ? "sad" : undefined}
+        />
+        {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
+        {isHeard &&
+          (hasSeat ? (
+            <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
+          ) : (
+            <Speech id={id} {...bubble} />
+          ))}
+      </At>
+    );
+  });
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Town>) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const hasNetwork = height > 250;
+  const hasGuarantees =
+    deciding === null && storyOf(facts) === "meeting" && (isWide || !hasNetwork);
+  const top = hasNetwork ? height - (isWide ? 112 : 76) : 28;
+  const area = { facts, width, height: top - 6, deciding };
+  return (
+    <>
+      {hasNetwork && (
+        <>
+          <rect width={width} height={area.height} rx={12} style={{ fill: SCENERY.paper }} />
+          <Network {...area} messages={messages} />
+          <Friends {...area} />
+        </>
+      )}
+      {hasNetwork && isWide && deciding === null && (
+        <>
+          <Chip
+            x={12}
+            y={26}
+            anchor="start"
+            text={isForChild ? facts.mode : `${facts.mode} mode`}
+            hue="ink"
+            look="solid"
+            size={19}
+          />
+          <Text x={13} y={55} anchor="start" text={isForChild ? "" : RULES[facts.mode]} size={15} />
+        </>
+      )}
+      {hasGuarantees &&
+        (["C", "A"] as const).map((letter, i) => (
+          <At
+            key={letter}
+            {...(hasNetwork
+              ? { x: width - 124, y: 24 + 29 * i }
+              : { x: width / 2 - 116 + 140 * i, y: 13 })}
+          >
+            <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} />
+          </At>
+        ))}
+      <At y={top}>
+        <Stakes facts={facts} width={width} height={height - top} deciding={deciding} />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 150],
+    [360, 115],
+  ],
+  describe: ({ facts: { copies, places, wasStale, wasRefused }, deciding }) =>
+    [
+      ...copies
+        .filter(({ id }) => (deciding ?? id) === id)
+        .map(({ id, values }) => `${id} has ${values.join(" and ") || "nothing"}.`),
+      ...(deciding === null
+        ? Object.entries(places).map(([id, place]) => `${id} expects ${place}.`)
+        : []),
+      ...(wasStale ? ["A read was stale."] : []),
+      ...(wasRefused ? ["A running replica returned an error."] : []),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Town>;
