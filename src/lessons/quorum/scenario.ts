@@ -52,7 +52,7 @@ import {
 } from "../../protocols/dynamo/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
-import { overlap, responses, timestamps } from "../../protocols/dynamo/close-ups.ts";
+import { pictures } from "../../protocols/dynamo/pictures.ts";
 import { lab } from "./lab.ts";
 import { isolatedWrite, isolatedWriteThenRead, bothWrite, split, threeWrites } from "./presets.ts";
 
@@ -131,9 +131,7 @@ function variantOf({ servers = "5", keys: keyCount }: Choices) {
     latencies("latency", readWriteSeries),
     staleReads,
     quorums,
-    overlap,
-    responses,
-    timestamps,
+    ...pictures,
   ];
   return { nodes, layout, metrics, keys, renderers: dynamoRenderers(keys.length) };
 }
@@ -203,15 +201,11 @@ export const scenario = lesson({
     read: "ask",
     quorum: "group",
     "Read quorum (R)": "How many to ask",
-    "Write needs": "Told",
-    "too few": "not enough",
-    "Read needs": "Asked",
     Replicas: "Animals",
-    "responses to Mia’s read": "answers that Mia gets",
+    "the order": "the card",
+    spare: "helper",
     "W =": "tell",
     "R =": "ask",
-    "N =": "just",
-    "no overlap": "no one in both",
   },
   portrait: PORTRAIT,
   links: serviceLinks([30 * MILLISECOND, 240 * MILLISECOND], [20 * MILLISECOND, 40 * MILLISECOND]),

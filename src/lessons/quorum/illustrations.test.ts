@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figure = (id: string, run: string, seconds: number) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test("quorums of two share a replica, and late responses don’t join them", () => {
+  const store = figure("store", "2-overlap", 3);
+  expect(store).toHaveProperty("facts.rounds.0.heard", { n1: "Oslo", n2: "Oslo" });
+  expect(store).toHaveProperty("facts.rounds.1.heard", { n2: "Oslo", n3: "Rome" });
+});
+
+test("a stand-in holds a write for the replica that it replaces", () => {
+  expect(figure("store", "7-stand-ins", 2)).toHaveProperty(
+    "facts.copies.3",
+    expect.objectContaining({ id: "n4", isStandIn: true, city: "Oslo", owes: ["n2"] }),
+  );
+});
+
+test("a fast clock gives the earlier write the later timestamp", () => {
+  expect(figure("timestamps", "6-fast-clock", 2)).toMatchObject({
+    facts: [
+      { city: "Oslo", tag: { counter: 4_100_000 } },
+      { city: "Lima", tag: { counter: 1_600_000 } },
+    ],
+  });
+});

@@ -1,0 +1,189 @@
+/** Collects the facts for the pictures of the online store, of a write-back, and of two writes' timestamps. */
+import {
+  compareTags,
+  defineChecks,
+  formatValue,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type Tag,
+  type World,
+} from "#sdk";
+import type { DynamoMessage } from "./messages.ts";
+import { homeIn, replicasOf } from "./selectors.ts";
+import { quorumsOf, STRICT_QUORUM, type DynamoDisk } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+const { defineMetric } = defineChecks<typeof logEvents, DynamoMessage>();
+
+/** The address that every run starts with. Writing it isn't part of the story. */
+const FIRST_CITY = "Rome";
+const MAX_REQUESTS = 3;
+const MAX_STAND_INS = 2;
+
+/** A read or a write of x, with its quorum so far. */
+export interface Round {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly isWrite: boolean;
+  readonly coordinator: NodeId;
+  readonly need: number;
+  /** The city that each member of the quorum acknowledged or reported. */
+  readonly heard: Readonly<Record<NodeId, string>>;
+  /** The city that is being written, or that the read found. */
+  readonly city: string;
+  readonly stage: "open" | "done" | "failed";
+  /** Whether the client has its response. */
+  readonly isOver: boolean;
+}
+
+export interface Copy {
+  readonly id: NodeId;
+  readonly isStandIn: boolean;
+  readonly city: string | null;
+  readonly stamp: Micros;
+  /** The replicas that it holds an overdue hint for. */
+  readonly owes: readonly NodeId[];
+}
+
+export interface Store {
+  readonly clients: readonly NodeId[];
+  readonly copies: readonly Copy[];
+  /** The latest requests, starting with a write if there has been one. */
+  readonly rounds: readonly Round[];
+  /** The city that was written last, in real time. */
+  readonly home: string;
+  readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
+}
+
+type Rounds = readonly Round[];
+
+function copiesIn(world: World): Copy[] {
+  const home = homeIn(world, "x");
+  const others = replicasOf(world).flatMap(({ spec: { id } }) => (home.includes(id) ? [] : id));
+  const standIns = ruleOn(world.settings, STRICT_QUORUM) ? [] : others.slice(0, MAX_STAND_INS);
+  return [...home, ...standIns].map((id) => {
+    const { copies, hints = {} } = world.node(id).disk as DynamoDisk;
+    const owes = Object.keys(hints).filter((to) => hints[to]!["x"]?.overdue);
+    const version = copies?.["x"] ?? hints[owes[0] ?? ""]?.["x"];
+    const city = version ? formatValue(version.value) : null;
+    return { id, isStandIn: standIns.includes(id), city, stamp: version?.tag.counter ?? 0, owes };
+  });
+}
+
+/** Applies a change to the client's latest request. */
+function amend(rounds: Rounds, client: NodeId, change: (round: Round) => Partial<Round>): Rounds {
+  const i = rounds.findLastIndex((round) => round.client === client);
+  return i < 0 ? rounds : rounds.with(i, { ...rounds[i]!, ...change(rounds[i]!) });
+}
+
+/** Adds a replica to a quorum that is still open. An acknowledgment has no city of its own. */
+const join = (op: number, id: NodeId, city?: string) => (round: Round) =>
+  round.op === op && round.stage === "open"
+    ? { heard: { ...round.heard, [id]: city ?? round.city } }
+    : {};
+
+const end =
+  (stage: Round["stage"]) =>
+  (rounds: Rounds, { client, value }: { readonly client: NodeId; readonly value: unknown }) =>
+    amend(rounds, client, ({ isWrite }) =>
+      isWrite ? { stage } : { stage, city: formatValue(value) },
+    );
+
+function factsOf(rounds: Rounds, world: World, clients: readonly NodeId[]): Store {
+  const { n, r, w } = quorumsOf(world.settings);
+  const home = rounds.findLast(({ isWrite }) => isWrite)?.city ?? FIRST_CITY;
+  return { clients, copies: copiesIn(world), rounds, home, sizes: { n, r, w } };
+}
+
+const storeWith =
+  (...clients: NodeId[]) =>
+  (rounds: Rounds, world: World): Illustration<Store> => ({
+    type: "illustration",
+    name: "quorum/store",
+    title: "Where does the order go?",
+    facts: factsOf(rounds, world, clients),
+  });
+
+const store = defineMetric<Rounds>({
+  id: "store",
+  start: () => [],
+  on: {
+    deliver: {
+      ClientRequest(rounds, { op, operation: { f, key, value } }, { node, peer }, world) {
+        if (key !== "x" || value === FIRST_CITY) return rounds;
+        const isWrite = f === "write";
+        const { r, w } = quorumsOf(world.settings);
+        const own = (world.node(node).disk as DynamoDisk).copies?.["x"]?.value;
+        const city = formatValue(isWrite ? value : own);
+        const round: Round = {
+          ...{ client: peer, op, isWrite, coordinator: node, need: isWrite ? w : r },
+          ...{ heard: { [node]: city }, city, stage: "open", isOver: false },
+        };
+        // A write starts a new story, unless it competes with another client's.
+        const last = rounds.at(-1);
+        if (isWrite) return last?.isWrite && last.client !== peer ? [last, round] : [round];
+        return [...(rounds.length < MAX_REQUESTS ? rounds : rounds.toSpliced(1, 1)), round];
+      },
+      WriteAck: (rounds, { client, op }, { peer }) => amend(rounds, client, join(op, peer)),
+      ReadResponse: (rounds, { client, op, version }, { peer }) =>
+        amend(rounds, client, join(op, peer, formatValue(version?.value))),
+    },
+    log: {
+      "read-done": end("done"),
+      "write-done": end("done"),
+      "read-failed": end("failed"),
+      "write-failed": end("failed"),
+    },
+    return: (rounds, { node }) => amend(rounds, node, () => ({ isOver: true })),
+  },
+  read: () => [],
+  figure: storeWith("c1", "c2"),
+});
+
+const storeWithCarol: typeof store = {
+  ...store,
+  id: "store-with-carol",
+  figure: storeWith("c1", "c2", "c3"),
+};
+
+const writeBack: typeof store = {
+  ...store,
+  id: "write-back",
+  figure: (rounds, world): Illustration<Store> => ({
+    type: "illustration",
+    name: "quorum/write-back",
+    title: "Answer first, or repair first?",
+    facts: factsOf(rounds, world, []),
+  }),
+};
+
+export interface Stamped {
+  readonly city: string;
+  readonly tag: Tag;
+  /** When the write really happened. */
+  readonly at: Micros;
+}
+
+const timestamps = defineMetric<readonly Stamped[]>({
+  id: "timestamps",
+  start: () => [],
+  on: {
+    send: {
+      WriteRequest: (writes, { key, version: { value, tag } }, { time }) =>
+        key !== "x" || writes.some((write) => compareTags(write.tag, tag) === 0)
+          ? writes
+          : [...writes.slice(-1), { city: formatValue(value), tag, at: time }],
+    },
+  },
+  read: () => [],
+  figure: (facts): Illustration<readonly Stamped[]> => ({
+    type: "illustration",
+    name: "quorum/timestamps",
+    title: "Which write counts as the last?",
+    facts,
+  }),
+});
+
+export const pictures = [store, storeWithCarol, writeBack, timestamps];

@@ -1,0 +1,80 @@
+/** The links that matter right now, and the messages on them. */
+import type { Store } from "../../../../protocols/dynamo/pictures.ts";
+import {
+  along,
+  Arrow,
+  At,
+  hueOf,
+  Link,
+  Mark,
+  useSurroundings,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { Postcard } from "./City.tsx";
+import type { Layout } from "./layout.ts";
+
+interface MailProps {
+  readonly facts: Store;
+  readonly layout: Layout;
+  readonly messages: readonly Traveler[];
+}
+
+/** Returns the path from one node to another: an arch between replicas, or a line to a client. */
+function routeOf(a: string, b: string, { xOf, columnOf, top, person, arc }: Layout) {
+  const port = (id: string): Point => [xOf(id), columnOf(id) < 0 ? person + 26 : top];
+  const span = columnOf(a) < 0 || columnOf(b) < 0 ? 0 : columnOf(b) - columnOf(a);
+  return { from: port(a), to: port(b), bend: span * arc + Math.sign(span) * 4 };
+}
+
+/** Draws a postcard for a message with a city, a question mark for a read, and a check mark for an acknowledgment. */
+function Token({ message: { value, label }, size }: { message: Traveler; size: number }) {
+  if (value !== undefined) return <Postcard city={value} size={size} />;
+  const kind = label === "timed out" ? "alert" : /^(read|ask)/.test(label) ? "unknown" : "check";
+  return <Mark kind={kind} size={0.6 * size} />;
+}
+
+export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
+  const { isCut, nodeOf } = useSurroundings();
+  const ids = copies.map(({ id }) => id);
+  const cast = layout.person > 0 ? [...ids, ...clients] : ids;
+  const flying = messages.filter(
+    ({ from, to, fate }) => fate === "flying" && cast.includes(from) && cast.includes(to),
+  );
+  const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
+  // With more than three replicas, only the cut links are drawn.
+  const pairs = ids
+    .flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const))
+    .filter(([a, b]) => ids.length <= 3 || (isCut(a, b) && isUp(a) && isUp(b)));
+  const last = rounds.at(-1);
+  return (
+    <>
+      {last && cast.includes(last.client) && cast.includes(last.coordinator) && (
+        <Arrow
+          {...(last.isOver
+            ? routeOf(last.coordinator, last.client, layout)
+            : routeOf(last.client, last.coordinator, layout))}
+          hue={last.isWrite ? "orange" : "blue"}
+          isDashed={!last.isOver}
+        />
+      )}
+      {pairs.map(([a, b]) => (
+        <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
+      ))}
+      {flying.map((message) => {
+        const route = routeOf(message.from, message.to, layout);
+        const progress = 0.12 + 0.72 * message.progress;
+        const [x, y] = along(route.from, route.to, progress, route.bend);
+        const hue = message.value === undefined ? "gray" : hueOf(message.value);
+        return (
+          <g key={message.id}>
+            <Arrow {...route} hue={hue} width={2} />
+            <At x={x} y={y}>
+              <Token message={message} size={layout.isWide && layout.person > 0 ? 36 : 26} />
+            </At>
+          </g>
+        );
+      })}
+    </>
+  );
+}

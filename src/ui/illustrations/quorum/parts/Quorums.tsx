@@ -1,0 +1,125 @@
+/** The quorums, as one tray per request under the replicas. A postcard in a tray is a response. */
+import type { Round } from "../../../../protocols/dynamo/pictures.ts";
+import {
+  At,
+  Chip,
+  color,
+  Head,
+  hueOf,
+  Mark,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Postcard } from "./City.tsx";
+import type { Layout } from "./layout.ts";
+
+interface QuorumsProps {
+  readonly rounds: readonly Round[];
+  readonly layout: Layout;
+}
+
+/** Returns the replicas that are in both the first request's quorum, which must be a write's, and the last one's. */
+export function overlapOf(rounds: readonly Round[]): string[] {
+  const [first, last] = [rounds[0], rounds.at(-1)];
+  if (!first?.isWrite || !last || first === last) return [];
+  return Object.keys(first.heard).filter((id) => id in last.heard);
+}
+
+/** Draws a green column through each replica that two quorums share. */
+export function Overlap({ rounds, layout }: QuorumsProps) {
+  const { top, trays, row, body, xOf } = layout;
+  return overlapOf(rounds).map((id) => (
+    <rect
+      key={id}
+      x={xOf(id) - body / 2 - 4}
+      y={top - 6}
+      width={body + 8}
+      height={trays - top + 8 + rounds.length * row}
+      rx={12}
+      strokeWidth={3}
+      style={{ fill: tint("good", 0.3), stroke: color("good") }}
+    />
+  ));
+}
+
+/** Splits a list of columns into runs of neighbors, each with its first and last column. */
+function runsOf(columns: readonly number[]): (readonly [number, number])[] {
+  return columns
+    .filter((column) => !columns.includes(column - 1))
+    .map((first) => {
+      let last = first;
+      while (columns.includes(last + 1)) last++;
+      return [first, last];
+    });
+}
+
+function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
+  const { left, right, step, row, body, isWide, xOf, columnOf } = layout;
+  const { isForChild } = useSurroundings();
+  const { client, isWrite, need, heard, stage, city } = round;
+  const hue = isWrite ? "orange" : "blue";
+  const members = Object.keys(heard).filter((id) => columnOf(id) >= 0);
+  const size = `${isWrite ? "W" : "R"} = ${need}`;
+  const half = row / 2 - 2;
+  return (
+    <>
+      <Head id={client} x={17} size={row - 8} mood="neutral" />
+      <Text
+        x={32}
+        anchor="start"
+        size={isWide ? 15 : 13}
+        hue={hue}
+        text={isWide && !isForChild ? `${isWrite ? "Write" : "Read"}, ${size}` : size}
+      />
+      <path
+        d={`M${left + 8} 0 H${right}`}
+        strokeWidth={2}
+        strokeDasharray="1 6"
+        style={{ stroke: color(hue) }}
+      />
+      {runsOf(members.map(columnOf)).map(([first, last]) => (
+        <rect
+          key={first}
+          x={left + (first + 0.5) * step - body / 2 + 3}
+          y={-half}
+          width={(last - first) * step + body - 6}
+          height={2 * half}
+          rx={half}
+          strokeWidth={2.2}
+          strokeDasharray={stage === "done" ? undefined : "6 5"}
+          style={{ fill: tint(hue, stage === "done" ? 0.45 : 0.15), stroke: color(hue) }}
+        />
+      ))}
+      {members.map((id) => (
+        <At key={id} x={xOf(id)}>
+          {isWrite ? (
+            <Mark kind="check" size={row - 9} />
+          ) : body > 80 ? (
+            <Chip text={heard[id]!} hue={hueOf(heard[id]!)} look="solid" size={13} />
+          ) : (
+            <Postcard city={heard[id]!} size={row} />
+          )}
+        </At>
+      ))}
+      {isWide && (
+        <Chip
+          x={right + 42}
+          size={14}
+          {...(stage === "done"
+            ? { text: city, hue: hueOf(city), look: "solid" }
+            : { text: `${members.length} of ${need}`, hue: stage === "open" ? "gray" : "bad" })}
+        />
+      )}
+    </>
+  );
+}
+
+export function Quorums({ rounds, layout }: QuorumsProps) {
+  const { trays, row } = layout;
+  return rounds.map((round, i) => (
+    <At key={`${round.client} ${round.op}`} y={trays + (i + 0.5) * row}>
+      <Tray round={round} layout={layout} />
+    </At>
+  ));
+}

@@ -1,0 +1,83 @@
+/** The road past the three cities. Alice waits in one of them, and each read sends a parcel to one. */
+import type { Store } from "../../../../protocols/dynamo/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  hueOf,
+  Mark,
+  Person,
+  SCENERY,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Landmark } from "./City.tsx";
+
+const CITIES = ["Rome", "Oslo", "Lima"];
+/** The role-play's choices that are worded differently from their city. */
+const CHOICES: Readonly<Record<string, string>> = { Rome: "Rome, two to one" };
+
+interface StreetProps {
+  readonly facts: Store;
+  readonly width: number;
+  readonly height: number;
+  /** Hides Alice and the parcels, which a replica can't see. */
+  readonly isDeciding: boolean;
+}
+
+export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
+  const { isForChild } = useSurroundings();
+  const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
+    !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
+  );
+  const isWide = width > 500;
+  const ground = height - 22;
+  const size = isWide ? 80 : 50;
+  const depot = isWide ? 70 : 0;
+  const xOf = (city: string): number =>
+    depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / CITIES.length;
+  const latest = sent.at(-1);
+  const mood = latest === undefined ? "neutral" : latest === home ? "happy" : "sad";
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect y={ground} width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
+      {CITIES.map((city) => (
+        <At key={city} x={xOf(city)} y={ground}>
+          <Clickable
+            subject={{ type: "choice", label: CHOICES[city] ?? city }}
+            x={-0.7 * size}
+            y={3 - ground}
+            width={1.4 * size}
+            height={height - 4}
+          >
+            <Landmark city={city} y={-0.33 * size} size={size} />
+            <Chip y={10} text={city} hue={hueOf(city)} look="solid" size={13} />
+          </Clickable>
+          {sent.includes(city) && (
+            <At x={-0.72 * size} y={-0.2 * size}>
+              <Emblem name={isForChild ? "envelope" : "package"} size={0.55 * size} />
+              <Mark kind={city === home ? "check" : "cross"} y={-0.36 * size} size={0.3 * size} />
+            </At>
+          )}
+        </At>
+      ))}
+      {isWide && (
+        <At x={latest === undefined ? 40 : xOf(latest) - 108} y={ground - 14}>
+          <g transform="scale(-1 1)">
+            <Emblem name="delivery-truck" size={54} />
+          </g>
+        </At>
+      )}
+      {!isDeciding && (
+        <Person
+          id="c1"
+          x={xOf(home) + 0.76 * size}
+          y={ground - 0.3 * size}
+          size={0.68 * size}
+          mood={mood}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+/** Where the parts of the store go, from the people at the top to the street at the bottom. */
+import type { Store } from "../../../../protocols/dynamo/pictures.ts";
+
+const FULL = {
+  wide: { person: 66, top: 150, tall: 112, row: 30, rows: 3, street: 366, arc: 22 },
+  narrow: { person: 44, top: 106, tall: 94, row: 26, rows: 2, street: 264, arc: 13 },
+};
+/** One of two stacked runs has room for only the replicas and their quorums. */
+const STACKED = { person: 0, top: 34, tall: 84, row: 26, rows: 2, street: null, arc: 9 };
+
+export function layOut({ copies }: Store, width: number, height: number, isRolePlay: boolean) {
+  const isWide = width > 500;
+  const parts = height < 250 ? STACKED : FULL[isWide ? "wide" : "narrow"];
+  const [left, right] = isWide ? [132, width - 84] : [80, width - 4];
+  const step = (right - left) / copies.length;
+  const columnOf = (id: string): number => copies.findIndex((copy) => copy.id === id);
+  // The learner's replica has a label under it.
+  const lift = isRolePlay ? 14 : 0;
+  const edge = 0.7 * parts.person;
+  const people: Readonly<Record<string, number>> = {
+    c1: edge,
+    c2: width - edge,
+    c3: (isWide ? 0.62 : 0.52) * width,
+  };
+  return {
+    ...parts,
+    ...{ width, height, isWide, left, right, step, columnOf },
+    top: parts.top - lift,
+    /** Where the first quorum's tray begins. */
+    trays: parts.top + parts.tall + 6,
+    /** The width of a replica. */
+    body: Math.min(112, step - 8),
+    xOf: (id: string): number => people[id] ?? left + (columnOf(id) + 0.5) * step,
+  };
+}
+
+export type Layout = ReturnType<typeof layOut>;

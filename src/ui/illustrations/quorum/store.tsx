@@ -1,0 +1,195 @@
+/** The online store: its customers, its replicas with their quorums, and the road on which the orders go out. */
+import type { Copy, Store } from "../../../protocols/dynamo/pictures.ts";
+import {
+  At,
+  Chip,
+  Emblem,
+  hueOf,
+  Machine,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Postcard } from "./parts/City.tsx";
+import { layOut, type Layout } from "./parts/layout.ts";
+import { Mail } from "./parts/Mail.tsx";
+import { Overlap, overlapOf, Quorums } from "./parts/Quorums.tsx";
+import { Street } from "./parts/Street.tsx";
+
+interface ReplicaProps {
+  readonly copy: Copy;
+  readonly layout: Layout;
+  readonly isHidden: boolean;
+}
+
+/** Draws a replica with its address, and under that its timestamp or its hints. */
+function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden }: ReplicaProps) {
+  const { isForChild, nodeOf } = useSurroundings();
+  const { xOf, top, tall, body } = layout;
+  const clock = nodeOf(id)?.clock;
+  const skew = clock ? Math.round((clock.local - clock.since) / 1e6) : 0;
+  const isRoomy = body > 88;
+  const seconds = `${(stamp / 1e6).toFixed(1)} s`;
+  const hint = `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
+  const hasHint = owes.length > 0 && (isRoomy || isStandIn || owes.length === 1);
+  const note = hasHint ? hint : isForChild ? "" : `${isRoomy ? "stamped " : ""}${seconds}`;
+  const low = tall / 2 - 12;
+  const card = Math.min(body - 12, (tall - 66) / 0.75);
+  return (
+    <At x={xOf(id)} y={top + tall / 2}>
+      <Machine id={id} width={body} height={tall} hue={isStandIn ? "gray" : undefined}>
+        {isHidden && <Mark kind="unknown" size={28} />}
+        {!isHidden && city === null && <Text text="spare" hue="gray" size={13} />}
+        {!isHidden && city !== null && (
+          <>
+            <Postcard city={city} y={-17} size={card} />
+            <Text
+              y={low - 28}
+              text={city}
+              hue={hueOf(city)}
+              size={isRoomy ? 17 : 14}
+              weight={800}
+            />
+            <Text y={low - 11} text={note} hue={hasHint ? "warning" : "gray"} size={13} />
+          </>
+        )}
+      </Machine>
+      {skew !== 0 && (
+        <At x={body / 2} y={-tall / 2 - 4}>
+          <Emblem name="alarm-clock" y={layout.isWide ? 4 : 8} size={layout.isWide ? 44 : 28} />
+          <Chip
+            y={layout.isWide ? -28 : -16}
+            text={`${Math.abs(skew)} s ${skew > 0 ? "fast" : "slow"}`}
+            hue="bad"
+            size={13}
+          />
+        </At>
+      )}
+    </At>
+  );
+}
+
+function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout: Layout }) {
+  const { xOf, person, isWide } = layout;
+  // Three people on a phone have room for one bubble.
+  const speaker = rounds.at(-1)?.client ?? clients[0];
+  return clients.map((id, i) => (
+    <At key={id} x={xOf(id)} y={person / 2 + 6}>
+      <Person id={id} size={person} />
+      <Chip y={person / 2 + 8} text={id} size={13} />
+      {(isWide || clients.length < 3 || id === speaker) && (
+        <Speech
+          id={id}
+          x={(i === 0 ? 0.42 : -0.42) * person}
+          y={isWide ? -6 : 4}
+          side={i === 0 ? "right" : "left"}
+          size={isWide ? 16 : 13}
+          max={isWide ? 170 : clients.length < 3 ? 116 : 100}
+        />
+      )}
+    </At>
+  ));
+}
+
+/** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
+function Sizes({ facts: { sizes, rounds }, y }: { facts: Store; y: number }) {
+  const { n, w } = sizes;
+  const [letter, r] = rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", sizes.r];
+  const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
+  return (
+    <At x={62} y={y}>
+      <Text y={-24} text={`${letter} + W ${sign} N`} size={17} />
+      <Chip
+        y={4}
+        text={`${r} + ${w} ${sign} ${n}`}
+        size={19}
+        hue={r + w > n ? "good" : "warning"}
+      />
+    </At>
+  );
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Store>) {
+  const { isForChild, you } = useSurroundings();
+  const layout = layOut(facts, width, height, you !== null);
+  const { street, top, tall, rows, isWide, right } = layout;
+  const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
+  // The middle request is the first to go.
+  const rounds = known.length > rows ? known.toSpliced(1, 1) : known;
+  const shared = overlapOf(rounds);
+  const isMissed =
+    rounds.length > 1 && rounds.every(({ stage }) => stage === "done") && shared.length === 0;
+  return (
+    <>
+      <rect
+        width={width}
+        height={(street ?? height + 4) - 4}
+        rx={12}
+        style={{ fill: SCENERY.paper }}
+      />
+      <Overlap rounds={rounds} layout={layout} />
+      <Mail facts={facts} layout={layout} messages={messages} />
+      {facts.copies.map((copy) => (
+        <Replica
+          key={copy.id}
+          copy={copy}
+          layout={layout}
+          isHidden={(deciding ?? copy.id) !== copy.id}
+        />
+      ))}
+      <Quorums rounds={rounds} layout={layout} />
+      {isWide && !isForChild && deciding === null && <Sizes facts={facts} y={top + tall / 2} />}
+      {(isMissed || shared.length > 0) && (
+        <Chip
+          x={isWide ? right + 42 : 40}
+          y={top + tall / 2}
+          text={`${isMissed ? "No one" : shared.slice(0, 3).join(", ")}\nin both`}
+          hue={isMissed ? "bad" : "good"}
+          look="solid"
+          max={70}
+          size={isWide ? 16 : 13}
+        />
+      )}
+      {street !== null && (
+        <>
+          <Clients facts={facts} layout={layout} />
+          <At y={street}>
+            <Street
+              facts={facts}
+              width={width}
+              height={height - street}
+              isDeciding={deciding !== null}
+            />
+          </At>
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 180],
+    [360, 180],
+  ],
+  describe({ facts: { copies, rounds }, deciding }) {
+    const held = copies
+      .filter(({ id }) => (deciding ?? id) === id)
+      .map(({ id, city }) => `${id} has ${city ?? "nothing"}.`);
+    const quorums = rounds
+      .filter(({ coordinator }) => (deciding ?? coordinator) === coordinator)
+      .map(
+        ({ client, isWrite, need, heard }) =>
+          `The ${isWrite ? "write" : "read"} by ${client} needs ${need} and has ${Object.keys(heard).join(", ")}.`,
+      );
+    return [...held, ...quorums].join(" ");
+  },
+  Picture,
+} satisfies Drawing<Store>;

@@ -1,0 +1,173 @@
+/** Two timelines of the same two reads: as they happened, and as they would if the first one wrote its value back. */
+import type { Round, Store } from "../../../protocols/dynamo/pictures.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  hueOf,
+  Mark,
+  Panel,
+  Person,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+/** When things happen, as fractions of a timeline. Only their order is to scale. */
+const WHEN = { firstRead: 0.2, writeBack: 0.36, secondRead: 0.68, lateRepair: 0.9 };
+
+interface TimelineProps {
+  readonly ids: readonly string[];
+  readonly reads: readonly [Round, Round];
+  readonly writesBack: boolean;
+  readonly width: number;
+  readonly height: number;
+}
+
+function Timeline({ ids, reads: [first, second], writesBack, width, height }: TimelineProps) {
+  const isWide = width > 500;
+  const lane = (isWide ? 108 : 78) / ids.length;
+  const xOf = (when: number): number => 30 + when * (width - 42);
+  const yOf = (id: string): number => (isWide ? 42 : 32) + (ids.indexOf(id) + 0.5) * lane;
+  const stale = Object.keys(first.heard).filter((id) => first.heard[id] !== first.city);
+  const repaired = writesBack ? WHEN.writeBack : WHEN.lateRepair;
+  const result = writesBack ? first.city : second.city;
+  const feet = height - (isWide ? 36 : 26);
+  const bar = (id: string, city: string, from: number) => (
+    <rect
+      x={xOf(from)}
+      y={yOf(id) - 0.38 * lane}
+      width={xOf(1) - xOf(from)}
+      height={0.76 * lane}
+      rx={6}
+      style={{ fill: tint(hueOf(city), 0.4) }}
+    />
+  );
+  const loop = ({ heard }: Round, when: number) => {
+    const ys = Object.keys(heard).map(yOf);
+    const [top, bottom] = [Math.min(...ys) - lane / 2, Math.max(...ys) + lane / 2];
+    return (
+      <g strokeWidth={3} style={{ fill: "none", stroke: color("blue") }}>
+        <rect x={xOf(when) - 12} y={top} width={24} height={bottom - top} rx={12} />
+        <path d={`M${xOf(when)} ${bottom} V${feet - 14}`} strokeWidth={2} />
+        {ys.map((y) => (
+          <circle key={y} cx={xOf(when)} cy={y} r={3} style={{ fill: color("blue") }} />
+        ))}
+      </g>
+    );
+  };
+  const answer = (id: string, city: string, x: number) => (
+    <At x={x} y={feet}>
+      <Person id={id} size={isWide ? 54 : 36} mood={city === first.city ? "happy" : "sad"} />
+      <Chip
+        x={isWide ? 26 : 17}
+        anchor="start"
+        text={isWide ? `${id} gets ${city}` : city}
+        hue={hueOf(city)}
+        look="solid"
+        size={isWide ? 15 : 13}
+      />
+    </At>
+  );
+  const answered = xOf(writesBack ? WHEN.writeBack + 0.03 : WHEN.firstRead);
+  return (
+    <>
+      <Panel x={1} y={1} width={width - 2} height={height - 2} isDashed={writesBack} />
+      <Mark kind={result === first.city ? "check" : "cross"} x={20} y={isWide ? 22 : 17} />
+      <Text
+        x={36}
+        y={isWide ? 22 : 17}
+        anchor="start"
+        size={isWide ? 18 : 14}
+        text={
+          writesBack
+            ? "What if, as in ABD: write back, then answer"
+            : "This run: answer, then repair"
+        }
+      />
+      {ids.map((id) => {
+        const city = first.heard[id] ?? second.heard[id];
+        return (
+          <g key={id}>
+            <Text x={17} y={yOf(id)} text={id} />
+            {city !== undefined && bar(id, city, 0)}
+            {stale.includes(id) && bar(id, first.city, repaired)}
+            <Text
+              x={xOf(0) + 6}
+              y={yOf(id)}
+              anchor="start"
+              text={city ?? "?"}
+              size={isWide ? 15 : 13}
+            />
+          </g>
+        );
+      })}
+      {stale.map((id) => (
+        <g key={id}>
+          <Arrow
+            from={[xOf(WHEN.firstRead) + 14, yOf(first.coordinator)]}
+            to={[xOf(repaired), yOf(id) - 4]}
+            hue="ink"
+            width={3}
+          />
+          {writesBack && (
+            <Text
+              x={xOf(repaired) + 8}
+              y={yOf(id)}
+              anchor="start"
+              text={first.city}
+              size={isWide ? 15 : 13}
+            />
+          )}
+        </g>
+      ))}
+      {loop(first, WHEN.firstRead)}
+      {loop(second, WHEN.secondRead)}
+      {writesBack && (
+        <Arrow
+          from={[xOf(WHEN.firstRead), feet - 14]}
+          to={[answered - 22, feet]}
+          bend={-8}
+          hue="blue"
+          width={2}
+        />
+      )}
+      {answer(first.client, first.city, answered)}
+      {answer(second.client, result, xOf(WHEN.secondRead))}
+    </>
+  );
+}
+
+const readsIn = ({ rounds }: Store): Round[] =>
+  rounds.filter(({ isWrite, stage }) => !isWrite && stage === "done");
+
+function Picture({ facts, width, height }: PictureProps<Store>) {
+  const [first, second] = readsIn(facts);
+  if (!first || !second) return null;
+  return [false, true].map((writesBack, i) => (
+    <At key={i} y={i * (height / 2 + 4)}>
+      <Timeline
+        ids={facts.copies.map(({ id }) => id)}
+        reads={[first, second]}
+        writesBack={writesBack}
+        width={width}
+        height={height / 2 - 4}
+      />
+    </At>
+  ));
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    [
+      ...readsIn(facts).map(({ client, city }) => `${client} got ${city}.`),
+      "If the first read wrote its value back to a quorum before answering, the second would find it.",
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Store>;
