@@ -28,7 +28,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import type { RaftClientConfig } from "../../protocols/raft/client.ts";
-import { bookings, rivals, tally, timers } from "../../protocols/raft/close-ups/elections.ts";
+import { timers } from "../../protocols/raft/close-ups/elections.ts";
 import { withElectionParameters } from "../../protocols/raft/election-parameters.ts";
 import * as elections from "../../protocols/raft/invariants/elections.ts";
 import { raftServer } from "../../protocols/raft/machine.ts";
@@ -53,6 +53,7 @@ import { presetTexts, rules } from "./text.ts";
 import { figure16 } from "./figure-16.ts";
 import { partialPartition, strandedLeader } from "./partial-partitions.ts";
 import { leaders } from "./leaders.ts";
+import { pictures } from "./pictures.ts";
 import { lab } from "./lab.ts";
 
 const times: RaftConfig = {
@@ -185,7 +186,7 @@ const own = lesson({
   ],
   rules,
   monitors: [elections.electionSafety, elections.healthyLeaderStays, elections.leaderHasQuorum],
-  metrics: [figure16, leaders, tally, timers, rivals, bookings],
+  metrics: [figure16, leaders, timers, ...pictures],
   faults: raftFaults,
   operations: dataOperations,
   keys: ["x", "y"],
@@ -195,7 +196,10 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
-    "Bookings in two logs": "Two notebooks",
+    "The band": "The ball",
+    "Its gear": "The team",
+    heartbeat: "still here",
+    "election timers": "egg timers",
     term: "election",
     majority: "votes",
     "emblem guitar": "soccer-ball",

@@ -323,8 +323,7 @@ function makeCells(log: Log<Command>, commitIndex: number): Cell[] {
 }
 
 /** Returns a value that gives each candidate its own color, and gives B to E colors that no city in the story has. */
-export const voteValue = (candidate: string): string =>
-  "1634025".charAt(Number(candidate.slice(1)) - 1);
+const voteValue = (candidate: string): string => "1634025".charAt(Number(candidate.slice(1)) - 1);
 
 /** Returns rows for a vote and the log's last write. */
 function rowsOf(votedFor: string | null, log: Log<Command>, commitIndex: number): StoredRow[] {

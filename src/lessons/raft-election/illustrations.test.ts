@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import { figureOf, play } from "../testing/play.ts";
+import type { Hall } from "./pictures.ts";
+import { scenario } from "./scenario.ts";
+
+const hall = (id: string, run: string, seconds: number) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Hall>).facts;
+
+test("a split vote leaves two ballots in each box", () => {
+  const { servers } = hall("hall", "4-split-vote", 4.67);
+  expect(servers.map(({ ballots }) => ballots.length)).toEqual([0, 2, 0, 2, 0]);
+});
+
+test("a forgotten vote ends up in two boxes, and a saved one in only one", () => {
+  const boxes = (run: string) =>
+    hall("hall", run, 2.75).servers.filter(({ ballots }) => ballots.includes("n5"));
+  expect(boxes("6-a-vote-is-forgotten")).toHaveLength(2);
+  expect(boxes("6-a-vote-is-saved")).toHaveLength(1);
+});
+
+test("a booking that only a minority stores doesn’t move the band", () => {
+  const { servers, booked } = hall("tour", "5-two-leaders", 5.2);
+  expect(servers[2]!.log.at(-1)).toEqual({ term: 1, city: "Lima" });
+  expect(booked).not.toBe("Lima");
+});

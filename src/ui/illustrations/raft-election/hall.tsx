@@ -1,0 +1,218 @@
+/** The servers side by side on a stage, each with its term, its vote, and its election timer. */
+import type { Hall, Server } from "../../../lessons/raft-election/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  hueOf,
+  Machine,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  Timer,
+  useSurroundings,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Ballots, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
+import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
+import { Mail } from "./parts/Mail.tsx";
+
+const ROLE_HUES: Readonly<Record<string, Hue>> = {
+  leader: "orange",
+  candidate: "purple",
+  down: "gray",
+};
+
+interface SeatProps {
+  readonly server: Server;
+  readonly layout: Layout;
+  /** How much of the server the learner may see. A message tells only its sender's term and role. */
+  readonly sight: "all" | "term" | "none";
+  /** The share of the longest timeout that is left on its timer. */
+  readonly left: number | null;
+}
+
+function Seat({ server, layout, sight, left }: SeatProps) {
+  const { nameOf, isForChild, you, isCut, nodeOf } = useSurroundings();
+  const { id, role, term, vote } = server;
+  const { xOf, top, tall, body, isWide, arc, seated } = layout;
+  const size = isWide ? 16 : 13;
+  const city = cityOf(server);
+  const lines = arc > 0 ? 3 : 2;
+  const yOf = (line: number): number => ((line - (lines - 1) / 2) * (tall - 28)) / lines;
+  const isDeaf = seated.every(
+    (other) => other === server || (isCut(other.id, id) && !isCut(id, other.id)),
+  );
+  const status = isDeaf
+    ? "can’t hear"
+    : nodeOf(id)?.status === "paused"
+      ? "frozen"
+      : roleOf(server);
+  const area = { x: -body / 2 - 5, y: -tall / 2 - 5, width: body + 10, height: tall + 10 };
+  return (
+    <At x={xOf(id)} y={top + tall / 2}>
+      <Clickable
+        subject={{
+          type: "choice",
+          label: `${role === "leader" ? "Follow" : "Vote for"} ${nameOf(id)}`,
+        }}
+        {...area}
+      >
+        <Machine
+          id={id}
+          width={body}
+          height={tall}
+          isLeader={role === "leader" && sight !== "none"}
+          hue={sight === "none" ? "gray" : ROLE_HUES[role]}
+        >
+          {sight === "none" ? (
+            <Mark kind="unknown" size={28} />
+          ) : (
+            <Chip
+              y={yOf(0)}
+              text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
+              hue={term === 0 ? "gray" : hueOf(term)}
+              look="solid"
+              size={size}
+            />
+          )}
+          {sight === "all" && (
+            <>
+              <Text
+                y={yOf(1)}
+                text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
+                hue={vote === null ? "gray" : undefined}
+                size={size}
+              />
+              {lines > 2 && city !== null && (
+                <Text y={yOf(2)} text={city} hue={hueOf(city)} size={size} weight={800} />
+              )}
+            </>
+          )}
+        </Machine>
+      </Clickable>
+      {left !== null && (
+        <Timer
+          left={left}
+          x={body / 2 - (isWide ? 6 : 9)}
+          y={-tall / 2 - (isWide ? 4 : 8)}
+          size={isWide ? 36 : 22}
+          hue={role === "candidate" ? "purple" : "blue"}
+        />
+      )}
+      {sight !== "none" && arc > 0 && you !== id && (
+        <Text
+          y={tall / 2 + (isWide ? 18 : 13)}
+          text={status}
+          hue={isDeaf ? "bad" : ROLE_HUES[role]}
+          size={size}
+        />
+      )}
+    </At>
+  );
+}
+
+/** Returns a server whose vote is in two ballot boxes of one term. */
+function doubleVoter(servers: readonly Server[]): string | undefined {
+  const [a, b] = runnersIn(servers);
+  return a?.term === b?.term ? a?.ballots.find((id) => b?.ballots.includes(id)) : undefined;
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
+  const { you } = useSurroundings();
+  const layout = layOut(facts, width, height);
+  const { seated, floor, isWide, arc, xOf } = layout;
+  const { front, longest } = facts;
+  const isHeard = (id: string): boolean =>
+    messages.some(({ from, to, fate }) => from === id && to === deciding && fate === "flying");
+  const sightOf = (id: string) => ((deciding ?? id) === id ? "all" : isHeard(id) ? "term" : "none");
+  // A request for a vote describes the candidate's log, but not its votes.
+  const known = seated.filter(
+    ({ id }) => sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
+  );
+  const props = { facts, layout, known };
+  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
+  const cheat = front === "ballots" ? doubleVoter(known) : undefined;
+  const hasMail = arc > 0 && front !== "majorities";
+  const person = isWide ? 72 : 46;
+  return (
+    <>
+      <rect
+        width={width}
+        height={front === "tour" ? floor - 2 : height}
+        rx={12}
+        style={{ fill: SCENERY.paper }}
+      />
+      {front !== "tour" && (
+        <rect
+          y={floor}
+          width={width}
+          height={height - floor}
+          rx={12}
+          style={{ fill: SCENERY.sand }}
+        />
+      )}
+      {front === "majorities" && <Majorities {...props} />}
+      {hasMail && <Mail layout={layout} messages={messages} deciding={deciding} />}
+      {seated.map((server) => (
+        <Seat
+          key={server.id}
+          server={server}
+          layout={layout}
+          sight={sightOf(server.id)}
+          // A role-play's timers are fired by its script, so their lengths mean nothing.
+          left={
+            server.due === null || you !== null || !hasMail ? null : (server.due - time) / longest
+          }
+        />
+      ))}
+      <Front {...props} />
+      {cheat !== undefined && (
+        <Chip
+          x={xOf(cheat)}
+          y={(floor + height) / 2}
+          text={"voted\ntwice!"}
+          hue="bad"
+          look="solid"
+          size={isWide ? 20 : 14}
+        />
+      )}
+      {hasMail && (
+        <At x={0.8 * person} y={0.7 * person}>
+          <Person id="c1" size={person} />
+          {deciding === null && (
+            <Speech
+              id="c1"
+              x={0.42 * person}
+              y={isWide ? -18 : -8}
+              side="right"
+              size={isWide ? 16 : 13}
+            />
+          )}
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 180],
+    [360, 180],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.servers
+      .filter(({ id }) => (deciding ?? id) === id)
+      .map(
+        (server) =>
+          `${server.id}: ${roleOf(server)}, term ${server.term}, voted for ${server.vote ?? "no one"}, ${cityOf(server) ?? "no booking"}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Hall>;

@@ -1,0 +1,178 @@
+/** The messages that fly over the servers, with a key to them, and the faults that stop them. */
+import {
+  along,
+  Arrow,
+  At,
+  color,
+  EDGE,
+  Envelope,
+  Link,
+  Mark,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import type { Layout } from "./layout.ts";
+
+interface Kind {
+  readonly name: string;
+  readonly label: RegExp;
+  readonly hue: Hue;
+}
+
+const KINDS: readonly Kind[] = [
+  { name: "vote for me?", label: /^(vote for me|would you)/, hue: "purple" },
+  { name: "vote", label: /^(vote for|would vote)/, hue: "good" },
+  { name: "no", label: /^(no\b|would not)/, hue: "bad" },
+  { name: "heartbeat", label: /^(heartbeat|still here|I’m the)/, hue: "orange" },
+  { name: "new plan", label: /^(copy|book|pick)/i, hue: "blue" },
+];
+
+const kindOf = ({ label }: Traveler): Kind | undefined =>
+  KINDS.find((kind) => kind.label.test(label));
+
+function Token({ kind, size }: { readonly kind: Kind | undefined; readonly size: number }) {
+  if (!kind) return <circle r={size / 7} style={{ fill: color("gray") }} />;
+  if (kind.name === "no") return <Mark kind="cross" size={0.8 * size} />;
+  if (kind.name === "new plan") return <Envelope size={size} />;
+  const ink = color(kind.hue);
+  return (
+    <At scale={size / 24}>
+      {kind.name === "heartbeat" ? (
+        <path d="M0 9 C-16 -2 -6 -14 0 -5 C6 -14 16 -2 0 9 Z" style={{ fill: ink }} />
+      ) : (
+        <g strokeWidth={1.4} style={{ fill: SURFACE, stroke: kind.name === "vote" ? EDGE : ink }}>
+          <rect x={-9} y={-11} width={18} height={22} rx={2.5} />
+          <path
+            d={
+              kind.name === "vote"
+                ? "M-5 0 L-1.5 4.5 L5 -5"
+                : "M-4 -3 C-4 -9 7 -8 3 -2 L0 1.5 M0 6 V6.2"
+            }
+            strokeWidth={2.8}
+            style={{ fill: "none", stroke: ink }}
+          />
+        </g>
+      )}
+    </At>
+  );
+}
+
+/** Returns the arch between two servers, or the line between Alice and a server. */
+function routeOf(a: string, b: string, { xOf, seatOf, top, arc, isWide }: Layout) {
+  const alice: Point = isWide ? [62, 100] : [32, 60];
+  const port = (id: string): Point => (seatOf(id) < 0 ? alice : [xOf(id), top - 6]);
+  const span = seatOf(a) < 0 || seatOf(b) < 0 ? 0 : seatOf(b) - seatOf(a);
+  return { from: port(a), to: port(b), bend: span * arc };
+}
+
+interface MailProps {
+  readonly layout: Layout;
+  readonly messages: readonly Traveler[];
+  readonly deciding: string | null;
+}
+
+export function Mail({ layout, messages, deciding }: MailProps) {
+  const { isCut, actionOn, you } = useSurroundings();
+  const { seated, isWide, width, top, floor, xOf, step } = layout;
+  const ids = seated.map(({ id }) => id);
+  const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
+  // A partition is a wall between two seats that no link crosses.
+  const wall = ids.findIndex(
+    (_, i) => i > 0 && ids.slice(0, i).every((a) => ids.slice(i).every((b) => isSevered(a, b))),
+  );
+  const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
+  const cut = links.filter(([a, b]) => isSevered(a, b));
+  // Intact links appear only in an exercise, until the learner has cut one.
+  const pairs =
+    wall >= 0
+      ? []
+      : cut.length > 0
+        ? cut
+        : links.filter(([from, to]) => actionOn({ type: "link", from, to }));
+  const wallX = wall < 0 ? null : xOf(ids[wall]!) - step / 2;
+  const isLatest = (one: Traveler, i: number): boolean =>
+    !messages.slice(i + 1).some(({ from, to }) => from === one.from && to === one.to);
+  // A role-play is about the learner's messages. Of those that have ended, only losses and refusals leave a mark.
+  const shown = messages.filter(
+    (one, i) =>
+      (deciding === null
+        ? you === null || one.from === you || one.to === you
+        : one.to === deciding) &&
+      (one.fate === "flying" ||
+        (deciding === null &&
+          isLatest(one, i) &&
+          (one.fate === "lost" ? isCut(one.from, one.to) : kindOf(one)?.name === "no"))),
+  );
+  const kinds = KINDS.filter((kind) =>
+    shown.some((one) => one.fate !== "lost" && kindOf(one) === kind),
+  );
+  return (
+    <>
+      {wallX !== null && (
+        <g strokeLinecap="butt">
+          <path
+            d={`M${wallX} ${0.36 * top} V${floor}`}
+            strokeWidth={isWide ? 20 : 8}
+            style={{ stroke: color("brown") }}
+          />
+          <path
+            d={`M${wallX} ${0.36 * top + 2} V${floor}`}
+            strokeWidth={isWide ? 16 : 5}
+            strokeDasharray="13 3"
+            style={{ stroke: tint("bad", 0.55) }}
+          />
+        </g>
+      )}
+      {pairs.map(([a, b]) => (
+        <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
+      ))}
+      <g pointerEvents="none">
+        {shown.map((message) => {
+          const { from, to, fate } = message;
+          const route = routeOf(from, to, layout);
+          const kind = kindOf(message);
+          const toWall =
+            wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
+          const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
+          const share =
+            fate === "arrived" ? 0.5 : fate === "lost" ? 0.75 : 0.08 + 0.8 * message.progress;
+          const progress = isBlocked
+            ? toWall * (fate === "lost" ? 1 : Math.min(1, 2 * message.progress))
+            : share;
+          const [x, y] = along(route.from, route.to, progress, route.bend);
+          if (fate === "lost")
+            return (
+              <Arrow key={message.id} {...route} progress={progress} width={1.5} isDashed isLost />
+            );
+          return (
+            <g key={message.id}>
+              {kind && (
+                <Arrow
+                  {...route}
+                  hue={kind.hue}
+                  width={2}
+                  gap={6}
+                  progress={isBlocked ? progress : 1}
+                />
+              )}
+              <At x={x} y={y}>
+                <Token kind={kind} size={isWide ? 32 : 22} />
+              </At>
+            </g>
+          );
+        })}
+      </g>
+      {kinds.slice(0, isWide ? 3 : 2).map((kind, i) => (
+        <At key={kind.name} x={width - (isWide ? 128 : 104)} y={(isWide ? 25 : 21) * (i + 0.8)}>
+          <Token kind={kind} size={isWide ? 22 : 18} />
+          <Text x={16} anchor="start" text={kind.name} size={isWide ? 15 : 13} />
+        </At>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,214 @@
+/** The election timers as a race. A server that reaches the bell starts an election, and a reset sends it back. */
+import type { Cluster } from "../../../lessons/raft-election/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Head,
+  hueOf,
+  Person,
+  SCENERY,
+  Speech,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
+import { roleOf } from "./parts/layout.ts";
+
+/** How long a runner's pair of steps takes, in simulated µs. */
+const STRIDE = 160_000;
+
+interface RunnerProps {
+  readonly id: string;
+  readonly hue: Hue;
+  readonly size: number;
+  /** How far apart its legs are, from -1 to 1. */
+  readonly swing: number;
+}
+
+function Runner({ id, hue, size, swing }: RunnerProps) {
+  const { isForChild } = useSurroundings();
+  const half = size / 2;
+  return (
+    <>
+      <g strokeWidth={size / 14} style={{ stroke: EDGE, fill: "none" }}>
+        {[-1, 1].map((leg) => (
+          <path
+            key={leg}
+            d={`M${0.2 * half * leg} ${0.3 * half} L${half * leg * (0.2 + 0.5 * swing)} ${half} h${0.25 * half}`}
+          />
+        ))}
+        {!isForChild && (
+          <rect
+            x={-half}
+            y={-half}
+            width={size}
+            height={0.74 * size}
+            rx={size / 6}
+            style={{ fill: tint(hue, 0.35) }}
+          />
+        )}
+      </g>
+      {isForChild ? (
+        <Head id={id} y={-0.2 * half} size={0.8 * size} />
+      ) : (
+        <Text y={-0.26 * half} text={id} size={Math.max(13, 0.46 * size)} />
+      )}
+    </>
+  );
+}
+
+function Bell({ size, isRinging }: { readonly size: number; readonly isRinging: boolean }) {
+  return (
+    <At scale={size / 30} rotate={isRinging ? -20 : 0}>
+      <g strokeWidth={1.6} style={{ stroke: EDGE, fill: isRinging ? SCENERY.sun : SCENERY.stone }}>
+        <circle cy={10} r={3.5} />
+        <path d="M-12 9 Q-8 5 -8 -3 A8 9 0 0 1 8 -3 Q8 5 12 9 Z" />
+        {isRinging && <path d="M-14 -8 Q-17 -3 -16 2 M14 -8 Q17 -3 16 2" fill="none" />}
+      </g>
+    </At>
+  );
+}
+
+function Picture({ facts: { servers, longest }, width, height, time }: PictureProps<Cluster>) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const isFull = height > 250;
+  const top = isFull ? (isWide ? 74 : 56) : 2;
+  const lane = (height - top - 2) / servers.length;
+  const size = Math.min(isWide ? 54 : 36, lane - 5);
+  const [start, finish] = [size / 2 + 8, width - (isWide ? 250 : 116)];
+  const alice = nodeOf("c1");
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      {isFull && (alice?.outcomes ?? alice?.waitingSince) && (
+        <At x={0.55 * top} y={top / 2}>
+          <Person id="c1" size={top - 14} />
+          <Speech id="c1" x={0.36 * top} side="right" size={isWide ? 16 : 13} />
+        </At>
+      )}
+      {isFull && <Text x={finish + 20} y={top - 16} text="Time’s up!" size={isWide ? 19 : 14} />}
+      {servers.map((server, i) => {
+        const { id, role, term, due } = server;
+        const left = due === null ? null : Math.max(0, due - time);
+        const x =
+          left === null
+            ? start
+            : finish - size / 2 - (finish - size / 2 - start) * Math.min(1, left / longest);
+        const hue =
+          role === "leader"
+            ? "orange"
+            : role === "down"
+              ? "gray"
+              : role === "follower"
+                ? "blue"
+                : "purple";
+        return (
+          <At key={id} y={top + (i + 0.5) * lane}>
+            <rect
+              x={3}
+              y={1.5 - lane / 2}
+              width={finish - 3}
+              height={lane - 3}
+              rx={8}
+              style={{ fill: role === "down" ? SCENERY.stone : SCENERY.dawn }}
+            />
+            <path
+              d={`M${finish} ${-lane / 2} v${lane}`}
+              strokeWidth={8}
+              style={{ stroke: SURFACE }}
+            />
+            <path
+              d={`M${finish - 2} ${-lane / 2} v${lane} M${finish + 2} ${6 - lane / 2} v${lane - 6}`}
+              strokeWidth={4}
+              strokeLinecap="butt"
+              strokeDasharray="6 6"
+              style={{ stroke: EDGE }}
+            />
+            {left !== null && (
+              <path
+                d={`M${x} ${size / 2} H${finish - 6}`}
+                strokeWidth={3}
+                style={{ stroke: color(hue) }}
+              />
+            )}
+            <g transform={`translate(${x} 0)`} opacity={role === "down" ? 0.5 : 1}>
+              <Clickable
+                subject={{ type: "node", id }}
+                x={-size / 2 - 5}
+                y={-size / 2 - 4}
+                width={size + 10}
+                height={size + 8}
+              >
+                <Runner
+                  id={id}
+                  hue={hue}
+                  size={size}
+                  swing={left === null ? 0 : Math.sin((2 * Math.PI * left) / STRIDE)}
+                />
+              </Clickable>
+            </g>
+            {role === "leader" && <Crown x={start + 1.2 * size} size={size} />}
+            {left !== null && isFull && (
+              <Text
+                x={x + (x < 110 ? 1 : -1) * (size / 2 + 9)}
+                y={-4}
+                anchor={x < 110 ? "start" : "end"}
+                text={isForChild ? "" : `${(left / 1e6).toFixed(1)} s`}
+                size={isWide ? 16 : 13}
+              />
+            )}
+            <At x={finish + (isWide ? 32 : 21)}>
+              <Bell size={0.8 * size} isRinging={role === "candidate"} />
+            </At>
+            <Chip
+              x={finish + (isWide ? 104 : 76)}
+              y={isFull && !isWide ? -10 : 0}
+              text={`term ${term}`}
+              hue={term === 0 ? "gray" : hueOf(term)}
+              look="solid"
+              size={isWide ? 15 : 13}
+            />
+            {(isWide || isFull) && (
+              <Text
+                x={finish + (isWide ? 198 : 76)}
+                y={isWide ? 0 : 12}
+                text={roleOf(server)}
+                hue={hue}
+                size={isWide ? 16 : 13}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 180],
+    [360, 170],
+  ],
+  describe: ({ facts, time }) =>
+    facts.servers
+      .map((server) => {
+        const left =
+          server.due === null
+            ? ""
+            : `, ${(Math.max(0, server.due - time) / 1e6).toFixed(1)} s left`;
+        return `${server.id}: ${roleOf(server)}, term ${server.term}${left}.`;
+      })
+      .join(" "),
+  Picture,
+} satisfies Drawing<Cluster>;
