@@ -14,20 +14,8 @@ import {
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
-import {
-  cachedRanges,
-  globalIndex,
-  hashing,
-  heat,
-  localIndexes,
-  owners,
-  panda,
-  pandaLine,
-  modulo,
-  pandaShards,
-  scan,
-  shardLoads,
-} from "../../protocols/sharding/close-ups.ts";
+import { crowd, hall, hashing, modulo, scan } from "../../protocols/sharding/crowds.ts";
+import { depot, globalIndex, handover, localIndexes } from "../../protocols/sharding/depot.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
 import { parameters, rules } from "../../protocols/sharding/text.ts";
@@ -120,8 +108,6 @@ export const scenario = lesson({
     shards: "clerks",
     machines: "clerks",
     fenced: "stopped",
-    "Dinner waits until the write is saved": "Dinner waits for the news",
-    "Each picture is 1% of the reads": "Who has the longest line?",
     reads: "questions",
     "Shard by": "Cards are",
     Range: "In order",
@@ -135,18 +121,15 @@ export const scenario = lesson({
   monitors,
   metrics: [
     ...metrics,
-    cachedRanges,
-    panda,
-    scan,
-    heat,
-    shardLoads,
-    pandaLine,
-    pandaShards,
+    depot,
+    handover,
+    crowd,
+    hall,
     hashing,
     modulo,
+    scan,
     localIndexes,
     globalIndex,
-    owners,
   ],
   dashboard: ["capacity", "map"],
   operations: [...dataOperations, { f: "move", label: "move", arguments: ["key", "value"] }],

@@ -36,7 +36,7 @@ export const colorOf = (shard: NodeId) => valueColor(shard.slice(1));
 /** The values whose colors the first four shards don't use, for the three cities in the story. */
 const CITY_INKS = new Map(Object.entries({ Oslo: "5", Rome: "0", Lima: "6" }));
 /** Returns the value that colors a city, so that it can't be mistaken for a shard. */
-export const cityInk = (city: string): string => CITY_INKS.get(city) ?? "0";
+const cityInk = (city: string): string => CITY_INKS.get(city) ?? "0";
 
 /** The most shards that leave room for a label on each. */
 export const MAX_LABELED_SHARDS = 32;

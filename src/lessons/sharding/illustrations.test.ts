@@ -1,0 +1,46 @@
+/** Tests the pictures' facts at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Crowd, Hall, Sorting } from "../../protocols/sharding/crowds.ts";
+import type { Depot, Indexes } from "../../protocols/sharding/depot.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = <Facts>(run: string, seconds: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Facts>).facts;
+
+test.each([
+  ["4-no-fence", "Rome"],
+  ["4-fence", "Lima"],
+])("in %s, the panda is in Lima and its dinner goes to %s", (run, dinner) => {
+  expect(factsAt<Depot>(run, 2.7, "handover").panda).toEqual({
+    city: "Lima",
+    isSaved: true,
+    dinner,
+  });
+});
+
+test("the hot range is the first four bars", () => {
+  const { bars, counters } = factsAt<Crowd>("2-hot-range", 2.11, "crowd");
+  expect(bars.flatMap(({ percent }, i) => (percent > 10 ? [i] : []))).toEqual([0, 1, 2, 3]);
+  expect(counters[0]!.percent).toBe(71);
+});
+
+test.each([
+  ["6-scan", 1],
+  ["6-scan-hashed", 4],
+])("%s asks %i shards", (run, count) => {
+  const { parcels } = factsAt<Sorting>(run, 1.085, "scan");
+  expect(new Set(parcels.map(({ owner }) => owner)).size).toBe(count);
+});
+
+test("the global index lists every package in Rome on one shard", () => {
+  const { counters } = factsAt<Indexes>("6-cities", 6.9, "global-index");
+  expect(counters[2]!.list).toEqual({ city: "Rome", keys: ["20", "420", "900"] });
+});
+
+test("salting puts the panda on ten different shards", () => {
+  expect(
+    factsAt<Hall>("8-one-key", 8.5, "hall").shards.filter(({ hasPanda }) => hasPanda),
+  ).toHaveLength(10);
+});

@@ -1,0 +1,143 @@
+/** Collects the facts for the pictures of the visitors' reads, and of how keys find their shards. */
+import { figureMetric, numberOf, type Illustration, type NodeId, type World } from "#sdk";
+import { sum } from "./balancer.ts";
+import { countersIn, MAX_COUNTERS, type Counter } from "./depot.ts";
+import { capacity, capacityOf, type Loads } from "./metrics.ts";
+import { formatRange, rangeAt, slotOf, SLOTS, type RangeMap } from "./ranges.ts";
+import { directoryIn, mapIn, shards } from "./selectors.ts";
+import { HOT_KEY, SALTS, SCANNED } from "./web.ts";
+
+/** The number of slots in each bar of the histogram. */
+const BAR = 25;
+const MAX_RANGES = 12;
+const MAX_SHARDS = 100;
+
+const ownerOf = (key: number, world: World) =>
+  rangeAt(mapIn(world), slotOf(key, world.settings))?.owner ?? "";
+const percentOf = ({ reads }: Loads, id: NodeId) =>
+  (100 * (reads[id] ?? 0)) / (sum(Object.values(reads)) || 1);
+
+/** Returns the owner of the hot key, or of each of its salted copies. */
+function pandaOwners(world: World): NodeId[] {
+  const copies = { "hot-key": 1, salted: SALTS }[world.settings.parameters["traffic"]!] ?? 0;
+  return Array.from({ length: copies }, (_, salt) => ownerOf(HOT_KEY + salt, world));
+}
+
+export interface Crowd {
+  readonly counters: readonly (Counter & { readonly percent: number; readonly pandas: number })[];
+  readonly map: RangeMap;
+  /** The latest batch of reads, over equal parts of the key space. */
+  readonly bars: readonly { readonly percent: number; readonly owner: NodeId }[];
+  /** The move that the directory has ordered. */
+  readonly move: string | null;
+}
+
+function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
+  const map = mapIn(world);
+  const slots = loads.latest.keys
+    .map((key) => slotOf(key, world.settings))
+    .toSorted((a, b) => a - b);
+  const bars = Array.from({ length: SLOTS / BAR }, (_, i) => {
+    const reads = slots.filter((slot) => Math.floor(slot / BAR) === i);
+    // A bar that spans two ranges belongs to the one that gets most of its reads.
+    const owner = rangeAt(map, reads[Math.floor(reads.length / 2)] ?? i * BAR)?.owner ?? "";
+    return { percent: (100 * reads.length) / (slots.length || 1), owner };
+  });
+  const holders = pandaOwners(world);
+  const { move } = directoryIn(world);
+  return {
+    type: "illustration",
+    name: "sharding/crowd",
+    title: "Who gets the reads?",
+    facts: {
+      counters: countersIn(world).map((counter) => ({
+        ...counter,
+        percent: Math.round(percentOf(loads, counter.id)),
+        pandas: holders.filter((id) => id === counter.id).length,
+      })),
+      map: map.slice(0, MAX_RANGES),
+      bars,
+      move: move ? `${formatRange(move.range)} to ${move.range.owner}` : null,
+    },
+  };
+}
+
+export interface Hall {
+  readonly shards: readonly { readonly id: NodeId; readonly hasPanda: boolean }[];
+  /** The busiest shard, its percentage of the reads, and the part of that which is for the hot key. */
+  readonly busiest: { readonly id: NodeId; readonly percent: number; readonly hot: number };
+  /** The mean percentage of the other shards. */
+  readonly typical: number;
+  /** How many machines' work the cluster does, once that is known. */
+  readonly worth: number | null;
+}
+
+function hallIn(loads: Loads, world: World): Illustration<Hall> {
+  const ids = shards.names(world).slice(0, MAX_SHARDS);
+  const holders = pandaOwners(world);
+  const id = ids.reduce((a, b) => ((loads.reads[b] ?? 0) > (loads.reads[a] ?? 0) ? b : a));
+  const percent = percentOf(loads, id);
+  const part = holders.filter((holder) => holder === id).length / (holders.length || 1);
+  return {
+    type: "illustration",
+    name: "sharding/hall",
+    title: "Who has the longest line?",
+    facts: {
+      shards: ids.map((one) => ({ id: one, hasPanda: holders.includes(one) })),
+      busiest: { id, percent, hot: 100 * numberOf(world.settings.parameters["hot-share"]) * part },
+      typical: percent && (100 - percent) / Math.max(1, ids.length - 1),
+      worth: capacityOf(loads, world),
+    },
+  };
+}
+
+export const crowd = { ...capacity, id: "crowd", read: () => [], plots: () => [], figure: crowdIn };
+export const hall = { ...crowd, id: "hall", figure: hallIn };
+
+export interface Sorting {
+  readonly counters: readonly Counter[];
+  readonly isHashed: boolean;
+  readonly parcels: readonly {
+    readonly key: number;
+    readonly slot: number;
+    readonly owner: NodeId;
+  }[];
+}
+
+/** Defines a picture that follows these keys to their slots and their shards. */
+const sortingOf = (id: string, title: string, keys: readonly number[]) =>
+  figureMetric(id, (world): Illustration<Sorting> => ({
+    type: "illustration",
+    name: "sharding/sorting",
+    title,
+    facts: {
+      counters: countersIn(world),
+      isHashed: world.settings.parameters["placement"] === "hash",
+      parcels: keys.map((key) => ({
+        key,
+        slot: slotOf(key, world.settings),
+        owner: ownerOf(key, world),
+      })),
+    },
+  }));
+
+export const hashing = sortingOf("hashing", "Three neighbors part ways", [781, 782, 783]);
+export const scan = sortingOf(
+  "scan",
+  `Who has packages ${SCANNED[0]} to ${SCANNED.at(-1)}?`,
+  SCANNED,
+);
+
+export interface Modulo {
+  readonly keys: readonly number[];
+  /** The number of shards before one is added. */
+  readonly before: number;
+}
+
+/** Shows where “key mod N” would put twenty keys, which is one full cycle for four and five shards. */
+export const modulo = figureMetric("modulo", (): Illustration<Modulo> => ({
+  type: "illustration",
+  name: "sharding/modulo",
+  title: "What if the remainder picked the shard?",
+  facts: { keys: Array.from({ length: 20 }, (_, i) => i), before: MAX_COUNTERS },
+}));

@@ -1,0 +1,165 @@
+/** Collects the facts for the pictures of the depot's counters: what each shard holds, and where the panda is. */
+import {
+  contextOf,
+  defineChecks,
+  figureMetric,
+  formatValue,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
+import type { Cache } from "./client.ts";
+import type { Rows } from "./messages.ts";
+import { formatRange, rangeAt, slotOf } from "./ranges.ts";
+import { mapIn, shards } from "./selectors.ts";
+import { EMPTY } from "./shard.ts";
+import { HOT_KEY } from "./web.ts";
+
+/** The most counters that a picture has room for. */
+export const MAX_COUNTERS = 4;
+const MAX_LISTED = 5;
+
+/** A fenced item is stored but no longer served, and a copy isn't served yet. */
+type Standing = "served" | "fenced" | "copy";
+
+export interface Counter {
+  readonly id: NodeId;
+  readonly ranges: readonly { readonly text: string; readonly standing: Standing }[];
+  readonly rows: readonly {
+    readonly key: string;
+    readonly city: string;
+    readonly standing: Standing;
+  }[];
+}
+
+/** One line of the directory's map or of a client's cache. */
+interface Route {
+  readonly range: string;
+  readonly owner: NodeId;
+}
+
+export interface Panda {
+  /** Where the panda really is, according to the latest write. */
+  readonly city: string | null;
+  readonly isSaved: boolean;
+  /** The city in the row that is being served, if a shard serves one. */
+  readonly dinner: string | null;
+}
+
+export interface Depot {
+  readonly counters: readonly Counter[];
+  readonly map: readonly Route[];
+  readonly cache: readonly Route[];
+  readonly panda: Panda;
+}
+
+/** Returns what the first few shards store. */
+export function countersIn(world: World): Counter[] {
+  return shards
+    .all(world)
+    .slice(0, MAX_COUNTERS)
+    .map(({ spec, disk }) => {
+      const { ranges, rows, incoming, outgoing } = { ...EMPTY, ...disk };
+      const list = (stored: Rows, standingOf: (slot: number) => Standing) =>
+        Object.entries(stored)
+          .slice(0, MAX_LISTED)
+          .map(([key, { value }]) => ({
+            key,
+            city: formatValue(value),
+            standing: standingOf(slotOf(key, world.settings)),
+          }));
+      const isFenced = outgoing && !rangeAt(ranges, outgoing.range.low);
+      return {
+        id: spec.id,
+        ranges: [
+          ...ranges.map((range) => ({ text: formatRange(range), standing: "served" as const })),
+          ...(isFenced ? [{ text: formatRange(outgoing.range), standing: "fenced" as const }] : []),
+          ...(incoming
+            ? [{ text: formatRange(incoming.move.range), standing: "copy" as const }]
+            : []),
+        ],
+        rows: [
+          ...list(rows, (slot) => (rangeAt(ranges, slot) ? "served" : "fenced")),
+          ...list(incoming?.rows ?? {}, () => "copy"),
+        ],
+      };
+    });
+}
+
+const routesOf = (map: Cache["cache"]): Route[] =>
+  map.slice(0, MAX_LISTED).map((range) => ({ range: formatRange(range), owner: range.owner }));
+
+/** Defines a picture of the counters with these IDs. */
+const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
+  defineChecks().defineMetric<Omit<Panda, "dinner">>({
+    id,
+    current: true,
+    start: () => ({ city: null, isSaved: false }),
+    on: {
+      call: (state, { data: { operation } }) =>
+        operation.f === "write" && operation.key === String(HOT_KEY)
+          ? { city: formatValue(operation.value), isSaved: false }
+          : state,
+      return: (state, { data: { operation, outcome } }) =>
+        outcome === "ok" &&
+        operation.key === String(HOT_KEY) &&
+        formatValue(operation.value) === state.city
+          ? { ...state, isSaved: true }
+          : state,
+    },
+    read: () => [],
+    figure(state, world): Illustration<Depot> {
+      const counters = countersIn(world);
+      const served = counters
+        .flatMap(({ rows }) => rows)
+        .findLast(({ key, standing }) => key === String(HOT_KEY) && standing === "served");
+      return {
+        type: "illustration",
+        name: "sharding/depot",
+        title,
+        facts: {
+          counters: counters.filter((counter) => shown.includes(counter.id)),
+          map: routesOf(mapIn(world)),
+          cache: routesOf(contextOf<Cache>(world.node("c1"))?.cache ?? []),
+          panda: { ...state, dinner: served?.city ?? null },
+        },
+      };
+    },
+  });
+
+export const depot = depotOf("depot", "Who has which packages?", ["s1", "s2", "s3", "s4"]);
+export const handover = depotOf("handover", "Who is in charge of the panda?", ["s2", "s3"]);
+
+export interface Indexes {
+  readonly city: string;
+  readonly counters: readonly (Counter & {
+    /** The one city that this shard's part of the index is shown for, with its keys. */
+    readonly list: { readonly city: string; readonly keys: readonly string[] } | null;
+  })[];
+}
+
+const CITY = "Rome";
+
+/** Defines a picture of what a secondary index would list. The protocol keeps no index. */
+const indexOf = (id: string, title: string, isGlobal: boolean) =>
+  figureMetric(id, (world): Illustration<Indexes> => {
+    const stored = countersIn(world);
+    const all = stored.flatMap(({ rows }) => rows);
+    const cities = [...new Set(all.map(({ city }) => city))].toSorted();
+    const counters = stored.map((counter, i) => {
+      const city = isGlobal ? cities[i] : CITY;
+      const keys = (isGlobal ? all : counter.rows)
+        .filter((row) => row.city === city)
+        .map(({ key }) => key);
+      return { ...counter, list: city === undefined ? null : { city, keys } };
+    });
+    return {
+      type: "illustration",
+      name: "sharding/indexes",
+      title,
+      facts: { city: CITY, counters },
+    };
+  });
+
+export const localIndexes = indexOf("local-indexes", "If each shard indexes its own rows", false);
+export const globalIndex = indexOf("global-index", "If each city has one list, on one shard", true);

@@ -1,0 +1,228 @@
+/** The depot: the shards' counters, the directory with its map, Alice with her cache, and the panda's whereabouts. */
+import type { Counter, Depot } from "../../../protocols/sharding/depot.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Emblem,
+  Link,
+  Machine,
+  Person,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Booth, hueOfShard, Parcel, Ranges, Room } from "./parts/Booth.tsx";
+import { Islands, verdictOn } from "./parts/Islands.tsx";
+
+/** Draws a shard's ranges, and its rows as parcels. */
+function Shelves({
+  counter,
+  width,
+  isWide,
+}: {
+  readonly counter: Counter;
+  readonly width: number;
+  readonly isWide: boolean;
+}) {
+  const step = isWide ? 29 : 22;
+  const box = Math.min(width - 12, isWide ? 136 : 100);
+  return (
+    <>
+      <Ranges counter={counter} size={isWide ? 16 : 13} step={step} />
+      {counter.rows.map(({ key, city, standing }, i) => (
+        <At key={key} y={step * (counter.ranges.length + i + 0.5) + 2}>
+          <Clickable
+            subject={{ type: "choice", label: `Row ${key}` }}
+            x={-box / 2 - 4}
+            y={-step / 2}
+            width={box + 8}
+            height={step}
+          >
+            <Parcel
+              text={`${key} ${city}`}
+              width={box}
+              height={step - 3}
+              size={isWide ? 16 : 13}
+              isDashed={standing === "copy"}
+              hue={standing === "fenced" ? "gray" : undefined}
+            />
+            {key === "420" && box >= 100 && <Emblem name="panda" x={4 - box / 2} size={step} />}
+          </Clickable>
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Lists which shard has which range. */
+function Routes({ routes, step }: { readonly routes: Depot["map"]; readonly step: number }) {
+  return routes.map(({ range, owner }, i) => (
+    <Chip
+      key={range}
+      y={step * i}
+      text={`${range} ${owner}`}
+      hue={hueOfShard(owner)}
+      size={13}
+      width={88}
+    />
+  ));
+}
+
+/** The two counters and the panda, for comparing two runs. */
+function Strip({ facts, width, height, messages }: PictureProps<Depot>) {
+  const isWide = width > 500;
+  const [booth, islands] = isWide ? [170, 190] : [112, 112];
+  const xOf = (i: number) => 6 + booth / 2 + i * (isWide ? 335 : 116);
+  return (
+    <>
+      <Room width={width} height={height} floor={height - 30} />
+      {facts.counters.slice(0, 2).map((counter, i) => (
+        <Booth
+          key={counter.id}
+          id={counter.id}
+          x={xOf(i)}
+          y={10}
+          width={booth}
+          height={height - 24}
+        >
+          <Shelves counter={counter} width={booth} isWide={isWide} />
+        </Booth>
+      ))}
+      {isWide && (
+        <>
+          <Link
+            a="s2"
+            b="s3"
+            from={[176, 40]}
+            to={[341, 40]}
+            messages={messages.filter(({ fate }) => fate === "flying")}
+          />
+          <Person id="c1" x={258} y={150} size={64} />
+          <Speech id="c1" x={258} y={114} max={140} size={13} />
+        </>
+      )}
+      <At x={width - islands - 6} y={8}>
+        <Islands panda={facts.panda} width={islands} height={height - 16} />
+      </At>
+    </>
+  );
+}
+
+const WIDE = { booth: 176, directory: 112, islands: 180, alice: 78, aliceY: 335, lower: 285 };
+const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238, lower: 190 };
+
+function Picture(props: PictureProps<Depot>) {
+  const { facts, width, height, messages, deciding } = props;
+  const { you } = useSurroundings();
+  if (height < 250) return <Strip {...props} />;
+  const isWide = width > 500;
+  const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;
+  const isPair = facts.counters.length === 2;
+  const boothWidth = isPair ? (isWide ? 200 : 122) : width / 4 - (isWide ? 16 : 4);
+  const xOf = (i: number) =>
+    isPair
+      ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 80 : 6))
+      : (width * (i + 0.5)) / 4;
+  const floor = booth + 12;
+  const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
+  const flying = messages.filter(({ fate }) => fate === "flying");
+  // A confirmation that is still far away would tell the learner that the handover arrived.
+  const known = messages.filter(
+    ({ from, to, label, progress }) =>
+      !deciding ||
+      from === deciding ||
+      (to === deciding && (label !== "accepted" || progress > 0.85)),
+  );
+  const shown =
+    flying.length > 0 ? known.filter(({ fate }) => fate !== "arrived") : known.slice(-1);
+  const hasMessage = (a: string, b: string) =>
+    shown.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  const link = (a: string, b: string, from: Point, to: Point, isKept = false) =>
+    (isKept || hasMessage(a, b)) && (
+      <Link key={a + b} a={a} b={b} from={from} to={to} messages={shown} />
+    );
+  return (
+    <>
+      <Room width={width} height={height} floor={floor - 14} />
+      {facts.counters.map((counter, i) => (
+        <Booth
+          key={counter.id}
+          id={counter.id}
+          x={xOf(i)}
+          y={12}
+          width={boothWidth}
+          height={booth}
+          mood="happy"
+        >
+          {deciding && deciding !== counter.id ? (
+            <Text y={40} text="?" size={34} hue="gray" />
+          ) : (
+            <Shelves counter={counter} width={boothWidth} isWide={isWide} />
+          )}
+        </Booth>
+      ))}
+      <Machine id="dir" x={dirX} y={height - 74} width={directory} height={134} hue="gray">
+        <At y={-42}>
+          {deciding ? (
+            <Text y={42} text="?" size={34} hue="gray" />
+          ) : (
+            <Routes routes={facts.map} step={facts.map.length > 4 ? 21 : 27} />
+          )}
+        </At>
+      </Machine>
+      {!deciding && (
+        <At x={width - islands - 6} y={lower}>
+          <Islands panda={facts.panda} width={islands} height={height - lower - 7} />
+        </At>
+      )}
+      <Person id="c1" x={aliceX} y={aliceY} size={alice} />
+      <At x={aliceX} y={aliceY + alice / 2 + 10}>
+        <Text text={facts.cache.length > 0 ? "c1 remembers" : "c1 knows no ranges"} size={13} />
+        <At y={20}>
+          <Routes routes={facts.cache.slice(0, isWide ? 3 : 2)} step={22} />
+        </At>
+      </At>
+      {facts.counters.map(({ id }, i) => [
+        link(
+          "c1",
+          id,
+          [aliceX + (xOf(i) - aliceX) / 10, aliceY - alice / 2 - 4],
+          [xOf(i), floor + 2],
+          isPair,
+        ),
+        link("dir", id, [dirX, height - 143], [xOf(i) - 20, floor + 2]),
+      ])}
+      {link("dir", "c1", [directory + 10, aliceY + 10], [aliceX - alice / 2, aliceY + 10], true)}
+      {isPair &&
+        link("s2", "s3", [xOf(0) + boothWidth / 2, 54], [xOf(1) - boothWidth / 2, 54], true)}
+      {(isWide || (isPair && !you)) &&
+        (isWide ? (
+          <Speech id="c1" x={aliceX + 32} y={aliceY - 4} side="right" max={116} />
+        ) : (
+          <Speech id="c1" x={aliceX} y={floor + 4} max={100} size={13} />
+        ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.counters
+      .filter(({ id }) => !deciding || id === deciding)
+      .map(
+        ({ id, ranges, rows }) =>
+          `${id} has ${[...ranges.map(({ text, standing }) => `${text} (${standing})`), ...rows.map(({ key, city }) => `${key} = ${city}`)].join(", ")}.`,
+      )
+      .join(" ") + (deciding ? "" : ` ${verdictOn(facts.panda).text}`),
+  Picture,
+} satisfies Drawing<Depot>;

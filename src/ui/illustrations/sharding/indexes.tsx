@@ -1,0 +1,106 @@
+/** The counters with their parts of a secondary index, and the lookups that a visitor's question needs. */
+import type { Indexes } from "../../../protocols/sharding/depot.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Panel,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Booth, hueOfShard, Parcel, Room } from "./parts/Booth.tsx";
+
+const askedIn = ({ city, counters }: Indexes) => counters.filter(({ list }) => list?.city === city);
+
+function Picture({ facts, width, height }: PictureProps<Indexes>) {
+  const isWide = width > 500;
+  const [lane, booth] = [width / 4, 0.56 * height];
+  const [inner, step, size] = isWide ? [lane - 40, 36, 17] : [lane - 16, 24, 13];
+  const asked = askedIn(facts);
+  return (
+    <>
+      <Room width={width} height={height} floor={booth - 4} />
+      {facts.counters.map((counter, i) => {
+        const { id, rows, list } = counter;
+        const isAsked = asked.includes(counter);
+        return (
+          <g key={id}>
+            <Booth
+              id={id}
+              x={lane * (i + 0.5)}
+              y={12}
+              width={lane - (isWide ? 16 : 4)}
+              height={booth}
+              mood={isAsked ? "happy" : "asleep"}
+            >
+              {rows.slice(0, 2).map(({ key, city }, n) => (
+                <At key={key} y={step * (n + 0.7)}>
+                  <Parcel text={`${key} ${city}`} width={inner} height={step - 4} size={size} />
+                </At>
+              ))}
+              {list && (
+                <At y={2.6 * step}>
+                  <Panel
+                    x={-inner / 2}
+                    y={0}
+                    width={inner}
+                    height={booth - 2.6 * step - 44}
+                    hue={isAsked ? hueOfShard(id) : "gray"}
+                  />
+                  <Text y={0.55 * step} text={`${list.city} list`} size={size} />
+                  <Text
+                    y={1.9 * step}
+                    text={list.keys.join(", ") || "empty"}
+                    size={size}
+                    weight={500}
+                    max={inner - 8}
+                  />
+                </At>
+              )}
+            </Booth>
+            {isAsked && (
+              <Arrow
+                from={[width / 2 + (i - 1.5) * 14, 0.8 * height]}
+                to={[lane * (i + 0.5), booth + 18]}
+                hue={hueOfShard(id)}
+                width={3.5}
+              />
+            )}
+          </g>
+        );
+      })}
+      <Person
+        look={3}
+        mood={asked.length > 1 ? "worried" : "happy"}
+        x={width / 2}
+        y={0.9 * height}
+        size={0.17 * height}
+      />
+      <Bubble
+        x={width / 2 + 30}
+        y={0.9 * height}
+        side="right"
+        text={`What’s in ${facts.city}?`}
+        size={size}
+      />
+      <Text
+        x={width / 4}
+        y={0.9 * height}
+        text={asked.length === 1 ? "1 lookup" : `${asked.length} lookups`}
+        size={size + 5}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    `Finding the packages in ${facts.city} needs ${askedIn(facts).length} of the shards.`,
+  Picture,
+} satisfies Drawing<Indexes>;
