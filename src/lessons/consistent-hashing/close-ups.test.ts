@@ -6,8 +6,6 @@ import { scenario } from "./scenario.ts";
 test.each([
   ["1-the-remainder", 1, "remainder", "rows.1.cards.1", { title: "remainder 2", value: "s3" }],
   ["2-one-node-more", 2, "remainder", "rows.1.cards.1", { value: "s1", stamp: "moves" }],
-  ["6-one-place", 0.95, "shares", "bars.2", { label: "s3: 9", value: 9 }],
-  ["7-three-places", 0.95, "positions", "rows.0.cards.0.fields.0", { label: "s1 #0", text: "58" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
   const figure = figureOf(play(scenario, `${run}.txt`, time), id);
   expect(figure).toHaveProperty(path, expect.objectContaining(part));

@@ -4,17 +4,13 @@
  */
 import { assuming, disksSurvive, lesson, SECOND, DEFAULT_FAULTS, numberOf } from "#sdk";
 import * as invariants from "../../protocols/consistent-hashing/invariants.ts";
-import { copies, ring } from "../../protocols/consistent-hashing/figure.ts";
+import { ring } from "../../protocols/consistent-hashing/figure.ts";
 import { keysMoved, loadSpread } from "../../protocols/consistent-hashing/metrics.ts";
 import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts";
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
-import {
-  positions,
-  remainder,
-  replicas,
-  shares,
-} from "../../protocols/consistent-hashing/close-ups.ts";
+import { kitchen, replicas, spares } from "../../protocols/consistent-hashing/kitchen.ts";
+import { remainder } from "../../protocols/consistent-hashing/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
@@ -39,7 +35,7 @@ export const scenario = lesson({
     assuming(invariants.loadBound, disksSurvive),
     progress(CLIENT_TIMEOUT),
   ],
-  metrics: [keysMoved, loadSpread, ring, copies, remainder, shares, replicas, positions],
+  metrics: [keysMoved, loadSpread, ring, remainder, kitchen, spares, replicas],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },
   operations: hashingOperations,

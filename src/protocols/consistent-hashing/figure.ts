@@ -36,36 +36,30 @@ function changesPicture(event: TraceEvent): boolean {
   return ["persist", "crash", "restart", "call", "return"].includes(event.type);
 }
 
-/** Creates a ring figure whose lookup arrow points to this many nodes. */
-function figure(id: string, copies: number): VisualMetric<FigureState> {
-  return {
-    id,
-    current: true,
-    start: () => ({ event: 0, asked: null }),
-    observe(state, { events }) {
-      const last = events.findLast(changesPicture);
-      if (!last) return state;
-      const call = events.find(({ type }) => type === "call");
-      const asked = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
-      return { event: last.id, asked };
-    },
-    read: () => [],
-    figure: ({ asked }, world) =>
-      changeIn(world) ? ringOf(world, awaited(world) ?? asked, copies) : null,
-  };
-}
+export const ring: VisualMetric<FigureState> = {
+  id: "ring",
+  current: true,
+  start: () => ({ event: 0, asked: null }),
+  observe(state, { events }) {
+    const last = events.findLast(changesPicture);
+    if (!last) return state;
+    const call = events.find(({ type }) => type === "call");
+    const asked = call?.type === "call" ? (call.data.operation.key ?? null) : state.asked;
+    return { event: last.id, asked };
+  },
+  read: () => [],
+  figure: ({ asked }, world) =>
+    changeIn(world) ? ringOf(world, awaited(world) ?? asked, 1) : null,
+};
 
 /** Returns the key that a client is waiting for. */
-function awaited({ nodes }: World): string | null {
+export function awaited({ nodes }: World): string | null {
   const keys = nodes.flatMap(({ calls }) => calls.flatMap(({ operation }) => operation.key ?? []));
   return keys.at(-1) ?? null;
 }
 
-export const ring = figure("ring", 1);
-/** The same ring, showing where a store with three replicas would keep a key. The protocol itself keeps one copy. */
-export const copies = figure("copies", 3);
-
-function ringOf(world: World, asked: string | null, copies: number): Ring {
+/** Returns the ring, with a lookup of the key `asked` that stops at this many nodes. */
+export function ringOf(world: World, asked: string | null, copies: number): Ring {
   const change = changeIn(world);
   const { before, now } = change;
   const keys = keysOf(world, change);
@@ -123,7 +117,7 @@ function currentOwner(world: World, epoch: number, before: NodeId, now: NodeId):
 const CIRCLE = 0x1_0000_0000;
 const ringPosition = (hash: number): number => (hash >>> 0) / CIRCLE;
 /** Returns a hash's position as learners see it, from 0 to 99. */
-export const toPercent = (hash: number): number => Math.floor(100 * ringPosition(hash));
+const toPercent = (hash: number): number => Math.floor(100 * ringPosition(hash));
 
 /** Returns a view's ring, or null if its placement doesn't use one. */
 function ringIn({ placement, members, virtual }: View): HashRing | null {

@@ -1,0 +1,21 @@
+/** Tests the kitchen's facts at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Kitchen } from "../../protocols/consistent-hashing/kitchen.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const factsAt = (run: string, seconds: number, id = "kitchen") =>
+  (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Kitchen>).facts;
+
+test("a fourth server changes the pizza’s remainder to 0", () => {
+  expect(factsAt("2-one-node-more", 2).division).toMatchObject({ by: 4, remainder: 0 });
+});
+
+test("with one position each, the shelves are uneven", () => {
+  expect(factsAt("6-one-place", 0.95).servers.map(({ count }) => count)).toEqual([3, 1, 9, 3]);
+});
+
+test("the pizza’s other replicas would be on the next two servers", () => {
+  expect(factsAt("9-a-crash", 2, "replicas").replicas).toEqual(["s1", "s3"]);
+});

@@ -1,0 +1,126 @@
+/** The kitchen's tiled wall, its plates, and its chefs. */
+import type { Kitchen, Server } from "../../../../protocols/consistent-hashing/kitchen.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  SURFACE,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+const TILE = 18;
+/** A server is overloaded if it has more than this many times its fair share of the keys. */
+const OVERLOAD = 1.25;
+
+export const fairShare = ({ keys, servers }: Kitchen) =>
+  keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
+export const isOverloaded = ({ count }: Server, facts: Kitchen) =>
+  count > Math.ceil(OVERLOAD * fairShare(facts));
+export const hueIn = ({ servers }: Kitchen, id: string): Hue => {
+  const server = servers.find((one) => one.id === id);
+  return server ? hueOf(server.epoch) : "gray";
+};
+
+/** Draws the wall, with a row of tiles along its top. */
+export function Tiles({ width, height }: { readonly width: number; readonly height: number }) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M12 3 H${width - 12}`}
+        strokeWidth={6}
+        strokeLinecap="butt"
+        strokeDasharray={`${TILE} 3`}
+        style={{ stroke: SCENERY.water }}
+      />
+    </>
+  );
+}
+
+/** Draws a recipe on a plate whose rim has its server's color. The rim is dashed while no one serves it. */
+export function Plate({
+  dish,
+  hue,
+  size,
+}: {
+  readonly dish: Kitchen["keys"][number];
+  readonly hue: Hue;
+  readonly size: number;
+}) {
+  return (
+    <>
+      <circle
+        r={size / 2}
+        strokeWidth={size / 11}
+        strokeDasharray={dish.open ? "3 5" : undefined}
+        style={{ fill: dish.moved ? tint(hue, 0.35) : SURFACE, stroke: color(hue) }}
+      />
+      {dish.emblem && (
+        <At opacity={dish.open ? 0.35 : 1}>
+          <Emblem name={dish.emblem} size={0.7 * size} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Draws a server as a chef with a name tag. A spare one is pale, and a crashed one is asleep. */
+export function Chef({
+  server,
+  facts,
+  size,
+  tag,
+}: {
+  readonly server: Server;
+  readonly facts: Kitchen;
+  readonly size: number;
+  readonly tag: string;
+}) {
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const { id, isMember, epoch } = server;
+  const isDown = nodeOf(id)?.status === "crashed";
+  const hue = isDown ? "gray" : hueOf(epoch);
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-0.75 * size}
+      y={-size}
+      width={1.5 * size}
+      height={1.75 * size + 12}
+    >
+      <At opacity={isMember ? 1 : 0.4}>
+        <Head
+          id={id}
+          look={epoch + 2}
+          size={size}
+          mood={isDown ? "asleep" : isOverloaded(server, facts) ? "worried" : "happy"}
+        />
+        {!isForChild && (
+          <path
+            transform={`scale(${size / 40})`}
+            d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
+            strokeWidth={2}
+            style={{ fill: tint(hue, 0.3), stroke: EDGE }}
+          />
+        )}
+      </At>
+      <Chip
+        y={size / 2 + 6}
+        text={you === id ? `${tag} (you)` : tag}
+        hue={hue}
+        look={isMember ? "solid" : "open"}
+        size={size > 30 ? 15 : 13}
+      />
+      {isDown && <Mark kind="cross" x={0.55 * size} y={-0.2 * size} />}
+    </Clickable>
+  );
+}

@@ -1,0 +1,102 @@
+import type { Kitchen, Server } from "../../../../protocols/consistent-hashing/kitchen.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  hueOf,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { fairShare, isOverloaded } from "./Props.tsx";
+
+interface ShelfProps {
+  readonly server: Server;
+  readonly facts: Kitchen;
+  readonly width: number;
+  readonly height: number;
+  /** Whether the learner can't know what's on it. */
+  readonly isHidden: boolean;
+}
+
+/** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
+export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
+  const isDown = useSurroundings().nodeOf(server.id)?.status === "crashed";
+  const hue = isDown ? "gray" : hueOf(server.epoch);
+  const isWide = width > 150;
+  const items = facts.replicas.includes(server.id)
+    ? [...server.shelf, { emblem: "pizza", isSent: false }]
+    : server.shelf;
+  const size = Math.min(isWide ? 30 : 20, (width - 8) / (items.length || 1));
+  const board = height - 10;
+  const lengthOf = (count: number) => Math.min(width, (width * count) / (0.7 * facts.keys.length));
+  return (
+    <>
+      <rect
+        y={board}
+        width={width}
+        height={6}
+        rx={2}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Chip
+        y={10}
+        anchor="start"
+        text={`${server.id}: ${isHidden ? "?" : server.count}`}
+        hue={hue}
+        look="solid"
+        size={13}
+      />
+      {!isHidden && isWide && (isDown || isOverloaded(server, facts)) && (
+        <Text
+          x={width}
+          y={10}
+          anchor="end"
+          text={isDown ? "offline" : "overloaded"}
+          hue="bad"
+          size={13}
+        />
+      )}
+      {!isHidden &&
+        items.map(({ emblem, isSent }, i) => (
+          <At
+            key={emblem}
+            x={4 + size * (i + 0.5)}
+            y={board - size / 2 - 1}
+            opacity={isSent || isDown ? 0.4 : 1}
+          >
+            {i === server.shelf.length && (
+              <circle
+                r={0.62 * size}
+                strokeWidth={2}
+                strokeDasharray="4 3"
+                style={{ fill: tint("good"), stroke: color("good") }}
+              />
+            )}
+            <Emblem name={emblem} size={size} />
+          </At>
+        ))}
+      {!facts.keys[0]?.emblem && server.count > 0 && (
+        <>
+          <rect
+            y={board - 20}
+            width={lengthOf(server.count)}
+            height={19}
+            rx={3}
+            style={{ fill: color(hue) }}
+          />
+          <path
+            d={`M${lengthOf(fairShare(facts))} ${board} v-24`}
+            strokeWidth={2.5}
+            style={{ stroke: color("ink") }}
+          />
+          {isWide && <Text x={lengthOf(fairShare(facts))} y={board - 33} text="fair" size={13} />}
+        </>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,88 @@
+/** The chefs side by side at a long counter, each with a stack of plates. */
+import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.ts";
+import {
+  along,
+  At,
+  EDGE,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { Chef, hueIn, Plate } from "./Props.tsx";
+
+interface StationsProps {
+  readonly facts: Kitchen;
+  readonly messages: readonly Traveler[];
+  readonly width: number;
+  /** The counter's top edge. */
+  readonly top: number;
+  readonly plate: number;
+}
+
+const COLUMNS = 3;
+export const stationX = ({ servers }: Kitchen, id: string, width: number) =>
+  (width * (servers.findIndex((one) => one.id === id) + 0.5)) / servers.length;
+export const counterDepth = (plate: number) => 3.3 * plate + 16;
+
+export function Stations({ facts, messages, width, top, plate }: StationsProps) {
+  const { isForChild } = useSurroundings();
+  const { servers, keys, division } = facts;
+  const hasMoved = keys.some(({ moved }) => moved);
+  const chef = Math.max(24, 1.15 * plate);
+  const spotOf = (id: string, n: number): Point => [
+    stationX(facts, id, width) + 1.1 * plate * ((n % COLUMNS) - 1),
+    top + 14 + 1.1 * plate * (Math.floor(n / COLUMNS) + 0.5),
+  ];
+  return (
+    <>
+      <rect
+        x={6}
+        y={top}
+        width={width - 12}
+        height={counterDepth(plate)}
+        rx={10}
+        strokeWidth={2}
+        style={{ fill: SCENERY.sand, stroke: EDGE }}
+      />
+      {servers.map((server) => (
+        <At key={server.id} x={stationX(facts, server.id, width)} y={top - chef / 2 - 6}>
+          <Chef
+            server={server}
+            facts={facts}
+            size={chef}
+            tag={
+              division && server.label && !isForChild ? `${server.label}: ${server.id}` : server.id
+            }
+          />
+        </At>
+      ))}
+      {keys.map((dish) => {
+        const spot = spotOf(dish.node, keys.filter(({ node }) => node === dish.node).indexOf(dish));
+        const trip = messages.find(({ id }) => id === dish.carrier);
+        const [x, y] = trip
+          ? along([stationX(facts, trip.from, width), spot[1]], spot, trip.progress, plate / 2)
+          : spot;
+        return (
+          <At key={dish.id} x={x} y={y} opacity={hasMoved && !dish.moved ? 0.3 : 1}>
+            <Plate
+              dish={trip ? { ...dish, open: false } : dish}
+              hue={hueIn(facts, dish.node)}
+              size={dish.id === facts.lookup?.key ? 1.2 * plate : plate}
+            />
+          </At>
+        );
+      })}
+      {hasMoved && plate > 40 && (
+        <Text
+          x={width / 2}
+          y={top + counterDepth(plate) + 30}
+          text={`${facts.headline.title} ${facts.headline.text}`}
+          hue={facts.headline.severity === "bad" ? "bad" : undefined}
+          size={20}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,182 @@
+/** The hash ring as a round table, with each recipe and each chef at its position. */
+import type { Kitchen } from "../../../../protocols/consistent-hashing/kitchen.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  EDGE,
+  hueOf,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Point,
+} from "../../kit/index.ts";
+import { Chef, hueIn, Plate } from "./Props.tsx";
+
+/** Returns the point at a position from 0 to 1, clockwise from the top. */
+export const polar = (at: number, radius: number): Point => [
+  radius * Math.sin(2 * Math.PI * at),
+  -radius * Math.cos(2 * Math.PI * at),
+];
+const placeAt = (at: number, radius: number) => {
+  const [x, y] = polar(at, radius);
+  return { x, y };
+};
+const span = (from: number, to: number) => (to - from + 1) % 1;
+
+function arc(from: number, to: number, radius: number): string {
+  const length = span(from, to) || 0.9999;
+  return `M${polar(from, radius).join(" ")} A${radius} ${radius} 0 ${length > 0.5 ? 1 : 0} 1 ${polar(from + length, radius).join(" ")}`;
+}
+
+/** Gives each plate the outermost lane in which it doesn't cover another one. */
+function inLanes(keys: Kitchen["keys"], gap: number) {
+  const placed: { dish: Kitchen["keys"][number]; lane: number }[] = [];
+  for (const dish of keys.toSorted((a, b) => a.at - b.at)) {
+    const near = placed.filter(
+      (other) => Math.min(span(other.dish.at, dish.at), span(dish.at, other.dish.at)) < gap,
+    );
+    placed.push({
+      dish,
+      lane: [0, 1].find((lane) => near.every((other) => other.lane !== lane)) ?? 2,
+    });
+  }
+  return placed;
+}
+
+interface TableProps {
+  readonly facts: Kitchen;
+  readonly radius: number;
+  /** How far the chefs sit from the center. */
+  readonly seats: number;
+  readonly hidesLookup: boolean;
+}
+
+export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
+  const { isForChild } = useSurroundings();
+  const { points, keys, servers, headline } = facts;
+  const plate = radius / 4.8;
+  const rim = radius / 11;
+  const isWide = radius > 120;
+  const lookup = hidesLookup ? undefined : facts.lookup;
+  const asked = keys.find(({ id }) => id === lookup?.key);
+  const stop = lookup?.stops.at(-1);
+  const outer = radius - rim / 2 - plate / 2 - 3;
+  return (
+    <>
+      <circle r={radius} strokeWidth={2} style={{ fill: SCENERY.sand, stroke: EDGE }} />
+      {points.map(({ at, arc: { node, open } }, i) => (
+        <path
+          key={at}
+          d={arc(points.at(i - 1)!.at, at, radius)}
+          strokeWidth={rim}
+          strokeLinecap="butt"
+          strokeDasharray={open ? "6 5" : undefined}
+          style={{ fill: "none", stroke: color(hueIn(facts, node)) }}
+        />
+      ))}
+      {inLanes(keys, plate / (6 * outer)).map(({ dish, lane }, i) => (
+        <At
+          key={dish.id}
+          {...placeAt(dish.at, dish.emblem ? outer - lane * plate : outer - (i % 4) * (plate / 4))}
+        >
+          {dish.emblem ? (
+            <Plate
+              dish={dish}
+              hue={hueIn(facts, dish.node)}
+              size={dish === asked ? 1.25 * plate : plate}
+            />
+          ) : (
+            <circle r={plate / 10} style={{ fill: color(hueIn(facts, dish.node)) }} />
+          )}
+        </At>
+      ))}
+      {asked && stop !== undefined && (
+        <>
+          <path
+            d={`M${polar(asked.at, outer + plate / 2).join(" ")} L${arc(asked.at, stop, radius).slice(1)}`}
+            strokeWidth={rim / 3}
+            style={{ fill: "none", stroke: color("ink") }}
+          />
+          <Arrow
+            from={polar(stop - 0.04, radius)}
+            to={polar(stop - 0.006, radius)}
+            hue="ink"
+            width={rim / 1.6}
+          />
+        </>
+      )}
+      {servers.map((server) =>
+        server.seats.map((at, n) =>
+          server.seats.length === 1 ? (
+            <g key={server.id}>
+              {server.isMember && (
+                <At {...placeAt(at, radius)}>
+                  <circle
+                    r={rim / 2.6}
+                    strokeWidth={2}
+                    style={{ fill: SCENERY.paper, stroke: EDGE }}
+                  />
+                </At>
+              )}
+              <At {...placeAt(at, seats)}>
+                <Chef
+                  server={server}
+                  facts={facts}
+                  size={isWide ? 36 : 22}
+                  tag={isForChild ? server.id : `${server.id} ${server.label}`}
+                />
+              </At>
+            </g>
+          ) : (
+            <At
+              key={`${server.id} ${n}`}
+              {...placeAt(at, radius)}
+              rotate={360 * at}
+              opacity={server.isMember ? 1 : 0}
+            >
+              <path
+                d={`M0 ${-rim / 2} l${-rim / 1.6} ${-1.3 * rim} h${rim / 0.8} Z`}
+                strokeWidth={1.5}
+                style={{ fill: color(hueOf(server.epoch)), stroke: EDGE }}
+              />
+            </At>
+          ),
+        ),
+      )}
+      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 36} />}
+      {!(hidesLookup && facts.lookup) && !(isForChild && facts.lookup) && (
+        <>
+          <Text
+            y={-9}
+            text={headline.title}
+            size={isWide ? 24 : 15}
+            hue={headline.severity === "bad" ? "bad" : undefined}
+          />
+          <Text y={isWide ? 18 : 10} text={headline.text} size={isWide ? 15 : 13} />
+        </>
+      )}
+    </>
+  );
+}
+
+/** Names each virtual node, and moves a name along the ring if it would cover the one before it. */
+function SeatNames({ facts, radius }: { readonly facts: Kitchen; readonly radius: number }) {
+  const names: { at: number; text: string; epoch: number }[] = [];
+  const all = facts.servers.flatMap(({ id, epoch, seats, isMember }) =>
+    isMember && seats.length > 1 ? seats.map((at, n) => ({ at, text: `${id} #${n}`, epoch })) : [],
+  );
+  for (const name of all.toSorted((a, b) => a.at - b.at))
+    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.036) });
+  return names.map(({ at, text, epoch }) => (
+    <Chip
+      key={text}
+      {...placeAt(at, radius)}
+      text={text}
+      hue={hueOf(epoch)}
+      look="solid"
+      size={13}
+    />
+  ));
+}
