@@ -12,16 +12,10 @@ import {
   type Settings,
 } from "#sdk";
 import { collector } from "../../protocols/observability/collector.ts";
-import {
-  counterBars,
-  errorBudget,
-  indicator,
-  lastTraces,
-  orderTimes,
-  selfTimes,
-} from "../../protocols/observability/close-ups.ts";
+import { pictures } from "../../protocols/observability/evidence.ts";
+import { lastTraces } from "../../protocols/observability/close-ups.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { bothTraces, currentTrace, panels } from "../../protocols/observability/dashboard.ts";
+import { currentTrace, panels } from "../../protocols/observability/dashboard.ts";
 import { parameters, rules } from "../../protocols/observability/text.ts";
 import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
@@ -67,17 +61,7 @@ function shopWith(fault: Fault | null) {
     })),
     { id: OPS, kind: "collector", behavior: collector },
   ];
-  const metrics = [
-    ...dashboard,
-    currentTrace,
-    selfTimes,
-    errorBudget,
-    indicator,
-    bothTraces,
-    counterBars("errors"),
-    counterBars("calls"),
-    orderTimes,
-  ];
+  const metrics = [...dashboard, currentTrace, ...pictures];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }
 

@@ -7,7 +7,6 @@ import {
   valueColor,
   type Figure,
   type TableCell,
-  type Tone,
   type Waterfall,
   type World,
 } from "#sdk";
@@ -66,23 +65,6 @@ function waterfallOf(ops: Collector, kind: Kind): Waterfall {
 }
 
 const waterfall = (kind: Kind) => panel(kind, (ops) => waterfallOf(ops, kind));
-
-/** Puts the latest good and bad orders on one time scale. */
-export const bothTraces = panel("both", (ops) => {
-  const [good, bad] = [waterfallOf(ops, "good"), waterfallOf(ops, "bad")];
-  const named = (name: string, tone: Tone, { spans }: Waterfall) =>
-    spans.map((span) => ({
-      ...span,
-      tone,
-      ...(span.depth === 0 && { label: `${name}: ${span.label}` }),
-    }));
-  return {
-    type: "waterfall",
-    title: "A good order and a bad one",
-    length: Math.max(good.length, bad.length),
-    spans: [...named("Good", "client", good), ...named("Bad", "leader", bad)],
-  };
-});
 
 /** The lab's key figure: the latest bad order while orders are going wrong, and otherwise the latest good one. */
 export const currentTrace = panel("trace", (ops) =>

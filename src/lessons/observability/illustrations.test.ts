@@ -1,0 +1,19 @@
+/** Tests the evidence on the collector's board at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-slow", 15.1, "budget", "rate", 25],
+  ["2-slow", 15.1, "self-time", "timelines.0.lanes.2.selfMs", 852],
+  ["2-slow", 15.1, "order-times", "mean", 827],
+  ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
+  ["8-case", 15.1, "calls", "counts.2", 43],
+  ["6-no-context", 2.1, "pieces", "traces.4.services.length", 1],
+  ["1-one-order", 2.1, "pieces", "traces.0.services.length", 5],
+])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
+  expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(
+    `facts.evidence.${path}`,
+    value,
+  );
+});

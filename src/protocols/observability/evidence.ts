@@ -1,0 +1,173 @@
+/** Collects the facts for the picture of the shop. The evidence on its board is only what the collector has received. */
+import { MILLISECOND, type Illustration, type Micros, type NodeId, type World } from "#sdk";
+import { finishedTraces } from "./close-ups.ts";
+import { burnRate, total, type Collector, type Trace } from "./collector.ts";
+import { latestTrace, panel } from "./dashboard.ts";
+import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
+import { formatId, isBad, SLO, traceInk } from "./telemetry.ts";
+
+/** An interval, in milliseconds since the trace's start. */
+type Interval = readonly [from: number, to: number];
+
+/** One service's spans in a trace. */
+export interface Lane {
+  readonly service: NodeId;
+  readonly spans: readonly Interval[];
+  /** The parts of those spans that a child span covers. */
+  readonly waits: readonly Interval[];
+  readonly ms: number;
+  readonly selfMs: number;
+  readonly failed: boolean;
+}
+
+export interface Timeline {
+  readonly kind: "good" | "bad";
+  /** The trace's ID, or null if the collector has no such trace. */
+  readonly id: string | null;
+  readonly lanes: readonly Lane[];
+}
+
+export type Evidence = Readonly<
+  | { type: "notes"; lanes: readonly Lane[] }
+  | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
+  | { type: "budget"; orders: number; bad: number; rate: number | null }
+  | {
+      type: "times";
+      orders: readonly { ms: number; isBad: boolean }[];
+      mean: number;
+      limit: number;
+    }
+  | { type: "counts"; counter: "calls" | "errors"; counts: readonly number[] }
+  | { type: "logs"; lines: readonly { id: string; ink: string; service: NodeId; text: string }[] }
+  | { type: "pieces"; traces: readonly { id: string; ink: string; services: readonly NodeId[] }[] }
+>;
+
+export interface Shop {
+  readonly services: readonly {
+    readonly id: NodeId;
+    readonly emblem: string;
+    readonly calls: readonly NodeId[];
+  }[];
+  readonly evidence: Evidence;
+}
+
+const MAX_ORDERS = 24;
+const toMs = (time: Micros) => Math.round(time / MILLISECOND);
+const lengthOf = (intervals: readonly Interval[]) =>
+  intervals.reduce((sum, [from, to]) => sum + to - from, 0);
+
+function lanesOf(trace: Trace): Lane[] {
+  const origin = Math.min(...trace.map(({ start }) => start));
+  return SERVICES.flatMap((service) => {
+    const own = trace.filter((span) => span.service === service);
+    if (own.length === 0) return [];
+    const spans = own.map(({ start, duration }): Interval => [
+      toMs(start - origin),
+      toMs(start - origin) + toMs(duration),
+    ]);
+    const waits = own.flatMap(({ span, start, duration }) => {
+      // A child can outlast a parent that timed out.
+      const within = (time: Micros) =>
+        toMs(Math.min(start + duration, Math.max(start, time)) - origin);
+      return trace
+        .filter(({ parent }) => parent === span)
+        .map((child): Interval => [within(child.start), within(child.start + child.duration)]);
+    });
+    const ms = lengthOf(spans);
+    return {
+      service,
+      spans,
+      waits,
+      ms,
+      selfMs: ms - lengthOf(waits),
+      failed: own.some(({ failed }) => failed),
+    };
+  });
+}
+
+const services = SERVICES.map((id) => ({ id, emblem: EMBLEMS[id]!, calls: CALLS[id]! }));
+
+const shopWith = (
+  id: string,
+  title: string,
+  evidenceOf: (ops: Collector, world: World) => Evidence,
+) =>
+  panel(id, (ops, world): Illustration<Shop> => ({
+    type: "illustration",
+    name: "observability/shop",
+    title,
+    facts: { services, evidence: evidenceOf(ops, world) },
+  }));
+
+const timelinesOf =
+  (kinds: readonly Timeline["kind"][], showsSelfTime = false) =>
+  (ops: Collector): Evidence => ({
+    type: "timelines",
+    showsSelfTime,
+    timelines: kinds.map((kind) => {
+      const trace = latestTrace(ops, kind);
+      return { kind, id: trace ? formatId(trace[0]!.trace) : null, lanes: lanesOf(trace ?? []) };
+    }),
+  });
+
+const budgetOf =
+  (hasRate: boolean) =>
+  (ops: Collector): Evidence => ({
+    type: "budget",
+    orders: total(ops, FRONT, "calls"),
+    bad: total(ops, FRONT, "bad"),
+    rate: hasRate ? (burnRate(ops) ?? 0) : null,
+  });
+
+const countsOf =
+  (counter: "calls" | "errors") =>
+  (ops: Collector): Evidence => ({
+    type: "counts",
+    counter,
+    counts: SERVICES.map((id) => total(ops, id, counter)),
+  });
+
+/** Returns how long each recent order took. It needs every order's trace. */
+function timesOf(ops: Collector): Evidence {
+  const calls = total(ops, FRONT, "calls");
+  const spans = calls === 0 ? [] : ops.traces.flat().filter(({ service }) => service === FRONT);
+  return {
+    type: "times",
+    orders: spans
+      .slice(-Math.min(calls, MAX_ORDERS))
+      .map((span) => ({ ms: toMs(span.duration), isBad: isBad(span) })),
+    mean: toMs(total(ops, FRONT, "time") / (calls || 1)),
+    limit: toMs(SLO.within),
+  };
+}
+
+const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) });
+
+export const pictures = [
+  shopWith("notes", "Follow the order", ({ traces }) => ({
+    type: "notes",
+    lanes: lanesOf(traces.slice(-SERVICES.length).flat()),
+  })),
+  shopWith("sli", "The last 10 seconds", budgetOf(false)),
+  shopWith("budget", "The last 10 seconds", budgetOf(true)),
+  shopWith("order-times", "How long each order took", timesOf),
+  shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
+  shopWith("bad-trace", "Who did it?", timelinesOf(["bad"])),
+  shopWith("both", "A good order and a bad one", timelinesOf(["good", "bad"])),
+  shopWith("self-time", "Working or waiting?", timelinesOf(["bad"], true)),
+  shopWith("errors", "Errors in the last 10 seconds", countsOf("errors")),
+  shopWith("calls", "Calls in the last 10 seconds", countsOf("calls")),
+  shopWith("log-lines", "Latest log lines", ({ lines }) => ({
+    type: "logs",
+    lines: lines
+      .toSorted((a, b) => a.at - b.at)
+      .map(({ trace, node, text }) => ({ ...tagOf(trace), service: node, text })),
+  })),
+  shopWith("pieces", "Spans in the latest traces", (ops, world) => ({
+    type: "pieces",
+    traces: finishedTraces(ops, world).map((trace) => ({
+      ...tagOf(trace[0]!.trace),
+      services: trace.map(({ service }) => service),
+    })),
+  })),
+];

@@ -1,0 +1,156 @@
+/** The shop, over the collector's office, where the evidence is pinned to a board. */
+import type { Evidence, Shop } from "../../../protocols/observability/evidence.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Floor } from "./parts/Floor.tsx";
+import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
+import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
+
+const MARGIN = 8;
+
+/** Draws the cork board with the evidence. */
+function Board({ facts: { evidence, services }, width, height, deciding }: PictureProps<Shop>) {
+  const sheet = { services, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
+  return (
+    <>
+      <rect
+        x={1}
+        y={1}
+        width={width - 2}
+        height={height - 2}
+        rx={8}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <At x={MARGIN} y={MARGIN}>
+        {evidence.type === "notes" && <Notes {...sheet} evidence={evidence} />}
+        {evidence.type === "timelines" && (
+          <Timelines {...sheet} evidence={evidence} deciding={deciding} />
+        )}
+        {evidence.type === "pieces" && <Pieces {...sheet} evidence={evidence} />}
+        {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
+        {evidence.type === "times" && <Times {...sheet} evidence={evidence} />}
+        {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
+        {evidence.type === "logs" && <Logs {...sheet} evidence={evidence} />}
+      </At>
+    </>
+  );
+}
+
+/** Draws the alarm light, which flashes during an alert. */
+function Siren({ isOn }: { readonly isOn: boolean }) {
+  return (
+    <g strokeWidth={2}>
+      <path
+        d="M-13 8 V-2 a13 13 0 0 1 26 0 V8 Z M-17 8 H17 v5 H-17 Z"
+        style={{ fill: isOn ? color("bad") : tint("gray", 0.25), stroke: EDGE }}
+      />
+      {isOn && (
+        <path
+          d="M0 -21 v-8 M-17 -14 l-6 -6 M17 -14 l6 -6 M-21 0 h-8 M21 0 h8"
+          strokeWidth={3}
+          style={{ stroke: color("bad") }}
+        />
+      )}
+    </g>
+  );
+}
+
+function Picture(props: PictureProps<Shop>) {
+  const { facts, messages, width, height } = props;
+  const { nodeOf, you } = useSurroundings();
+  if (height < 250 || (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1))
+    return <Board {...props} />;
+  const isWide = width > 500;
+  const [floor, office] = isWide ? [232, 112] : [156, 0];
+  const isAlerting = nodeOf("ops")?.stateName === "alerting";
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={12}
+        style={{ fill: isAlerting ? tint("bad", 0.14) : SCENERY.night }}
+      />
+      <At x={office} y={floor + 4}>
+        <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
+      </At>
+      <At x={isWide ? 56 : 100} y={isWide ? floor + 42 : floor - 8} scale={isWide ? 1 : 0.7}>
+        <Siren isOn={isAlerting} />
+      </At>
+      {isWide && (
+        <At x={54} y={floor + 132}>
+          <Text y={-62} text={isAlerting ? "Alert!" : ""} hue="bad" />
+          <Person
+            id="ops"
+            look={7}
+            shirt="indigo"
+            mood={isAlerting ? "worried" : "happy"}
+            size={84}
+          />
+          <Emblem name="magnifying-glass-tilted-left" x={36} y={22} size={36} />
+          <Text y={58} text={you === "ops" ? "You" : "ops"} size={15} />
+        </At>
+      )}
+      <Floor
+        facts={facts}
+        messages={messages}
+        width={width}
+        height={floor}
+        collector={isWide ? [70, floor + 110] : [100, floor]}
+      />
+    </>
+  );
+}
+
+function summarize(evidence: Evidence, services: Shop["services"]): string {
+  switch (evidence.type) {
+    case "notes":
+      return `Reports so far: ${evidence.lanes.length}.`;
+    case "timelines":
+      return evidence.timelines
+        .map(
+          ({ kind, lanes }) =>
+            `A ${kind} order: ${lanes.map(({ service, ms, failed }) => `${service} ${failed ? "failed" : `${ms} ms`}`).join(", ") || "no trace"}.`,
+        )
+        .join(" ");
+    case "budget":
+      return `${evidence.bad} of ${evidence.orders} orders were bad.`;
+    case "times":
+      return `The average order took ${evidence.mean} ms.`;
+    case "counts":
+      return `${services.map(({ id }, i) => `${id}: ${evidence.counts[i]} ${evidence.counter}`).join(", ")}.`;
+    case "logs":
+      return (
+        evidence.lines.map(({ id, service, text }) => `${id} ${service}: ${text}.`).join(" ") ||
+        "The log is empty."
+      );
+    case "pieces":
+      return `Spans per trace: ${evidence.traces.map((trace) => trace.services.length).join(", ") || "none"}.`;
+  }
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 180],
+    [360, 170],
+    [360, 125],
+  ],
+  describe: ({ facts }) => summarize(facts.evidence, facts.services),
+  Picture,
+} satisfies Drawing<Shop>;
