@@ -53,13 +53,6 @@ test("a second final state is found however many tasks other agents finish in be
 });
 
 test.each([
-  ["1-bids", 1.75, "bids", "rows.0.cards.2", { value: "$3", stamp: "hired" }],
-  ["5-race", 3.55, "life-cycle", "rows.0.cards.2.tokens.1", { text: "canceled", state: "current" }],
-  ["5-two-ends", 3.55, "reports", "rows.0.cards.1", { stamp: "which one?" }],
-  ["4-silence", 4.3, "views", "rows.0.cards.0", { emblem: "gear", stamp: "behind" }],
-  ["5-race", 3.55, "race", "lines.0.spans.0", { from: 3_100_000, to: 3_200_000 }],
-  ["3-twice", 5.5, "bill", "rows.0.cards.2", { value: "$6", severity: "bad" }],
-  ["3-once", 5.5, "bill", "rows.0.cards.1", { value: "$3", severity: "good" }],
   ["6-one-mistake", 3.55, "steps", "rows.0.cards.1", { title: "Step 13", stamp: "wrong" }],
   ["7-corrected", 3.55, "steps", "rows.0.cards.1", { title: "Step 13", stamp: "second try" }],
 ])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, card) => {

@@ -7,16 +7,8 @@ import { childNames, presets } from "./text.ts";
 import { lab } from "./lab.ts";
 import { MANAGER, managerNode, SKILL } from "../../protocols/agents/manager.ts";
 import type { AgentCard } from "../../protocols/agents/messages.ts";
-import {
-  bids,
-  bill,
-  lengths,
-  lifeCycle,
-  race,
-  reports,
-  steps,
-  views,
-} from "../../protocols/agents/close-ups.ts";
+import { pictures } from "../../protocols/agents/restaurant.ts";
+import { steps } from "../../protocols/agents/close-ups.ts";
 import { finalStates, flaws, tally } from "../../protocols/agents/metrics.ts";
 import { doneOnce, oneFinalState } from "../../protocols/agents/invariants.ts";
 import { jobsEnd } from "../../protocols/agents/progress.ts";
@@ -65,7 +57,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [doneOnce, oneFinalState, jobsEnd],
-  metrics: [tally, bids, bill, lifeCycle, steps, flaws, finalStates, reports, lengths, views, race],
+  metrics: [tally, steps, flaws, finalStates, ...pictures],
   operations: ["delegate", "cancel"].map((f) => ({ f, label: f, arguments: [] })),
   timers: ["nextJob", "deadline", "timeout", ...Object.keys(DELAYS)],
   recovery: 10 * SECOND,

@@ -1,0 +1,195 @@
+/** Collects the facts for the pictures of Alice's restaurant, the agents that work for it, and its diners. */
+import {
+  defineChecks,
+  figureMetric,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { AGENT, DELAYS, type Agent } from "./agent.ts";
+import { MANAGER, type Manager } from "./manager.ts";
+import { dishAt, type Dish } from "./menu.ts";
+import type { AgentMessage, TaskState } from "./messages.ts";
+import { tally, type Tally } from "./metrics.ts";
+import { qualityProbabilities, workOf, type StepResult } from "./steps.ts";
+import type { logEvents } from "./text.ts";
+
+const agents = nodeSelectors<Agent>(AGENT);
+const managers = nodeSelectors<Manager>(MANAGER);
+const MAX_DISHES = 20;
+
+export interface Ticket {
+  readonly number: string;
+  /** The ID of the message that created the task. */
+  readonly job: number;
+  readonly state: TaskState;
+}
+
+export interface Contractor {
+  readonly id: NodeId;
+  /** Its skill and its bid, if they have reached the manager. */
+  readonly skill: string | null;
+  readonly bid: number | null;
+  readonly isHired: boolean;
+  readonly tickets: readonly Ticket[];
+}
+
+/** What the manager has been told about the latest job, and what it owes. */
+interface History {
+  readonly job: number;
+  readonly heard: TaskState | null;
+  readonly prices: Readonly<Record<NodeId, number>>;
+  readonly charges: readonly {
+    readonly agent: NodeId;
+    readonly number: string;
+    readonly price: number;
+  }[];
+  readonly save: { readonly from: Micros; readonly to: Micros } | null;
+  readonly cancel: { readonly from: Micros; readonly to: Micros | null } | null;
+}
+
+export interface Restaurant extends Omit<History, "prices"> {
+  /** What the lower part of the picture shows. */
+  readonly detail: "none" | "states" | "menu" | "bill" | "race";
+  readonly contractors: readonly Contractor[];
+  readonly reported: readonly TaskState[];
+  /** The latest task's stored state and steps. */
+  readonly state: TaskState | null;
+  readonly dishes: readonly (Dish & { readonly result: StepResult | null })[];
+}
+
+const NEW_JOB: History = { job: 0, heard: null, prices: {}, charges: [], save: null, cancel: null };
+
+function factsOf(
+  { prices: _, ...history }: History,
+  world: World,
+  cast: readonly NodeId[],
+): Omit<Restaurant, "detail"> {
+  const manager = managers.getContext(managers.one(world));
+  const tasksOf = (id: NodeId) => agents.contextOrDisk(world.node(id)).tasks ?? [];
+  const task = cast
+    .flatMap(tasksOf)
+    .toSorted((a, b) => a.job - b.job)
+    .at(-1);
+  const length = Math.min(MAX_DISHES, (task?.work ?? workOf(world.settings.parameters)).steps);
+  return {
+    ...history,
+    reported: manager?.reported ?? [],
+    state: task?.state ?? null,
+    dishes: Array.from({ length }, (_none, i) => ({
+      ...dishAt(i),
+      result: task?.results[i] ?? null,
+    })),
+    contractors: cast.map((id) => ({
+      id,
+      skill: manager?.skills[id] ?? null,
+      bid: manager?.bids[id] ?? null,
+      isHired: manager?.contractor === id,
+      tickets: tasksOf(id)
+        .slice(-2)
+        .map(({ taskId, job, state }) => ({ number: taskId.slice(1), job, state })),
+    })),
+  };
+}
+
+const restaurantOf = (
+  id: string,
+  title: string,
+  detail: Restaurant["detail"],
+  cast: readonly NodeId[] = ["b1"],
+) =>
+  defineChecks<typeof logEvents, AgentMessage>().defineMetric<History>({
+    id,
+    current: true,
+    start: () => NEW_JOB,
+    on: {
+      call: (before, { data }) =>
+        data.operation.f === "delegate" ? { ...NEW_JOB, job: data.op } : before,
+      send: {
+        Bid: (before, { job, price }, { node }) =>
+          job === before.job ? { ...before, prices: { [node]: price, ...before.prices } } : before,
+        CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
+      },
+      deliver: {
+        TaskStatus: (before, { state }) => ({ ...before, heard: state }),
+        CancelTask: (before, _, { time }) => ({
+          ...before,
+          cancel: before.cancel && { ...before.cancel, to: before.cancel.to ?? time },
+        }),
+      },
+      log: {
+        worked: (before, _, { time }) => ({
+          ...before,
+          save: { from: time, to: time + DELAYS.save },
+        }),
+        stored: (before, { job, taskId, state }, { node: agent }) =>
+          job === before.job && state === "completed"
+            ? {
+                ...before,
+                charges: [
+                  ...before.charges,
+                  { agent, number: taskId.slice(1), price: before.prices[agent] ?? 0 },
+                ],
+              }
+            : before,
+      },
+    },
+    read: () => [],
+    figure: (history, world): Illustration<Restaurant> => ({
+      type: "illustration",
+      name: "agents/restaurant",
+      title,
+      facts: { ...factsOf(history, world, cast), detail },
+    }),
+  });
+
+export interface Diners {
+  readonly right: number;
+  readonly wrong: number;
+  readonly failed: number;
+}
+
+const diners = {
+  ...tally,
+  id: "diners",
+  read: () => [],
+  plots: () => [],
+  figure: (count: Tally | null): Illustration<Diners> => ({
+    type: "illustration",
+    name: "agents/diners",
+    title: "Each face is 2% of the menus",
+    facts: { right: count?.right ?? 0, wrong: count?.wrong ?? 0, failed: count?.failed ?? 0 },
+  }),
+};
+
+export interface Lengths {
+  readonly menus: readonly { readonly percent: number; readonly emblems: readonly string[] }[];
+}
+
+/** Computes the share of correct jobs for menus of several lengths. */
+const lengths = figureMetric("lengths", ({ settings }): Illustration<Lengths> => ({
+  type: "illustration",
+  name: "agents/lengths",
+  title: "The chance that the whole menu is right",
+  facts: {
+    menus: [1, 5, 10, 20, 50].map((steps) => ({
+      percent: Math.round(
+        100 * qualityProbabilities({ ...workOf(settings.parameters), steps }).right,
+      ),
+      emblems: Array.from({ length: steps }, (_, i) => dishAt(i).emblem),
+    })),
+  },
+}));
+
+export const pictures = [
+  restaurantOf("bids", "Who gets the job?", "none", ["a1", "a2", "b1", "b2"]),
+  restaurantOf("life-cycle", "A task’s life cycle", "states"),
+  restaurantOf("menu", "c1’s menu", "menu"),
+  restaurantOf("bill", "Who knows what?", "bill"),
+  restaurantOf("bills", "Who knows what?", "bill", ["a1", "a2", "b1"]),
+  restaurantOf("race", "Which ending gets recorded first?", "race"),
+  diners,
+  lengths,
+];

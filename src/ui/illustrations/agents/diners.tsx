@@ -1,0 +1,92 @@
+/** A dining room in which each diner stands for 2% of the menus. */
+import type { Diners } from "../../../protocols/agents/restaurant.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Emblem,
+  Head,
+  SCENERY,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+const SEATS = 50;
+const OUTCOMES = [
+  ["right", "good"],
+  ["wrong", "bad"],
+  ["failed", "warning"],
+] as const;
+
+function Picture({ facts, width, height }: PictureProps<Diners>) {
+  const total = facts.right + facts.wrong + facts.failed;
+  const [happy, served] = [facts.right, facts.right + facts.wrong].map((count) =>
+    Math.round((SEATS * count) / (total || 1)),
+  ) as [number, number];
+  const columns = height > 250 ? 10 : 17;
+  const rows = Math.ceil(SEATS / columns);
+  const [step, row] = [(width - 20) / columns, (height - 42) / rows];
+  const size = Math.min(0.9 * step, 0.62 * row);
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      {OUTCOMES.map(([name, hue], i) => (
+        <Chip
+          key={name}
+          x={(width * (i + 0.5)) / 3}
+          y={19}
+          text={`${facts[name]} ${name}`}
+          hue={hue}
+          look={facts[name] > 0 ? "solid" : "open"}
+          size={width > 500 ? 17 : 14}
+        />
+      ))}
+      {Array.from({ length: total > 0 ? SEATS : 0 }, (_, i) => (
+        <At
+          key={i}
+          x={10 + step * ((i % columns) + 0.5)}
+          y={40 + row * Math.floor(i / columns) + 0.55 * size}
+        >
+          {i >= happy && i < served ? (
+            <Emblem name="nauseated-face" size={size} />
+          ) : (
+            <Head
+              look={3 * i + Math.floor(i / columns)}
+              mood={i < happy ? "happy" : "neutral"}
+              size={size}
+            />
+          )}
+          <rect
+            x={-step / 2}
+            y={size / 2}
+            width={step}
+            height={0.26 * row}
+            style={{ fill: SCENERY.wood }}
+          />
+          {i < served ? (
+            <ellipse
+              cy={size / 2 + 0.13 * row}
+              rx={0.4 * size}
+              ry={0.08 * row}
+              style={{ fill: SCENERY.paper, stroke: EDGE }}
+            />
+          ) : (
+            <Emblem name="hourglass-not-done" y={size / 2} size={0.6 * size} />
+          )}
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    `${facts.right} right, ${facts.wrong} wrong, and ${facts.failed} failed.`,
+  Picture,
+} satisfies Drawing<Diners>;

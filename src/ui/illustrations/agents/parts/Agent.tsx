@@ -1,0 +1,168 @@
+/** An agent, drawn as a robot, with the tickets for its tasks. */
+import type { TaskState } from "../../../../protocols/agents/messages.ts";
+import type { Contractor, Ticket } from "../../../../protocols/agents/restaurant.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+export const STATE_HUES: Readonly<Record<TaskState, Hue>> = {
+  submitted: "indigo",
+  working: "blue",
+  "input-required": "orange",
+  completed: "good",
+  canceled: "gray",
+  failed: "bad",
+};
+const HUES: Readonly<Record<string, Hue>> = { a1: "purple", a2: "cyan", b1: "orange", b2: "lime" };
+
+/** Draws a robot that is 80 units high. */
+function Robot({ hue, isDown }: { readonly hue: Hue; readonly isDown: boolean }) {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(isDown ? "gray" : hue, 0.5) }}>
+      <path d="M0 -28 V-36 M-22 18 l-11 14 M22 18 l11 14" />
+      <circle cy={-38} r={4} />
+      <rect x={-22} y={12} width={44} height={28} rx={8} />
+      <rect x={-31} y={-16} width={62} height={14} rx={4} style={{ fill: SCENERY.metal }} />
+      <rect x={-26} y={-28} width={52} height={38} rx={11} />
+      <rect x={-19} y={-21} width={38} height={24} rx={7} style={{ fill: SCENERY.paper }} />
+      <path
+        d={isDown ? "M-12 -11 h7 M5 -11 h7" : "M-9 -14 v3 M9 -14 v3 M-6 -4 q6 5 12 0"}
+        strokeWidth={3}
+        style={{ fill: "none", stroke: color("ink") }}
+      />
+    </g>
+  );
+}
+
+/** Draws a task's record, from the middle of its left edge. */
+function Stub({
+  ticket: { number, job, state },
+  width,
+  size,
+}: {
+  readonly ticket: Ticket;
+  readonly width: number;
+  readonly size: number;
+}) {
+  const half = 1.35 * size;
+  return (
+    <>
+      <path
+        d={`M0 ${-half} H${width} V-5 a5 5 0 0 0 0 10 V${half} H0 V5 a5 5 0 0 0 0 -10 Z`}
+        strokeWidth={2}
+        style={{ fill: tint(STATE_HUES[state]), stroke: color(STATE_HUES[state]) }}
+      />
+      <Text
+        x={width / 2}
+        y={-0.6 * size}
+        text={`task ${number}, ID ${job}`}
+        size={Math.max(13, size - 2)}
+        weight={500}
+      />
+      <Text x={width / 2} y={0.55 * size} text={state} size={size} hue={STATE_HUES[state]} />
+    </>
+  );
+}
+
+interface AgentProps {
+  readonly agent: Contractor;
+  readonly size: number;
+  /** The height of its row, and the width that is left for its tickets. */
+  readonly row: number;
+  readonly room: number;
+  /** Whether to show its card and bid instead of its tickets. */
+  readonly isBidding: boolean;
+  /** Whether the learner can't know its state. */
+  readonly isHidden: boolean;
+}
+
+export function Agent({
+  agent: { id, skill, bid, isHired, tickets },
+  size,
+  row,
+  room,
+  isBidding,
+  isHidden,
+}: AgentProps) {
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const isDown = !isHidden && nodeOf(id)?.status === "crashed";
+  const text = room > 140 ? 17 : 13;
+  const step = 2.7 * text + 6;
+  const shown = isHidden || isBidding ? [] : tickets.slice(-Math.max(1, Math.floor(row / step)));
+  const left = size / 2 + 8;
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-size / 2 - 4}
+        y={-size / 2 - 8}
+        width={size + 8}
+        height={size + 16}
+      >
+        <At y={-4} scale={size / 80}>
+          {isForChild ? (
+            <Head id={id} y={-6} size={60} />
+          ) : (
+            <Robot hue={HUES[id]!} isDown={isDown} />
+          )}
+        </At>
+        <Chip
+          y={size / 2 - 6}
+          text={you === id ? `${id} (you)` : id}
+          hue={HUES[id]}
+          look="solid"
+          size={size > 60 ? 15 : 13}
+        />
+        {isDown && <Mark kind="cross" x={size / 3} y={-size / 2.4} />}
+      </Clickable>
+      {shown.map((ticket, i) => (
+        <At key={ticket.number} x={left} y={step * (i - (shown.length - 1) / 2)}>
+          <Stub ticket={ticket} width={room} size={text} />
+        </At>
+      ))}
+      {(isBidding || isHidden) && (
+        <At x={left}>
+          <rect
+            y={-1.7 * text}
+            width={room}
+            height={3.4 * text}
+            rx={5}
+            strokeWidth={2}
+            strokeDasharray={skill ? undefined : "5 4"}
+            style={{
+              fill: isHired ? tint("good") : SCENERY.paper,
+              stroke: isHired ? color("good") : EDGE,
+            }}
+          />
+          <Text
+            x={room / 2}
+            y={skill ? -0.7 * text : 0}
+            text={skill ?? "?"}
+            size={text}
+            weight={500}
+          />
+          {skill && (
+            <Text
+              x={room / 2}
+              y={0.7 * text}
+              text={bid === null ? "no bid" : `$${bid}${isHired ? ", hired" : ""}`}
+              size={bid === null ? 13 : text + 2}
+              hue={bid === null ? "gray" : undefined}
+            />
+          )}
+        </At>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,247 @@
+/** What lies on the table in front of the scene: a task's states, the menu, the bill, or the race. */
+import type { TaskState } from "../../../../protocols/agents/messages.ts";
+import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Mark,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type PictureProps,
+  type Point,
+} from "../../kit/index.ts";
+import { STATE_HUES } from "./Agent.tsx";
+
+type Props = PictureProps<Restaurant>;
+
+export const totalOf = ({ charges }: Restaurant) =>
+  charges.reduce((sum, { price }) => sum + price, 0);
+
+/** Draws the state machine, with the stored state filled in. */
+export function States({ facts, width, height }: Props) {
+  const size = width > 500 ? 17 : 13;
+  const spots: Record<TaskState, Point> = {
+    submitted: [0.12, 0.3],
+    working: [0.43, 0.3],
+    "input-required": [0.43, 0.82],
+    completed: [0.86, 0.3],
+    canceled: [0.86, 0.56],
+    failed: [0.86, 0.82],
+  };
+  const at = (state: TaskState, dx = 0, dy = 0): Point => [
+    spots[state][0] * width + dx * size,
+    spots[state][1] * height + dy * size,
+  ];
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      <Text x={0.86 * width} y={0.1 * height} text="final" size={13} hue="gray" />
+      <Arrow from={at("submitted", 3.1)} to={at("working", -2.7)} />
+      <Arrow from={at("working", -1, 1)} to={at("input-required", -1, -1)} />
+      <Arrow from={at("input-required", 1, -1)} to={at("working", 1, 1)} />
+      {(["completed", "canceled", "failed"] as const).map((end, i) => (
+        <Arrow key={end} from={at("working", 2.7, 0.3 * i)} to={at(end, -3.4)} />
+      ))}
+      {(Object.keys(spots) as TaskState[]).map((state) => (
+        <Chip
+          key={state}
+          x={at(state)[0]}
+          y={at(state)[1]}
+          text={state}
+          size={size}
+          hue={state === facts.state ? STATE_HUES[state] : "gray"}
+          look={state === facts.state ? "solid" : "open"}
+        />
+      ))}
+    </>
+  );
+}
+
+const RESULT_HUES = { right: "good", corrected: "warning", wrong: "bad", failed: "bad" } as const;
+
+/** Draws an open menu: every dish on the left, and the worst or the latest line on the right, with its diner. */
+export function Menu({ facts: { dishes, state }, width, height }: Props) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 500;
+  const page = 0.42 * width;
+  const step = Math.min((page - 10) / (isWide ? 7 : 5), (height - 8) / (isWide ? 3 : 4));
+  const columns = isWide ? 7 : 5;
+  const worst =
+    dishes.find(({ result }) => result === "wrong" || result === "failed") ??
+    dishes.find(({ result }) => result === "corrected");
+  const dish = worst ?? dishes.findLast(({ result }) => result) ?? dishes[0]!;
+  const isWrong = dish.result === "wrong" || dish.result === "failed";
+  const [x, size] = [page + (width - page) * (isWide ? 0.36 : 0.39), isWide ? 20 : 13];
+  return (
+    <>
+      <path
+        d={`M0 0 H${width} V${height} H0 Z M${page} 0 V${height}`}
+        strokeWidth={2}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      {dishes.map(({ emblem, result }, i) => (
+        <At
+          key={i}
+          x={page / 2 + step * ((i % columns) - (columns - 1) / 2)}
+          y={height / 2 + step * (Math.floor(i / columns) - (isWide ? 1 : 1.5))}
+          opacity={result ? 1 : 0.3}
+        >
+          {result && (
+            <circle
+              r={0.47 * step}
+              strokeWidth={result === "right" ? 1 : 3}
+              style={{
+                fill: tint(RESULT_HUES[result], result === "right" ? 0.12 : 0.4),
+                stroke: color(RESULT_HUES[result]),
+              }}
+            />
+          )}
+          <Emblem name={emblem} size={0.66 * step} />
+        </At>
+      ))}
+      <Text
+        x={x}
+        y={0.15 * height}
+        text={`Step ${dishes.indexOf(dish) + 1}`}
+        size={13}
+        hue="gray"
+      />
+      <Text x={x} y={0.37 * height} text={dish.spanish} size={size} weight={500} />
+      {dish.result === "corrected" && (
+        <Text
+          x={x}
+          y={0.58 * height}
+          text={dish.wrong}
+          size={size - (isWide ? 4 : 0)}
+          hue="gray"
+          isStruck
+        />
+      )}
+      {dish.result && (
+        <Chip
+          x={x}
+          y={0.8 * height}
+          text={isWrong ? dish.wrong : dish.right}
+          size={size}
+          hue={isWrong ? "bad" : "good"}
+        />
+      )}
+      {state === "completed" && (
+        <At x={width - (isWide ? 62 : 27)} y={height / 2}>
+          {isWrong ? (
+            <Emblem name="nauseated-face" size={isWide ? 72 : 38} />
+          ) : (
+            <Person look={4} mood="happy" size={isWide ? 80 : 44} />
+          )}
+          {!isForChild && <Text y={isWide ? 54 : 34} text="diner" size={13} />}
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Draws a receipt with a line for each completed task. */
+export function Bill({ facts, width, height, deciding }: Props) {
+  const { isForChild } = useSurroundings();
+  const [half, size] = width > 500 ? [170, 18] : [130, 14];
+  const charges = deciding ? [] : facts.charges;
+  const isDouble = charges.length > 1;
+  const teeth = " l-5 -6 l-5 6".repeat(half / 5);
+  return (
+    <At x={width / 2}>
+      <path
+        d={`M${-half} 0 H${half} V${height}${teeth} Z`}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.paper, stroke: EDGE }}
+      />
+      <Text y={0.13 * height} text="c1’s bill" size={size} />
+      {charges.slice(0, 2).map(({ agent, number, price }, i) => (
+        <At key={i} y={(0.35 + 0.19 * i) * height}>
+          <Emblem name={isForChild ? "birthday-cake" : "scroll"} x={22 - half} size={1.3 * size} />
+          <Text
+            x={42 - half}
+            anchor="start"
+            text={`${agent}, task ${number}, message ID ${facts.job}`}
+            size={size - 1}
+            weight={500}
+          />
+          <Text x={half - 12} anchor="end" text={`$${price}`} size={size} />
+        </At>
+      ))}
+      <path
+        d={`M${12 - half} ${0.67 * height} H${half - 12}`}
+        strokeDasharray="4 4"
+        style={{ stroke: EDGE }}
+      />
+      <Text
+        x={half - 12}
+        y={0.81 * height}
+        anchor="end"
+        text={`Total: ${deciding ? "?" : `$${totalOf(facts)}`}`}
+        size={size + 2}
+        hue={isDouble ? "bad" : undefined}
+      />
+      {isDouble && (
+        <Chip
+          x={12 - half}
+          y={0.81 * height}
+          anchor="start"
+          text="Billed twice!"
+          hue="bad"
+          look="solid"
+          size={size - 1}
+        />
+      )}
+    </At>
+  );
+}
+
+/** Draws the cancellation's flight and the saving of the work as two lanes of a race. */
+export function Race({ facts: { save, cancel, state }, width, height, time }: Props) {
+  const scale = save ? (width - 70) / (save.to - save.from) : 0;
+  const xOf = (moment: number) =>
+    Math.max(14, Math.min(width - 30, 14 + (moment - (save?.from ?? 0)) * scale));
+  const lanes = [
+    { text: "The cancellation is in flight", span: cancel, end: "canceled" },
+    { text: "b1 is saving the work", span: save, end: "completed" },
+  ] as const;
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      {lanes.map(({ text, span, end }, i) => {
+        const to = Math.min(time, span?.to ?? time);
+        return (
+          <At key={end} y={height * (0.15 + 0.46 * i)}>
+            <Text x={14} anchor="start" text={text} />
+            {span && (
+              <rect
+                x={xOf(span.from)}
+                y={12}
+                width={Math.max(0, xOf(to) - xOf(span.from))}
+                height={0.16 * height}
+                rx={5}
+                style={{ fill: color(STATE_HUES[end]) }}
+              />
+            )}
+            {span && to < time && (
+              <Mark
+                kind={state === end ? "check" : "cross"}
+                x={xOf(to) + 16}
+                y={12 + 0.08 * height}
+                size={24}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,194 @@
+/** Alice in her restaurant, the agents that she can only send messages to, and a table with the step's detail. */
+import type { Restaurant } from "../../../protocols/agents/restaurant.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Link,
+  Person,
+  SCENERY,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Traveler,
+} from "../kit/index.ts";
+import { Agent, STATE_HUES } from "./parts/Agent.tsx";
+import { Bill, Menu, Race, States, totalOf } from "./parts/Details.tsx";
+
+type Props = PictureProps<Restaurant>;
+
+const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race };
+const STRIPES = 7;
+
+/** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
+function Front({ facts: { heard, reported }, width, height, time, deciding }: Props) {
+  const { nodeOf, you } = useSurroundings();
+  const size = Math.min(0.62 * width, 0.36 * height);
+  const stripe = width / STRIPES;
+  const isHidden = deciding !== null && deciding !== "c1";
+  const timer = isHidden
+    ? undefined
+    : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
+  const told = isHidden ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
+  const mood =
+    told.length > 1 || told[0] === "failed"
+      ? "worried"
+      : told[0] === "completed"
+        ? "happy"
+        : "neutral";
+  const y = height / 2 - 12;
+  return (
+    <>
+      <rect
+        x={3}
+        y={10}
+        width={width - 6}
+        height={height - 10}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wall, stroke: EDGE }}
+      />
+      {Array.from({ length: STRIPES }, (_, i) => (
+        <path
+          key={i}
+          d={`M${i * stripe} 0 h${stripe} v14 a${stripe / 2} 8 0 0 1 ${-stripe} 0 Z`}
+          style={{ fill: tint("green", i % 2 ? 0.12 : 0.7), stroke: color("green") }}
+        />
+      ))}
+      <Person id="c1" x={width / 2} y={y} size={size} mood={mood} />
+      {timer && (
+        <Timer
+          x={width - 18}
+          y={y - size / 2}
+          size={width > 120 ? 30 : 20}
+          left={(timer.due - time) / (timer.due - timer.set)}
+        />
+      )}
+      <Text
+        x={width / 2}
+        y={y + size / 2 + 12}
+        text={`${you === "c1" ? "You" : "c1"}${told.length > 0 ? " heard" : ""}`}
+        size={width > 120 ? 15 : 13}
+      />
+      {told.map((state, i) => (
+        <Chip
+          key={state}
+          x={width / 2}
+          y={y + size / 2 + 33 + 23 * i}
+          text={state}
+          hue={STATE_HUES[state]}
+          size={13}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, messages, width, height, deciding } = props;
+  const isWide = width > 500;
+  const Detail = height < 250 ? null : DETAILS[facts.detail];
+  const scene = Detail ? (isWide ? 280 : 204) : height;
+  const [front, room] = isWide ? [170, 160] : [104, 98];
+  const row = (scene - 12) / facts.contractors.length;
+  const size = Math.min(isWide ? 124 : 52, 0.8 * row);
+  const x = width - room - size / 2 - 16;
+  // Once the work has started, the auction's leftover arrows would only distract.
+  const isStale = ({ fate, label }: Traveler) =>
+    facts.state !== null && fate !== "flying" && label.startsWith("bid");
+  const known = messages.filter(
+    (one) => !isStale(one) && (!deciding || (one.to === deciding && one.fate !== "lost")),
+  );
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={scene - 12}
+        width={width}
+        height={height - scene + 12}
+        rx={10}
+        style={{ fill: SCENERY.wood }}
+      />
+      <At x={6} y={8}>
+        <Front {...props} width={front} height={scene - 18} />
+      </At>
+      {facts.contractors.map((agent, i) => {
+        const y = row * (i + 0.5) + 2;
+        return (
+          <g key={agent.id}>
+            <At x={x} y={y}>
+              <Agent
+                agent={agent}
+                size={size}
+                row={row}
+                room={room}
+                isBidding={facts.detail === "none"}
+                isHidden={deciding === "c1"}
+              />
+            </At>
+            <Link
+              a="c1"
+              b={agent.id}
+              from={[front + 6, (scene / 2 + 2 * y) / 3]}
+              to={[x - size / 2 - 2, y]}
+              messages={known}
+              hasLabel={isWide}
+            />
+          </g>
+        );
+      })}
+      {!isWide && <Caption {...props} messages={known} x={(front + x) / 2 + 22} />}
+      {Detail && (
+        <At x={8} y={scene}>
+          <Detail {...props} width={width - 16} height={height - scene - 8} />
+        </At>
+      )}
+      {height < 250 && facts.detail === "bill" && (
+        <Chip
+          x={width / 2 - (isWide ? 50 : 20)}
+          y={height - 28}
+          text={`Bill: $${totalOf(facts)}`}
+          hue={facts.charges.length > 1 ? "bad" : "good"}
+          look="solid"
+          size={isWide ? 18 : 14}
+        />
+      )}
+    </>
+  );
+}
+
+/** Names the latest message above a link that is too short for a label. */
+function Caption({ facts, messages, x }: Props & { readonly x: number }) {
+  const last = messages.at(-1);
+  if (!last || facts.contractors.length > 1) return null;
+  const isLost = last.fate === "lost";
+  return (
+    <Chip
+      x={x + 20}
+      y={20}
+      text={isLost ? `Lost: ${last.label}` : last.label}
+      hue={isLost ? "bad" : "blue"}
+      size={13}
+    />
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.contractors
+      .map(
+        ({ id, bid, tickets }) =>
+          `${id}: ${bid === null ? "no bid" : `bid $${bid}`}${deciding === "c1" ? "" : tickets.map(({ number, state }) => `, task ${number} ${state}`).join("")}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Restaurant>;
