@@ -1,7 +1,7 @@
 /** A cluster in which every node monitors all the others with heartbeats. */
 import { circleLayout, lesson, MILLISECOND, SECOND, numberOf } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
-import { club, gaps, odds, suspicion } from "../../protocols/failure-detection/close-ups.ts";
+import { club, gaps, mesh, odds, suspicion } from "../../protocols/failure-detection/club.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
 import { presets } from "./presets.ts";
@@ -13,7 +13,8 @@ import {
   mistakesEnd,
 } from "../../protocols/failure-detection/invariants.ts";
 import { member, MEMBER } from "../../protocols/failure-detection/machine.ts";
-import { heard, timeline } from "../../protocols/failure-detection/timeline.ts";
+import { mountain } from "../../protocols/failure-detection/mountain.ts";
+import { timeline } from "../../protocols/failure-detection/timeline.ts";
 import { legend, rendererFor } from "../../protocols/failure-detection/view.ts";
 
 /** More nodes than this would overlap in a circle. */
@@ -32,6 +33,12 @@ const FRIENDS =
 
 const CHILD_WORDS = {
   "Rescue!": "Asleep?",
+  "Is he all right?": "Is he still awake?",
+  "He fell!": "He’s asleep!",
+  "He’s fine": "He’s awake",
+  "he fell": "“Asleep!”",
+  "False alarm!": "Wrong guess!",
+  timeout: "count to",
   "−$5k": "Oops!",
   "−$10k": "Oops ×2",
   climbing: "in bed",
@@ -79,7 +86,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  metrics: [alarms, timeline, heard, forecast, odds, gaps, suspicion, club],
+  metrics: [alarms, timeline, mountain, mesh, forecast, odds, gaps, suspicion, club],
   presets,
   board: { figure: "timeline", side: "below" },
   legend,

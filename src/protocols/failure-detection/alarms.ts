@@ -21,7 +21,7 @@ import {
   type World,
 } from "#sdk";
 import { jitterIn, lossIn, unevenLoss } from "./assumptions.ts";
-import { drawBills } from "./close-ups.ts";
+import { drawBills } from "./club.ts";
 import { DETECTORS, PERIOD, secondsBetweenAlarms } from "./detectors.ts";
 import { members, TRUST_AGAIN, watchOf } from "./machine.ts";
 import type { logEvents } from "./text.ts";

@@ -9,7 +9,7 @@ import { deviationsFor } from "./normal-tail.ts";
 export const PERIOD = SECOND;
 const MAX_SAMPLE_SIZE = 100;
 /** Without a floor, a very regular link would make the smallest delay suspicious. */
-const MIN_DEVIATION = 100 * MILLISECOND;
+export const MIN_DEVIATION = 100 * MILLISECOND;
 
 /** The count, mean, and standard deviation of the gaps between a peer's heartbeats. */
 export interface Sample {

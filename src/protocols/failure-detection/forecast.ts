@@ -12,6 +12,7 @@ import {
   SECOND,
   willLose,
   formulaNote,
+  type Illustration,
   type Micros,
   type Network,
   type Plot,
@@ -86,6 +87,32 @@ function plotsOf(world: World): Plot[] {
 /** Caches the plots, because the page requests them repeatedly. */
 const plotCache = new WeakMap<Network, Plot[]>();
 
+function cachedPlotsOf(world: World): Plot[] {
+  if (!plotCache.has(world.network)) plotCache.set(world.network, plotsOf(world));
+  return plotCache.get(world.network)!;
+}
+
+export interface Hour {
+  /** The false alarms in each minute, and the hour's total according to the formula. */
+  readonly perMinute: readonly number[];
+  readonly expected: number;
+}
+
+function drawHour(world: World): Illustration<Hour> | null {
+  const [counted, computed] = cachedPlotsOf(world)[0]?.series ?? [];
+  if (!counted || !computed) return null;
+  const sums = counted.points.map(([, sum]) => sum);
+  return {
+    type: "illustration",
+    name: "failure-detection/hour",
+    title: "One hour on the mountain",
+    facts: {
+      perMinute: sums.slice(1).map((sum, i) => sum - sums[i]!),
+      expected: computed.points.at(-1)![1],
+    },
+  };
+}
+
 /**
  * Tracks whether the run is free of interventions. One could change when heartbeats are sent, which rules out a
  * forecast.
@@ -98,9 +125,6 @@ export const forecast = defineChecks().defineMetric<boolean>({
       undisturbed && initially === true && (what.type === "loss" || what.type === "latency"),
   },
   read: () => [],
-  plots(undisturbed, world) {
-    if (!undisturbed) return [];
-    if (!plotCache.has(world.network)) plotCache.set(world.network, plotsOf(world));
-    return plotCache.get(world.network)!;
-  },
+  plots: (undisturbed, world) => (undisturbed ? cachedPlotsOf(world) : []),
+  figure: (undisturbed, world) => (undisturbed ? drawHour(world) : null),
 });

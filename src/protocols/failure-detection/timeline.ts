@@ -83,29 +83,3 @@ export const timeline = defineChecks().defineMetric<Lines>({
     };
   },
 });
-
-/** Shows only what n1 can know: when n2's heartbeats arrived, and how long it has been since the last one. */
-export const heard = defineChecks().defineMetric<readonly Micros[]>({
-  id: "heard",
-  start: () => [],
-  on: {
-    deliver: (times, { node, peer, time }) =>
-      node === "n1" && peer === "n2" ? [...times.slice(-KEPT), time] : times,
-  },
-  read: () => [],
-  figure(times, { time }) {
-    const from = Math.max(0, time + MARGIN - SHOWN);
-    const marks = times.filter((at) => at >= from).map((at) => ({ at, text: "♥" }));
-    const silence = { from: times.at(-1) ?? 0, to: null, text: "?", tone: "leader" } as const;
-    return {
-      type: "times",
-      title: "Everything n1 knows about n2",
-      from,
-      to: from + SHOWN,
-      lines: [
-        { label: "Heartbeats", spans: [], marks },
-        { label: "Silence", spans: [silence] },
-      ],
-    };
-  },
-});

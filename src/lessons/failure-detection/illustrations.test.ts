@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import type { Club } from "../../protocols/failure-detection/club.ts";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("Amy pays for suspecting Bo during a pause", () => {
+  expect(figureOf(play(scenario, "2-pause.txt", 10), "mountain")).toMatchObject({
+    facts: {
+      truth: [{ state: "up" }, { state: "paused" }, { state: "up" }],
+      opinion: [{ state: "trusts" }, { state: "suspects" }, { state: "trusts" }],
+      bill: 5_000,
+    },
+  });
+});
+
+test("the club calls 15 helicopters, and each extra second cuts them tenfold", () => {
+  const run = play(scenario, "3-ten.txt", 200.035);
+  const { facts } = figureOf(run, "club") as { facts: Club };
+  expect(facts.climbers.reduce((sum, { alarms }) => sum + alarms, 0)).toBe(15);
+  expect(figureOf(run, "alarms")).toMatchObject({
+    facts: { detectors: [1_598, 155, 15].map((count) => ({ count })) },
+  });
+});
+
+test("phi accrual waits longer for the uneven link, and calls fewer helicopters", () => {
+  const run = play(scenario, "6-uneven.txt", 300);
+  expect(figureOf(run, "gaps")).toMatchObject({
+    facts: { peers: [1.3e6, 3e6].map((timeout) => ({ timeout: expect.closeTo(timeout, -5) })) },
+  });
+  expect(figureOf(run, "alarms")).toMatchObject({
+    facts: { detectors: [{ count: 1 }, { count: 6 }, {}] },
+  });
+});

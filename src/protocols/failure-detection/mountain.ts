@@ -1,0 +1,65 @@
+/** Collects the facts for the picture of two climbers: what n2 is doing, what n1 hears, and what n1 concludes. */
+import { defineChecks, type Illustration, type Micros } from "#sdk";
+import { members, timeoutOf } from "./machine.ts";
+import { BILL, mistakesOf } from "./view.ts";
+
+/** A state that lasts until the next one begins. */
+export interface Phase<State> {
+  readonly from: Micros;
+  readonly state: State;
+}
+
+interface Lines {
+  readonly truth: readonly Phase<"up" | "paused" | "crashed">[];
+  readonly opinion: readonly Phase<"trusts" | "suspects">[];
+  readonly beats: readonly { readonly at: Micros; readonly isLost: boolean }[];
+  /** How long n1 waits for n2. */
+  readonly timeout: Micros;
+}
+
+export interface Mountain extends Lines {
+  /** What n1 has paid for false alarms, in dollars. */
+  readonly bill: number;
+}
+
+const KEPT = 30;
+
+function continued<State>(phases: readonly Phase<State>[], state: State, from: Micros) {
+  return phases.at(-1)?.state === state ? phases : [...phases.slice(-KEPT), { from, state }];
+}
+
+const marked = (lines: Lines, at: Micros, isLost: boolean): Lines => ({
+  ...lines,
+  beats: [...lines.beats.slice(-KEPT), { at, isLost }],
+});
+
+export const mountain = defineChecks().defineMetric<Lines>({
+  id: "mountain",
+  start: () => ({ truth: [], opinion: [], beats: [], timeout: 0 }),
+  on: {
+    deliver: (lines, { node, peer, time }) =>
+      node === "n1" && peer === "n2" ? marked(lines, time, false) : lines,
+    drop: (lines, { node, peer, time }) =>
+      node === "n2" && peer === "n1" ? marked(lines, time, true) : lines,
+  },
+  step(lines, _, { nodes: [n1, n2], time }) {
+    const watcher = members.getContext(n1!);
+    const watch = watcher?.watches[0];
+    const truth = continued(lines.truth, n2!.status, time);
+    const opinion = continued(lines.opinion, watch?.suspected ? "suspects" : "trusts", time);
+    const timeout = watcher && watch ? timeoutOf(watcher, watch) : lines.timeout;
+    return truth === lines.truth && opinion === lines.opinion && timeout === lines.timeout
+      ? lines
+      : { ...lines, truth, opinion, timeout };
+  },
+  read: () => [],
+  figure(lines, { nodes: [n1] }): Illustration<Mountain> {
+    const watcher = members.getContext(n1!);
+    return {
+      type: "illustration",
+      name: "failure-detection/mountain",
+      title: "Is he all right?",
+      facts: { ...lines, bill: watcher ? 1_000 * BILL * mistakesOf(watcher) : 0 },
+    };
+  },
+});

@@ -1,0 +1,132 @@
+/** The club around the mountain, with either its links or its needless helicopters. */
+import type { Club } from "../../../protocols/failure-detection/club.ts";
+import {
+  along,
+  At,
+  Chip,
+  color,
+  FAINT,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Climber, dollars, Heart, Helicopter, Peak } from "./parts/Scenery.tsx";
+
+const MAX_HELICOPTERS = 6;
+
+const totalOf = ({ climbers }: Club): number => climbers.reduce((sum, { bill }) => sum + bill, 0);
+
+function Picture({ facts, width, height, messages }: PictureProps<Club>) {
+  const { climbers, showsBills } = facts;
+  const isNarrow = width < 500;
+  const size = isNarrow ? 36 : 58;
+  const placeOf = (i: number, reach = 1): Point => {
+    const angle = (2 * Math.PI * i) / climbers.length;
+    return [
+      width / 2 + reach * (width / 2 - size) * Math.cos(angle),
+      height / 2 - 8 + reach * (height / 2 - size + (isNarrow ? 0 : 10)) * Math.sin(angle),
+    ];
+  };
+  const first = climbers[0]!.id;
+  const links = climbers.length * (climbers.length - 1);
+  return (
+    <>
+      <Peak width={width} height={height} isPale />
+      {!showsBills &&
+        climbers.flatMap((_, i) =>
+          climbers
+            .slice(0, i)
+            .map((__, k) => (
+              <path
+                key={`${i} ${k}`}
+                d={`M${placeOf(i).join(" ")} L${placeOf(k).join(" ")}`}
+                strokeWidth={k === 0 ? 2.5 : 1.3}
+                style={{ stroke: k === 0 ? color("purple") : FAINT }}
+              />
+            )),
+        )}
+      {climbers.map(({ id, alarms }, i) => {
+        const [x, y] = placeOf(i);
+        const [left, top] = placeOf(i, isNarrow ? 0.6 : 0.64);
+        const count = showsBills ? Math.min(alarms, MAX_HELICOPTERS) : 0;
+        return (
+          <g key={id}>
+            <At x={x} y={y}>
+              <Climber
+                id={id}
+                size={size}
+                mood={count > 1 ? "sad" : count > 0 ? "worried" : "happy"}
+              />
+              <Chip
+                y={size / 2 + 8}
+                text={count > 0 ? `${id} ×${alarms}` : id}
+                hue={count > 0 ? "bad" : "gray"}
+                size={isNarrow ? 13 : 14}
+              />
+            </At>
+            {Array.from({ length: count }, (_, k) => (
+              <At
+                key={k}
+                x={left + 0.16 * size * (k - (count - 1) / 2)}
+                y={top + 8 + 0.26 * size * (k - (count - 1) / 2)}
+              >
+                <Helicopter size={0.85 * size} />
+              </At>
+            ))}
+          </g>
+        );
+      })}
+      {!showsBills &&
+        messages
+          .filter(({ from, fate }) => from === first && fate === "flying")
+          .map(({ id, to, progress }) => {
+            const [x, y] = along(
+              placeOf(0),
+              placeOf(climbers.findIndex((one) => one.id === to)),
+              progress,
+            );
+            return (
+              <At key={id} x={x} y={y}>
+                <Heart size={0.42 * size} />
+              </At>
+            );
+          })}
+      {showsBills ? (
+        <Chip
+          x={width / 2}
+          y={height / 2}
+          text={`−${dollars(totalOf(facts))}`}
+          hue="bad"
+          look="solid"
+          size={isNarrow ? 16 : 28}
+        />
+      ) : (
+        <Chip
+          x={6}
+          y={isNarrow ? 14 : 26}
+          anchor="start"
+          text={
+            isNarrow
+              ? `${links} ♥/s`
+              : `${climbers.length} × ${climbers.length - 1} = ${links}\nper second`
+          }
+          hue="purple"
+          look="solid"
+          size={isNarrow ? 13 : 15}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.showsBills
+      ? `The club has paid ${dollars(totalOf(facts))} for false alarms.`
+      : `Each of the ${facts.climbers.length} climbers has a link to every other one.`,
+  Picture,
+} satisfies Drawing<Club>;

@@ -1,0 +1,130 @@
+/** Each climber's heartbeat gaps, piled up under the bell curve that phi accrual fits to them. */
+import type { Gaps } from "../../../protocols/failure-detection/club.ts";
+import {
+  At,
+  Chip,
+  color,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
+
+/** The longest gap on the axis, and the width of one pile of hearts, in µs. */
+const [LONGEST, BIN] = [3.6e6, 0.1e6];
+const SAMPLES = 144;
+
+interface RowProps {
+  readonly peer: Gaps["peers"][number];
+  readonly width: number;
+  readonly height: number;
+}
+
+function Row({ peer: { id, gaps, mean, deviation, timeout, levels }, width, height }: RowProps) {
+  const isNarrow = width < 500;
+  const [left, size, figure] = isNarrow ? [56, 13, 42] : [116, 16, 80];
+  const ground = height - 2 * size;
+  const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
+  const peak = (ground - 22) * Math.min(1, Math.sqrt(BIN / deviation));
+  const curve = Array.from({ length: SAMPLES + 1 }, (_, i) => {
+    const gap = (i * LONGEST) / SAMPLES;
+    return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
+  });
+  const bins = gaps.map((gap) => Math.round(gap / BIN));
+  const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
+  const heart = isNarrow ? 9 : 16;
+  const rise = Math.min(0.85 * heart, (ground - 44) / Math.max(1, ...below));
+  // The flags get taller toward the left, so that their labels clear the next poles.
+  const flags = levels.length > 0 ? levels : [timeout];
+  const isLeftward = xOf(timeout) > 0.62 * width;
+  const topOf = (i: number) => 18 + (isLeftward ? flags.length - 1 - i : i) * 1.9 * size;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        x={xOf(timeout)}
+        width={width - xOf(timeout)}
+        height={ground}
+        style={{ fill: tint("orange", 0.16) }}
+      />
+      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
+      <path
+        d={`M${left} ${ground} ${curve.join(" ")} V${ground} Z`}
+        strokeWidth={2}
+        style={{ fill: SURFACE, stroke: color("gray") }}
+      />
+      <At x={left / 2} y={ground - figure / 2}>
+        <Climber id={id} mood="happy" size={figure} />
+        <Text y={figure / 2 + size} text={id} size={size} />
+      </At>
+      {[1, 2, 3].map((second) => (
+        <Text
+          key={second}
+          x={xOf(second * 1e6)}
+          y={ground + size}
+          text={`${second} s`}
+          size={size}
+        />
+      ))}
+      {bins.map((bin, i) => (
+        <At key={i} x={xOf(bin * BIN)} y={ground - heart / 2 - below[i]! * rise}>
+          <Heart size={heart} />
+        </At>
+      ))}
+      <At x={(xOf(timeout) + width) / 2} y={ground - 0.4 * figure}>
+        <Helicopter size={figure} />
+      </At>
+      {flags.map((at, i) => (
+        <path
+          key={i}
+          d={`M${xOf(at)} ${ground} V${topOf(i) + 0.8 * size}`}
+          strokeWidth={2.5}
+          style={{ stroke: color("orange") }}
+        />
+      ))}
+      {flags.map((at, i) => (
+        <Chip
+          key={i}
+          x={xOf(at)}
+          y={topOf(i)}
+          anchor={isLeftward ? "end" : "start"}
+          text={
+            levels.length > 0
+              ? `φ = ${i + 1} at ${seconds(at)}: 1 in ${(10 ** (i + 1)).toLocaleString("en-US")}`
+              : `timeout ${seconds(at)}`
+          }
+          width={levels.length > 0 ? (12.4 + 0.9 * i) * size : 0}
+          hue="orange"
+          look={i === flags.length - 1 ? "solid" : "soft"}
+          size={size}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts: { peers }, width, height }: PictureProps<Gaps>) {
+  return peers.map((peer, i) => (
+    <At key={peer.id} y={(i * height) / peers.length}>
+      <Row peer={peer} width={width} height={height / peers.length} />
+    </At>
+  ));
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.peers
+      .map(
+        ({ id, mean, timeout }) =>
+          `${id}: average gap ${seconds(mean)}, timeout ${seconds(timeout)}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Gaps>;

@@ -1,0 +1,278 @@
+/** Bo and Amy on opposite sides of a mountain, his heartbeats, her timeout, and the helicopter that she may call. */
+import type { Mountain } from "../../../protocols/failure-detection/mountain.ts";
+import {
+  along,
+  At,
+  Bubble,
+  Chip,
+  Clickable,
+  Emblem,
+  Link,
+  Mark,
+  Person,
+  SURFACE,
+  Text,
+  Timer,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import {
+  Bed,
+  Bedrooms,
+  Climber,
+  dollars,
+  Heart,
+  Helicopter,
+  Peak,
+  seconds,
+} from "./parts/Scenery.tsx";
+import { Timeline } from "./parts/Timeline.tsx";
+
+type Props = PictureProps<Mountain>;
+
+const [AMY, BO] = ["n1", "n2"];
+
+function stateOf({ facts, time, deciding }: Props) {
+  const status = facts.truth.at(-1)?.state ?? "up";
+  const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
+  const suspects = facts.opinion.at(-1)?.state === "suspects";
+  return { status, suspects, silence: Math.max(0, time - last), isBlind: deciding !== null };
+}
+
+function placesOf({ width, height }: Props) {
+  const isStrip = height < 250;
+  const ground = height - (isStrip ? 76 : width < 500 ? 90 : 114);
+  const size = isStrip ? 56 : width < 500 ? 64 : 104;
+  const margin = isStrip ? 48 : 0.9 * size;
+  return {
+    isStrip,
+    ground,
+    size,
+    margin,
+    y: ground - size / 2 - (isStrip ? 14 : 30),
+    font: size > 100 ? 17 : 13,
+  };
+}
+
+/** Draws someone on the mountain or, in the child's story, in bed. */
+function Character({
+  id,
+  mood,
+  size,
+}: {
+  readonly id: string;
+  readonly mood: Mood;
+  readonly size: number;
+}) {
+  if (!useSurroundings().isForChild) return <Climber id={id} mood={mood} size={size} />;
+  return (
+    <At scale={size / 80}>
+      <Person id={id} mood={mood} size={80} />
+      <Bed />
+    </At>
+  );
+}
+
+/** Draws Bo, who is behind a cloud while the learner decides. */
+function Bo(props: Props) {
+  const { isForChild } = useSurroundings();
+  const { status, isBlind } = stateOf(props);
+  const { size, margin, y, font, isStrip } = placesOf(props);
+  const hasFallen = status === "crashed" && !isForChild;
+  const mood = status !== "crashed" ? "happy" : isForChild ? "asleep" : "sad";
+  const problem = status === "crashed" ? "crashed" : "paused";
+  return (
+    <At x={margin} y={y}>
+      {isBlind ? (
+        <At scale={size / 80}>
+          <path
+            d="M-40 36 A22 22 0 0 1 -38 -8 A32 32 0 0 1 24 -18 A28 28 0 0 1 38 36 Z"
+            style={{ fill: SURFACE }}
+          />
+          <Mark kind="unknown" y={4} size={36} />
+        </At>
+      ) : (
+        <>
+          <At y={hasFallen ? 0.14 * size : 0} rotate={hasFallen ? -78 : 0}>
+            <Character id={BO} mood={mood} size={size} />
+          </At>
+          {status !== "up" && (
+            <Emblem
+              name={
+                hasFallen
+                  ? "collision"
+                  : status === "crashed"
+                    ? "zzz"
+                    : isForChild
+                      ? "cloud"
+                      : "hourglass-not-done"
+              }
+              x={0.56 * size}
+              y={-0.1 * size}
+              size={0.42 * size}
+            />
+          )}
+        </>
+      )}
+      <Chip
+        y={size / 2 + (isStrip ? 2 : 12)}
+        text={status === "up" || isBlind ? BO : `${BO}: ${problem}`}
+        hue={status === "crashed" && !isBlind && !isForChild ? "bad" : "gray"}
+        size={font}
+      />
+    </At>
+  );
+}
+
+/** Draws Amy with her stopwatch and her bill. */
+function Amy(props: Props) {
+  const { facts, width } = props;
+  const { you, isForChild } = useSurroundings();
+  const { status, suspects, silence, isBlind } = stateOf(props);
+  const { size, margin, y, font, isStrip } = placesOf(props);
+  const left = suspects ? 0 : Math.max(0, facts.timeout - silence);
+  const mood = isBlind
+    ? "neutral"
+    : suspects || (left < 0.5e6 && status !== "up")
+      ? "worried"
+      : facts.bill > 0
+        ? "neutral"
+        : "happy";
+  const bill = isForChild ? "Oops!" : `−${dollars(facts.bill)}`;
+  return (
+    <At x={width - margin} y={y}>
+      <Character id={AMY} mood={mood} size={size} />
+      <Chip y={size / 2 + (isStrip ? 2 : 12)} text={you === AMY ? "You" : AMY} size={font} />
+      {!isStrip && !isBlind && (
+        <Bubble
+          y={-size / 2 - 4}
+          text={suspects ? "He fell!" : "He’s fine"}
+          hue={suspects ? "orange" : "green"}
+          size={font}
+        />
+      )}
+      {!isBlind && (
+        <At x={-1.14 * size} y={-0.02 * size}>
+          <Timer left={left / Math.max(1, facts.timeout)} size={0.68 * size} />
+          <Chip y={0.34 * size + 12} text={`${seconds(left)} left`} hue="orange" size={font} />
+        </At>
+      )}
+      {facts.bill > 0 && (
+        <Chip
+          x={isStrip ? -2.5 * size : 0}
+          y={isStrip ? 0.2 * size : 24 - y}
+          text={bill}
+          hue="bad"
+          look="solid"
+          size={1.2 * font}
+        />
+      )}
+    </At>
+  );
+}
+
+/** Draws the signal over the peak, with Bo's heartbeats on it. */
+function Signal(props: Props) {
+  const { messages, width } = props;
+  const { suspects, isBlind } = stateOf(props);
+  const { size, margin, y, ground } = placesOf(props);
+  const from: Point = [margin + 0.5 * size, y - 0.4 * size];
+  const to: Point = [width - margin - 0.5 * size, from[1]];
+  const bend = from[1] - 0.17 * ground;
+  const heart = 0.42 * size;
+  // A heartbeat in flight would give away whether to wait, unless the call has already been made.
+  const hearts = messages.filter(
+    (one) => one.from === BO && one.to === AMY && one.fate === "flying" && (!isBlind || suspects),
+  );
+  return (
+    <>
+      <Link a={BO} b={AMY} from={from} to={to} bend={bend} />
+      {hearts.map(({ id, progress }) => {
+        const [left, top] = along(from, to, progress, bend);
+        return (
+          <At key={id} x={left} y={top}>
+            <Clickable
+              subject={{ type: "message", id }}
+              x={-0.7 * heart}
+              y={-0.7 * heart}
+              width={1.4 * heart}
+              height={1.4 * heart}
+            >
+              <Heart size={heart} />
+            </Clickable>
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the helicopter over Bo, and whether he needed it. */
+function Rescue(props: Props) {
+  const { isForChild } = useSurroundings();
+  const { status, suspects, isBlind } = stateOf(props);
+  const { size, margin, y, font, isStrip } = placesOf(props);
+  if (!suspects) return null;
+  const isRight = status === "crashed";
+  return (
+    <At
+      x={isStrip ? margin + 1.6 * size : margin + 0.1 * size}
+      y={isStrip ? y - 14 : y - 1.5 * size}
+    >
+      {!isForChild && <Helicopter size={1.25 * size} />}
+      {!isBlind && (
+        <Text
+          y={0.34 * size + 12}
+          text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : "Rescue!"}
+          hue={isRight ? "good" : "bad"}
+          size={1.15 * font}
+          weight={800}
+        />
+      )}
+    </At>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height, time, deciding } = props;
+  const { ground } = placesOf(props);
+  const Backdrop = useSurroundings().isForChild ? Bedrooms : Peak;
+  return (
+    <>
+      <Backdrop width={width} height={ground} />
+      <Bo {...props} />
+      <Amy {...props} />
+      <Rescue {...props} />
+      <Signal {...props} />
+      <At y={ground}>
+        <Timeline
+          facts={facts}
+          width={width}
+          height={height - ground}
+          time={time}
+          isBlind={deciding !== null}
+        />
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 190],
+    [370, 330],
+    [360, 170],
+  ],
+  describe(props) {
+    const { status, suspects, isBlind } = stateOf(props);
+    const truth = isBlind
+      ? ""
+      : `${BO} is ${status}. The timeout is ${seconds(props.facts.timeout)}. `;
+    return `${truth}${AMY} ${suspects ? "suspects" : "trusts"} ${BO}.`;
+  },
+  Picture,
+} satisfies Drawing<Mountain>;

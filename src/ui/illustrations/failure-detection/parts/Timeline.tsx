@@ -1,0 +1,95 @@
+/** Compares what Bo is really doing with what Amy hears and thinks. */
+import type { Mountain, Phase } from "../../../../protocols/failure-detection/mountain.ts";
+import { At, color, SCENERY, Text, tint, useSurroundings, type Hue } from "../../kit/index.ts";
+import { Heart, seconds } from "./Scenery.tsx";
+
+/** How much time the timeline shows, and how much of it stays ahead of the present, in µs. */
+const [SHOWN, AHEAD] = [11e6, 1e6];
+
+const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
+  up: ["running", "green"],
+  paused: ["paused", "blue"],
+  crashed: ["crashed", "gray"],
+  trusts: ["he’s fine", "green"],
+  suspects: ["he fell", "orange"],
+};
+
+interface TimelineProps {
+  readonly facts: Mountain;
+  readonly width: number;
+  readonly height: number;
+  readonly time: number;
+  /** Shows only the heartbeats that arrived, and the silence since then. */
+  readonly isBlind: boolean;
+}
+
+export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
+  const { measure } = useSurroundings();
+  const isNarrow = width < 500;
+  const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - 8) / 3];
+  const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
+  const from = Math.max(0, time + AHEAD - SHOWN);
+  const xOf = (at: number) =>
+    left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / SHOWN));
+  const yOf = (i: number) => 4 + (i + 0.5) * row;
+  const half = Math.min(13, row / 2 - 2);
+  const band = (phases: readonly Phase<string>[], y: number) =>
+    phases.map(({ from: start, state }, i) => {
+      const [x, end] = [xOf(start), xOf(Math.max(start, phases[i + 1]?.from ?? time))];
+      const [text, hue] = LOOKS[state]!;
+      return (
+        <g key={i}>
+          <rect
+            x={x}
+            y={y - half}
+            width={end - x}
+            height={2 * half}
+            rx={4}
+            style={{ fill: tint(hue, 0.4) }}
+          />
+          {measure(text, size) + 2 < end - x && (
+            <Text x={(x + end) / 2} y={y} text={text} size={size} />
+          )}
+        </g>
+      );
+    });
+  const [start, end] = [xOf(last), xOf(isBlind ? time : last + facts.timeout)];
+  const span = seconds(isBlind ? Math.max(0, time - last) : facts.timeout);
+  const label = isBlind ? `${span} of silence` : isNarrow ? span : `timeout ${span}`;
+  const labelX = Math.max(end, xOf(time)) + 12;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
+      {["n2 is", "n1 hears", "n1 thinks"].map((text, i) => (
+        <Text key={text} x={left - 8} y={yOf(i)} anchor="end" text={text} size={size} />
+      ))}
+      {isBlind ? (
+        <Text x={left + 6} y={yOf(0)} text="?" size={size} hue="gray" />
+      ) : (
+        band(facts.truth, yOf(0))
+      )}
+      {band(facts.opinion, yOf(2))}
+      <rect
+        x={start}
+        y={yOf(1) - half}
+        width={Math.max(0, end - start)}
+        height={2 * half}
+        rx={4}
+        strokeWidth={2}
+        strokeDasharray="5 3"
+        style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
+      />
+      {labelX + measure(label, size) < width && (
+        <Text x={labelX} y={yOf(1)} anchor="start" text={label} size={size} hue="orange" />
+      )}
+      {facts.beats
+        .filter(({ at, isLost }) => at >= from && !(isLost && isBlind))
+        .map(({ at, isLost }, i) => (
+          <At key={`${at} ${isLost ? i : ""}`} x={xOf(at)} y={yOf(1)}>
+            <Heart size={1.6 * half} isLost={isLost} />
+          </At>
+        ))}
+      <path d={`M${xOf(time)} 3 V${height - 3}`} strokeWidth={2} style={{ stroke: color("ink") }} />
+    </>
+  );
+}
