@@ -15,7 +15,8 @@ import { parameters, rules } from "../../protocols/global-snapshot/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import { latestSnapshot, tally } from "../../protocols/global-snapshot/metrics.ts";
-import { audit, channels, history } from "../../protocols/global-snapshot/close-ups.ts";
+import { history } from "../../protocols/global-snapshot/history.ts";
+import { town } from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
 import { bankNode } from "../../protocols/global-snapshot/machine.ts";
@@ -46,7 +47,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [consistentCut, conservation],
-  metrics: [latestSnapshot, tally, cutDiagram, audit, history, channels],
+  metrics: [latestSnapshot, tally, cutDiagram, town, history],
   board: { figure: "cut", side: "below" },
   names: Object.fromEntries(IDS.map((id, i) => [id, `Bank ${"ABCDEFGHI"[i]}`])),
   childNames: {
@@ -62,7 +63,10 @@ export const scenario = lesson({
     "Consistent cut": "The count",
     "Inconsistent cut": "Mixed-up count",
     snapshot: "count",
-    "Adding up snapshot 1": "Adding up the marbles",
+    "Count every coin exactly once": "Count every marble once",
+    closed: "done",
+    "no\nphoto": "no\ncount",
+    photo: "count",
     "record channels": "count the pipes",
     "Record channels": "Count the pipes",
     "FIFO channels": "no passing",

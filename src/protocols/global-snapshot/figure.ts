@@ -6,6 +6,7 @@ import {
   defineChecks,
   SECOND,
   type EventId,
+  type Figure,
   type Micros,
   type NodeId,
   type Spacetime,
@@ -135,46 +136,53 @@ function draw(state: Diagram, world: World): Spacetime {
   };
 }
 
-export const cutDiagram = defineChecks<typeof logEvents>().defineMetric<Diagram>({
-  id: "cut",
-  current: true,
-  start: () => ({ snapshot: 0, cut: [], arrows: [] }),
-  on: {
-    log: {
-      paid(state, { to, number, amount }, { node, id, time }) {
-        const send = { node, id, time, mark: `−${amount}` };
-        return add(state, [{ key: paymentKey(node, to, number), to, isMarker: false, send }]);
-      },
-      held: (state, message, { node, id, time }) =>
-        update(state, keyOf(message.from, node, message), {
-          held: { node, id, time, mark: "waits" },
-        }),
-      credited: (state, { from, number, amount }, { node, id, time }) =>
-        update(state, paymentKey(from, node, number), {
-          receive: { node, id, time, mark: `+${amount}` },
-        }),
-      recorded(state, { snapshot, balance }, { node, id, time }, world) {
-        if (snapshot < state.snapshot) return state;
-        const send = { node, id, time, mark: `records ${balance}` };
-        const markers = world.nodes.flatMap(({ spec: { id: to } }) =>
-          to === node ? [] : [{ key: markerKey(node, to, snapshot), to, isMarker: true, send }],
-        );
-        if (snapshot === state.snapshot)
-          return add({ ...state, cut: [...state.cut, send] }, markers);
-        const arrows = state.arrows.filter(
-          ({ isMarker, receive }) => !isMarker && (receive?.time ?? time) >= time - BEFORE,
-        );
-        return add({ snapshot, cut: [send], arrows }, markers);
-      },
-      closed(state, { from, snapshot }, { node, id, time }) {
-        // A bank's first marker ends at the event where the bank records.
-        const cut = state.cut.find((point) => point.node === node && point.time === time);
-        return update(state, markerKey(from, node, snapshot), {
-          receive: cut ?? { node, id, time },
-        });
+/** Creates a metric whose figure can include the diagram. */
+export const diagramMetric = (
+  name: string,
+  figure: (diagram: () => Spacetime, world: World) => Figure | null,
+) =>
+  defineChecks<typeof logEvents>().defineMetric<Diagram>({
+    id: name,
+    current: true,
+    start: () => ({ snapshot: 0, cut: [], arrows: [] }),
+    on: {
+      log: {
+        paid(state, { to, number, amount }, { node, id, time }) {
+          const send = { node, id, time, mark: `−${amount}` };
+          return add(state, [{ key: paymentKey(node, to, number), to, isMarker: false, send }]);
+        },
+        held: (state, message, { node, id, time }) =>
+          update(state, keyOf(message.from, node, message), {
+            held: { node, id, time, mark: "waits" },
+          }),
+        credited: (state, { from, number, amount }, { node, id, time }) =>
+          update(state, paymentKey(from, node, number), {
+            receive: { node, id, time, mark: `+${amount}` },
+          }),
+        recorded(state, { snapshot, balance }, { node, id, time }, world) {
+          if (snapshot < state.snapshot) return state;
+          const send = { node, id, time, mark: `records ${balance}` };
+          const markers = world.nodes.flatMap(({ spec: { id: to } }) =>
+            to === node ? [] : [{ key: markerKey(node, to, snapshot), to, isMarker: true, send }],
+          );
+          if (snapshot === state.snapshot)
+            return add({ ...state, cut: [...state.cut, send] }, markers);
+          const arrows = state.arrows.filter(
+            ({ isMarker, receive }) => !isMarker && (receive?.time ?? time) >= time - BEFORE,
+          );
+          return add({ snapshot, cut: [send], arrows }, markers);
+        },
+        closed(state, { from, snapshot }, { node, id, time }) {
+          // A bank's first marker ends at the event where the bank records.
+          const cut = state.cut.find((point) => point.node === node && point.time === time);
+          return update(state, markerKey(from, node, snapshot), {
+            receive: cut ?? { node, id, time },
+          });
+        },
       },
     },
-  },
-  read: () => [],
-  figure: draw,
-});
+    read: () => [],
+    figure: (state, world) => figure(() => draw(state, world), world),
+  });
+
+export const cutDiagram = diagramMetric("cut", (diagram) => diagram());

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test("balances alone miss ten coins", () => {
+  expect(figureOf(play(scenario, "1-coins-vanish.txt", 1.9), "town")).toMatchObject({
+    facts: { audit: { balances: [100, 90], caught: 0, total: 190 } },
+  });
+});
+
+test("a channel stays open until its marker arrives", () => {
+  expect(figureOf(play(scenario, "4-recorded.txt", 1.55), "town")).toMatchObject({
+    facts: {
+      banks: [{ inlets: [{ state: "recording", coins: 10 }] }, { inlets: [{ state: "closed" }] }],
+    },
+  });
+});
+
+test("the recorded balances never occurred", () => {
+  expect(figureOf(play(scenario, "6-never-was.txt", 1.85), "history")).toMatchObject({
+    facts: { recorded: [100, 90], occurred: false },
+  });
+});

@@ -1,0 +1,75 @@
+/** Collects the facts for the picture of the banks, their channels, and the audit. */
+import { nodeSelectors, ruleOn, type Illustration, type NodeId, type Spacetime } from "#sdk";
+import { diagramMetric } from "./figure.ts";
+import { latestNumber, recordedTotal } from "./metrics.ts";
+import { BANK, CAPITAL, inChannels, RECORD_CHANNELS, type Bank } from "./state.ts";
+
+/** A channel, as its receiver sees it. */
+export interface Inlet {
+  readonly from: NodeId;
+  readonly state: "idle" | "recording" | "closed";
+  /** The coins that were recorded in transit. */
+  readonly coins: number;
+  /** The number of messages that arrived early and are waiting for their turn. */
+  readonly waiting: number;
+}
+
+export interface Branch {
+  readonly id: NodeId;
+  readonly balance: number;
+  /** The latest balance that the bank recorded. It's old if other banks have moved on to another snapshot. */
+  readonly photo: { readonly balance: number; readonly isOld: boolean } | null;
+  readonly inlets: readonly Inlet[];
+}
+
+export interface Town {
+  readonly banks: readonly Branch[];
+  /** The recorded balances, the coins recorded in transit, and their sum once the snapshot is complete. */
+  readonly audit: {
+    readonly balances: readonly (number | null)[];
+    readonly caught: number;
+    readonly total: number | null;
+    readonly money: number;
+  };
+  readonly diagram: Spacetime;
+}
+
+const MAX_BANKS = 3;
+const selectors = nodeSelectors<Bank>(BANK);
+
+export const town = diagramMetric("town", (draw, world): Illustration<Town> | null => {
+  if (world.nodes.length > MAX_BANKS) return null;
+  const number = latestNumber(world);
+  const { parts, sum, isComplete } = recordedTotal(world, number);
+  const ids = selectors.names(world);
+  const banks = selectors.all(world).map((node, i): Branch => {
+    const { balance = CAPITAL, parts: own = [], channels = {} } = selectors.contextOrDisk(node);
+    const [part, last] = [parts[i], own.at(-1)];
+    const watched = ruleOn(world.settings, RECORD_CHANNELS) ? part : undefined;
+    return {
+      id: node.spec.id,
+      balance,
+      photo: last ? { balance: last.balance, isOld: last.snapshot < number } : null,
+      inlets: ids
+        .filter((from) => from !== node.spec.id)
+        .map((from) => ({
+          from,
+          state: !watched ? "idle" : watched.awaited.includes(from) ? "recording" : "closed",
+          coins: part?.coins[from] ?? 0,
+          waiting: channels[from]?.waiting.length ?? 0,
+        })),
+    };
+  });
+  const audit = {
+    balances: parts.map((part) => part?.balance ?? null),
+    caught: parts.reduce((total, part) => total + (part ? inChannels(part) : 0), 0),
+    total: isComplete ? sum : null,
+    money: CAPITAL * ids.length,
+  };
+  return {
+    type: "illustration",
+    name: "global-snapshot/town",
+    title: number > 1 ? `Snapshot ${number}` : "Count every coin exactly once",
+    facts: { banks, audit, diagram: draw() },
+  };
+});

@@ -1,0 +1,110 @@
+/** Two routes through the banks' balances: the one that the run took, and the one through the snapshot. */
+import type { Paths } from "../../../protocols/global-snapshot/history.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  SCENERY,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Bank, Photo } from "./parts/Bank.tsx";
+
+function Picture({
+  facts: { banks, states, recorded, occurred },
+  width,
+  height,
+}: PictureProps<Paths>) {
+  const isNarrow = width < 500;
+  const [scale, step, size] = isNarrow ? [0.44, 58, 13] : [0.68, 94, 17];
+  const margin = step + 4;
+  const last = Math.max(1, states.length - 1);
+  const placeOf = (i: number): Point => [
+    margin + (i * (width - 2 * margin)) / last,
+    height * (i % last === 0 ? 0.47 : 0.22),
+  ];
+  const snapshot: Point = [width / 2, 0.77 * height];
+  const xOf = (i: number) => (i - (banks.length - 1) / 2) * step;
+  const [start, end] = [placeOf(0), placeOf(last)];
+  const [rise, drop] = [70 * scale, 54 * scale + 26];
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.53 * height}
+        width={width}
+        height={0.47 * height}
+        opacity={0.7}
+        style={{ fill: SCENERY.grass }}
+      />
+      <Arrow
+        from={[start[0], start[1] - rise]}
+        to={[width / 2 - margin, 0.2 * height]}
+        bend={16}
+        hue="blue"
+        width={4}
+      />
+      <Arrow
+        from={[width / 2 + margin, 0.2 * height]}
+        to={[end[0], end[1] - rise]}
+        bend={16}
+        hue="blue"
+        width={4}
+      />
+      <Arrow
+        from={[start[0], start[1] + drop]}
+        to={[snapshot[0] - margin, snapshot[1]]}
+        bend={-16}
+        hue="purple"
+        width={4}
+        isDashed
+      />
+      <Arrow
+        from={[snapshot[0] + margin, snapshot[1]]}
+        to={[end[0], end[1] + drop]}
+        bend={-16}
+        hue="purple"
+        width={4}
+        isDashed
+      />
+      {states.map((state, i) => (
+        <At key={i} x={placeOf(i)[0]} y={placeOf(i)[1]}>
+          {banks.map((id, k) => (
+            <At key={id} x={xOf(k)}>
+              <Bank id={id} balance={state[k]!} scale={scale} />
+            </At>
+          ))}
+        </At>
+      ))}
+      {recorded.map((balance, k) => (
+        <At key={k} x={snapshot[0] + xOf(k)} y={snapshot[1]}>
+          <Photo
+            photo={{ balance, isOld: false }}
+            scale={isNarrow ? 0.66 : 1.05}
+            isHidden={false}
+          />
+        </At>
+      ))}
+      <Chip x={width / 2} y={0.055 * height} text="What happened" hue="blue" size={size} />
+      <Chip
+        x={width / 2}
+        y={0.93 * height}
+        text={occurred ? "The snapshot" : "The snapshot: what could have happened"}
+        hue="purple"
+        look="solid"
+        size={size}
+      />
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { states, recorded, occurred } }) =>
+    `The balances were ${states.map((state) => state.join(" and ")).join(", then ")}. The snapshot has ${recorded.join(" and ")}, which ${occurred ? "occurred" : "never occurred"}.`,
+  Picture,
+} satisfies Drawing<Paths>;

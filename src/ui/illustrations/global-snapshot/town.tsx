@@ -1,0 +1,257 @@
+/** Two or three banks, the pipes between them, their photos, and the auditor's paperwork. */
+import type { Town } from "../../../protocols/global-snapshot/town.ts";
+import { At, SCENERY, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
+import { Bank, Photo } from "./parts/Bank.tsx";
+import { Diagram, Sum } from "./parts/Ledger.tsx";
+import { Contents, Pipe } from "./parts/Pipe.tsx";
+
+type Props = PictureProps<Town>;
+
+interface Layout {
+  readonly banks: readonly Point[];
+  readonly photos: readonly Point[];
+  /** The middle line of the pipes between two banks, keyed by their indexes, lowest first. */
+  readonly routes: Readonly<Record<string, readonly [Point, Point]>>;
+  readonly sum: Point;
+  readonly scale: number;
+  /** The radius of a coin in a pipe. */
+  readonly radius: number;
+  /** Where the lawn and the diagram begin. */
+  readonly horizon: number;
+  readonly desk: number;
+}
+
+/** The layouts for two banks and for three. */
+const WIDE: readonly Layout[] = [
+  {
+    banks: [
+      [88, 94],
+      [632, 94],
+    ],
+    photos: [
+      [88, 240],
+      [632, 240],
+    ],
+    routes: {
+      "0 1": [
+        [188, 94],
+        [532, 94],
+      ],
+    },
+    sum: [360, 238],
+    scale: 1.15,
+    radius: 19,
+    horizon: 152,
+    desk: 296,
+  },
+  {
+    banks: [
+      [72, 66],
+      [360, 252],
+      [648, 66],
+    ],
+    photos: [
+      [52, 190],
+      [250, 296],
+      [668, 190],
+    ],
+    routes: {
+      "0 1": [
+        [146, 134],
+        [290, 222],
+      ],
+      "0 2": [
+        [148, 58],
+        [572, 58],
+      ],
+      "1 2": [
+        [430, 222],
+        [574, 134],
+      ],
+    },
+    sum: [570, 298],
+    scale: 0.85,
+    radius: 14,
+    horizon: 110,
+    desk: 334,
+  },
+];
+const NARROW: readonly Layout[] = [
+  {
+    banks: [
+      [48, 58],
+      [322, 58],
+    ],
+    photos: [
+      [40, 162],
+      [330, 162],
+    ],
+    routes: {
+      "0 1": [
+        [108, 58],
+        [262, 58],
+      ],
+    },
+    sum: [185, 162],
+    scale: 0.66,
+    radius: 13,
+    horizon: 94,
+    desk: 202,
+  },
+  {
+    banks: [
+      [42, 52],
+      [185, 222],
+      [328, 52],
+    ],
+    photos: [
+      [34, 138],
+      [108, 246],
+      [336, 138],
+    ],
+    routes: {
+      "0 1": [
+        [108, 114],
+        [146, 172],
+      ],
+      "0 2": [
+        [94, 50],
+        [276, 50],
+      ],
+      "1 2": [
+        [224, 172],
+        [262, 114],
+      ],
+    },
+    sum: [185, 302],
+    scale: 0.58,
+    radius: 11,
+    horizon: 82,
+    desk: 330,
+  },
+];
+
+/** Returns the two ends of the pipe from one bank to another. Each direction keeps to its left. */
+function endsOf({ routes, radius }: Layout, sender: number, receiver: number) {
+  const [first, second] = routes[`${Math.min(sender, receiver)} ${Math.max(sender, receiver)}`]!;
+  const [a, b] = sender < receiver ? [first, second] : [second, first];
+  const shift = (radius + 2) / Math.hypot(b[0] - a[0], b[1] - a[1]);
+  const aside = ([x, y]: Point): Point => [x + shift * (b[1] - a[1]), y - shift * (b[0] - a[0])];
+  return { from: aside(a), to: aside(b) };
+}
+
+/** Draws one of two runs, which has room only for the diagram and the sum. */
+function Strip({ facts, width, height, time }: Props) {
+  const top = height - 50;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Diagram diagram={facts.diagram} width={width} height={top} time={time} only={null} />
+      <At x={width / 2} y={top + 22}>
+        <Sum audit={facts.audit} size={16} />
+      </At>
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height, time, messages, deciding } = props;
+  if (height < 250) return <Strip {...props} />;
+  const isNarrow = width < 500;
+  const layout = (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
+  const { scale, radius, horizon, desk, sum } = layout;
+  const isHidden = (id: string) => deciding !== null && deciding !== id;
+  const pipes = facts.banks.flatMap(({ id, inlets }, receiver) =>
+    inlets.map((inlet) => ({
+      name: `${inlet.from} ${id}`,
+      ...endsOf(
+        layout,
+        facts.banks.findIndex((bank) => bank.id === inlet.from),
+        receiver,
+      ),
+      radius,
+      inlet: isHidden(id) ? { ...inlet, state: "idle" as const, waiting: 0 } : inlet,
+      messages: messages.filter(
+        ({ from, to, fate, label }) =>
+          fate === "flying" &&
+          from === inlet.from &&
+          to === id &&
+          !label.startsWith("ack") &&
+          !(isHidden(from) && isHidden(to)),
+      ),
+    })),
+  );
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={horizon}
+        width={width}
+        height={height - horizon}
+        opacity={0.7}
+        style={{ fill: SCENERY.grass }}
+      />
+      {pipes.map((pipe) => (
+        <Pipe key={pipe.name} {...pipe} />
+      ))}
+      {facts.banks.map(({ id, balance, photo }, i) => (
+        <g key={id}>
+          <At x={layout.banks[i]![0]} y={layout.banks[i]![1]}>
+            <Bank id={id} balance={isHidden(id) ? null : balance} scale={scale} />
+          </At>
+          <At x={layout.photos[i]![0]} y={layout.photos[i]![1]}>
+            <Photo photo={photo} scale={Math.max(0.72, scale)} isHidden={isHidden(id)} />
+          </At>
+        </g>
+      ))}
+      {pipes.map((pipe) => (
+        <Contents
+          key={pipe.name}
+          {...pipe}
+          isAsking={deciding !== null}
+          isBrief={isNarrow && facts.banks.length > 2}
+        />
+      ))}
+      {deciding === null && (
+        <At x={sum[0]} y={sum[1]}>
+          <Sum audit={facts.audit} size={isNarrow ? 17 : 24 * scale} />
+        </At>
+      )}
+      {desk < height && (
+        <At y={desk}>
+          <Diagram
+            diagram={facts.diagram}
+            width={width}
+            height={height - desk}
+            time={time}
+            only={deciding}
+          />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 190],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts: { banks, audit }, deciding }) =>
+    [
+      ...banks
+        .filter(({ id }) => deciding === null || deciding === id)
+        .flatMap(({ id, balance, photo, inlets }) => [
+          `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
+          ...inlets
+            .filter(({ state }) => state !== "idle")
+            .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
+        ]),
+      ...(audit.total === null || deciding !== null
+        ? []
+        : [`The total is ${audit.total} of ${audit.money}.`]),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Town>;
