@@ -13,24 +13,19 @@ import {
   type World,
 } from "#sdk";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import {
-  levels,
-  precedence,
-  report,
-  snapshots,
-  ward,
-} from "../../protocols/isolation/close-ups.ts";
+import { levels, nights } from "../../protocols/isolation/charts.ts";
 import { database } from "../../protocols/isolation/database.ts";
 import { doctor } from "../../protocols/isolation/doctor.ts";
 import { parameters, rules } from "../../protocols/isolation/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
 import type { Rollback } from "../../protocols/isolation/messages.ts";
-import { anomalies, orders, schedule } from "../../protocols/isolation/metrics.ts";
+import { anomalies, orders } from "../../protocols/isolation/metrics.ts";
 import { monitors } from "../../protocols/isolation/invariants.ts";
 import { DOCTORS } from "../../protocols/isolation/settings.ts";
 import { tester } from "../../protocols/isolation/tester.ts";
 import { legend, renderers } from "../../protocols/isolation/view.ts";
+import { precedence, schedule, ward } from "../../protocols/isolation/ward.ts";
 
 const STORE: NodeSpec = { id: "db", kind: "database", behavior: database };
 
@@ -86,7 +81,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors,
-  metrics: [anomalies, orders, schedule, ward, snapshots, precedence, report, levels],
+  metrics: [anomalies, orders, schedule, ward, precedence, levels, nights],
   operations: TASKS.map((f) => ({
     f,
     label: f.replace("icu", "ICU").replace("-", " "),
@@ -120,14 +115,16 @@ export const scenario = lesson({
     Schedule: "Steps",
     snapshot: "photo",
     "emblem hospital": "clipboard",
-    "Dinnertime on the ward": "Is the list right?",
     dinners: "on the list",
-    "emblem face-with-thermometer": "meat-on-bone",
-    "emblem pot-of-food": "memo",
+    "on call": "at home",
+    "No doctor on call!": "No one is home!",
+    "not final": "pencil",
+    saved: "inked",
     committed: "inked",
     aborted: "erased",
     "Precedence graph": "Who’s counting on whom?",
-    "read before write": "counting on you",
+    "read before": "counts on",
+    " wrote": " to stay",
     "a cycle": "a circle",
     "no cycle": "no circle",
     "lost update": "missing treat",

@@ -1,4 +1,4 @@
-/** The schedule, its anomalies, and how many interleavings go wrong. */
+/** The anomalies, and how many interleavings go wrong. */
 import {
   defineChecks,
   errorCount,
@@ -7,9 +7,9 @@ import {
   type NodeId,
   type TableCell,
 } from "#sdk";
-import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
-import { followHistory, NO_HISTORY, type History } from "./history.ts";
-import { DOCTORS, hasDocuments } from "./settings.ts";
+import type { logEvents } from "./text.ts";
+import { followHistory, NO_HISTORY } from "./history.ts";
+import { DOCTORS } from "./settings.ts";
 import { ORDERS, type Tester } from "./tester.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -77,88 +77,5 @@ export const anomalies = defineMetric({
     if (!shown || shown === before.shown) return null;
     const { name, eli5, expert, nodes, events } = shown;
     return { node: nodes[0]!, word: name, eli5, expert, cause: events[0]! };
-  },
-});
-
-interface Step {
-  readonly by: NodeId;
-  readonly cell: TableCell;
-  /** The name of the anomaly that this step caused. */
-  readonly anomaly?: string;
-}
-
-interface Schedule {
-  readonly steps: readonly Step[];
-  /** Whether earlier steps were dropped to make room. */
-  readonly isCut: boolean;
-  readonly history: History;
-}
-
-/** The number of steps that the schedule shows. */
-const SHOWN = 6;
-
-function append(state: Schedule, by: NodeId, cell: TableCell): Schedule {
-  if (!DOCTORS.includes(by)) return state;
-  const steps = [...state.steps, { by, cell }];
-  return { ...state, steps: steps.slice(-SHOWN), isCut: steps.length > SHOWN };
-}
-
-/** The colors of reads (blue) and writes (purple), which differ from those of aborts and anomalies. */
-const [READ, WRITE] = [1, 4];
-
-/** Returns a narrow cell with the verb on its own line. */
-const cellOf = (text: string, epoch: number): TableCell => ({
-  text: text.replace(" ", "\n").replace(", ", "\n"),
-  epoch,
-});
-
-function fails(text: string) {
-  return (state: Schedule, { by }: { by: NodeId }) => append(state, by, { text, tone: "leader" });
-}
-
-/** The latest steps in the order that the database ran them, with a row for each doctor. Anomalies are red. */
-export const schedule = defineMetric<Schedule>({
-  id: "schedule",
-  start: () => ({ steps: [], isCut: false, history: NO_HISTORY }),
-  on: {
-    log: {
-      read: (state, { by, rows }) => append(state, by, cellOf(describeRead(rows), READ)),
-      wrote: (state, { by, writes }) => append(state, by, cellOf(describeWrite(writes), WRITE)),
-      committed: (state, { by, writes }, _, { settings }) =>
-        append(
-          state,
-          by,
-          hasDocuments(settings) ? cellOf(describeWrite(writes), WRITE) : { text: "commit" },
-        ),
-      late: fails("abort"),
-      invalid: fails("abort"),
-      dangerous: fails("abort"),
-      refused: fails("rejected"),
-      "rolled-back": fails("roll\nback"),
-    },
-  },
-  step(state, step, world) {
-    const history = followHistory(state.history, step, world);
-    if (history === state.history) return state;
-    const found = history.newest === state.history.newest ? null : history.newest;
-    const last = state.steps.findLast(({ by }) => by === found?.nodes[0]);
-    const steps = state.steps.map((old) => (old === last ? { ...old, anomaly: found!.name } : old));
-    return { ...state, steps, history };
-  },
-  read: () => [],
-  figure({ steps, isCut }, { settings }) {
-    const flagged = steps.findLast(({ anomaly }) => anomaly);
-    const rows = DOCTORS.map((label) => ({
-      label,
-      cells: steps.map(({ by, cell, anomaly }): TableCell | null => {
-        if (by !== label) return null;
-        return anomaly ? { text: `${cell.text}!`, tone: "traitor" } : cell;
-      }),
-    }));
-    const levels = parameters.find(({ id }) => id === "isolation")!.values;
-    const level = levels.find(({ value }) => value === settings.parameters["isolation"])!.label;
-    const plain = `Schedule${isCut ? " (latest steps)" : ""}${hasDocuments(settings) ? "" : ` · ${level}`}`;
-    const title = flagged ? `Schedule: ${flagged.anomaly}!` : plain;
-    return { type: "table", title, rows };
   },
 });

@@ -1,6 +1,6 @@
-/** Tests what the close-ups show at the decisive moments of the lesson's runs. */
+/** Tests what the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
-import { ALLOWED } from "../../protocols/isolation/close-ups.ts";
+import { ALLOWED } from "../../protocols/isolation/charts.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -9,31 +9,24 @@ const figureAt = (run: string, seconds: number, id: string) =>
 
 test("the lost update leaves one patient without dinner", () => {
   expect(figureAt("1-lost-update", 2.2, "ward")).toMatchObject({
-    rows: [{ cards: [{ title: "7 patients" }] }, { cards: [{ title: "6 dinners" }] }],
+    facts: {
+      admitted: 7,
+      rows: { patients: 6 },
+      steps: [{}, {}, {}, {}, {}, { anomaly: "lost update" }],
+    },
   });
 });
 
 test("Bob aborts because his snapshot no longer matches", () => {
-  const cards = [
-    { stamp: "committed" },
-    { value: "6" },
-    { value: "5", link: { sign: "≠" }, stamp: "aborted" },
-  ];
-  expect(figureAt("5-first-committer", 1.65, "snapshots")).toMatchObject({ rows: [{ cards }] });
-});
-
-test("the schedule colors a step by its kind, whatever its value", () => {
-  const cells = [{ text: "read\nKim", epoch: 1 }, null, { text: "insert\nLee", epoch: 4 }];
-  expect(figureAt("4-snapshot", 1.2, "schedule")).toMatchObject({ rows: [{ cells }, {}] });
+  const doctors = [{ outcome: "committed" }, { reads: [{ patients: 5 }], outcome: "aborted" }];
+  expect(figureAt("5-first-committer", 1.65, "ward")).toMatchObject({ facts: { doctors } });
 });
 
 test("aborting Bob breaks the cycle", () => {
   expect(figureAt("8-pivot", 1.58, "precedence")).toMatchObject({
-    graphs: [{ verdict: "a cycle" }],
+    facts: { precede: ["ann", "bob"] },
   });
-  expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({
-    graphs: [{ verdict: "no cycle", vertices: [{ open: false }, { open: true }] }],
-  });
+  expect(figureAt("8-pivot", 1.65, "precedence")).toMatchObject({ facts: { precede: [] } });
 });
 
 test("the first exercise opens on the patient count", () => {
@@ -41,15 +34,6 @@ test("the first exercise opens on the patient count", () => {
   expect(scenario.renderers["database"]!.view(state, spec)).toMatchObject({
     photos: [{ label: "5 patients" }],
     rows: [],
-  });
-});
-
-test("Bob’s report contradicts itself only at read committed", () => {
-  expect(figureAt("3-two-reads", 1.95, "report")).toMatchObject({
-    below: "The report contradicts itself!",
-  });
-  expect(figureAt("3-repeatable-read", 1.95, "report")).toMatchObject({
-    below: "The count changed, so Bob starts over.",
   });
 });
 

@@ -1,0 +1,58 @@
+/** Collects the facts for two charts: what each isolation level allows, and how every schedule turns out. */
+import { figureMetric, nodeSelectors, type Illustration } from "#sdk";
+import { ORDERS, type Tester } from "./tester.ts";
+
+const ANOMALIES = ["dirty read", "lost update", "write skew", "phantom", "non-repeatable read"];
+
+/** The anomalies that each of this database's levels allows. */
+export const ALLOWED: Readonly<Record<string, readonly string[]>> = {
+  "read-uncommitted": ANOMALIES,
+  "read-committed": ANOMALIES.slice(1),
+  "repeatable-read": ["phantom"],
+  "snapshot-isolation": ["write skew"],
+  serializable: [],
+};
+
+export interface Levels {
+  readonly anomalies: readonly string[];
+  readonly levels: readonly { readonly name: string; readonly allows: readonly string[] }[];
+}
+
+export const levels = figureMetric("levels", (): Illustration<Levels> => ({
+  type: "illustration",
+  name: "isolation/levels",
+  title: "Can it happen at this level?",
+  facts: {
+    anomalies: ANOMALIES,
+    levels: Object.entries(ALLOWED).map(([id, allows]) => ({
+      name: id[0]!.toUpperCase() + id.slice(1).replace("-isolation", "").replace("-", " "),
+      allows,
+    })),
+  },
+}));
+
+export interface Nights {
+  /** Each schedule, as whether each step is Ann's, and whether it went wrong (null until it has run). */
+  readonly schedules: readonly {
+    readonly steps: readonly boolean[];
+    readonly isWrong: boolean | null;
+  }[];
+}
+
+const testers = nodeSelectors<Tester>("tester");
+
+export const nights = figureMetric("nights", (world): Illustration<Nights> | null => {
+  const [tester] = testers.all(world);
+  if (!tester) return null;
+  const results = testers.getContext(tester)?.results ?? [];
+  const schedules = ORDERS.map((order, i) => ({
+    steps: order.map((step) => step === "a"),
+    isWrong: i < results.length ? Boolean(results[i]) : null,
+  }));
+  return {
+    type: "illustration",
+    name: "isolation/nights",
+    title: "Every schedule",
+    facts: { schedules },
+  };
+});

@@ -1,0 +1,186 @@
+/** Collects the facts for the picture of the ward: the database's rows, each doctor's transaction, and the schedule. */
+import {
+  defineChecks,
+  nodeSelectors,
+  type EventId,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
+import type { Database } from "./database.ts";
+import type { Doctor } from "./doctor.ts";
+import { followHistory, NO_HISTORY, type History } from "./history.ts";
+import { DOCTORS, hasDocuments, ICU, INITIAL, isAtLeast } from "./settings.ts";
+import { misses, running, valuesOf, type Values } from "./store.ts";
+import { describeRead, describeWrite, parameters, type logEvents } from "./text.ts";
+
+/** The table that the latest statement used. */
+type Table = "count" | "on call" | "ICU";
+
+interface Step {
+  readonly by: NodeId;
+  readonly kind: "read" | "write" | "commit" | "abort";
+  readonly text: string;
+  /** The name of the anomaly that this step caused. */
+  readonly anomaly?: string;
+}
+
+/** A doctor's latest transaction. */
+export interface Attempt {
+  /** What each read returned. */
+  readonly reads: readonly Values[];
+  readonly write: Values | null;
+  readonly outcome: "running" | "committed" | "aborted";
+}
+
+export interface Ward {
+  readonly level: string;
+  readonly hasSnapshots: boolean;
+  readonly table: Table;
+  /** The committed rows, and an older count that a snapshot still needs. */
+  readonly rows: Values;
+  readonly oldCount: number | null;
+  /** How many patients are really there. */
+  readonly admitted: number;
+  readonly doctors: readonly (Attempt & { readonly id: NodeId })[];
+  readonly steps: readonly Step[];
+  /** The doctors who must go first, because they read a row before the other one wrote it. Null if not shown. */
+  readonly precede: readonly NodeId[] | null;
+}
+
+interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
+  readonly attempts: Readonly<Record<NodeId, Attempt>>;
+  readonly history: History;
+  readonly event: EventId | null;
+}
+
+const stores = nodeSelectors<Database>("database");
+const clients = nodeSelectors<Doctor>("client");
+const FRESH: Attempt = { reads: [], write: null, outcome: "running" };
+const MAX_STEPS = 6;
+
+function tableOf(values: Values): Table {
+  if ("patients" in values) return "count";
+  return Object.keys(values).some((key) => key in ICU) ? "ICU" : "on call";
+}
+
+/** Appends a step to the schedule, and updates its doctor's transaction. */
+function after(seen: Seen, step: Step, change: (attempt: Attempt) => Partial<Attempt>): Seen {
+  if (!DOCTORS.includes(step.by)) return seen;
+  const last = seen.attempts[step.by];
+  const attempt = last?.outcome === "running" ? last : FRESH;
+  const attempts = { ...seen.attempts, [step.by]: { ...attempt, ...change(attempt) } };
+  return { ...seen, attempts, steps: [...seen.steps, step].slice(-MAX_STEPS) };
+}
+
+const aborts =
+  (text: string) =>
+  (seen: Seen, { by }: { readonly by: NodeId }) =>
+    after(seen, { by, kind: "abort", text }, () => ({ outcome: "aborted" }));
+
+function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
+  const { settings } = world;
+  const { versions = [], transactions = [] } = stores.contextOrDisk(stores.one(world));
+  const counts = versions.filter(({ key }) => key === "patients");
+  const by = (id: NodeId) => transactions.filter((txn) => txn.by === id);
+  const levels = parameters.find(({ id }) => id === "isolation")!.values;
+  const level = levels.find(({ value }) => value === settings.parameters["isolation"])!.label;
+  // Until the first statement arrives, the doctors' tasks say which table matters.
+  const tasks =
+    seen.steps.length > 0
+      ? ""
+      : clients
+          .all(world)
+          .map((node) => clients.getContext(node)?.task)
+          .join();
+  const isHeld = running({ commits: 0, versions, transactions }).length > 0;
+  return {
+    level: hasDocuments(settings) ? "Documents" : level,
+    hasSnapshots: isAtLeast(settings, "snapshot-isolation"),
+    table: tasks.includes("icu") ? "ICU" : tasks.includes("sign") ? "on call" : seen.table,
+    rows: { ...INITIAL, ...ICU, ...valuesOf(versions) },
+    oldCount: isHeld && counts.length > 1 ? Number(counts[0]!.value) : null,
+    admitted: seen.admitted,
+    doctors: DOCTORS.map((id) => ({ id, ...(seen.attempts[id] ?? FRESH) })),
+    steps: seen.steps,
+    precede: showsGraph
+      ? DOCTORS.filter((id) =>
+          by(id).some((reader) =>
+            transactions.some((writer) => writer.by !== id && misses(reader, writer)),
+          ),
+        )
+      : null,
+  };
+}
+
+const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<Ward>) =>
+  defineChecks<typeof logEvents>().defineMetric<Seen>({
+    id,
+    start: () => ({
+      table: "count",
+      admitted: INITIAL.patients,
+      steps: [],
+      attempts: {},
+      history: NO_HISTORY,
+      event: null,
+    }),
+    on: {
+      log: {
+        read: (seen, { by, rows }) =>
+          after(
+            { ...seen, table: tableOf(rows) },
+            { by, kind: "read", text: describeRead(rows) },
+            ({ reads }) => ({ reads: [...reads.slice(-1), rows] }),
+          ),
+        wrote: (seen, { by, writes }) =>
+          after(
+            { ...seen, table: tableOf(writes) },
+            { by, kind: "write", text: describeWrite(writes) },
+            () => ({ write: writes }),
+          ),
+        committed: (seen, { by, writes }, _, { settings }) =>
+          after(
+            { ...seen, admitted: seen.admitted + Number("patients" in writes) },
+            hasDocuments(settings)
+              ? { by, kind: "write", text: describeWrite(writes) }
+              : { by, kind: "commit", text: "commit" },
+            () => ({ outcome: "committed" }),
+          ),
+        late: aborts("abort"),
+        invalid: aborts("abort"),
+        dangerous: aborts("abort"),
+        refused: aborts("rejected"),
+        "rolled-back": aborts("roll back"),
+      },
+    },
+    step(seen, step, world) {
+      const history = followHistory(seen.history, step, world);
+      const found = history.newest === seen.history.newest ? null : history.newest;
+      const last = seen.steps.findLast(({ by }) => by === found?.nodes[0]);
+      const steps = seen.steps.map((old) =>
+        old === last ? { ...old, anomaly: found!.name } : old,
+      );
+      return { ...seen, steps, history, event: world.lastEvent };
+    },
+    read: () => [],
+    figure: draw,
+  });
+
+export const ward = wardOf("ward", (seen, world) => {
+  const facts = factsOf(seen, world, false);
+  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+});
+
+export const precedence = wardOf("precedence", (seen, world) => ({
+  type: "illustration",
+  name: "isolation/ward",
+  title: "Precedence graph",
+  facts: factsOf(seen, world, true),
+}));
+
+export const schedule = wardOf("schedule", (seen, world) => ({
+  type: "illustration",
+  name: "isolation/schedule",
+  title: "Schedule",
+  facts: factsOf(seen, world, false),
+}));

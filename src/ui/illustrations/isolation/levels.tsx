@@ -1,0 +1,112 @@
+/** A chart on the ward's wall, with the anomalies that get past each isolation level. */
+import type { Levels } from "../../../protocols/isolation/charts.ts";
+import {
+  At,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  FAINT,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+/** Each anomaly's heading, and a reminder of the scene that showed it. */
+const COLUMNS: Readonly<Record<string, readonly [heading: string, emblem: string]>> = {
+  "dirty read": ["dirty\nread", "wastebasket"],
+  "lost update": ["lost\nupdate", "pot-of-food"],
+  "write skew": ["write\nskew", "house"],
+  phantom: ["phantom", "ghost"],
+  "non-repeatable read": ["non-rep.\nread", "clipboard"],
+};
+
+function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<Levels>) {
+  const isNarrow = width < 500;
+  const [frame, left, top, size] = isNarrow ? [3, 88, 74, 13] : [16, 186, 112, 17];
+  const column = (width - left - frame - 2) / anomalies.length;
+  const row = (height - top - frame - 4) / levels.length;
+  const xOf = (i: number) => left + (i + 0.5) * column;
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        x={frame}
+        y={frame}
+        width={width - 2 * frame}
+        height={height - 2 * frame}
+        rx={8}
+        strokeWidth={2}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      {anomalies.map((name, i) => (
+        <At key={name} x={xOf(i)}>
+          <Emblem name={COLUMNS[name]![1]} y={frame + 1.5 * size} size={2.1 * size} />
+          <Text
+            y={top - 1.4 * size}
+            text={COLUMNS[name]![0]}
+            size={size}
+            weight={isNarrow ? 500 : 680}
+          />
+        </At>
+      ))}
+      {levels.map(({ name, allows }, k) => (
+        <At key={name} y={top + (k + 0.5) * row}>
+          <path d={`M${frame + 6} ${-row / 2} H${width - frame - 6}`} style={{ stroke: FAINT }} />
+          <Clickable
+            subject={{ type: "choice", label: name }}
+            x={frame + 3}
+            y={3 - row / 2}
+            width={width - 2 * frame - 6}
+            height={row - 6}
+          >
+            <Text
+              x={frame + (isNarrow ? 6 : 14)}
+              anchor="start"
+              text={name}
+              size={size}
+              max={left - frame - 14}
+            />
+            {anomalies.map((anomaly, i) => (
+              <At key={anomaly} x={xOf(i)}>
+                {allows.includes(anomaly) ? (
+                  <>
+                    <circle
+                      r={0.36 * row}
+                      strokeWidth={2.5}
+                      style={{ fill: tint("bad", 0.2), stroke: color("bad") }}
+                    />
+                    <Text text="yes" hue="bad" size={size} weight={800} />
+                  </>
+                ) : (
+                  <At scale={row / 60}>
+                    <path
+                      d="M0 -17 Q8 -11 15 -12 Q17 10 0 18 Q-17 10 -15 -12 Q-8 -11 0 -17 Z M-6 0 L-2 5 L7 -5"
+                      strokeWidth={2.5}
+                      style={{ fill: tint("good", 0.2), stroke: color("good") }}
+                    />
+                  </At>
+                )}
+              </At>
+            ))}
+          </Clickable>
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    facts.levels
+      .map(({ name, allows }) => `${name} allows ${allows.join(", ") || "no anomalies"}.`)
+      .join(" "),
+  Picture,
+} satisfies Drawing<Levels>;

@@ -1,0 +1,112 @@
+/** Every way to interleave the doctors' three steps, each as a small schedule with its outcome. */
+import type { Nights } from "../../../protocols/isolation/charts.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Head,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { HUES } from "./parts/Schedule.tsx";
+
+const COLUMNS = 4;
+const DOCTORS = ["Ann", "Bob"];
+
+function summaryOf({ schedules }: Nights): string {
+  const wrong = schedules.filter(({ isWrong }) => isWrong).length;
+  return wrong === 0
+    ? `${schedules.length} schedules`
+    : `No doctor in ${wrong} of ${schedules.length}`;
+}
+
+function Picture({ facts, width, height }: PictureProps<Nights>) {
+  const { schedules } = facts;
+  const [top, size] = width < 500 ? [40, 13] : [56, 18];
+  const [w, h] = [
+    (width - 8) / COLUMNS,
+    (height - top - 4) / Math.ceil(schedules.length / COLUMNS),
+  ];
+  const bead = (w - 14) / 8;
+  const hasWrong = schedules.some(({ isWrong }) => isWrong);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      {DOCTORS.map((id, side) => (
+        <At key={id} x={(1.6 + 6.2 * side) * size} y={top / 2}>
+          <Head id={id} mood="neutral" size={1.8 * size} />
+          <Text x={2.2 * size} text={id} size={size} hue={HUES[side]} />
+          <circle cx={4 * size} r={0.45 * size} style={{ fill: color(HUES[side]!) }} />
+        </At>
+      ))}
+      <Chip
+        x={width - 8}
+        y={top / 2}
+        anchor="end"
+        text={summaryOf(facts)}
+        hue={hasWrong ? "bad" : "gray"}
+        look={hasWrong ? "solid" : "soft"}
+        size={size}
+      />
+      {schedules.map(({ steps, isWrong }, i) => {
+        const hue = isWrong ? "bad" : "good";
+        const points = steps.map(
+          (isAnn, k) => [8 + (k + 0.7) * bead, h * (isAnn ? 0.33 : 0.67)] as const,
+        );
+        return (
+          <At key={i} x={4 + (i % COLUMNS) * w} y={top + Math.floor(i / COLUMNS) * h}>
+            <rect
+              x={3}
+              y={3}
+              width={w - 6}
+              height={h - 6}
+              rx={6}
+              strokeWidth={1.6}
+              style={
+                isWrong === null
+                  ? { fill: SCENERY.paper, stroke: EDGE }
+                  : { fill: tint(hue, 0.14), stroke: color(hue) }
+              }
+            />
+            <polyline
+              points={points.join(" ")}
+              strokeWidth={2}
+              style={{ fill: "none", stroke: color("gray") }}
+            />
+            {points.map(([x, y], k) => (
+              <circle
+                key={k}
+                cx={x}
+                cy={y}
+                r={0.43 * bead}
+                style={{ fill: color(HUES[steps[k] ? 0 : 1]!) }}
+              />
+            ))}
+            {isWrong !== null && (
+              <Mark
+                kind={isWrong ? "cross" : "check"}
+                x={w - 6 - bead}
+                y={h / 2}
+                size={1.35 * bead}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => `${summaryOf(facts)}.`,
+  Picture,
+} satisfies Drawing<Nights>;

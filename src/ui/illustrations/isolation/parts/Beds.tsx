@@ -1,0 +1,123 @@
+/** Who depends on the data: the patients in their beds or, in the child's story, the dog. */
+import type { Ward } from "../../../../protocols/isolation/ward.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+
+const MAX_BEDS = 9;
+
+/** Says how the data compares with the real ward. */
+export function verdictOf({ table, rows, admitted, doctors }: Ward): {
+  text: string;
+  isBad: boolean;
+} {
+  const count = Number(rows["patients"]);
+  const onCall = doctors.filter(({ id }) => rows[id] === "on").length;
+  if (table === "ICU") return { text: "Intensive care", isBad: false };
+  if (table === "count")
+    return { text: `${admitted} patients, ${count} dinners`, isBad: admitted !== count };
+  return onCall === 0
+    ? { text: "No doctor on call!", isBad: true }
+    : { text: `${onCall} on call`, isBad: false };
+}
+
+/** Draws a bed, seen from its foot. It's empty without a mood. */
+function Bed({ look, mood }: { readonly look: number; readonly mood: Mood | null }) {
+  return (
+    <>
+      <g stroke={EDGE} strokeWidth={1.8}>
+        <path
+          d="M-30 32 V-22 q0 -8 8 -8 H22 q8 0 8 8 V32 H26 V24 H-26 V32 Z"
+          style={{ fill: SCENERY.metal }}
+        />
+        <rect x={-24} y={-22} width={48} height={28} rx={8} style={{ fill: SURFACE }} />
+      </g>
+      {mood && <Head look={look} mood={mood} y={-11} size={30} />}
+      <rect
+        x={-31}
+        y={5}
+        width={62}
+        height={20}
+        rx={5}
+        stroke={EDGE}
+        strokeWidth={1.8}
+        style={{ fill: tint("blue", 0.3) }}
+      />
+    </>
+  );
+}
+
+/** Draws the dog with the treats that he has really had. A ring marks each one that the list has wrong. */
+function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
+  const count = Number(facts.rows["patients"]);
+  const length = facts.table === "count" ? Math.min(MAX_BEDS, Math.max(count, facts.admitted)) : 0;
+  const isAlone = facts.table === "on call" && verdictOf(facts).isBad;
+  return (
+    <At x={-0.35 * step * length}>
+      <Emblem name="dog-face" size={0.85 * step} />
+      {isAlone && (
+        <Text x={0.6 * step} anchor="start" text="Awoooo!" size={0.3 * step + 3} hue="bad" />
+      )}
+      {Array.from({ length }, (_, i) => (
+        <At key={i} x={(i + 1.3) * 0.7 * step}>
+          {i < facts.admitted && <Emblem name="meat-on-bone" size={0.5 * step} />}
+          {i >= Math.min(count, facts.admitted) && (
+            <circle
+              r={0.33 * step}
+              strokeWidth={3}
+              strokeDasharray="5 5"
+              style={{ fill: "none", stroke: color("bad") }}
+            />
+          )}
+        </At>
+      ))}
+    </At>
+  );
+}
+
+/** Draws a row of beds, centered on its origin. */
+export function Beds({ facts, width }: { readonly facts: Ward; readonly width: number }) {
+  const { table, rows, admitted } = facts;
+  const count = Number(rows["patients"]);
+  const length = table === "ICU" ? 2 : Math.min(MAX_BEDS, Math.max(count, admitted));
+  const step = Math.min(width < 500 ? 50 : 80, (width - 10) / length);
+  if (useSurroundings().isForChild) return <Dog facts={facts} step={step} />;
+  const isAbandoned = table === "on call" && verdictOf(facts).isBad;
+  return Array.from({ length }, (_, i) => {
+    const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;
+    const isHungry = table === "count" && i >= count;
+    const isThere = name ? Boolean(rows[name]) : i < admitted;
+    const hasDinner = table === "count" && i < count;
+    return (
+      <At key={i} x={(i - (length - 1) / 2) * step}>
+        <At scale={step / 76}>
+          {table === "count" && (isHungry || !isThere) && (
+            <rect
+              x={-37}
+              y={-36}
+              width={74}
+              height={74}
+              rx={10}
+              strokeWidth={3}
+              style={{ fill: tint("bad", 0.25), stroke: color("bad") }}
+            />
+          )}
+          <Bed look={i + 2} mood={!isThere ? null : isHungry || isAbandoned ? "sad" : "happy"} />
+          {hasDinner && <Emblem name="pot-of-food" y={16} size={32} />}
+        </At>
+        {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}
+      </At>
+    );
+  });
+}

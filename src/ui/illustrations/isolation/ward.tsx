@@ -1,0 +1,283 @@
+/** A hospital ward, with the database on the wall between two doctors, and the patients who depend on it. */
+import type { Ward } from "../../../protocols/isolation/ward.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Emblem,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Speech,
+  SURFACE,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Beds, verdictOf } from "./parts/Beds.tsx";
+import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
+import { HUES, Schedule } from "./parts/Schedule.tsx";
+
+type Props = PictureProps<Ward>;
+
+/** Positions for the left half of the picture. The right half mirrors them. */
+const LAYOUTS = {
+  wide: {
+    size: 88,
+    doctor: [62, 104],
+    board: [156, 14, 196],
+    wire: 104,
+    clipboard: [112, 206],
+    sticky: [230, 184],
+    floor: 252,
+    beds: 303,
+    desk: 346,
+  },
+  narrow: {
+    size: 48,
+    doctor: [28, 38],
+    board: [94, 6, 116],
+    wire: 40,
+    clipboard: [36, 114],
+    sticky: [104, 104],
+    floor: 158,
+    beds: 207,
+    desk: 240,
+  },
+  wideStrip: {
+    size: 70,
+    doctor: [46, 84],
+    board: [128, 6, 146],
+    wire: 44,
+    clipboard: [152, 118],
+    sticky: [254, 112],
+    floor: 168,
+    beds: 0,
+    desk: 0,
+  },
+  narrowStrip: {
+    size: 48,
+    doctor: [28, 38],
+    board: [88, 6, 116],
+    wire: 40,
+    clipboard: [35, 114],
+    sticky: [102, 104],
+    floor: 154,
+    beds: 0,
+    desk: 0,
+  },
+} as const;
+
+function layoutOf({ width, height }: Props) {
+  if (height < 250) return width < 500 ? LAYOUTS.narrowStrip : LAYOUTS.wideStrip;
+  return width < 500 ? LAYOUTS.narrow : LAYOUTS.wide;
+}
+
+/** Draws a doctor, who is replaced by a house (or a playground) after going off call. */
+function Doctor({ side, ...props }: Props & { readonly side: number }) {
+  const { facts, width, deciding } = props;
+  const { isForChild, nodeOf } = useSurroundings();
+  const layout = layoutOf(props);
+  const { id } = facts.doctors[side]!;
+  const { size, doctor } = layout;
+  const isAway = facts.table === "on call" && facts.rows[id] === "off";
+  const isDown = nodeOf(id)?.status === "crashed";
+  return (
+    <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-size / 2}
+        y={-size / 2}
+        width={size}
+        height={size}
+      >
+        {isAway && (
+          <Emblem
+            name={isForChild ? "playground-slide" : "house"}
+            y={-0.04 * size}
+            size={1.05 * size}
+          />
+        )}
+        <At
+          scale={(isAway ? 0.55 : 1) * (size / 80)}
+          y={isAway ? 0.2 * size : 0}
+          opacity={isDown ? 0.5 : 1}
+        >
+          <Person
+            id={id}
+            size={80}
+            shirt={HUES[side]}
+            mood={deciding === null ? undefined : "neutral"}
+          />
+          {!isForChild && !isAway && (
+            <g strokeWidth={2.2} style={{ fill: "none", stroke: EDGE }}>
+              <path d="M-11 8 Q-16 28 -6 28 Q2 28 -1 16 M11 8 Q17 16 15 24" />
+              <circle cx={15} cy={28} r={4} style={{ fill: SURFACE }} />
+            </g>
+          )}
+        </At>
+      </Clickable>
+      <Chip y={size / 2 + 6} text={id} hue={HUES[side]} look="solid" size={size > 60 ? 15 : 13} />
+      {isDown && <Mark kind="cross" x={0.36 * size} y={-0.36 * size} size={0.34 * size} />}
+      {layout === LAYOUTS.wide && deciding === null && (
+        <Speech id={id} y={-size / 2 - 2} shift={side === 0 ? 20 : -20} />
+      )}
+    </At>
+  );
+}
+
+/** Draws a doctor's link to the database, and what their transaction has read and written. */
+function Transaction({ side, ...props }: Props & { readonly side: number }) {
+  const { facts, width, messages } = props;
+  const layout = layoutOf(props);
+  const { size, doctor, board, wire, clipboard, sticky } = layout;
+  const attempt = facts.doctors[side]!;
+  const mirror = (x: number) => (side === 0 ? x : width - x);
+  const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
+  // The notes show the values, so the messages only need short labels in the doctor's color.
+  const flying = messages
+    .filter(({ fate }) => fate === "flying")
+    .map((one) => ({
+      ...one,
+      value: undefined,
+      label: shorten(one.label, one.to === "db", width < 500),
+    }));
+  return (
+    <>
+      <Link
+        a={attempt.id}
+        b="db"
+        from={[mirror(doctor[0] + size / 2), wire]}
+        to={[mirror((width - board[0]) / 2), wire]}
+        messages={flying}
+      />
+      <At x={mirror(clipboard[0])} y={clipboard[1]}>
+        <Clipboard {...note} isPhoto={facts.hasSnapshots} />
+      </At>
+      <At x={mirror(sticky[0])} y={sticky[1]}>
+        <Sticky {...note} isSmall={layout !== LAYOUTS.wide} />
+      </At>
+    </>
+  );
+}
+
+/** Shortens a message's label to fit its link. */
+function shorten(label: string, isRequest: boolean, isNarrow: boolean): string {
+  if (label.startsWith("read") || (isNarrow && label.endsWith("?"))) return "read";
+  if (isRequest) return label;
+  if (label.includes(",") && !label.includes("ICU")) return isNarrow ? "rows" : label;
+  return label
+    .replace("patients ", "")
+    .replaceAll(" ICU", "")
+    .replace("committed", isNarrow ? "saved" : "committed");
+}
+
+/** Draws the precedence graph, whose vertices are the two doctors. */
+function Graph(props: Props) {
+  const { facts, width } = props;
+  const { size, doctor, floor } = layoutOf(props);
+  const isCycle = facts.precede!.length === facts.doctors.length;
+  const font = width < 500 ? 13 : 18;
+  const [y, bend] = [0.47 * floor, 0.22 * floor];
+  const ends = [doctor[0] + 0.7 * size, width - doctor[0] - 0.7 * size];
+  return (
+    <>
+      {facts.doctors.map(({ id }, side) => {
+        const lift = side === 0 ? -1 : 1;
+        const other = facts.doctors[1 - side]!.id;
+        return (
+          facts.precede!.includes(id) && (
+            <g key={id}>
+              <Arrow
+                from={[ends[side]!, y + 14 * lift]}
+                to={[ends[1 - side]!, y + 14 * lift]}
+                bend={bend}
+                hue={HUES[side]}
+                width={font / 3}
+              />
+              <Chip
+                x={width / 2}
+                y={y + lift * (bend + 14)}
+                text={`${id} read before ${other} wrote`}
+                hue={HUES[side]}
+                look="solid"
+                size={font}
+              />
+            </g>
+          )
+        );
+      })}
+      <Chip
+        x={width / 2}
+        y={y}
+        text={isCycle ? "a cycle" : "no cycle"}
+        hue={isCycle ? "bad" : "good"}
+        look="solid"
+        size={1.2 * font}
+      />
+    </>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { board, floor, beds, desk } = layoutOf(props);
+  const { text, isBad } = verdictOf(facts);
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.sand }} />
+      {facts.precede ? (
+        <Graph {...props} />
+      ) : (
+        <At x={width / 2} y={board[1]}>
+          <Whiteboard facts={facts} width={board[0]} height={board[2]} />
+        </At>
+      )}
+      {facts.doctors.map(({ id }, side) => (
+        <g key={id}>
+          <Doctor side={side} {...props} />
+          {!facts.precede && <Transaction side={side} {...props} />}
+        </g>
+      ))}
+      <Chip
+        x={width / 2}
+        y={floor}
+        text={text}
+        hue={isBad ? "bad" : "gray"}
+        look={isBad ? "solid" : "soft"}
+        size={width < 500 ? 13 : 16}
+      />
+      {desk > 0 && (
+        <>
+          <At x={width / 2} y={beds}>
+            <Beds facts={facts} width={width} />
+          </At>
+          <At y={desk}>
+            <Schedule facts={facts} width={width} height={height - desk} />
+          </At>
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 190],
+    [370, 330],
+    [360, 170],
+  ],
+  describe: ({ facts }) =>
+    [
+      `The database says ${wordsFor(rowsIn(facts)).replace("\n", ", ")}.`,
+      ...facts.steps.map(({ by, text }) => `${by}: ${text}.`),
+      ...(facts.precede ?? []).map((id) => `${id} must go first.`),
+      verdictOf(facts).text,
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Ward>;
