@@ -28,19 +28,13 @@ import {
   type ClientConfig,
   type ClientContext,
 } from "../../protocols/hybrid-logical-clocks/client.ts";
-import {
-  duel,
-  memory,
-  storedStamp,
-  threeTimes,
-  wallClocks,
-} from "../../protocols/hybrid-logical-clocks/close-ups.ts";
 import { timestamps } from "../../protocols/hybrid-logical-clocks/figure.ts";
 import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts";
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
 import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
 import * as metrics from "../../protocols/hybrid-logical-clocks/metrics.ts";
 import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
+import { streets } from "../../protocols/hybrid-logical-clocks/street.ts";
 import * as view from "../../protocols/hybrid-logical-clocks/view.ts";
 import { contextOrDisk, REPLICA } from "../../protocols/hybrid-logical-clocks/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -127,6 +121,7 @@ const CHILD_PLACES = Object.fromEntries(
   Object.entries({ $5: "Park", $800: "Zoo", $700: "Pool" }).flatMap(([price, place]) => [
     [price, place],
     [` ${price}`, ` ${place}`],
+    ...["at", "lost", "·"].map((word) => [`${price} ${word}`, `${place} ${word}`]),
   ]),
 );
 
@@ -149,14 +144,13 @@ export const scenario = lesson({
     timestamp: "note says",
     "The later timestamp wins": "The bigger number wins",
     write: "plan",
-    "emblem label": "world-map",
-    "emblem convenience-store": "world-map",
     "Wall clock": "Clock",
     Request: "Note",
-    "Receiving makes": "A note in makes",
-    "sending makes": "a note out makes",
-    Messages: "Notes",
-    "Every message counts": "Every note counts",
+    receiving: "note in",
+    sending: "note out",
+    "counts every message": "counts every note",
+    stamp: "note",
+    "true\ntime": "real\ntime",
     "Hybrid clock": "Count up from notes",
   },
   ...variantOf({}),
@@ -190,17 +184,7 @@ export const scenario = lesson({
     ),
     clientsServed({ within: 2 * TIMEOUT, blockedBy }),
   ],
-  metrics: [
-    metrics.clocksOff,
-    metrics.clockSpread,
-    metrics.lostWrites,
-    timestamps,
-    duel,
-    threeTimes,
-    wallClocks,
-    storedStamp,
-    memory,
-  ],
+  metrics: [metrics.clocksOff, metrics.clockSpread, metrics.lostWrites, timestamps, ...streets],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3, drift: 0.1 },
   operations: dataOperations,
   keys: KEYS,

@@ -1,0 +1,188 @@
+/** The boards under the shops, which explain where timestamps come from. Each fills an area from its origin. */
+import type { Street } from "../../../../protocols/hybrid-logical-clocks/street.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  color,
+  Emblem,
+  Envelope,
+  FAINT,
+  hueOf,
+  Mark,
+  Text,
+} from "../../kit/index.ts";
+import { readout } from "./Shop.tsx";
+
+interface BoardProps {
+  readonly facts: Street;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Moves sorted positions apart until they are `gap` from each other and within the limits. */
+function spread(xs: readonly number[], gap: number, low: number, high: number): number[] {
+  const placed: number[] = [];
+  for (const x of xs) placed.push(Math.max(x, low, (placed.at(-1) ?? -gap) + gap));
+  return placed.map((x, i) => Math.min(x, high - (xs.length - 1 - i) * gap));
+}
+
+/** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
+export function Stamps({ facts: { writes }, width, height }: BoardProps) {
+  const isNarrow = width < 500;
+  const [left, right, size] = isNarrow ? [58, width - 12, 13] : [104, width - 24, 15];
+  const [top, bottom] = [size + 13, height - size - 13];
+  const times = writes.flatMap(({ at, seconds }) => [at / 1e6, seconds]);
+  const from = times.length > 0 ? Math.floor(Math.min(...times) - 0.2) : 0;
+  const span = Math.max(5, Math.ceil(Math.max(from, ...times) + 0.2) - from);
+  const xOf = (seconds: number) => left + ((right - left) * (seconds - from)) / span;
+  const gap = 7.3 * size;
+  const place = (xs: number[]) => spread(xs, gap, left + gap / 2 - 8, right - gap / 2 + 10);
+  const ranked = writes.toSorted((a, b) => a.rank - b.rank);
+  const above = place(writes.map(({ at }) => xOf(at / 1e6) - gap / 4));
+  const below = place(ranked.map(({ seconds }) => xOf(seconds)));
+  const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
+  return (
+    <>
+      {[top, bottom].map((y, i) => (
+        <g key={i}>
+          <Text
+            x={left - 10}
+            y={y}
+            anchor="end"
+            size={size}
+            hue="gray"
+            text={(isNarrow ? ["true\ntime", "stamp"] : ["true time", "timestamp"])[i]!}
+          />
+          <path
+            d={`M${left} ${y} H${right} ${notches.map((x) => `M${x} ${y - 4} v8`).join(" ")}`}
+            strokeWidth={2.5}
+            style={{ stroke: FAINT }}
+          />
+        </g>
+      ))}
+      {writes.map(({ value, stamp, at, seconds, rank }, i) => {
+        const [hue, x] = [hueOf(value), xOf(at / 1e6)];
+        const wins = writes.length > 1 && rank === writes.length - 1;
+        return (
+          <g key={at}>
+            <Arrow from={[x, top]} to={[xOf(seconds), bottom]} hue={hue} width={3} />
+            <circle cx={x} cy={top} r={5} style={{ fill: color(hue) }} />
+            <Text
+              x={above[i]!}
+              y={top - size}
+              text={`${value} at ${readout(at)}`}
+              size={size}
+              hue={hue}
+            />
+            <Chip
+              x={below[rank]!}
+              y={bottom + size}
+              text={wins ? `${stamp} wins` : stamp}
+              size={size - (isNarrow ? 0 : 1)}
+              hue={hue}
+              look={wins ? "solid" : "soft"}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+/** Shows the counter going up by one for each message in or out. */
+export function Counter({ facts: { ticks, shops }, width, height }: BoardProps) {
+  const isNarrow = width < 500;
+  const step = (width - 12) / 5;
+  return (
+    <>
+      <Text
+        x={width / 2}
+        y={0.15 * height}
+        text={`${shops[1]!.id} counts every message`}
+        size={isNarrow ? 13 : 15}
+        hue="gray"
+      />
+      {ticks.map(({ label, count, time }, i) => (
+        <At key={`${time} ${count}`} x={6 + (i + 0.5) * step} y={0.48 * height}>
+          {!isNarrow && (
+            <Envelope x={-38} size={32} hue={label.startsWith("to") ? "gray" : "blue"} />
+          )}
+          <Chip
+            x={isNarrow ? 0 : 14}
+            text={`#${count}`}
+            size={isNarrow ? 16 : 24}
+            hue="blue"
+            look={i === ticks.length - 1 ? "solid" : "soft"}
+          />
+          <Text y={0.33 * height} text={label} size={isNarrow ? 13 : 15} />
+        </At>
+      ))}
+    </>
+  );
+}
+
+const SOURCES = [
+  ["Wall clock", "alarm-clock"],
+  ["Memory", "brain"],
+  ["Request", "envelope"],
+] as const;
+
+/** Shows the three times that a hybrid clock chooses from, and the timestamp that results. */
+export function Times(props: BoardProps) {
+  const { facts, width, height } = props;
+  if (!facts.choice) return <Stamps {...props} />;
+  const { times, received, price } = facts.choice;
+  const isNarrow = width < 500;
+  const [step, size] = isNarrow ? [82, 13] : [140, 17];
+  const result = width - (isNarrow ? 50 : 80);
+  return (
+    <>
+      {times.map(({ text, isLatest }, i) => (
+        <At key={i} x={(i + 0.55) * step} y={height / 2}>
+          {!isNarrow && <Emblem name={SOURCES[i]![1]} x={-46} y={-0.28 * height} size={26} />}
+          <Text
+            x={isNarrow ? 0 : 12}
+            y={-0.28 * height}
+            text={SOURCES[i]![0]}
+            size={isNarrow ? 13 : 15}
+          />
+          <Chip
+            y={2}
+            text={text}
+            size={size + 1}
+            hue={isLatest ? "blue" : "gray"}
+            look={isLatest ? "solid" : "open"}
+          />
+          {isLatest && (
+            <At y={0.33 * height}>
+              <Mark kind="check" x={-26} size={15} />
+              <Text x={6} text="latest" size={isNarrow ? 13 : 15} hue="good" />
+            </At>
+          )}
+        </At>
+      ))}
+      <Arrow
+        from={[3.05 * step, height / 2]}
+        to={[result - (isNarrow ? 42 : 64), height / 2]}
+        hue="blue"
+        width={3}
+      />
+      {!isNarrow && (
+        <>
+          <Text x={3.5 * step + 6} y={0.28 * height} text={`receiving: #${received}`} size={15} />
+          <Text x={3.5 * step + 6} y={0.72 * height} text={`sending: #${received + 1}`} size={15} />
+        </>
+      )}
+      <Chip
+        x={result}
+        y={height / 2}
+        text={`${price.value}\n${price.stamp}`}
+        size={isNarrow ? 14 : 22}
+        width={isNarrow ? 76 : 116}
+        hue={hueOf(price.value)}
+        look="solid"
+      />
+    </>
+  );
+}

@@ -1,0 +1,232 @@
+/** A replica, drawn as a shop with a clock on its roof and a priced TV in its window. */
+import type { Price, Shop as Facts } from "../../../../protocols/hybrid-logical-clocks/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+const OUTLINE = { stroke: EDGE, strokeWidth: 2 };
+const STRIPES = 8;
+
+/** The measurements of a shop, from the top of its clock. */
+export const SHOP = {
+  large: { width: 212, clock: 44, fascia: 28, awning: 18, window: 92, sill: 34, digits: 30 },
+  small: { width: 134, clock: 30, fascia: 21, awning: 10, window: 62, sill: 24, digits: 20 },
+} as const;
+type Measures = (typeof SHOP)[keyof typeof SHOP];
+
+export const heightOf = (m: Measures): number => m.clock + m.fascia + m.awning + m.window + m.sill;
+
+/** Rounds down, which keeps two clocks that are a whole number of seconds apart in step. */
+export const readout = (micros: number): string =>
+  `${(Math.floor(micros / 1e5 + 1e-6) / 10).toFixed(1)} s`;
+
+/** Draws a price tag with its timestamp, centered on its origin. */
+function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: boolean }) {
+  const [w, h] = isSmall ? [40, 25] : [50, 36];
+  const hue = hueOf(price.value);
+  return (
+    <Clickable
+      subject={{ type: "choice", label: price.value }}
+      x={-w - 14}
+      y={-h - 5}
+      width={2 * w + 19}
+      height={2 * h + 10}
+    >
+      <path
+        d={`M${-w - 10} 0 L${-w + 4} ${-h} H${w} V${h} H${-w + 4} Z`}
+        strokeWidth={2.5}
+        style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
+      />
+      <circle cx={-w - 2} r={2.5} style={{ fill: shade(hue) }} />
+      <Text
+        x={2}
+        y={-0.42 * h}
+        text={price.value}
+        size={isSmall ? 20 : 31}
+        weight={800}
+        hue={hue}
+      />
+      <Chip x={2} y={0.5 * h} text={price.stamp} size={isSmall ? 13 : 16} hue={hue} look="solid" />
+    </Clickable>
+  );
+}
+
+function Television() {
+  return (
+    <g {...OUTLINE}>
+      <path d="M-14 30 H14 M0 18 V30" strokeWidth={4} />
+      <rect
+        x={-33}
+        y={-26}
+        width={66}
+        height={46}
+        rx={5}
+        style={{ fill: SCENERY.night }}
+        strokeWidth={4}
+      />
+      <path d="M-30 17 L-12 -6 L0 8 L10 -1 L30 17 Z" stroke="none" style={{ fill: SCENERY.hill }} />
+      <circle cx={17} cy={-13} r={6} stroke="none" style={{ fill: SCENERY.sun }} />
+    </g>
+  );
+}
+
+interface ShopProps {
+  readonly shop: Facts;
+  readonly time: number;
+  readonly isSmall: boolean;
+  /** Closes the shutters, for a replica whose state the learner can't know. */
+  readonly isHidden: boolean;
+}
+
+/** Draws a shop that hangs from its origin. */
+export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: ShopProps) {
+  const { nodeOf, isForChild, you } = useSurroundings();
+  const m = isSmall ? SHOP.small : SHOP.large;
+  const { clock, status = "up" } = nodeOf(id) ?? {};
+  const reading = clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;
+  const error = Math.round((reading - time) / 1e5) / 10;
+  const isWrong = error !== 0 && !isHidden;
+  const verdict = isWrong ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}` : "";
+  const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
+  const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
+  const name = isForChild ? id : isSmall ? id : `Replica ${id}`;
+  const size = isSmall ? 13 : 16;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-half - 5}
+      y={-4}
+      width={m.width + 10}
+      height={height + 8}
+    >
+      <g {...OUTLINE}>
+        <rect
+          x={-half}
+          y={m.clock}
+          width={m.width}
+          height={height - m.clock}
+          style={{ fill: SCENERY.wall }}
+        />
+        <rect
+          x={-2 * m.digits}
+          width={4 * m.digits}
+          height={m.clock}
+          rx={9}
+          style={{ fill: shade(isWrong ? "orange" : "ink") }}
+        />
+        <rect
+          x={-half + 6}
+          y={glass - 6}
+          width={m.width - 12}
+          height={m.window + 6}
+          style={{ fill: isHidden ? SCENERY.metal : SURFACE }}
+        />
+        {Array.from({ length: STRIPES }, (_, i) => (
+          <path
+            key={i}
+            d={`M${-half - 4 + i * stripe} ${eaves} h${stripe} v${m.awning - 6} q${-stripe / 2} 12 ${-stripe} 0 Z`}
+            strokeWidth={1.4}
+            style={{ fill: i % 2 ? SURFACE : tint("blue", 0.55) }}
+          />
+        ))}
+      </g>
+      <Text
+        y={m.clock / 2}
+        text={isHidden ? "?" : readout(reading)}
+        size={m.digits}
+        fill={SURFACE}
+        weight={800}
+      />
+      <Text
+        x={-half + 8}
+        y={eaves - m.fascia / 2}
+        anchor="start"
+        text={you === id ? `${name} (you)` : name}
+        size={size + 1}
+        weight={800}
+      />
+      <Text
+        x={half - 8}
+        y={eaves - m.fascia / 2}
+        anchor="end"
+        text={verdict}
+        size={size}
+        hue="orange"
+      />
+      <At y={glass + m.window / 2 + 2}>
+        {isHidden ? (
+          <Mark kind="unknown" size={34} />
+        ) : (
+          <>
+            <At x={-0.59 * half - (isSmall ? 5 : 0)} scale={isSmall ? 0.42 : 1}>
+              {isForChild ? <Head id={id} mood="happy" size={54} /> : <Television />}
+            </At>
+            <At x={isSmall ? 18 : 44}>
+              {price ? (
+                <Tag price={price} isSmall={isSmall} />
+              ) : (
+                <Chip text="empty" look="open" size={size} />
+              )}
+            </At>
+          </>
+        )}
+      </At>
+      {status !== "up" ? (
+        <Chip y={height - m.sill / 2} text={status} hue="warning" look="solid" size={size} />
+      ) : (
+        memory !== null &&
+        !isHidden && (
+          <Text
+            y={height - m.sill / 2}
+            text={`${isSmall ? "memory" : "remembers"} ${memory}`}
+            size={size}
+            hue="blue"
+          />
+        )
+      )}
+    </Clickable>
+  );
+}
+
+/** Draws a trash can that stands on its origin, with the price that a shop last threw away. */
+export function Trash({
+  discarded,
+  isSmall,
+}: {
+  readonly discarded: Facts["discarded"];
+  readonly isSmall: boolean;
+}) {
+  const isLost = discarded !== null && discarded.lostBy !== null;
+  return (
+    <>
+      {discarded && (
+        <Chip
+          y={isSmall ? (isLost ? -52 : -44) : -64}
+          text={isLost ? `${discarded.value}${isSmall ? "\n" : " "}lost!` : discarded.value}
+          size={isSmall ? 13 : 18}
+          hue={isLost ? "bad" : "gray"}
+          look={isLost ? "solid" : "gone"}
+        />
+      )}
+      <At scale={isSmall ? 0.7 : 1.05}>
+        <g {...OUTLINE} style={{ fill: SCENERY.metal }}>
+          <path d="M-21 -42 L-16 0 H16 L21 -42 Z M-9 -33 L-7 -8 M0 -33 V-8 M9 -33 L7 -8" />
+          <rect x={-25} y={-48} width={50} height={7} rx={3} />
+        </g>
+      </At>
+    </>
+  );
+}

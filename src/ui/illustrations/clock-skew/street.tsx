@@ -1,0 +1,224 @@
+/** Two replicas as shops on one street, their clients, and a board that explains the timestamps. */
+import type { Street } from "../../../protocols/hybrid-logical-clocks/street.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Link,
+  Person,
+  SCENERY,
+  Speech,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Counter, Stamps, Times } from "./parts/Boards.tsx";
+import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
+
+type Props = PictureProps<Street>;
+
+const BOARDS = { stamps: Stamps, counter: Counter, times: Times };
+const TOP = 9;
+
+function placesOf({ width, height }: Props) {
+  const isStrip = height < 250;
+  const isSmall = isStrip || width < 500;
+  const measures = isSmall ? SHOP.small : SHOP.large;
+  const [half, margin] = [measures.width / 2, isSmall ? 6 : 16];
+  const curb = isStrip ? height : height - (isSmall ? 80 : 112);
+  const xs = [margin + half, width - margin - half];
+  return { isStrip, isSmall, half, xs, curb, ground: TOP + heightOf(measures) };
+}
+
+/** Draws a client, who is sad if a shop threw away their newer price. */
+function Client({
+  id,
+  at,
+  size,
+  ...props
+}: Props & { readonly id: string; readonly at: Point; readonly size: number }) {
+  const isLost = props.facts.shops.some(({ discarded }) => discarded?.lostBy === id);
+  const isAsking = props.deciding !== null;
+  return (
+    <At x={at[0]} y={at[1]}>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-size / 2}
+        y={-size / 2}
+        width={size}
+        height={size}
+      >
+        <Person id={id} size={size} mood={isAsking ? "neutral" : isLost ? "sad" : undefined} />
+      </Clickable>
+      <Chip y={size / 2 + 3} text={id} size={13} />
+    </At>
+  );
+}
+
+/** Draws the clients on the sidewalk, with their links to the shops. */
+function Sidewalk(props: Props) {
+  const { facts, width, deciding } = props;
+  const { isSmall, xs, curb, ground } = placesOf(props);
+  const size = isSmall ? 46 : 74;
+  const y = curb - size / 2 - 16;
+  const isAlone = facts.clients.length === 1;
+  return facts.clients.map((id, i) => {
+    const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
+    const messages = props.messages.filter(
+      ({ to, from }) => deciding === null || [to, from].includes(deciding),
+    );
+    return (
+      <g key={id}>
+        {facts.shops.map((shop, side) => {
+          const outward = 2 * side - 1;
+          return (
+            (isAlone || side === i) && (
+              <Link
+                key={shop.id}
+                a={id}
+                b={shop.id}
+                from={[x + (outward * size) / 2, y + size / 3]}
+                to={[xs[side]! + outward * (isSmall ? 4 : 10), ground + 6]}
+                messages={messages.map((one) =>
+                  isSmall ? { ...one, label: one.label.replace("Write ", "") } : one,
+                )}
+              />
+            )
+          );
+        })}
+        <Client {...props} id={id} at={[x, y]} size={size} />
+        {deciding === null && (!isSmall || isAlone) && (
+          <Speech id={id} x={x} y={y - size / 2 - 2} size={isSmall ? 13 : 14} max={100} />
+        )}
+      </g>
+    );
+  });
+}
+
+/** Draws the wire between the shops. In a role-play, a click on it chooses the price that it carries. */
+function Wire(props: Props) {
+  const { facts, messages, deciding } = props;
+  const { isSmall, xs, half } = placesOf(props);
+  const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
+  const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 122];
+  const shown = messages
+    .filter(
+      ({ label, fate }) => label !== "Ack" || (facts.topic === "counter" && fate === "flying"),
+    )
+    .map((one) => (isSmall ? { ...one, label: one.label.replace(" · ", "\n") } : one));
+  const offered =
+    deciding === null
+      ? undefined
+      : shown.findLast(({ from, to, value }) => from === a && to === b && value !== undefined);
+  return (
+    <Clickable
+      subject={{ type: "choice", label: offered?.value ?? "" }}
+      x={left}
+      y={y - 24}
+      width={right - left}
+      height={48}
+    >
+      <Link a={a} b={b} from={[left, y]} to={[right, y]} messages={offered ? [offered] : shown} />
+    </Clickable>
+  );
+}
+
+function Picture(props: Props) {
+  const { facts, width, height, time, deciding } = props;
+  const { isForChild } = useSurroundings();
+  const { isStrip, isSmall, xs, half, curb, ground } = placesOf(props);
+  const Board = deciding === null ? BOARDS[facts.topic] : Counter;
+  const isHidden = (id: string) => deciding !== null && deciding !== id;
+  if (height < ground) return <Stamps facts={facts} width={width} height={height} />;
+  const isWide = width >= 500;
+  const strip = { x: 2 * half + 16, width: width - 4 * half - 110 };
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={ground - 14}
+        width={width}
+        height={height}
+        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+      />
+      {!isStrip && (
+        <>
+          <Text
+            x={width / 2}
+            y={isSmall ? 14 : 22}
+            text="true time"
+            size={isSmall ? 13 : 15}
+            hue="gray"
+          />
+          <Text
+            x={width / 2}
+            y={isSmall ? 35 : 50}
+            text={readout(time)}
+            size={isSmall ? 20 : 30}
+            weight={800}
+          />
+        </>
+      )}
+      {facts.shops.map((shop, side) => (
+        <g key={shop.id}>
+          <At x={xs[side]!} y={TOP}>
+            <Shop shop={shop} time={time} isSmall={isSmall} isHidden={isHidden(shop.id)} />
+          </At>
+          {!isStrip && (
+            <At x={xs[side]! + (2 * side - 1) * (isSmall ? 33 : 64)} y={curb - 7}>
+              <Trash discarded={isHidden(shop.id) ? null : shop.discarded} isSmall={isSmall} />
+            </At>
+          )}
+        </g>
+      ))}
+      {isStrip ? (
+        <>
+          <Client
+            {...props}
+            id={facts.clients.at(-1)!}
+            at={[isWide ? width - 2 * half - 50 : width / 2, ground - 40]}
+            size={60}
+          />
+          {isWide && (
+            <At x={strip.x} y={24}>
+              <rect width={strip.width} height={126} rx={10} style={{ fill: SCENERY.paper }} />
+              <Stamps facts={facts} width={strip.width} height={126} />
+            </At>
+          )}
+        </>
+      ) : (
+        <>
+          <Wire {...props} />
+          <Sidewalk {...props} />
+          <At y={curb}>
+            <rect width={width} height={height - curb} style={{ fill: SCENERY.paper }} />
+            <Board facts={facts} width={width} height={height - curb - 2} />
+          </At>
+        </>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [720, 190],
+    [720, 170],
+    [370, 330],
+    [360, 170],
+    [360, 115],
+  ],
+  describe: ({ facts, deciding }) =>
+    facts.shops
+      .filter(({ id }) => deciding === null || deciding === id)
+      .flatMap(({ id, price, memory, discarded }) => [
+        price ? `${id} has ${price.value}, stamped ${price.stamp}.` : `${id} is empty.`,
+        ...(memory === null ? [] : [`It remembers ${memory}.`]),
+        ...(discarded?.lostBy ? [`It threw away the newer ${discarded.value}.`] : []),
+      ])
+      .join(" "),
+  Picture,
+} satisfies Drawing<Street>;
