@@ -53,14 +53,14 @@ function Chalk({ facts, width, time }: Props) {
       {!copy && loader && (
         <>
           <Ticket x={-0.25 * box.width} y={-size} number={loader.lease} />
-          <Text x={0.05 * box.width} y={-size} text="is out" size={size} />
+          <Text x={0.05 * box.width} y={-size} text="issued" size={size} />
           <Timer
             x={side}
             y={-size}
             size={2 * size}
             left={(loader.until - time) / (loader.until - loader.from)}
           />
-          <Text y={size} text={waits ? "for under 1 s" : "for over 1 s"} size={size} />
+          <Text y={size} text={waits ? "under 1 s ago" : "over 1 s ago"} size={size} />
         </>
       )}
       {refused && (
@@ -95,7 +95,7 @@ function Counter({ facts, width, deciding }: Props) {
           <Chip
             x={-0.5 * box.dish}
             anchor="end"
-            text={`for ${facts.answers.map(({ to }) => to).join(", ")}`}
+            text={facts.answers.length > 1 ? `${facts.answers.length} answers` : `for ${answer.to}`}
             look="open"
             hue={hueOf(answer.dish)}
             size={box.text}
