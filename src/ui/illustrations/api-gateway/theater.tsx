@@ -103,7 +103,8 @@ function Picture(props: PictureProps<Theater>) {
   // After a rejection, or behind a queue, an old message in the lobby would look like the answer.
   const isCalm =
     facts.gates.every(({ isShut }) => !isShut) && booths.every(({ waiting }) => waiting < 2);
-  const inside = isCalm ? messages : messages.filter(({ fate }) => fate === "flying");
+  const inside =
+    isCalm && props.deciding === null ? messages : messages.filter(({ fate }) => fate === "flying");
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
     <>

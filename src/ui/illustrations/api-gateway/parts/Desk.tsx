@@ -38,7 +38,13 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
             x={-4 * size}
             size={1.3 * size}
           />
-          <Text x={-3 * size} anchor="start" text={`eve: ${visit.apiKey}`} size={size} />
+          <Text
+            x={-3 * size}
+            anchor="start"
+            text={`eve tries ${visit.apiKey}`}
+            hue={visit.status === "401" ? "bad" : "gray"}
+            size={size}
+          />
         </At>
       )}
       <Text x={0.68 * width} y={yOf(0)} text="Where each path goes" size={size} />

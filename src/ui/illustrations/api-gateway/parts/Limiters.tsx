@@ -1,7 +1,7 @@
 /** The three rate limiters, as the gateway sees them. The origin is the panel's top left corner. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
 import { At, Chip, color, EDGE, Emblem, FAINT, hueOf, SCENERY, SURFACE } from "../../kit/index.ts";
-import { Text, Timer, tint, useSurroundings, type PictureProps } from "../../kit/index.ts";
+import { Text, Timer, useSurroundings, type PictureProps } from "../../kit/index.ts";
 
 type Props = PictureProps<Theater>;
 
@@ -24,7 +24,7 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
         <At scale={height / 125}>
           <g strokeWidth={2.5} style={{ stroke: EDGE }}>
             <path d="M-46 -34 Q0 -82 46 -34" fill="none" />
-            <path d="M-46 -34 L-36 46 H36 L46 -34 Z" style={{ fill: tint(hueOf(owner), 0.25) }} />
+            <path d="M-46 -34 L-36 46 H36 L46 -34 Z" style={{ fill: SURFACE }} />
           </g>
           {limit > FEW ? (
             <path
