@@ -3,7 +3,7 @@ import type { Store } from "../../../protocols/circuit-breaker/store.ts";
 import { At, Chip, Emblem, Link, Machine, Panel, SCENERY, Text } from "../kit/index.ts";
 import { useSurroundings, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
-import { Shoppers, Switch, Warehouse } from "./parts/Floor.tsx";
+import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
 import { STATES, States } from "./parts/States.tsx";
 
 const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 20 };
@@ -11,7 +11,7 @@ const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk:
 
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
-  const { clients, herd, isBusy } = props.facts;
+  const { clients, herd, isBusy, queued } = props.facts;
   const { breaker, endings, waiting } = clients[0]!;
   if (breaker !== null) return <States {...props} />;
   if (herd || (!isBusy && clients.length > 1))
@@ -21,7 +21,9 @@ function Chart(props: PictureProps<Store>) {
         <Herd {...props} />
       </>
     );
-  return isBusy || endings.length + waiting > 1 ? <Load {...props} /> : <Attempts {...props} />;
+  if (isBusy) return <Load {...props} />;
+  if (endings.length + waiting <= 1) return <Attempts {...props} />;
+  return <Text x={props.width / 2} y={props.height / 2} text={`${queued} in the pile`} size={26} />;
 }
 
 function Picture(props: PictureProps<Store>) {
@@ -71,6 +73,9 @@ function Picture(props: PictureProps<Store>) {
         const start = wire + (breaker ? box.lever + 20 : 2);
         const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
         const isQuiet = !isBusy || breaker === "halfOpen";
+        // In a sale, late responses would look like requests that slipped past an open breaker.
+        const visible =
+          isBusy && breaker === "open" ? moving.filter(({ to }) => to !== id) : moving;
         return (
           <At key={id} y={pitch * (i + 0.5)}>
             <At x={box.client - 2}>
@@ -83,9 +88,9 @@ function Picture(props: PictureProps<Store>) {
               to={[dock, 0]}
               messages={
                 isBusy || breaker
-                  ? moving.filter(
+                  ? visible.filter(
                       ({ fate }, n) =>
-                        fate === "flying" || (fate === "lost" && n > moving.length - 6),
+                        fate === "flying" || (fate === "lost" && n > visible.length - 6),
                     )
                   : moving
               }
@@ -96,7 +101,7 @@ function Picture(props: PictureProps<Store>) {
               x={box.client + box.box / 2}
               width={box.box}
               height={Math.min(pitch - 8, 66)}
-              hue={waiting > 15 ? "bad" : "green"}
+              hue={waiting > SWAMPED ? "bad" : "green"}
             >
               <Text text={`${waiting} waiting`} size={box === WIDE ? 15 : 13} />
             </Machine>

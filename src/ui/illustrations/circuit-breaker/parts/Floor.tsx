@@ -8,6 +8,8 @@ import { STATES } from "./States.tsx";
 const MOODS = { check: "happy", cross: "sad", waiting: "worried" } as const;
 /** How long a shopper stays after the request ends, while others are waiting. */
 const LINGER = 2 * SECOND;
+/** With more requests than this waiting, a client is swamped, and served shoppers make room for them. */
+export const SWAMPED = 15;
 
 interface ShoppersProps {
   readonly client: Client;
@@ -18,7 +20,10 @@ interface ShoppersProps {
 
 /** Draws a client's latest shoppers, lined up to the left of the origin. */
 export function Shoppers({ client: { id, endings, waiting }, room, size, time }: ShoppersProps) {
-  const recent = endings.filter(({ at }) => waiting === 0 || time - at < LINGER);
+  const recent = endings.filter(
+    ({ at, isOk }) =>
+      waiting === 0 || time - at < (isOk && waiting > SWAMPED ? LINGER / 8 : LINGER),
+  );
   const ended = recent
     .slice(waiting > 0 ? 1 - room : -room)
     .map(({ isOk }) => (isOk ? "check" : "cross"));
