@@ -38,7 +38,7 @@ export interface TourClient {
 }
 
 export interface Tour {
-  /** The city of the last booking that was confirmed. */
+  /** The city of the last booking that was confirmed, to its writer or by a read. */
   readonly show: string | null;
   readonly clients: readonly TourClient[];
   /** Who led each of the latest terms. */
@@ -63,6 +63,15 @@ const KEPT = 7;
 
 const clients = nodeSelectors<ClientContext>("client");
 
+/** Returns the city that a request booked, or that it was the first to read because the writer got no response. */
+function confirmedBy(last: ClientContext["last"], { booked }: History): string | null {
+  if (last?.outcome !== "ok") return null;
+  const { operation, value } = last;
+  if (operation.f === "write") return formatValue(operation.value);
+  if (operation.f !== "read" || typeof value !== "string") return null;
+  return booked.includes(formatValue(value)) ? null : formatValue(value);
+}
+
 function record(history: History, node: NodeState): History {
   const { id } = node.spec;
   const term = node.stateName === "leader" ? raftOf(node)?.currentTerm : undefined;
@@ -73,10 +82,8 @@ function record(history: History, node: NodeState): History {
   const { op, last } = client;
   const [known, isOpen] = [history.requests[id], node.calls.length > 0];
   if (known ? known.op === op && known.isOpen === isOpen : !isOpen) return history;
-  const isBooked = known?.isOpen && last?.outcome === "ok" && last.operation.f === "write";
-  const booked = isBooked
-    ? [...history.booked, formatValue(last.operation.value)].slice(-KEPT)
-    : history.booked;
+  const confirmed = known?.isOpen ? confirmedBy(last, history) : null;
+  const booked = confirmed === null ? history.booked : [...history.booked, confirmed].slice(-KEPT);
   const outdated = isOpen ? booked.filter((city) => city !== booked.at(-1)) : known!.outdated;
   return { ...history, booked, requests: { ...history.requests, [id]: { op, isOpen, outdated } } };
 }
