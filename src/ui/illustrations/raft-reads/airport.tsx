@@ -202,7 +202,7 @@ function Links({
           b={b}
           from={from}
           to={to}
-          messages={shown}
+          messages={isMove && isCut(a, b) ? [] : shown}
           hasLabel={!isClient(a) && !isMove && !isCut(a, b)}
         />
       );
@@ -226,13 +226,15 @@ function Wall({ path }: { path: string }) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { isCut, isForChild } = useSurroundings();
+  const { actionOn, isCut, isForChild } = useSurroundings();
   const isWide = width > 500;
   const plan = isWide ? WIDE : NARROW;
   const ids = facts.desks.map(({ id }) => id);
   const isAlone = (id: string) =>
     facts.clients.some((client) => isCut(client.id, id)) &&
     ids.every((other) => other === id || isCut(id, other));
+  // A wall would hide the links that the learner can heal.
+  const hasWalls = deciding === null && actionOn({ type: "link", from: "n1", to: "n3" }) === null;
   const floor = 0.57 * height;
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
@@ -273,8 +275,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={0.6 * plan.window}
         />
       )}
-      {deciding === null &&
-        ids.map((id, i) => isAlone(id) && <Wall key={id} path={plan.walls[i]!} />)}
+      {hasWalls && ids.map((id, i) => isAlone(id) && <Wall key={id} path={plan.walls[i]!} />)}
       {facts.desks.map((desk, i) => (
         <At key={desk.id} x={plan.desks[i]![0]} y={plan.desks[i]![1]}>
           <Board

@@ -199,7 +199,7 @@ export function Checklist({
   );
 }
 
-/** Draws a lease or a promise as an hourglass, with the real time that it has left. */
+/** Draws a lease or a promise as an hourglass, with the time that it has left on its server’s own clock. */
 export function Hourglass({
   desk: { role, timer, speed },
   time,
@@ -213,7 +213,7 @@ export function Hourglass({
   const share = timer ? Math.min(1, left / timer.length) : 0;
   const isLeader = role === "leader";
   const hue = left === 0 ? "gray" : isLeader ? "orange" : "blue";
-  const seconds = `${(left / 1e6).toFixed(1)} s`;
+  const seconds = `${((left * speed) / 100 / 1e6).toFixed(1)} s`;
   const text =
     left === 0
       ? isLeader
