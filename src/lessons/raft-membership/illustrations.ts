@@ -107,9 +107,10 @@ function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
   });
   const leaders = servers.filter((node) => raftOf(node) && node.stateName === "leader");
   const hub = hubOf(world);
+  const wasLeader = (node: NodeState) => Number(node.spec.id === tour.leaders.at(-1)?.id);
   const longest = servers
     .filter(raftOf)
-    .toSorted((a, b) => lastIndex(logIn(b)) - lastIndex(logIn(a)));
+    .toSorted((a, b) => lastIndex(logIn(b)) - lastIndex(logIn(a)) || wasLeader(b) - wasLeader(a));
   const owners =
     leaders.length > 0 ? leaders : hub?.stateName === "candidate" ? [hub] : longest.slice(0, 1);
   // With four voters, D changes sides, so it sits between the two.
