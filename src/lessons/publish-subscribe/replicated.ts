@@ -1,6 +1,6 @@
 /** The variant with three brokers: one replicated partition, its controller, and one consumer without a group. */
 import { clientTimers, MILLISECOND, SECOND, uniformMs, type LessonVariant } from "#sdk";
-import { copies, watermark } from "../../protocols/in-sync-replicas/close-ups.ts";
+import { copies } from "../../protocols/in-sync-replicas/copies.ts";
 import { controllerNode } from "../../protocols/in-sync-replicas/controller.ts";
 import { monitors } from "../../protocols/in-sync-replicas/invariants.ts";
 import { CONTROLLER, REPLICA } from "../../protocols/in-sync-replicas/messages.ts";
@@ -25,7 +25,7 @@ export const replicated: LessonVariant = {
   ],
   links: (from, to) => (from.kind === REPLICA || to.kind === REPLICA ? { latency } : null),
   monitors,
-  metrics: [replication, copies, watermark],
+  metrics: [replication, copies("copies", "controller"), copies("watermark", "watermark")],
   timers: [...clientTimers, "heartbeat", "sessionTimeout", "isrCheck", "fetchRetry"],
   renderers,
   legend,

@@ -13,15 +13,8 @@ import {
   type Position,
 } from "#sdk";
 import { brokerNode, emptyTopic } from "../../protocols/publish-subscribe/broker.ts";
-import {
-  backlog,
-  generations,
-  inboxes,
-  nextBatch,
-  partitionOwners,
-  savedIds,
-  twoSteps,
-} from "../../protocols/publish-subscribe/close-ups.ts";
+import { savedIds } from "../../protocols/publish-subscribe/close-ups.ts";
+import { topic } from "../../protocols/publish-subscribe/topic.ts";
 import { consumerNode } from "../../protocols/publish-subscribe/consumer.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/publish-subscribe/text.ts";
@@ -105,13 +98,12 @@ export const scenario = lesson({
     log,
     processed,
     rebalanceDowntime,
-    twoSteps,
-    generations,
-    partitionOwners,
-    inboxes,
     savedIds,
-    backlog,
-    nextBatch,
+    topic("topic", "Who gets a coupon?"),
+    topic("steps", "Who did which step?", "steps"),
+    topic("generations", "Which generation owns P0?", "generations"),
+    topic("backlog", "Orders that are waiting", "lag"),
+    topic("owners", "Are the coupons going out?", "stalls"),
   ],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,

@@ -30,8 +30,6 @@ export const childNames = {
   ...Object.fromEntries(HELPERS.map((name, i) => [`c${i + 1}`, name])),
   ...Object.fromEntries(Array.from({ length: 16 }, (_, p) => [`P${p}`, bookOf(p)])),
   owner: "helper",
-  Watermark: "All copied",
-  "emblem ticket": "envelope",
   coupon: "card",
   coupons: "cards",
   Commit: "Bookmark",

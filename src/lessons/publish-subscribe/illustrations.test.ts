@@ -1,0 +1,32 @@
+/** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+const figureAt = (run: string, seconds: number, id: string) =>
+  figureOf(play(scenario, `${run}.txt`, seconds), id);
+
+test.each([
+  ["4-commit-first", { coupons: 0, isSkipped: true }],
+  ["4-crash", { coupons: 1, isSkipped: false }],
+])("in %s, Ann's order ends with %o", (run, order) => {
+  expect(figureAt(run, 6.2, "steps")).toMatchObject({ facts: { orders: [order] } });
+});
+
+test.each([
+  ["8-three-eager", true],
+  ["8-three-cooperative", false],
+])("in %s, whether the healthy partitions stall is %s", (run, isStalled) => {
+  expect(figureAt(run, 17.5, "owners")).toMatchObject({
+    facts: { shelves: [{ isStalled: true }, { isStalled }, { isStalled }] },
+  });
+});
+
+test.each([
+  ["9-acks-leader", true],
+  ["9-acks-all", false],
+])("in %s, whether the bike is lost is %s", (run, isLost) => {
+  expect(figureAt(run, 8.5, "watermark")).toMatchObject({
+    facts: { orders: [{ item: "Book" }, { item: "Bike", isLost }] },
+  });
+});

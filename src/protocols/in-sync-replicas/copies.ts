@@ -1,0 +1,69 @@
+/** Collects the facts for the picture of the replicas' logs and of the producer's latest orders. */
+import { defineChecks, type Illustration, type NodeId, type Outcome } from "#sdk";
+import type { Stored } from "./replica.ts";
+import { logAt, partitionIn, replicasIn } from "./selectors.ts";
+
+/** The most orders that the picture has room for. */
+const SHOWN = 3;
+
+interface Order {
+  readonly op: number;
+  readonly item: string;
+  /** Null while the producer is waiting. */
+  readonly outcome: Outcome | null;
+}
+
+export interface Copies {
+  /** The first entries of each log. */
+  readonly logs: readonly { readonly id: NodeId; readonly items: readonly string[] }[];
+  /** An order is lost if it was confirmed and the leader lacks it. */
+  readonly orders: readonly (Order & { readonly isLost: boolean })[];
+  readonly leader: NodeId | null;
+  /** The leader's high watermark, or null if the picture is about the controller instead. */
+  readonly watermark: number | null;
+  /** The in-sync replicas, or null if the picture is about the watermark instead. */
+  readonly isr: readonly NodeId[] | null;
+}
+
+/** Creates a picture of the replicas. */
+export const copies = (id: string, focus: "watermark" | "controller") =>
+  defineChecks().defineMetric<readonly Order[]>({
+    id,
+    current: true,
+    start: () => [],
+    on: {
+      call: (orders, { data: { op, operation } }) => [
+        ...orders.slice(1 - SHOWN),
+        { op, item: operation.key ?? "", outcome: null },
+      ],
+      return: (orders, { data: { op, outcome } }) =>
+        orders.map((order) => (order.op === op ? { ...order, outcome } : order)),
+    },
+    read: () => [],
+    figure(orders, world): Illustration<Copies> {
+      const { leader, isr } = partitionIn(world);
+      const disk = (leader === null ? {} : world.node(leader).disk) as Partial<Stored>;
+      const isMissing = (op: number): boolean =>
+        leader !== null && !disk.log?.findLast((entry) => entry.op === op);
+      return {
+        type: "illustration",
+        name: "publish-subscribe/replicas",
+        title: "How many copies are there?",
+        facts: {
+          logs: replicasIn(world).map((replica) => ({
+            id: replica,
+            items: logAt(world, replica)
+              .slice(0, SHOWN)
+              .map(({ key }) => key),
+          })),
+          orders: orders.map((order) => ({
+            ...order,
+            isLost: order.outcome === "ok" && isMissing(order.op),
+          })),
+          leader,
+          watermark: focus === "watermark" ? Math.min(SHOWN, disk.highWatermark ?? 0) : null,
+          isr: focus === "controller" ? isr : null,
+        },
+      };
+    },
+  });

@@ -1,0 +1,183 @@
+/** Collects the facts for the picture of the topic's logs, its subscribers, and the customers' coupons. */
+import {
+  defineChecks,
+  nodeSelectors,
+  numberOf,
+  ruleOn,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
+import { COMMIT_AFTER, type Consumer } from "./consumer.ts";
+import { BROKER, type Entry, type TopicMessage } from "./messages.ts";
+import { MAIL, topicIn } from "./metrics.ts";
+import { stalledPartitions } from "./rebalance-downtime.ts";
+import type { Subscriber } from "./subscriber.ts";
+import type { logEvents } from "./text.ts";
+
+/** A group's committed offset in a partition, and the member that owns the partition. */
+export interface Flag {
+  readonly offset: number;
+  readonly owner: NodeId | null;
+  readonly generation: number | null;
+}
+
+export interface Shelf {
+  readonly length: number;
+  /** The events around the mailers' flag. */
+  readonly entries: readonly Entry[];
+  /** The mailers' flag comes first. */
+  readonly flags: readonly Flag[];
+  readonly isStalled: boolean;
+}
+
+/** The events that a mailer fetched last, and its two steps. */
+export interface Task {
+  readonly name: string;
+  readonly isSent: boolean;
+  readonly commit: "open" | "saved" | "refused";
+}
+
+export interface Reader {
+  readonly id: NodeId;
+  readonly kind: "mailer" | "stock" | "screen";
+  readonly task: Task | null;
+  /** The names on the screen, or in the stock count. */
+  readonly names: readonly string[];
+  /** The generation in which it got a partition, or null if it has none. */
+  readonly generation: number | null;
+  readonly isInSetup: boolean;
+}
+
+export interface Order extends Entry {
+  readonly coupons: number;
+  readonly placed: Micros;
+  readonly served: Micros | null;
+}
+
+export interface Topic {
+  readonly broker: NodeId;
+  readonly shelves: readonly Shelf[];
+  readonly readers: readonly Reader[];
+  readonly orders: readonly (Order & { readonly isSkipped: boolean })[];
+  readonly batch: number;
+  readonly commitsFirst: boolean;
+  /** The extra detail that the scene is about. */
+  readonly focus: "steps" | "generations" | "lag" | "stalls" | null;
+}
+
+interface History {
+  readonly orders: readonly Order[];
+  readonly tasks: Readonly<Record<NodeId, Task>>;
+  readonly counted: readonly string[];
+}
+
+const [MAX_SHELVES, MAX_READERS, MAX_ORDERS, MAX_ENTRIES] = [3, 3, 4, 6];
+
+const consumers = nodeSelectors<Consumer>("consumer");
+const screens = nodeSelectors<Subscriber>("subscriber");
+
+function withTask(state: History, id: NodeId, change: Partial<Task>): History {
+  const task = state.tasks[id];
+  return task ? { ...state, tasks: { ...state.tasks, [id]: { ...task, ...change } } } : state;
+}
+
+function shelvesIn(world: World): Shelf[] {
+  const { logs, groups } = topicIn(world);
+  const stalled = stalledPartitions(world);
+  return logs.slice(0, MAX_SHELVES).map((log, p) => {
+    const flags = Object.values(groups).map(({ committed, owners }) => ({
+      offset: committed[p]!,
+      owner: owners[p]?.id ?? null,
+      generation: owners[p]?.since ?? null,
+    }));
+    const first = Math.max(0, Math.min(flags[0]!.offset - 1, log.length - MAX_ENTRIES + 2));
+    return {
+      length: log.length,
+      entries: log.slice(first, first + MAX_ENTRIES),
+      flags,
+      isStalled: stalled[p]!,
+    };
+  });
+}
+
+function readersIn(world: World, { tasks, counted }: History): Reader[] {
+  const nodes = [...screens.all(world), ...consumers.all(world)].slice(0, MAX_READERS);
+  return nodes.map((node): Reader => {
+    const { id, kind, config } = node.spec;
+    const claims = consumers.getContext(node)?.claims ?? [];
+    const shown = screens.getContext(node)?.recent.map(({ key }) => key) ?? [];
+    return {
+      id,
+      kind: kind === "subscriber" ? "screen" : config === MAIL ? "mailer" : "stock",
+      task: tasks[id] ?? null,
+      names: kind === "subscriber" ? shown : counted,
+      generation: claims[0]?.since ?? null,
+      isInSetup: claims.length > 0 && claims.every(({ ready }) => !ready),
+    };
+  });
+}
+
+/** Whether the group has committed past an order that no mailer has served or still holds. */
+function isSkipped({ coupons, partition, offset, op }: Order, world: World): boolean {
+  if (coupons > 0 || topicIn(world).groups[MAIL]!.committed[partition]! <= offset) return false;
+  return !consumers
+    .all(world)
+    .some((node) => consumers.getContext(node)?.batch.some((one) => one.op === op));
+}
+
+/** Creates a picture of the topic. */
+export const topic = (id: string, title: string, focus: Topic["focus"] = null) =>
+  defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
+    id,
+    current: true,
+    start: () => ({ orders: [], tasks: {}, counted: [] }),
+    on: {
+      deliver: {
+        Records(state, { entries }, { node }) {
+          const name = entries.length > 1 ? `× ${entries.length}` : entries[0]!.key;
+          return {
+            ...state,
+            tasks: { ...state.tasks, [node]: { name, isSent: false, commit: "open" } },
+          };
+        },
+      },
+      log: {
+        appended: (state, entry, { time }) => ({
+          ...state,
+          orders: [
+            ...state.orders.slice(1 - MAX_ORDERS),
+            { ...entry, coupons: 0, placed: time, served: null },
+          ],
+        }),
+        processed(state, { group, op, key }, { node, time }) {
+          if (group !== MAIL)
+            return { ...state, counted: [...state.counted, key].slice(-MAX_ORDERS) };
+          const orders = state.orders.map((one) =>
+            one.op === op ? { ...one, coupons: one.coupons + 1, served: one.served ?? time } : one,
+          );
+          return withTask({ ...state, orders }, node, { isSent: true });
+        },
+        committed: (state, { member }) => withTask(state, member, { commit: "saved" }),
+        fenced: (state, { member }) => withTask(state, member, { commit: "refused" }),
+      },
+    },
+    // Any event can change the picture, and a new state makes the page redraw it.
+    step: (state, { events }) => (events.length > 0 ? { ...state } : state),
+    read: () => [],
+    figure: (history, world): Illustration<Topic> => ({
+      type: "illustration",
+      name: "publish-subscribe/topic",
+      title,
+      facts: {
+        broker: BROKER,
+        shelves: shelvesIn(world),
+        readers: readersIn(world, history),
+        orders: history.orders.map((order) => ({ ...order, isSkipped: isSkipped(order, world) })),
+        batch: numberOf(world.settings.parameters["batch"]),
+        commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
+        focus,
+      },
+    }),
+  });

@@ -1,0 +1,208 @@
+/** One partition: a shelf of events, with a flag where each group will read next. */
+import type { Flag, Shelf, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  FAINT,
+  hueOf,
+  SCENERY,
+  shade,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+interface PennantProps {
+  readonly flag: Flag;
+  readonly showsGeneration: boolean;
+  /** The length of the pole. A negative one hangs down from the shelf. */
+  readonly pole: number;
+  readonly size: number;
+}
+
+function Pennant({ flag: { owner, generation }, showsGeneration, pole, size }: PennantProps) {
+  const text = `${owner ?? "no owner"}${showsGeneration && owner ? `, generation ${generation}` : ""}`;
+  const length = useSurroundings().measure(text, size) + 12;
+  const tall = size + 3;
+  const top = pole > 0 ? -pole : -pole - tall;
+  const ink = shade(owner ? (pole > 0 ? "ink" : "brown") : "gray");
+  return (
+    <>
+      <path d={`M0 0 V${-pole}`} strokeWidth={3} style={{ stroke: ink }} />
+      <path d={`M0 ${top} h${length} l8 ${tall / 2} l-8 ${tall / 2} H0 Z`} style={{ fill: ink }} />
+      <Text x={7} y={top + tall / 2} text={text} size={size} anchor="start" fill={SURFACE} />
+    </>
+  );
+}
+
+interface LogProps {
+  readonly facts: Topic;
+  readonly shelf: Shelf;
+  readonly partition: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+const SLOTS = 6;
+const MAX_PILE = 20;
+
+/** Draws a partition from its top left corner. Events that don't fit on the shelf pile up at its end. */
+export function Log({ facts: { batch, focus }, shelf, partition, width, height }: LogProps) {
+  const { entries, flags, length, isStalled } = shelf;
+  const isWide = width > 500;
+  const left = isWide ? 66 : 36;
+  const end = focus === "lag" || focus === "stalls" ? (isWide ? 130 : 66) : 8;
+  const pitch = (width - left - end) / SLOTS;
+  const size = height > 100 && isWide ? 16 : 13;
+  const floor = height - (height > 100 ? 30 : 4);
+  const tall = Math.min(isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
+  const first = entries[0]?.offset ?? 0;
+  const xAt = (offset: number): number =>
+    left + pitch * Math.max(0, Math.min(SLOTS, offset - first));
+  const committed = flags[0]!.offset;
+  const lag = length - committed;
+  const isRed = focus === "stalls" && isStalled;
+  const parcel = end / 5.5;
+  return (
+    <>
+      {isRed && (
+        <rect
+          x={2}
+          y={1}
+          width={width - 4}
+          height={height - 1}
+          rx={6}
+          style={{ fill: tint("bad", 0.2) }}
+        />
+      )}
+      <rect
+        x={left - 4}
+        y={floor}
+        width={width - left - 2}
+        height={height > 100 ? 7 : 3}
+        rx={2}
+        style={{ fill: SCENERY.wood }}
+      />
+      <Text
+        x={left / 2}
+        y={floor - tall / 2}
+        text={`P${partition}`}
+        size={isWide ? 17 : 13}
+        max={left - 4}
+        weight={800}
+      />
+      {Array.from({ length: SLOTS - entries.length }, (_, i) => (
+        <rect
+          key={i}
+          x={left + pitch * (entries.length + i) + 4}
+          y={floor - tall}
+          width={pitch - 8}
+          height={tall - 1}
+          rx={3}
+          strokeWidth={1.2}
+          style={{ fill: "none", stroke: FAINT }}
+        />
+      ))}
+      {batch > 1 && (
+        <rect
+          x={xAt(committed) + 1}
+          y={floor - tall - 3}
+          width={xAt(committed + batch) - xAt(committed)}
+          height={tall + 5}
+          rx={5}
+          strokeWidth={2.5}
+          strokeDasharray="7 5"
+          style={{ fill: "none", stroke: color("orange") }}
+        />
+      )}
+      {entries.map(({ offset, key }) => {
+        const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
+        const isDone = offset < committed;
+        return (
+          <At key={offset} x={xAt(offset)} y={floor}>
+            <Clickable
+              subject={{ type: "choice", label: `${offset}: ${key}` }}
+              x={0}
+              y={-tall - 3}
+              width={pitch}
+              height={tall + 5}
+            >
+              <rect
+                {...area}
+                rx={3}
+                strokeWidth={1.6}
+                style={{
+                  fill: tint(hueOf(key), isDone ? 0.08 : 0.35),
+                  stroke: isDone ? FAINT : EDGE,
+                }}
+              />
+              {tall > 40 && (
+                <path
+                  d={`M4 ${1 - tall} L${pitch / 2} ${-0.45 * tall} L${pitch - 4} ${1 - tall}`}
+                  strokeWidth={1.4}
+                  style={{ fill: "none", stroke: isDone ? FAINT : EDGE }}
+                />
+              )}
+              {tall > 40 && (
+                <Text x={pitch / 2} y={-0.81 * tall} text={String(offset)} size={size} />
+              )}
+              <Text
+                x={pitch / 2}
+                y={tall > 40 ? -0.23 * tall : -tall / 2}
+                text={key}
+                size={isWide ? Math.min(20, 0.62 * tall) : 13}
+                weight={800}
+              />
+            </Clickable>
+          </At>
+        );
+      })}
+      {flags.slice(0, height > 100 ? 2 : 1).map((flag, i) => (
+        <At key={i} x={xAt(flag.offset)} y={floor}>
+          <Pennant
+            flag={flag}
+            showsGeneration={focus === "generations" && isWide}
+            pole={i === 0 ? tall + size + (height > 45 ? 7 : 3) : -27}
+            size={size}
+          />
+        </At>
+      ))}
+      {focus === "stalls" && (
+        <Chip
+          x={width - end / 2 - 2}
+          y={floor - 13}
+          text={isStalled ? "stalled" : "reading"}
+          hue={isStalled ? "bad" : "good"}
+          look={isStalled ? "solid" : "soft"}
+          size={13}
+        />
+      )}
+      {focus === "lag" && (
+        <At x={width - end} y={floor}>
+          {Array.from({ length: Math.min(MAX_PILE, lag) }, (_, i) => (
+            <Emblem
+              key={i}
+              name="package"
+              x={parcel * ((i % 5) + 0.7)}
+              y={-Math.min(parcel, (floor - 26) / 4) * (Math.floor(i / 5) + 0.5)}
+              size={1.1 * parcel}
+            />
+          ))}
+          <Chip
+            x={end / 2 - 3}
+            y={14 - floor}
+            text={`Lag: ${lag}`}
+            hue={lag > Math.max(5, 2 * batch) ? "bad" : "good"}
+            look="solid"
+            size={size}
+          />
+        </At>
+      )}
+    </>
+  );
+}

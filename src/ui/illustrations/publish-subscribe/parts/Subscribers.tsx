@@ -1,0 +1,203 @@
+/** The subscribers, and the customers who wait for their coupons. */
+import type { Reader, Topic } from "../../../../protocols/publish-subscribe/topic.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+const COMMITS = { open: "gray", saved: "good", refused: "bad" } as const;
+
+/** Draws a mailbox that is 48 by 62 units and stands on y = 0. */
+function Mailbox({ isOn }: { readonly isOn: boolean }) {
+  return (
+    <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(isOn ? "blue" : "gray", 0.55) }}>
+      <path d="M-24 0 V-40 a24 22 0 0 1 48 0 V0 h-7 v-7 h-34 v7 Z" />
+      <rect x={-15} y={-44} width={30} height={6} rx={3} style={{ fill: EDGE }} />
+      <path d="M-12 -31 h24 v16 h-24 Z l12 9 l12 -9" strokeWidth={1.5} style={{ fill: SURFACE }} />
+    </g>
+  );
+}
+
+interface StationProps {
+  readonly facts: Topic;
+  readonly reader: Reader;
+  readonly width: number;
+  /** Whether the learner plays the broker, which can't see inside a subscriber. */
+  readonly isUnseen: boolean;
+}
+
+/** Draws what a mailer is working on: an event, and in some scenes its two steps in order. */
+function Work({ facts: { focus, commitsFirst }, reader: { task }, width }: StationProps) {
+  if (!task) return null;
+  const size = width > 150 ? 16 : 13;
+  if (focus !== "steps" && focus !== "generations")
+    return (
+      <Chip
+        y={-26}
+        text={`${task.name}${task.isSent ? " ✓" : "…"}`}
+        hue={hueOf(task.name)}
+        look={task.isSent ? "soft" : "open"}
+        size={size + 1}
+      />
+    );
+  const steps = [
+    { text: "Send", hue: task.isSent ? "good" : "gray" },
+    { text: task.commit === "refused" ? "Refused" : "Commit", hue: COMMITS[task.commit] },
+  ] as const;
+  return (commitsFirst ? steps.toReversed() : steps).map(({ text, hue }, i) => (
+    <Chip
+      key={i}
+      y={-15 - (1 - i) * (1.2 * size + 9)}
+      text={size > 13 && text === "Send" ? `Send to ${task.name}` : text}
+      hue={hue}
+      look={hue === "gray" ? "open" : "solid"}
+      size={size > 13 ? 15 : 13}
+      width={0.55 * width}
+    />
+  ));
+}
+
+/** Draws a subscriber on a counter that is centered on x = 0 and stands on y = 0. */
+export function Station(props: StationProps) {
+  const { facts, reader, width, isUnseen } = props;
+  const { id, kind, names, generation, isInSetup } = reader;
+  const { nodeOf, isForChild } = useSurroundings();
+  const status = isUnseen ? "up" : (nodeOf(id)?.status ?? "up");
+  const isWide = width > 150;
+  const [half, top, zoom] = isWide ? [width / 2, -24, 1] : [width / 2, -19, 0.72];
+  const held = facts.focus === "generations" && `generation ${generation}`;
+  const role = kind !== "mailer" ? null : isInSetup ? "setup" : generation === null ? "idle" : held;
+  const note =
+    status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
+  const prop = isForChild ? (
+    <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
+  ) : kind === "mailer" ? (
+    <Mailbox isOn={status === "up"} />
+  ) : (
+    <Emblem name={kind === "stock" ? "abacus" : "television"} y={-30} size={60} />
+  );
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={-half - 2}
+      y={top - 66 * zoom}
+      width={width + 4}
+      height={66 * zoom - top + 3}
+    >
+      <At
+        x={isWide ? -0.32 * width : 19 - half}
+        y={top}
+        scale={zoom}
+        opacity={status === "crashed" && !isForChild ? 0.55 : 1}
+      >
+        {prop}
+      </At>
+      {status !== "up" && (
+        <Mark
+          kind={status === "paused" ? "waiting" : "cross"}
+          x={10 - half}
+          y={top - 54 * zoom}
+          size={26 * zoom}
+        />
+      )}
+      <At x={0.18 * width} y={top}>
+        {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
+        {!isUnseen && kind === "mailer" && !isInSetup && <Work {...props} />}
+        {!isUnseen && isInSetup && <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />}
+        {!isUnseen && kind !== "mailer" && (
+          <Text
+            y={-24}
+            text={names.join(", ") || "nothing"}
+            max={0.62 * width}
+            size={isWide ? 17 : 13}
+            hue={names.length > 0 ? undefined : "gray"}
+          />
+        )}
+      </At>
+      <rect
+        x={-half}
+        y={top}
+        width={width}
+        height={-top}
+        rx={3}
+        strokeWidth={2}
+        style={{ fill: status === "up" ? SCENERY.wood : SCENERY.stone, stroke: EDGE }}
+      />
+      <Text
+        y={top / 2}
+        text={isWide && note && !isUnseen ? `${id}: ${note}` : id}
+        size={isWide ? 14 : 13}
+        hue={status === "crashed" ? "bad" : undefined}
+      />
+    </Clickable>
+  );
+}
+
+const COUPON = "M-23 -13 H23 v8 a5 5 0 0 0 0 10 v8 H-23 v-8 a5 5 0 0 0 0 -10 Z";
+
+interface CustomerProps {
+  readonly order: Topic["orders"][number];
+  readonly width: number;
+  /** The time, if the scene is about how long the customer waits. */
+  readonly now: number | null;
+}
+
+/** Draws a customer and their coupons, centered on the origin. A missing coupon is an outline. */
+export function Customer({
+  order: { key, coupons, isSkipped, placed, served },
+  width,
+  now,
+}: CustomerProps) {
+  const { isForChild } = useSurroundings();
+  const isWide = width > 150;
+  const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
+  const mood = isSkipped ? "sad" : ((["neutral", "happy"] as const)[coupons] ?? "worried");
+  const wait = now === null ? "" : `: ${(((served ?? now) - placed) / 1e6).toFixed(1)} s`;
+  const face = isWide ? 52 : 30;
+  const shown = Math.max(1, Math.min(2, coupons));
+  const prize = isForChild ? "card" : "$20";
+  return (
+    <>
+      <Head id={key} look={key.charCodeAt(0)} x={isWide ? -52 : -27} size={face} mood={mood} />
+      <At x={isWide ? 30 : 16}>
+        <Text y={-15} text={`${key}${isWide ? wait : ""}`} size={isWide ? 16 : 13} weight={800} />
+        {Array.from({ length: isWide ? shown : 1 }, (_, i) => (
+          <At key={i} x={isWide ? 50 * (i - (shown - 1) / 2) : 0} y={10}>
+            <path
+              d={COUPON}
+              strokeWidth={1.8}
+              strokeDasharray={coupons === 0 ? "4 3" : undefined}
+              style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
+            />
+            <Text
+              text={
+                isSkipped
+                  ? "none"
+                  : coupons === 0
+                    ? "…"
+                    : coupons > 1 && !isWide
+                      ? `× ${coupons}`
+                      : prize
+              }
+              size={isWide ? 15 : 13}
+              hue={hue}
+              weight={800}
+            />
+          </At>
+        ))}
+      </At>
+    </>
+  );
+}

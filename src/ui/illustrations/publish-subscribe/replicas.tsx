@@ -1,0 +1,317 @@
+/** The producer and her orders, the three brokers' logs as aligned shelves, and either the watermark or the controller. */
+import type { Copies } from "../../../protocols/in-sync-replicas/copies.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  Crown,
+  EDGE,
+  Emblem,
+  FAINT,
+  Head,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+
+/** The width of the producer's column, the left edge and width of a shelf, and the width of the right column. */
+const WIDE = { orders: 150, left: 240, shelf: 280, panel: 138 };
+const NARROW = { orders: 98, left: 124, shelf: 132, panel: 84 };
+const SLOTS = 3;
+const SHOP = "shop";
+const EMBLEMS: Readonly<Record<string, string>> = { Book: "books", Bike: "bicycle", Kite: "kite" };
+
+const emblemOf = (item: string): string => EMBLEMS[item] ?? "wrapped-gift";
+
+interface ShelfProps {
+  readonly log: Copies["logs"][number];
+  readonly isLeader: boolean;
+  readonly width: number;
+  readonly height: number;
+  /** Whether the learner plays the controller, which can't see the logs. */
+  readonly isUnseen: boolean;
+}
+
+/** Draws a broker from its top left corner. */
+function Shelf({ log: { id, items }, isLeader, width, height, isUnseen }: ShelfProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const isDown = nodeOf(id)?.status === "crashed";
+  const head = height > 80 ? 26 : 17;
+  const [pitch, room] = [width / SLOTS, height - head - 5];
+  return (
+    <Clickable subject={{ type: "node", id }} x={-4} y={-4} width={width + 8} height={height + 8}>
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          width={width}
+          height={height}
+          rx={4}
+          style={{ fill: isDown ? SCENERY.metal : isLeader ? tint("orange", 0.4) : SCENERY.wood }}
+        />
+        <rect
+          x={4}
+          y={head}
+          width={width - 8}
+          height={room}
+          strokeWidth={1}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
+        />
+      </g>
+      {[1, 2].map((i) => (
+        <path key={i} d={`M${pitch * i} ${head} v${room}`} style={{ stroke: FAINT }} />
+      ))}
+      <Text
+        x={isForChild ? head + 8 : 8}
+        y={head / 2 + 1}
+        text={id}
+        anchor="start"
+        size={head > 20 ? 16 : 13}
+      />
+      {isForChild && (
+        <Head
+          id={id}
+          x={head / 2}
+          y={head / 2 - 4}
+          size={1.3 * head}
+          mood={isDown ? "asleep" : "happy"}
+        />
+      )}
+      {isUnseen ? (
+        <Mark kind="unknown" x={width / 2} y={head + room / 2} size={0.6 * room} />
+      ) : (
+        items.map((item, i) => (
+          <Emblem
+            key={i}
+            name={emblemOf(item)}
+            x={pitch * (i + 0.5)}
+            y={head + room / 2}
+            size={0.88 * Math.min(pitch, room)}
+          />
+        ))
+      )}
+      {isLeader && !isDown && <Crown x={width - head} y={head / 2 - 3} size={1.5 * head} />}
+      {isDown && <Mark kind="cross" x={width - head} y={head / 2} size={head + 3} />}
+    </Clickable>
+  );
+}
+
+function verdictOf({ outcome, isLost }: Copies["orders"][number]) {
+  if (isLost) return { text: "lost", hue: "bad" } as const;
+  if (outcome === "ok") return { text: "confirmed", hue: "good" } as const;
+  return {
+    text: outcome === null ? "waiting" : outcome === "fail" ? "refused" : "no answer",
+    hue: "warning",
+  } as const;
+}
+
+/** Draws the producer above her list of orders. */
+function Producer({
+  facts: { orders },
+  width,
+  height,
+}: Pick<PictureProps<Copies>, "facts" | "width" | "height">) {
+  const size = Math.min(0.9 * width, 0.36 * height);
+  const pitch = Math.min(64, (height - size - 44) / SLOTS);
+  const isLarge = width > 120 && pitch > 40;
+  const hues = new Set(orders.map((order) => verdictOf(order).hue));
+  const mood = hues.has("bad")
+    ? "sad"
+    : hues.has("warning")
+      ? "worried"
+      : hues.has("good")
+        ? "happy"
+        : "neutral";
+  const icon = isLarge ? 48 : 20;
+  return (
+    <>
+      <Person id={SHOP} x={width / 2} y={12 + size / 2} size={size} mood={mood} />
+      <Chip x={width / 2} y={size + 14} text={SHOP} hue="ink" look="solid" size={13} />
+      {orders.map((order, i) => (
+        <At key={order.op} y={size + 34 + pitch * (i + 0.5)}>
+          <Emblem name={emblemOf(order.item)} x={icon / 2 + 3} size={icon} />
+          <Chip
+            x={icon + 6}
+            anchor="start"
+            {...verdictOf(order)}
+            look={order.isLost ? "solid" : "soft"}
+            size={isLarge ? 16 : 13}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
+
+/** Draws the controller's list of in-sync replicas on a clipboard, from its top left corner. */
+function Clipboard({ facts: { logs, isr }, width }: Pick<PictureProps<Copies>, "facts" | "width">) {
+  const { you } = useSurroundings();
+  const size = width > 100 ? 18 : 13;
+  const line = 2.1 * size;
+  return (
+    <>
+      <Text x={width / 2} y={-22} text={you ? "You" : "Controller"} size={size} weight={800} />
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect width={width} height={4.9 * line} rx={8} style={{ fill: SCENERY.wood }} />
+        <rect
+          x={5}
+          y={10}
+          width={width - 10}
+          height={4.9 * line - 16}
+          strokeWidth={1}
+          style={{ fill: SCENERY.paper }}
+        />
+        <rect
+          x={0.3 * width}
+          y={-7}
+          width={0.4 * width}
+          height={20}
+          rx={5}
+          style={{ fill: SCENERY.metal }}
+        />
+      </g>
+      <Text x={width / 2} y={line} text="In sync" size={size} weight={800} />
+      {logs.map(({ id }, i) => (
+        <Text
+          key={id}
+          x={width / 2}
+          y={line * (i + 2)}
+          text={id}
+          size={size}
+          isStruck={!isr?.includes(id)}
+          hue={isr?.includes(id) ? "good" : "gray"}
+        />
+      ))}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, messages: all, deciding }: PictureProps<Copies>) {
+  const { isForChild } = useSurroundings();
+  const { logs, leader, watermark, isr } = facts;
+  const [isWide, isTall] = [width > 500, height > 250];
+  const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;
+  const [top, gap] = isTall ? (isWide ? [16, 54] : [12, 44]) : [7, 6];
+  const tall = (height - top - (isTall ? 36 : 5) - 2 * gap) / 3;
+  const yOf = (i: number): number => top + i * (tall + gap);
+  const messages = deciding === null ? all.filter(({ value }) => value !== undefined) : [];
+  const mark = left + (shelf * (watermark ?? 0)) / SLOTS;
+  const readable = logs.find(({ id }) => id === leader)?.items.slice(0, watermark ?? 0) ?? [];
+  const right = left + shelf + 2;
+  const [first, , last] = logs;
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <rect width={orders + 4} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <Producer facts={facts} width={orders} height={height} />
+      {watermark !== null && isTall && (
+        <>
+          <path
+            d={`M${mark} ${top - 8} V${height - 20}`}
+            strokeWidth={5}
+            style={{ stroke: color("cyan") }}
+          />
+          <Chip
+            x={mark}
+            y={height - 16}
+            text={isForChild ? "All copied" : "High watermark"}
+            hue="cyan"
+            look="solid"
+            size={isWide ? 15 : 13}
+          />
+        </>
+      )}
+      {logs.map((log, i) => (
+        <g key={log.id}>
+          <At x={left} y={yOf(i)}>
+            <Shelf
+              log={log}
+              isLeader={log.id === leader}
+              width={shelf}
+              height={tall}
+              isUnseen={deciding !== null}
+            />
+          </At>
+          {watermark !== null && isTall && (
+            <path
+              d={`M${mark} ${yOf(i) + (isWide ? 27 : 18)} V${yOf(i) + tall}`}
+              strokeWidth={5}
+              style={{ stroke: color("cyan") }}
+            />
+          )}
+          {isTall && (
+            <Link
+              a={SHOP}
+              b={log.id}
+              from={[orders + 6, 0.22 * height + 14 * i]}
+              to={[left - 3, yOf(i) + tall / 2]}
+              messages={messages}
+              hasLabel={false}
+            />
+          )}
+          {isTall && i > 0 && (
+            <Link
+              a={logs[i - 1]!.id}
+              b={log.id}
+              from={[left + 0.84 * shelf - 30, yOf(i) - gap + 1]}
+              to={[left + 0.84 * shelf - 30, yOf(i) - 1]}
+              messages={messages}
+              hasLabel={false}
+            />
+          )}
+        </g>
+      ))}
+      {isTall && first && last && (
+        <Link
+          a={first.id}
+          b={last.id}
+          from={[right, yOf(0.3)]}
+          to={[right, yOf(2.3)]}
+          bend={isWide ? 30 : 12}
+          messages={messages}
+          hasLabel={false}
+        />
+      )}
+      <At x={width - panel - 4} y={0.28 * height}>
+        {isr && <Clipboard facts={facts} width={panel} />}
+        {watermark !== null && (
+          <At x={panel / 2}>
+            <Text
+              text={isForChild ? "Ready to\nship" : "Consumers\ncan read"}
+              size={isWide ? 17 : 13}
+            />
+            <Emblem name="delivery-truck" y={0.5 * panel} size={0.6 * panel} />
+            {readable.map((item, i) => (
+              <Emblem
+                key={i}
+                name={emblemOf(item)}
+                x={0.33 * panel * (i - (readable.length - 1) / 2)}
+                y={isTall ? panel : 0.86 * panel}
+                size={0.32 * panel}
+              />
+            ))}
+          </At>
+        )}
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { logs, leader, isr }, deciding }) =>
+    deciding === null
+      ? `The leader is ${leader ?? "no one"}. ${logs.map(({ id, items }) => `${id} has ${items.join(", ") || "nothing"}.`).join(" ")}`
+      : `In sync: ${isr?.join(", ") ?? "unknown"}.`,
+  Picture,
+} satisfies Drawing<Copies>;

@@ -1,0 +1,228 @@
+/** From top to bottom: the shop, the broker's logs, the subscribers, and the customers. */
+import type { Topic } from "../../../protocols/publish-subscribe/topic.ts";
+import {
+  At,
+  Clickable,
+  color,
+  EDGE,
+  Head,
+  Link,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Traveler,
+} from "../kit/index.ts";
+import { Log } from "./parts/Log.tsx";
+import { Customer, Station } from "./parts/Subscribers.tsx";
+
+/** The broker's top and bottom, the subscribers' top, and the floor. Then the widths of the shop, the sign, and a station. */
+const WIDE = { roof: 58, base: 222, heads: 284, floor: 376, shop: 124, sign: 250, station: 224 };
+const NARROW = { roof: 42, base: 166, heads: 208, floor: 276, shop: 72, sign: 170, station: 116 };
+const SHOP = "shop";
+const STRIPES = 6;
+
+/** Returns the messages that carry events or commits, with short labels. */
+function shown(messages: readonly Traveler[], isUnseen: boolean): Traveler[] {
+  return messages
+    .filter(({ label, value }) => value !== undefined || /^(commit|refused)|events$/.test(label))
+    .filter(({ to, fate }) => to !== SHOP && !(isUnseen && fate === "lost"))
+    .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
+}
+
+/** Draws a storefront from its top left corner. */
+function Shop({ width, height }: { readonly width: number; readonly height: number }) {
+  const isDown = useSurroundings().nodeOf(SHOP)?.status === "crashed";
+  const stripe = width / STRIPES;
+  return (
+    <Clickable
+      subject={{ type: "node", id: SHOP }}
+      x={-3}
+      y={-2}
+      width={width + 6}
+      height={height + 4}
+    >
+      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
+        <rect x={3} y={4} width={width - 6} height={height - 4} style={{ fill: SCENERY.paper }} />
+        {Array.from({ length: STRIPES }, (_, i) => (
+          <path
+            key={i}
+            d={`M${i * stripe} 0 h${stripe} v${0.22 * height} a${stripe / 2} ${0.14 * height} 0 0 1 ${-stripe} 0 Z`}
+            style={{ fill: i % 2 ? SURFACE : color(isDown ? "gray" : "orange") }}
+          />
+        ))}
+      </g>
+      <Text x={width / 2} y={0.69 * height} text={SHOP} size={width > 100 ? 18 : 13} weight={800} />
+      {isDown && <Mark kind="cross" x={width} y={10} />}
+    </Clickable>
+  );
+}
+
+/** Draws the broker's logs from their top left corner. */
+function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "width" | "height">) {
+  const isDown = useSurroundings().nodeOf(facts.broker)?.status === "crashed";
+  const row = (height - 6) / facts.shelves.length;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={10}
+        strokeWidth={2}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper, stroke: EDGE }}
+      />
+      {facts.shelves.map((shelf, p) => (
+        <At key={p} y={2 + row * p}>
+          <Log facts={facts} shelf={shelf} partition={p} width={width} height={row} />
+        </At>
+      ))}
+      {isDown && <Mark kind="cross" x={width - 10} y={4} size={26} />}
+    </>
+  );
+}
+
+/** Draws the logs alone, or above two mailers and their customer, to compare two runs. */
+function Strip({ facts, width, height }: PictureProps<Topic>) {
+  const hasMailers = facts.focus === "steps";
+  const order = facts.orders.at(-1);
+  return (
+    <>
+      <At x={2} y={2}>
+        <Logs facts={facts} width={width - 4} height={hasMailers ? 0.45 * height : height - 4} />
+      </At>
+      {hasMailers &&
+        facts.readers.slice(0, 2).map((reader, i) => (
+          <At key={reader.id} x={(width * (i + 0.52)) / 3} y={height - 3}>
+            <Station facts={facts} reader={reader} width={width / 3 - 6} isUnseen={false} />
+          </At>
+        ))}
+      {hasMailers && order && (
+        <At x={0.84 * width} y={0.75 * height}>
+          <Customer order={order} width={width / 3} now={null} />
+        </At>
+      )}
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Topic>) {
+  const { facts, width, height, time, deciding } = props;
+  const { isForChild, you } = useSurroundings();
+  if (height < 250) return <Strip {...props} />;
+  const { broker, readers, orders } = facts;
+  const isWide = width > 500;
+  const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
+  const isUnseen = deciding !== null;
+  const messages = shown(props.messages, isUnseen);
+  const [left, street] = [width - sign - 20, 0.6 * roof];
+  const name = you === broker ? "You" : broker;
+  const room = width / Math.max(3, orders.length);
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
+      />
+      <At x={10} y={4}>
+        <Shop width={shop} height={roof - 9} />
+      </At>
+      <Clickable
+        subject={{ type: "node", id: broker }}
+        x={2}
+        y={roof - 3}
+        width={width - 4}
+        height={base - roof + 6}
+      >
+        <rect
+          x={left}
+          y={0.2 * roof}
+          width={sign}
+          height={roof}
+          rx={10}
+          strokeWidth={2}
+          style={{ fill: tint("orange", 0.3), stroke: EDGE }}
+        />
+        {isForChild && (
+          <Head id={broker} x={left + 0.25 * sign} y={street - 2} size={0.75 * roof} mood="happy" />
+        )}
+        <Text
+          x={left + sign / 2}
+          y={street}
+          text={isForChild ? name : `${name} · topic “orders”`}
+          size={isWide ? 18 : 13}
+          weight={800}
+        />
+        <At x={5} y={roof}>
+          <Logs facts={facts} width={width - 10} height={base - roof} />
+        </At>
+      </Clickable>
+      <Link
+        a={SHOP}
+        b={broker}
+        from={[shop + 10, street]}
+        to={[left - 2, street]}
+        messages={messages}
+      />
+      {readers.map((reader, i) => {
+        const x = (width * (i + 0.5)) / readers.length;
+        return (
+          <g key={reader.id}>
+            <At x={x} y={floor + 2}>
+              <Station facts={facts} reader={reader} width={station} isUnseen={isUnseen} />
+            </At>
+            <Link
+              a={broker}
+              b={reader.id}
+              from={[x, base + 2]}
+              to={[x, heads]}
+              messages={messages}
+            />
+          </g>
+        );
+      })}
+      {(isUnseen || orders.length === 0) && (
+        <Text
+          x={width / 2}
+          y={(floor + height) / 2}
+          text={isUnseen ? "?" : "No orders yet"}
+          weight={500}
+        />
+      )}
+      {!isUnseen &&
+        orders.map((order, i) => (
+          <At
+            key={order.op}
+            x={width / 2 + room * (i - (orders.length - 1) / 2)}
+            y={(floor + height) / 2 + 2}
+          >
+            <Customer order={order} width={room} now={facts.focus === "lag" ? time : null} />
+          </At>
+        ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { shelves } }) =>
+    shelves
+      .map(
+        ({ length, flags }, p) =>
+          `P${p} has length ${length}, and the mailers’ committed offset is ${flags[0]!.offset}.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Topic>;
