@@ -277,6 +277,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
         const server = message && (message.from === client ? message.to : message.from);
         if (!message || !server || slotOf(server) < 0) return null;
+        // Alice's old message makes way for Bob's.
+        if (client === "c1" && message.fate === "arrived" && known.some(({ to }) => to === "c2"))
+          return null;
         const [x, y] = client === "c1" ? alice : bob;
         // The wire rises past the gates first, so that no message covers a sign.
         const elbow = Math.max(hall.top - 8, bottom + 16);
