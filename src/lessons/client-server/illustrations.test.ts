@@ -1,0 +1,18 @@
+/** Tests the facts behind the pictures at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-request-lost", 2.9, "office", { sold: 0, customers: [{ open: 1 }] }],
+  ["3-response-lost", 5, "office", { customers: [{ last: "answered", sold: 2 }] }],
+  ["6-one-retry", 603, "rush", { waiting: 181 }],
+  ["6-one-retry", 603, "loop", { requests: 2, load: 60 }],
+])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {
+  expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
+});
+
+test("every call that timed out was sold a ticket anyway", () => {
+  const facts = expect.not.arrayContaining(["timed out"]);
+  expect(figureOf(play(scenario, "5-late.txt", 161), "late-sales")).toMatchObject({ facts });
+});

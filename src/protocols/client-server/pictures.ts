@@ -1,0 +1,177 @@
+/** Collects the facts for the pictures of the box office, the theater, and the ideas behind a retry storm. */
+import {
+  contextOf,
+  defineChecks,
+  figureMetric,
+  SECOND,
+  type Illustration,
+  type Job,
+  type Micros,
+  type NodeId,
+  type QueueContext,
+  type Request,
+  type Response,
+  type World,
+} from "#sdk";
+import { following, type Journey } from "./close-ups.ts";
+import { attemptsIn, CLIENT, idOf, loadIn, SERVICE, timeoutIn, type Client } from "./machine.ts";
+import type { logEvents } from "./text.ts";
+
+/** The most requests or calls that a picture shows. */
+const MAX_SHOWN = 200;
+
+export interface Customer {
+  readonly id: NodeId;
+  /** How many of the customer's calls are open. */
+  readonly open: number;
+  readonly last: Client["last"];
+  /** When the latest call's latest request left, and how many tickets that call has bought. */
+  readonly sent: Micros;
+  readonly sold: number;
+}
+
+export interface Order {
+  readonly from: NodeId;
+  readonly isRetry: boolean;
+}
+
+export interface Office {
+  readonly customers: readonly Customer[];
+  /** Null if the clients wait forever. */
+  readonly timeout: Micros | null;
+  readonly serving: Order | null;
+  /** The front of the queue, and the length of all of it. */
+  readonly queue: readonly Order[];
+  readonly waiting: number;
+  readonly sold: number;
+  /** The load from first requests in percent, or 0 on a night without steady traffic. */
+  readonly load: number;
+}
+
+const orderOf = ({ from, attempt }: Pick<Job, "from" | "attempt">): Order => ({
+  from,
+  isRetry: attempt > 1,
+});
+const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
+
+/** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
+const officeMetric = (id: string, showsAll: boolean) =>
+  following(id, ({ latest }, world): Illustration<Office> => {
+    const { settings, nodes } = world;
+    const { queue = [], served = [], finished } = serverIn(world) ?? {};
+    const customers = nodes
+      .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
+      .map((node): Customer => {
+        const { calls = [], last = null } = contextOf<Client>(node) ?? {};
+        const { sent = 0, sold = 0 } = latest[node.spec.id] ?? {};
+        return { id: node.spec.id, open: calls.length, last, sent, sold };
+      });
+    return {
+      type: "illustration",
+      name: "client-server/office",
+      title: "Tickets for tonight",
+      facts: {
+        customers,
+        timeout: settings.rules["timeout"] === false ? null : timeoutIn(settings.parameters),
+        serving: served[0] ? orderOf(served[0]) : null,
+        queue: queue.slice(0, MAX_SHOWN).map(orderOf),
+        waiting: queue.length,
+        sold: finished?.count ?? 0,
+        load: Math.round(100 * loadIn(settings.parameters)),
+      },
+    };
+  });
+
+export const office = officeMetric("office", false);
+export const rush = officeMetric("rush", true);
+
+export type Waits = readonly (Journey & { readonly client: NodeId })[];
+
+/** Splits each client's response time into network, queue, and work. */
+export const timeSpent = following("time-spent", ({ latest }): Illustration<Waits> => ({
+  type: "illustration",
+  name: "client-server/waits",
+  title: "Where the time goes",
+  facts: Object.entries(latest).map(([client, journey]) => ({ ...journey, client })),
+}));
+
+/** Compares Alice's bill with her bill at a server that filters duplicates. The fact is the number of sales. */
+export const orderNumbers = following("order-numbers", ({ latest }): Illustration<number> => ({
+  type: "illustration",
+  name: "client-server/numbers",
+  title: "Without and with an order number",
+  facts: latest["c1"]?.sold ?? 0,
+}));
+
+/** The latest calls. One that timed out is `sold` if the picture reveals that the server did the work anyway. */
+export type Seats = readonly ("answered" | "timed out" | "sold")[];
+
+interface RecentCalls {
+  readonly ended: readonly { readonly id: string; readonly ok: boolean }[];
+  /** The ID of the call behind each of the latest sales. */
+  readonly sales: readonly string[];
+}
+
+const theaterMetric = (id: string, revealsSales: boolean) =>
+  defineChecks<typeof logEvents, Request | Response>().defineMetric<RecentCalls>({
+    id,
+    current: true,
+    start: () => ({ ended: [], sales: [] }),
+    on: {
+      send: {
+        Response: (all, sale) => ({ ...all, sales: [...all.sales.slice(-2 * MAX_SHOWN), sale.id] }),
+      },
+      return(all, { node, data }) {
+        const call = { id: idOf(node, data.op), ok: data.outcome === "ok" };
+        return { ...all, ended: [...all.ended.slice(1 - MAX_SHOWN), call] };
+      },
+    },
+    read: () => [],
+    figure: ({ ended, sales }): Illustration<Seats> => ({
+      type: "illustration",
+      name: "client-server/theater",
+      title: "One seat for each call",
+      facts: ended.map((call) =>
+        call.ok ? "answered" : revealsSales && sales.includes(call.id) ? "sold" : "timed out",
+      ),
+    }),
+  });
+
+export const theater = theaterMetric("theater", false);
+export const lateSales = theaterMetric("late-sales", true);
+
+export interface Storm {
+  readonly waiting: number;
+  /** The expected wait and the timeout, in seconds. */
+  readonly wait: number;
+  readonly timeout: number;
+  /** The requests per call, and the load from first requests in percent. */
+  readonly requests: number;
+  readonly load: number;
+}
+
+export const stormLoop = figureMetric("loop", (world): Illustration<Storm> => {
+  const { settings } = world;
+  const waiting = serverIn(world)?.queue.length ?? 0;
+  const [wait, timeout] = [waiting * SERVICE, timeoutIn(settings.parameters)];
+  return {
+    type: "illustration",
+    name: "client-server/storm",
+    title: "The storm feeds itself",
+    facts: {
+      waiting,
+      wait: Math.round(wait / SECOND),
+      timeout: timeout / SECOND,
+      requests: wait > timeout ? attemptsIn(settings) : 1,
+      load: Math.round(100 * loadIn(settings.parameters)),
+    },
+  };
+});
+
+/** Compares a fixed wait between retries with one that doubles. The fact is the timeout in seconds. */
+export const backoff = figureMetric("backoff", ({ settings }): Illustration<number> => ({
+  type: "illustration",
+  name: "client-server/backoff",
+  title: "What if no response ever comes?",
+  facts: timeoutIn(settings.parameters) / SECOND,
+}));

@@ -1,0 +1,73 @@
+/** When a client that never gives up would retry, with a fixed wait and with one that doubles. */
+import { Arrow, At, Chip, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Note, Street } from "./parts/props.tsx";
+
+/** The moments of each client's requests, in timeouts since the first. */
+const SCHEDULES = [
+  { name: "Same wait", sends: Array.from({ length: 16 }, (_, i) => i) },
+  { name: "Double the wait", sends: [0, 1, 3, 7, 15] },
+];
+
+function Picture({ facts: timeout, width, height }: PictureProps<number>) {
+  const step = (0.88 * width) / 15;
+  const size = width > 500 ? 19 : 14;
+  return (
+    <>
+      <Street width={width} height={height} />
+      {SCHEDULES.map(({ name, sends }, row) => (
+        <At key={name} x={0.06 * width} y={(0.37 + 0.43 * row) * height}>
+          <Person
+            id="c1"
+            x={step / 2}
+            y={-0.25 * height}
+            size={0.16 * height}
+            mood={row ? "neutral" : "worried"}
+          />
+          <Chip
+            x={0.1 * width}
+            y={-0.26 * height}
+            anchor="start"
+            text={`${name}: ${sends.length - 1} retries`}
+            size={size}
+            hue={row ? "good" : "bad"}
+          />
+          {sends.map((at, i) => {
+            const gap = at - (sends[i - 1] ?? 0);
+            const rise = Math.min(0.11 * height, 0.3 * gap * step);
+            return (
+              <g key={at}>
+                <Note x={at * step} size={0.85 * step} isRetry={i > 0} />
+                {i > 0 && (
+                  <Arrow
+                    from={[(at - gap) * step, -0.4 * step]}
+                    to={[at * step, -0.4 * step]}
+                    bend={rise}
+                    width={1.8}
+                  />
+                )}
+                {i > 0 && (row > 0 || i === 1) && (
+                  <Text
+                    x={(at - gap / 2) * step}
+                    y={0.3 * step + 14}
+                    text={`${gap * timeout} s`}
+                    size={size - 1}
+                  />
+                )}
+              </g>
+            );
+          })}
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: timeout }) =>
+    `In ${15 * timeout} seconds, a fixed wait sends 15 retries, and a doubling wait sends 4.`,
+  Picture,
+} satisfies Drawing<number>;

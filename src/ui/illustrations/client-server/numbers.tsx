@@ -1,0 +1,104 @@
+/** The same request and retry at two booths: one that forgets each order, and one that keeps a ledger. */
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Awning, Note, PRICE, Street, Ticket } from "./parts/props.tsx";
+
+function Picture({ facts: sold, width, height }: PictureProps<number>) {
+  const [booth, row, size] = [0.3 * width, 0.46 * height, width > 500 ? 18 : 13];
+  const boothX = width - booth / 2 - 14;
+  return (
+    <>
+      <Street width={width} height={height} />
+      {[false, true].map((remembers, i) => {
+        const charged = remembers ? Math.min(1, sold) : sold;
+        return (
+          <At key={i} y={10 + i * (row + 6)}>
+            <Text
+              x={14}
+              y={14}
+              anchor="start"
+              text={remembers ? "What if it’s stateful?" : "Stateless"}
+              size={size + 2}
+            />
+            <Person
+              id="c1"
+              x={0.12 * width}
+              y={0.5 * row}
+              size={0.52 * row}
+              mood={charged > 1 ? "sad" : sold > 1 ? "happy" : "neutral"}
+            />
+            <Chip
+              x={0.12 * width}
+              y={0.84 * row}
+              text={`Paid $${PRICE * charged}`}
+              size={size}
+              hue={charged > 1 ? "bad" : "good"}
+              look="solid"
+            />
+            <At x={boothX}>
+              <rect
+                x={-booth / 2}
+                y={8}
+                width={booth}
+                height={row - 14}
+                rx={5}
+                strokeWidth={2}
+                style={{ fill: SCENERY.velvet, stroke: EDGE }}
+              />
+              <Awning width={booth + 10} drop={0.08 * row} />
+              <rect
+                x={-booth / 2 + 7}
+                y={0.22 * row}
+                width={booth - 14}
+                height={0.68 * row}
+                rx={4}
+                strokeWidth={1.5}
+                style={{ fill: SCENERY.paper, stroke: EDGE }}
+              />
+            </At>
+            {["request", "retry"].map((name, k) => {
+              const isRepeat = remembers && k > 0;
+              return (
+                <At key={name} y={(0.4 + 0.33 * k) * row} opacity={k < sold ? 1 : 0.25}>
+                  <Arrow from={[0.24 * width, 0]} to={[boothX - booth / 2 - 4, 0]} />
+                  <Note x={0.31 * width} size={0.075 * width} isRetry={k > 0} />
+                  <Chip x={0.48 * width} text={remembers ? `${name} 41` : name} size={size} />
+                  {width > 500 && <Ticket x={boothX - 0.32 * booth} size={44} />}
+                  <Text
+                    x={boothX + (width > 500 ? 26 : 0)}
+                    size={size}
+                    hue={k > 0 ? (remembers ? "good" : "bad") : undefined}
+                    text={
+                      isRepeat
+                        ? "Seen 41:\nresend F7"
+                        : `Sell F${7 + k}${remembers ? ",\nrecord 41" : ""}`
+                    }
+                  />
+                </At>
+              );
+            })}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: sold }) =>
+    `Alice paid $${PRICE * sold}. With an order number, she would have paid $${PRICE * Math.min(1, sold)}.`,
+  Picture,
+} satisfies Drawing<number>;

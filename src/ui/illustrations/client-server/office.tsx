@@ -1,0 +1,270 @@
+/** The box office: customers with their phones on the left, the booth on the right, and the messages between them. */
+import type { Customer, Office } from "../../../protocols/client-server/pictures.ts";
+import {
+  along,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Link,
+  Mark,
+  Person,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Booth, Pile } from "./parts/Booth.tsx";
+import { Note, Street, Ticket } from "./parts/props.tsx";
+
+interface PhoneProps {
+  readonly customer: Customer;
+  /** The fraction of the timeout that is left. */
+  readonly left: number;
+  readonly height: number;
+}
+
+/** Draws what a customer's app shows. A child has a plain sign instead. */
+function Phone({ customer: { open, last }, left, height }: PhoneProps) {
+  const { isForChild } = useSurroundings();
+  const width = 0.62 * height;
+  const state = open > 0 ? "waiting" : (last ?? "idle");
+  const hasFailed = last === "gave up";
+  const words = {
+    idle: isForChild ? "Ride?" : "Buy",
+    waiting: "Waiting…",
+    answered: "1 ticket",
+    "gave up": "Gave up",
+  }[state];
+  const hasWords = height >= 110;
+  const [y, size] = [hasWords ? -0.1 * height : 0, 0.66 * width];
+  return (
+    <g>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={0.15 * width}
+        strokeWidth={isForChild ? 2 : Math.max(2.5, height / 30)}
+        style={{ fill: hasFailed ? tint("bad") : SURFACE, stroke: EDGE }}
+      />
+      {!isForChild && (
+        <path
+          d={`M${-0.14 * width} ${-0.43 * height} h${0.28 * width}`}
+          strokeWidth={height / 36}
+          style={{ stroke: EDGE }}
+        />
+      )}
+      {state === "waiting" && <Timer y={y} size={size} left={left} />}
+      {state === "gave up" && <Mark y={y} kind="cross" size={size} />}
+      {(state === "answered" || state === "idle") && (
+        <At y={y} opacity={state === "idle" ? 0.3 : 1}>
+          <Ticket size={1.15 * size} />
+        </At>
+      )}
+      {hasWords && <Text y={0.27 * height} text={words} size={height > 140 ? 18 : 13} />}
+    </g>
+  );
+}
+
+interface FlightProps {
+  readonly message: Traveler;
+  readonly from: Point;
+  readonly to: Point;
+  readonly size: number;
+  readonly isNamed: boolean;
+}
+
+/** Draws a request or a ticket on its way, or where it was lost. */
+function Flight({
+  message: { id, label, fate, progress, value, from: sender },
+  from,
+  to,
+  size,
+  isNamed,
+}: FlightProps) {
+  const isTicket = sender === "s1";
+  const isRetry = value === "retry";
+  const isLost = fate === "lost";
+  const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - progress : progress));
+  return (
+    <At x={x} y={y + (isRetry ? -0.45 : isLost ? 0.7 : 0) * size}>
+      <Clickable
+        subject={{ type: "message", id }}
+        x={-size / 2 - 8}
+        y={-size / 2 - 2}
+        width={size + 16}
+        height={size + 4}
+      >
+        <At rotate={isLost ? 28 : 0} opacity={isLost ? 0.6 : 1}>
+          {isTicket ? <Ticket size={size} /> : <Note size={size} isRetry={isRetry} />}
+        </At>
+      </Clickable>
+      {isLost && <Mark kind="cross" x={size / 2} y={-size / 4} size={22} />}
+      {isNamed && (
+        <Chip
+          y={(isLost && !isRetry ? 1 : -1) * (size / 2 + 13)}
+          text={isLost ? "lost" : isTicket ? `‹ ${label}` : `${label} ›`}
+          hue={isLost ? "bad" : "gray"}
+        />
+      )}
+    </At>
+  );
+}
+
+function moodOf({ open, last, sold }: Customer): Mood {
+  if (last === "gave up" || sold > 1) return "sad";
+  return open > 1 ? "worried" : open === 0 && last ? "happy" : "neutral";
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Office>) {
+  const { you } = useSurroundings();
+  const { customers, timeout, load } = facts;
+  const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
+  const isBlind = deciding !== null && deciding !== "s1";
+  const ground = 0.93 * height;
+  const booth = {
+    width: isWide ? (isTall ? 170 : 140) : 96,
+    height: isTall ? 0.72 * height : ground - 6,
+  };
+  const boothX = width - booth.width / 2 - 16;
+  const pile = { width: isWide ? 124 : 70, height: ground - 4 };
+  const hasPile = !isAlone || facts.waiting > 0;
+  const row = (ground - 4) / customers.length;
+  /** The height of each customer and each phone. */
+  const size = isAlone
+    ? Math.min(0.62 * height, isWide ? 156 : 84)
+    : Math.min(0.74 * row, isWide ? 100 : 58);
+  const hasNames = isAlone || isTall;
+  const phone = isAlone && isTall ? Math.max(size, 112) : isAlone && isWide ? size : 0.92 * size;
+  const phoneX = 14 + 0.8 * size + 0.33 * phone;
+  const wicket: Point = [
+    boothX - booth.width / 2 - 4,
+    ground - (isTall ? 0.55 : 0.6) * booth.height,
+  ];
+  return (
+    <>
+      <Street width={width} height={height} />
+      {customers.map((customer, i) => {
+        const { id, sent, sold } = customer;
+        const y = isAlone
+          ? ground - size / 2 - (isTall ? 22 : 14)
+          : (i + 0.5) * row - (isTall ? 4 : -4);
+        const phoneY = isAlone && isTall ? wicket[1] : y;
+        const from: Point = [phoneX + 0.31 * phone + 6, phoneY];
+        const end = hasPile && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
+        const to: Point = [end, isAlone ? wicket[1] : (y + wicket[1]) / 2];
+        const own = messages.filter(
+          (one) =>
+            !isBlind &&
+            (one.from === id || one.to === id) &&
+            (one.fate === "flying" || (one.fate === "lost" && isAlone)),
+        );
+        return (
+          <g key={id}>
+            <path
+              d={`M${from.join(" ")} L${to.join(" ")}`}
+              strokeWidth={2.5}
+              strokeDasharray="1 8"
+              style={{ stroke: color("gray") }}
+            />
+            <Link a={id} b="s1" from={from} to={to} isBare />
+            <Clickable
+              subject={{ type: "node", id }}
+              x={8}
+              y={y - size / 2 - 4}
+              width={0.8 * size + 6}
+              height={size + 8}
+            >
+              <Person
+                id={id}
+                x={12 + 0.4 * size}
+                y={y}
+                size={size}
+                mood={moodOf(isBlind ? { ...customer, sold: 0 } : customer)}
+              />
+            </Clickable>
+            {hasNames && (
+              <Chip x={14 + 0.4 * size} y={y + size / 2 + 8} text={id} size={isWide ? 15 : 13} />
+            )}
+            <At x={phoneX} y={phoneY}>
+              <Phone
+                customer={customer}
+                height={phone}
+                left={timeout === null ? 1 : 1 - (time - sent) / timeout}
+              />
+              {you === id && (
+                <Chip y={-phone / 2 - 4} text="You" hue="blue" look="solid" size={13} />
+              )}
+            </At>
+            {sold > 1 && !isBlind && load === 0 && (
+              <Chip
+                x={from[0] + 4}
+                y={phoneY + 0.3 * phone + 6}
+                anchor="start"
+                text="Paid twice!"
+                hue="bad"
+                look="solid"
+                size={isWide ? 18 : 13}
+              />
+            )}
+            {own.map((message) => (
+              <Flight
+                key={message.id}
+                message={message}
+                from={from}
+                to={to}
+                size={(isAlone ? 56 : 36) * (isWide && isTall ? 1 : 0.66)}
+                isNamed={isAlone && (message.fate === "lost" || message === own.at(-1))}
+              />
+            ))}
+          </g>
+        );
+      })}
+      <At x={boothX} y={ground - booth.height}>
+        <Booth facts={facts} {...booth} isHidden={isBlind} />
+      </At>
+      {hasPile && !isBlind && (
+        <At x={wicket[0] - pile.width / 2 - 8} y={ground}>
+          <Pile facts={facts} {...pile} />
+        </At>
+      )}
+      {load > 0 && isTall && (
+        <Text
+          x={boothX}
+          y={0.1 * height}
+          text={`Load: ${load}%\n${timeout === null ? "No timeout" : `Timeout: ${timeout / 1e6} s`}`}
+          size={isWide ? 17 : 13}
+          max={booth.width + 20}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { customers, waiting, sold }, deciding }) =>
+    [
+      ...customers.map(
+        ({ id, open, last }) => `${id}: ${open > 0 ? "waiting" : (last ?? "no order yet")}.`,
+      ),
+      deciding === null || deciding === "s1"
+        ? `Requests waiting: ${waiting}. Tickets sold: ${sold}.`
+        : "",
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Office>;

@@ -1,0 +1,165 @@
+/** The server: a ticket booth, and the pile of requests that wait for it. */
+import type { Office } from "../../../../protocols/client-server/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  EDGE,
+  Head,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { Awning, Note, PRICE, Ticket } from "./props.tsx";
+
+interface Props {
+  readonly facts: Office;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
+export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
+  const { nodeOf, you } = useSurroundings();
+  const { serving, sold, waiting, customers, load } = facts;
+  const status = nodeOf("s1")?.status ?? "up";
+  const isTall = height > 200;
+  const [left, sill] = [-width / 2, (isTall ? 0.6 : 0.7) * height];
+  const clerk = Math.min(0.62 * width, sill - 48);
+  const isShut = isHidden || status === "crashed";
+  const isTwice = customers.length === 1 && sold > 1;
+  const bill = customers.length === 1 && load === 0 ? `: $${PRICE * sold}` : "";
+  const notice = isHidden ? "?" : { up: null, paused: "Frozen", crashed: "Down" }[status];
+  const tickets = Math.min(sold, 3);
+  return (
+    <Clickable
+      subject={{ type: "node", id: "s1" }}
+      x={left - 9}
+      y={-5}
+      width={width + 18}
+      height={height + 10}
+    >
+      <g strokeWidth={2} style={{ stroke: EDGE }}>
+        <rect
+          x={left}
+          y={20}
+          width={width}
+          height={height - 20}
+          rx={5}
+          style={{ fill: SCENERY.velvet }}
+        />
+        <rect
+          x={left + 10}
+          y={30}
+          width={width - 20}
+          height={sill - 30}
+          style={{ fill: isShut ? SCENERY.metal : SCENERY.paper }}
+        />
+        <rect x={left + 2} width={width - 4} height={28} rx={9} style={{ fill: SCENERY.sun }} />
+      </g>
+      <Text y={14} text={you === "s1" ? "You" : "s1"} size={width > 130 ? 18 : 14} />
+      {!isShut && (
+        <Person
+          id="s1"
+          look={4}
+          x={0.1 * width}
+          y={sill - clerk / 2}
+          size={clerk}
+          mood={status === "paused" ? "asleep" : waiting > 8 ? "worried" : "happy"}
+        />
+      )}
+      <At y={28}>
+        <Awning width={width + 10} drop={isTall ? 20 : 6} />
+      </At>
+      <rect
+        x={left - 6}
+        y={sill}
+        width={width + 12}
+        height={9}
+        rx={3}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      {serving && !isShut && (
+        <Note
+          x={-0.26 * width}
+          y={sill - 0.1 * width}
+          size={0.27 * width}
+          isRetry={serving.isRetry}
+        />
+      )}
+      {notice && (
+        <Chip
+          y={isShut ? (sill + 50) / 2 : sill}
+          text={notice}
+          size={isHidden ? 28 : 14}
+          hue={notice === "Down" ? "bad" : "gray"}
+        />
+      )}
+      {!isHidden && (
+        <>
+          {isTall &&
+            Array.from({ length: tickets }, (_, i) => (
+              <Ticket
+                key={i}
+                x={(i - (tickets - 1) / 2) * 0.3 * width}
+                y={sill + 0.14 * height}
+                size={0.28 * width}
+              />
+            ))}
+          <Chip
+            y={height - (isTall ? 26 : 17)}
+            text={`${sold} sold${bill}`}
+            size={width > 130 ? 17 : 13}
+            hue={isTwice ? "bad" : "gray"}
+            look={isTwice ? "solid" : "soft"}
+          />
+        </>
+      )}
+    </Clickable>
+  );
+}
+
+/** Draws the queue as a pile on a cart whose wheels stand at the origin. The notes shrink when the pile gets too tall. */
+export function Pile({ facts: { queue, waiting }, width, height }: Props) {
+  const rowOf = (columns: number) => (0.7 * width) / columns;
+  const fits = (columns: number) =>
+    Math.ceil(queue.length / columns) * rowOf(columns) <= height - 56;
+  const columns = [2, 4, 6, 8, 10].find(fits) ?? 14;
+  const [cell, row] = [width / columns, rowOf(columns)];
+  const rows = Math.ceil(queue.length / columns);
+  return (
+    <g>
+      <g strokeWidth={2} style={{ stroke: EDGE, fill: SURFACE }}>
+        <rect
+          x={-width / 2 - 3}
+          y={-20}
+          width={width + 6}
+          height={8}
+          rx={3}
+          style={{ fill: SCENERY.wood }}
+        />
+        <circle cx={-0.3 * width} cy={-6} r={6} />
+        <circle cx={0.3 * width} cy={-6} r={6} />
+      </g>
+      {queue.map(({ from, isRetry }, i) => (
+        <At
+          key={i}
+          x={width / 2 - ((i % columns) + 0.5) * cell}
+          y={-21 - (Math.floor(i / columns) + 0.5) * row}
+        >
+          <Note size={0.92 * cell} isRetry={isRetry} />
+          {columns === 2 && <Head id={from} mood="neutral" size={0.42 * cell} />}
+        </At>
+      ))}
+      <Chip
+        y={-37 - rows * row}
+        text={`${waiting} waiting`}
+        size={width > 100 ? 16 : 13}
+        hue={waiting > 8 ? "bad" : "gray"}
+      />
+    </g>
+  );
+}

@@ -1,0 +1,97 @@
+/** The props that the pictures of the box office share. */
+import {
+  At,
+  color,
+  EDGE,
+  Envelope,
+  hueOf,
+  SCENERY,
+  shade,
+  SURFACE,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+
+/** The price of a ticket, in dollars. */
+export const PRICE = 12;
+
+interface PropPlace {
+  readonly x?: number;
+  readonly y?: number;
+  /** The width. */
+  readonly size: number;
+}
+
+/** Draws the evening sky and the sidewalk, or the park of the child's story. */
+export function Street({ width, height }: { readonly width: number; readonly height: number }) {
+  const { isForChild } = useSurroundings();
+  const curb = Math.round(0.88 * height);
+  const ROOFS = [0.16, 0.27, 0.2, 0.33, 0.14, 0.24, 0.3, 0.18];
+  const lot = width / ROOFS.length;
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {ROOFS.map((tall, i) => (
+        <rect
+          key={i}
+          x={i * lot + 3}
+          y={curb - tall * height}
+          width={lot - 6}
+          height={tall * height + 20}
+          rx={isForChild ? lot / 2 : 3}
+          opacity={0.4}
+          style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
+        />
+      ))}
+      <path
+        d={`M0 ${curb} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+      />
+    </g>
+  );
+}
+
+/** Draws a request: an envelope, or a paper airplane for a child. A retry has its own color. */
+export function Note({ isRetry, size, ...place }: PropPlace & { readonly isRetry: boolean }) {
+  const hue = hueOf(isRetry ? "retry" : "request");
+  if (!useSurroundings().isForChild) return <Envelope {...place} size={size} hue={hue} />;
+  return (
+    <At {...place} scale={size / 22}>
+      <path
+        d="M-11 -7 L11 0 L-11 7 L-6 0 Z M-6 0 H11"
+        strokeWidth={1.3}
+        style={{ fill: tint(hue, 0.35), stroke: shade(hue) }}
+      />
+    </At>
+  );
+}
+
+export function Ticket({ size, ...place }: PropPlace) {
+  return (
+    <At {...place} scale={size / 40}>
+      <path
+        d="M-20 -12 H20 V-4 a4 4 0 0 0 0 8 V12 H-20 V4 a4 4 0 0 0 0 -8 Z"
+        strokeWidth={1.8}
+        style={{ fill: SCENERY.sun, stroke: EDGE }}
+      />
+      <path d="M10 -10 V10" strokeWidth={1.4} strokeDasharray="2 3" style={{ stroke: EDGE }} />
+      <path
+        d="M-4 -7 l2 5 h5 l-4 3.5 l1.5 5.5 l-4.5 -3 l-4.5 3 l1.5 -5.5 l-4 -3.5 h5 Z"
+        style={{ fill: SURFACE }}
+      />
+    </At>
+  );
+}
+
+/** Draws a striped awning that hangs from the origin. */
+export function Awning({ width, drop }: { readonly width: number; readonly drop: number }) {
+  const stripe = width / 7;
+  return Array.from({ length: 7 }, (_, i) => (
+    <path
+      key={i}
+      d={`M${i * stripe - width / 2} 0 v${drop} a${stripe / 2} ${stripe / 3} 0 0 0 ${stripe} 0 V0 Z`}
+      strokeWidth={1.5}
+      style={{ fill: i % 2 ? SURFACE : color("orange"), stroke: EDGE }}
+    />
+  ));
+}

@@ -1,0 +1,102 @@
+/** The feedback loop of a retry storm, clockwise from the top left. */
+import type { Storm } from "../../../protocols/client-server/pictures.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  hueOf,
+  Person,
+  Timer,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Awning, Note, Street } from "./parts/props.tsx";
+
+const CORNERS = [
+  [0.23, 0.17],
+  [0.77, 0.17],
+  [0.77, 0.69],
+  [0.23, 0.69],
+] as const;
+
+function stepsOf({ waiting, wait, timeout, requests, load }: Storm): string[] {
+  return [
+    `1. Long queue\n${waiting} waiting`,
+    `2. Late responses\n${wait} s, timeout ${timeout} s`,
+    `3. Retries\n${requests} requests per call`,
+    `4. More load\n${requests} × ${load}% = ${requests * load}%`,
+  ];
+}
+
+function Picture({ facts, width, height }: PictureProps<Storm>) {
+  const { waiting, wait, timeout, requests, load } = facts;
+  const scale = width > 500 ? 1 : 0.68;
+  const at = (x: number, y: number): Point => [x * width, y * height];
+  const isOverloaded = requests * load > 100;
+  const props = [
+    Array.from({ length: Math.min(waiting, 24) }, (_, i) => (
+      <Note
+        key={i}
+        x={27 * (i % 6) - 68}
+        y={32 - 20 * Math.floor(i / 6)}
+        size={26}
+        isRetry={requests > 1 && i % 2 > 0}
+      />
+    )),
+    <>
+      <Person id="c1" x={-36} size={96} mood={wait > timeout ? "worried" : "happy"} />
+      <Timer x={44} size={58} left={1 - wait / timeout} />
+    </>,
+    Array.from({ length: requests }, (_, i) => (
+      <Note key={i} x={76 * (i - (requests - 1) / 2)} y={10} size={68} isRetry={i > 0} />
+    )),
+    <>
+      <Person look={4} y={8} size={80} mood={isOverloaded ? "worried" : "happy"} />
+      <At y={-52}>
+        <Awning width={130} drop={12} />
+      </At>
+    </>,
+  ];
+  const arrows = [
+    [at(0.39, 0.15), at(0.62, 0.15)],
+    [at(0.8, 0.43), at(0.8, 0.6)],
+    [at(0.62, 0.71), at(0.39, 0.71)],
+    [at(0.2, 0.55), at(0.2, 0.42)],
+  ] as const;
+  return (
+    <>
+      <Street width={width} height={height} />
+      {arrows.map(([from, to], i) => (
+        <Arrow
+          key={i}
+          from={from}
+          to={to}
+          bend={i % 2 ? 6 : 18}
+          width={7 * scale}
+          hue={hueOf("retry")}
+        />
+      ))}
+      {stepsOf(facts).map((text, i) => (
+        <At key={i} x={CORNERS[i]![0] * width} y={CORNERS[i]![1] * height}>
+          <At scale={scale}>{props[i]}</At>
+          <Chip
+            y={76 * scale + 2}
+            text={text}
+            size={width > 500 ? 17 : 13}
+            hue={i === 3 && isOverloaded ? "bad" : "gray"}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => stepsOf(facts).join(". "),
+  Picture,
+} satisfies Drawing<Storm>;
