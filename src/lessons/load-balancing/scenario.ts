@@ -14,14 +14,7 @@ import {
   type NodeSpec,
   type Position,
 } from "#sdk";
-import {
-  bill,
-  customerLines,
-  healthChecks,
-  latestChoice,
-  queueBars,
-  timeAtServer,
-} from "../../protocols/load-balancing/close-ups.ts";
+import { bill, store, timeAtServer } from "../../protocols/load-balancing/pictures.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
 import {
   balancedNodes,
@@ -90,12 +83,10 @@ export const scenario = lesson({
     lb: "Waiter",
     ...Object.fromEntries(COOKS.map((name, i) => [`s${i + 1}`, name])),
     request: "pizza",
-    "Customers at each server": "Kids waiting for each cook",
-    "Failed checks in a row": "Who didn’t answer?",
     "The balancer": "The waiter",
     counts: "piles",
-    "emblem credit-card": "pizza",
-    overcharged: "paid twice!",
+    Random: "Eyes closed",
+    failed: "missed",
     Algorithm: "How the waiter picks",
     "Round robin": "Take turns",
     "Two choices": "Look at two",
@@ -113,17 +104,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [...balancingInvariants, requestsServed(TIMES)],
-  metrics: [
-    latencyPercentiles,
-    queueLengths,
-    queueHistory,
-    latestChoice,
-    customerLines,
-    queueBars,
-    healthChecks,
-    bill,
-    timeAtServer,
-  ],
+  metrics: [latencyPercentiles, queueLengths, queueHistory, store, bill, timeAtServer],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },
   operations: balancedOperations,
   timers: balancedTimers,

@@ -32,7 +32,7 @@ import {
 } from "./state.ts";
 
 /** The queue length that is drawn as full. A server with a longer queue is marked as overloaded. */
-export const FULL_QUEUE = 6;
+const FULL_QUEUE = 6;
 
 /** Returns the display name of the server at this index: A to Z, then AA, AB, and so on. */
 export function serverName(index: number): string {

@@ -1,0 +1,13 @@
+/** Tests the facts behind the pictures at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["1-in-turn", 2.8, "store", "counters.0.line", ["Gus", "Priya"]],
+  ["6-a-crash", 2.4, "store", "counters.1.open", ["Hana"]],
+  ["6-a-crash", 2.55, "store", "counters.1.isOut", true],
+  ["7-only-paused", 4.1, "bill", "charges", ["s2", "s1"]],
+])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
+  expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
+});

@@ -1,0 +1,119 @@
+/** Collects the facts for the pictures of the store's counters and of the waiting curve. */
+import {
+  defineChecks,
+  figureMetric,
+  SECOND,
+  type Illustration,
+  type NodeId,
+  type QueueConfig,
+  type World,
+} from "#sdk";
+import { loadIn } from "./client.ts";
+import { customerOf } from "./customers.ts";
+import type { BalancerMessage } from "./messages.ts";
+import { balancerOf, isServer, queueOf, serversIn } from "./selectors.ts";
+import { speedOf } from "./server.ts";
+import { isUp } from "./state.ts";
+import type { logEvents } from "./text.ts";
+
+/** The most servers, and the most customers in one line, that a picture has room for. */
+const [MAX_SERVERS, MAX_LINE] = [5, 20];
+
+export interface Counter {
+  readonly id: NodeId;
+  /** The first customers at the server, starting with the one being served, and the number of all of them. */
+  readonly line: readonly string[];
+  readonly length: number;
+  readonly speed: number;
+  /** The first customers whose responses the balancer is waiting for, and its count of all of them. */
+  readonly open: readonly string[];
+  readonly count: number;
+  readonly fails: number;
+  readonly isOut: boolean;
+}
+
+export interface Store {
+  readonly counters: readonly Counter[];
+  readonly algorithm: string;
+  readonly hasChecks: boolean;
+  /** The index of the server that got the latest request, and those whose counts decided that. */
+  readonly picked: number;
+  readonly compared: readonly number[];
+  /** The servers that finished the latest request, if the picture treats it as a payment. */
+  readonly charges?: readonly NodeId[];
+}
+
+const namesOf = (jobs: readonly { readonly id: string }[]): string[] =>
+  jobs.slice(0, MAX_LINE).map(({ id }) => customerOf(id));
+
+function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> {
+  const balancer = balancerOf(world);
+  const counters = serversIn(world)
+    .slice(0, MAX_SERVERS)
+    .map((node, i): Counter => {
+      const { id } = node.spec;
+      const server = queueOf(node);
+      const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
+      const health = balancer?.servers[i];
+      return {
+        id,
+        line: namesOf(jobs),
+        length: jobs.length,
+        speed: server ? speedOf(server) : 1,
+        open: namesOf(balancer?.requests.filter((request) => request.server === id) ?? []),
+        count: balancer?.active[i] ?? 0,
+        fails: health?.fails ?? 0,
+        isOut: !!health && !isUp(balancer, health),
+      };
+    });
+  const { index: picked = -1, compared = [] } = balancer?.latestChoice ?? {};
+  const algorithm = world.settings.parameters["algorithm"]!;
+  return {
+    type: "illustration",
+    name: "load-balancing/store",
+    title: "Who waits where?",
+    facts: { counters, algorithm, hasChecks: !!balancer?.probing, picked, compared, ...extra },
+  };
+}
+
+export const store = figureMetric("store", (world) => drawStore(world));
+
+/** The latest request, and the servers that finished it. */
+interface Payment {
+  readonly id: string;
+  readonly charges: readonly NodeId[];
+}
+
+/** Shows the store with a bill, which has a charge for each server that finishes the latest request. */
+export const bill = defineChecks<typeof logEvents, BalancerMessage>().defineMetric<Payment>({
+  id: "bill",
+  current: true,
+  start: () => ({ id: "", charges: [] }),
+  on: {
+    call: (_, { node, data }) => ({ id: `${node}.${data.op}`, charges: [] }),
+    send: {
+      Response: (before, { id }, { node }, world) =>
+        before.id === id && isServer(world.node(node))
+          ? { id, charges: [...before.charges, node] }
+          : before,
+    },
+  },
+  read: () => [],
+  figure: ({ charges }, world) => drawStore(world, { charges }),
+});
+
+/** The mean seconds of work per request, and the utilization from 0 to 1. */
+export interface Load {
+  readonly work: number;
+  readonly load: number;
+}
+
+export const timeAtServer = figureMetric("wait", (world): Illustration<Load> => ({
+  type: "illustration",
+  name: "load-balancing/wait",
+  title: "Average time at a server",
+  facts: {
+    work: (serversIn(world)[0]!.spec.config as QueueConfig).service / SECOND,
+    load: loadIn(world.settings.parameters),
+  },
+}));

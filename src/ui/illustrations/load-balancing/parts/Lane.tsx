@@ -1,0 +1,243 @@
+/** One checkout lane: a line of customers, a counter with the work that is left, and the server. */
+import type { Counter } from "../../../../protocols/load-balancing/pictures.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  useSurroundings,
+  type Mood,
+} from "../../kit/index.ts";
+
+/** The work that one parcel stands for, in simulated µs, and the most parcels that fit on a counter. */
+const [PARCEL, MAX_PARCELS] = [200_000, 12];
+/** A line that is longer than this is marked as overloaded. */
+const LONG_LINE = 7;
+
+const MEN = "Gus Ivan Kofi Liam Omar Sam Vic Wes Felix Hugo Jamal Luis Nico".split(" ");
+
+/** Returns a number that gives a customer the same face everywhere. */
+const lookFor = (name: string): number => 2 * name.codePointAt(0)! + Number(MEN.includes(name));
+
+interface ServerProps {
+  readonly id: string;
+  readonly size: number;
+  readonly isHidden: boolean;
+  readonly isSwamped: boolean;
+}
+
+/** Draws a server as a checkout machine with a face, or as a cook. */
+function Server({ id, size, isHidden, isSwamped }: ServerProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
+  const isUp = status === "up";
+  const mouth = !isUp || isHidden ? "M-4 6 h8" : isSwamped ? "M-5 8 q5 -6 10 0" : "M-5 4 q5 6 10 0";
+  return (
+    <At scale={size / 50}>
+      <At opacity={status === "crashed" ? 0.35 : 1}>
+        {isForChild ? (
+          <>
+            <Person
+              id={id}
+              y={3}
+              size={44}
+              mood={!isUp ? "asleep" : isSwamped ? "worried" : "happy"}
+            />
+            <path
+              d="M-9 -14 v-4 a5 5 0 1 1 4 -7 a6 6 0 0 1 10 0 a5 5 0 1 1 4 7 v4 Z"
+              strokeWidth={1.4}
+              style={{ fill: SURFACE, stroke: EDGE }}
+            />
+          </>
+        ) : (
+          <g strokeWidth={1.8} style={{ stroke: EDGE, fill: "none" }}>
+            <rect x={-21} y={-22} width={42} height={46} rx={6} style={{ fill: SCENERY.metal }} />
+            <rect
+              x={-16}
+              y={-16}
+              width={32}
+              height={28}
+              rx={4}
+              style={{ fill: isUp ? SCENERY.sky : SCENERY.stone }}
+            />
+            <path
+              d={`${isUp ? "M-7 -7 v4 M7 -7 v4" : "M-10 -4 h6 M4 -4 h6"} ${mouth} M-14 18 h16`}
+            />
+          </g>
+        )}
+      </At>
+      {status === "crashed" && <Mark kind="cross" size={26} />}
+      {status === "paused" && <Emblem name="zzz" x={-20} y={-16} size={24} />}
+    </At>
+  );
+}
+
+interface LaneProps {
+  readonly counter: Counter;
+  /** The lane runs from the origin to `width`. */
+  readonly width: number;
+  readonly height: number;
+  readonly time: number;
+  /** Shows only what the balancer knows. */
+  readonly isHidden: boolean;
+}
+
+/** Returns the sizes of a lane's parts, and the position of the front of its line. */
+export function laneLayout(width: number, height: number) {
+  const size = Math.min(height - 4, width > 350 ? 62 : 38);
+  const [label, desk] = width > 350 ? [46, 74] : [30, 34];
+  const deskX = width - label - size - desk;
+  return { size, label, desk, deskX, front: deskX - 0.42 * size };
+}
+
+export function Lane({ counter, width, height, time, isHidden }: LaneProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const { id, speed, open } = counter;
+  const { size, label, desk, deskX, front } = laneLayout(width, height);
+  const node = nodeOf(id);
+  const isLost = !isHidden && node?.status === "crashed";
+  const line = isHidden || isLost ? open : counter.line;
+  const timer = node?.timers[0];
+  // A paused server makes no progress, although its timer runs on.
+  const left = timer && (node.status === "paused" ? PARCEL : (timer.due - time) * speed);
+  const parcels =
+    isHidden || !left ? 0 : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
+  const box = Math.min(desk / 4 - 1, size / 4);
+  const step = Math.min(
+    (front - 52) / Math.max(1, line.length),
+    line.length > 3 ? 0.55 * size : 52,
+  );
+  const hasNames = height > 52 && step >= 44;
+  const isSwamped = counter.length > LONG_LINE && !isHidden;
+  const moodAt = (i: number): Mood => (isLost || i > 4 ? "sad" : i > 0 ? "worried" : "happy");
+  return (
+    <g>
+      {isSwamped && (
+        <rect
+          y={-height / 2 + 3}
+          width={width}
+          height={height - 6}
+          rx={8}
+          style={{ fill: tint("bad", 0.18) }}
+        />
+      )}
+      <rect
+        x={deskX}
+        y={0.24 * size}
+        width={desk + 4}
+        height={0.24 * size}
+        rx={3}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      {Array.from({ length: parcels }, (_, i) => {
+        const [x, y] = [
+          deskX + desk - ((i % 4) + 1) * box - 2,
+          0.24 * size - (Math.floor(i / 4) + 1) * box,
+        ];
+        return isForChild ? (
+          <Emblem key={i} name="pizza" x={x + box / 2} y={y + box / 2} size={1.2 * box} />
+        ) : (
+          <rect
+            key={i}
+            x={x}
+            y={y}
+            width={box}
+            height={box}
+            rx={2}
+            strokeWidth={1.2}
+            style={{ fill: tint("orange", 0.6), stroke: EDGE }}
+          />
+        );
+      })}
+      <At x={width - label - size / 2}>
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-size / 2 - 3}
+          y={-size / 2 - 2}
+          width={size + label}
+          height={size + 4}
+        >
+          <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
+          <Text
+            x={(size + label) / 2 - 1}
+            y={speed < 1 ? -7 : 0}
+            text={id}
+            size={isForChild || height < 50 ? 13 : 20}
+          />
+          {speed < 1 && (
+            <Text
+              x={(size + label) / 2 - 1}
+              y={11}
+              text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
+              size={13}
+              fill={color("warning")}
+            />
+          )}
+        </Clickable>
+      </At>
+      {line
+        .map((name, i) => (
+          <At key={name} x={front - i * step} opacity={isHidden || isLost ? 0.65 : 1}>
+            <Person
+              id={name}
+              look={lookFor(name)}
+              y={hasNames ? -7 : 0}
+              size={(hasNames ? 0.8 : 0.88) * size}
+              mood={isHidden ? "neutral" : moodAt(i)}
+            />
+            {hasNames && <Text y={0.4 * size + 2} text={name} size={13} />}
+          </At>
+        ))
+        .toReversed()}
+      {isLost && open.length > 0 && (
+        <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
+      )}
+      {!isHidden && !isLost && line.length > 3 && (
+        <Chip
+          x={front - (line.length - 1) * step - 0.35 * size - 4}
+          anchor="end"
+          text={String(counter.length)}
+          hue={isSwamped ? "bad" : "gray"}
+        />
+      )}
+    </g>
+  );
+}
+
+/** Draws a customer's request or response on its way. */
+export function Walker({
+  name,
+  size,
+  isServed,
+}: {
+  readonly name: string;
+  readonly size: number;
+  readonly isServed: boolean;
+}) {
+  return (
+    <>
+      <circle
+        r={0.72 * size}
+        strokeWidth={2}
+        style={{ fill: SURFACE, stroke: color(isServed ? "good" : "blue") }}
+      />
+      <Head
+        id={name}
+        look={lookFor(name)}
+        size={0.92 * size}
+        mood={isServed ? "happy" : "neutral"}
+      />
+      {isServed && <Mark kind="check" x={0.6 * size} y={0.45 * size} size={0.6 * size} />}
+    </>
+  );
+}

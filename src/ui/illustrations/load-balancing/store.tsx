@@ -1,0 +1,298 @@
+/** The store: customers come in at the door, and the balancer sends each one down a lane to a server. */
+import type { Counter, Store } from "../../../protocols/load-balancing/pictures.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  FAINT,
+  Link,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Lane, laneLayout, Walker } from "./parts/Lane.tsx";
+
+const ALGORITHMS: Readonly<Record<string, string>> = {
+  "round-robin": "Round robin",
+  random: "Random",
+  "least-connections": "Least connections",
+  "two-choices": "Two choices",
+  weighted: "Weighted",
+};
+/** What every payment costs, in dollars. */
+const PRICE = 20;
+
+/** Draws what the balancer knows about a server: its open requests, and its failed health checks. */
+function Sign({
+  counter: { count, fails, isOut },
+  facts,
+  size,
+}: {
+  readonly counter: Counter;
+  readonly facts: Store;
+  readonly size: number;
+}) {
+  const hasCounts = facts.algorithm === "least-connections" || facts.algorithm === "two-choices";
+  if (isOut) return <Chip text="out" hue="bad" look="solid" size={14} />;
+  if (hasCounts)
+    return (
+      <>
+        <circle r={size / 2} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+        <Text text={String(count)} size={Math.max(13, 0.55 * size)} />
+      </>
+    );
+  if (!facts.hasChecks) return null;
+  return (
+    <>
+      <Emblem name={fails > 0 ? "broken-heart" : "green-heart"} size={0.85 * size} />
+      {fails > 0 && (
+        <Chip x={0.5 * size} anchor="start" text={`${fails} failed`} hue="warning" size={13} />
+      )}
+    </>
+  );
+}
+
+/** Draws a receipt with a line for each charge. */
+function Receipt({ charges }: { readonly charges: readonly string[] }) {
+  return (
+    <>
+      <path
+        d="M-42 -38 H42 V40 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 Z"
+        strokeWidth={1.8}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      {charges.slice(0, 2).map((id, i) => (
+        <Text key={i} y={-25 + 17 * i} text={`${id}: $${PRICE}`} size={13} />
+      ))}
+      <Chip
+        y={17}
+        text={`Bill $${PRICE * charges.length}`}
+        hue={charges.length > 1 ? "bad" : "gray"}
+        look={charges.length > 1 ? "solid" : "soft"}
+        size={15}
+      />
+    </>
+  );
+}
+
+/** Draws a message at the origin. A health check is a dot, and its answer is a heart. */
+function Message({
+  message: { label, fate },
+  size,
+  isNamed,
+}: {
+  readonly message: Traveler;
+  readonly size: number;
+  readonly isNamed: boolean;
+}) {
+  const [kind, name] = label.split(" ");
+  return (
+    <>
+      {name ? (
+        <Walker name={name} size={size} isServed={kind === "For"} />
+      ) : kind === "Alive" ? (
+        <Emblem name="green-heart" size={0.6 * size} />
+      ) : (
+        <Mark kind="unknown" size={0.55 * size} />
+      )}
+      {fate === "lost" && <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />}
+      {name && isNamed && (
+        <Chip
+          y={-0.72 * size - 10}
+          text={fate === "lost" ? `${name}: lost` : label}
+          size={13}
+          hue={fate === "lost" ? "bad" : kind === "For" ? "good" : "blue"}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
+  const { you, nodeOf } = useSurroundings();
+  const { counters, picked, compared, algorithm, charges } = facts;
+  const [isWide, isTall] = [width > 500, height > 250];
+  const [lanesX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
+  const row = (height - 16) / counters.length;
+  const yOf = (i: number) => 8 + (i + 0.5) * row;
+  const lane = { width: width - lanesX - 8, height: row };
+  const { size, front } = laneLayout(lane.width, row);
+  const post = 0.32 * lanesX;
+  const hub: Point = [post + 0.42 * usher, 0.56 * height];
+  const door = { y: 0.27 * height, half: 0.5 * usher };
+  const signOf = (i: number): Point => [lanesX - (isWide ? 14 : 8), yOf(i)];
+  /** Returns a message's place: between the door and the balancer, or on the way from there down a lane. */
+  const placeOf = ({ from, to, progress }: Traveler): Point => {
+    const t = from === "lb" ? progress : 1 - progress;
+    const i = counters.findIndex(({ id }) => id === from || id === to);
+    if (i < 0)
+      return along(
+        [post + 0.5 * usher, hub[1] - 0.5 * usher],
+        [post + 0.5 * usher, door.y - 14],
+        t,
+      );
+    const tail = Math.max(lanesX + 30, lanesX + front - Math.min(3, counters[i]!.length) * 52);
+    return t < 0.3
+      ? along(hub, signOf(i), t / 0.3)
+      : along(signOf(i), [tail, yOf(i)], (t - 0.3) / 0.7);
+  };
+  const isCustomer = ({ label }: Traveler) => label.includes(" ");
+  const shown = messages.filter(
+    (one) =>
+      isTall &&
+      (one.fate === "flying" ||
+        (one.fate === "lost" &&
+          deciding === null &&
+          isCustomer(one) &&
+          nodeOf(one.to)?.status === "up")),
+  );
+  const isQuiet = shown.filter(isCustomer).length <= 2 && isWide;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M${lanesX - 30} 0 H12 q-12 0 -12 12 V${height - 12} q0 12 12 12 H${lanesX - 30} Z`}
+        style={{ fill: SCENERY.sand }}
+      />
+      <Clickable
+        subject={{ type: "node", id: "c1" }}
+        x={post - door.half - 6}
+        y={4}
+        width={usher + 12}
+        height={door.y}
+      >
+        <path
+          d={`M${post - door.half} ${door.y} V${10 + door.half} a${door.half} ${door.half} 0 0 1 ${usher} 0 V${door.y} Z`}
+          strokeWidth={3}
+          style={{ fill: SCENERY.sky, stroke: EDGE }}
+        />
+        {[-1, 1, 0].map((i) => (
+          <Person
+            key={i}
+            look={i + 3}
+            x={post + 0.26 * i * usher}
+            y={door.y - (i ? 0.34 : 0.26) * usher}
+            size={0.5 * usher}
+            mood="neutral"
+          />
+        ))}
+      </Clickable>
+      {counters.map((counter, i) => (
+        <g key={counter.id}>
+          <rect
+            x={lanesX - 22}
+            y={yOf(i) - row / 2 + 3}
+            width={lane.width + 22}
+            height={row - 6}
+            rx={8}
+            style={{ fill: counter.isOut ? SCENERY.stone : SCENERY.paper, stroke: FAINT }}
+          />
+          {i === picked ? (
+            <Arrow
+              from={hub}
+              to={signOf(i)}
+              gap={0.22 * size}
+              hue="blue"
+              width={isTall ? 4.5 : 3}
+            />
+          ) : (
+            <path
+              d={`M${hub.join(" ")} L${signOf(i).join(" ")}`}
+              strokeWidth={2}
+              strokeDasharray="1 7"
+              style={{ stroke: color("gray") }}
+            />
+          )}
+          <Link a="lb" b={counter.id} from={signOf(i)} to={[lanesX + front, yOf(i)]} />
+          <At x={lanesX} y={yOf(i)}>
+            <Lane counter={counter} {...lane} time={time} isHidden={deciding !== null} />
+          </At>
+          <At x={signOf(i)[0]} y={yOf(i)}>
+            <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
+            {algorithm === "two-choices" && isTall && deciding === null && compared.includes(i) && (
+              <Emblem name="eyes" x={0.5 * size} size={0.45 * size} />
+            )}
+          </At>
+        </g>
+      ))}
+      <Clickable
+        subject={{ type: "node", id: "lb" }}
+        x={post - usher / 2}
+        y={hub[1] - usher / 2 - 4}
+        width={usher}
+        height={usher + 8}
+      >
+        <Person
+          id="lb"
+          look={4}
+          shirt="blue"
+          x={post}
+          y={hub[1]}
+          size={usher}
+          mood={nodeOf("lb")?.status === "crashed" ? "asleep" : "happy"}
+        />
+      </Clickable>
+      <Chip
+        x={post}
+        y={hub[1] + usher / 2 + 10}
+        text={you === "lb" ? "You" : "lb"}
+        hue="blue"
+        look="solid"
+        size={isWide ? 15 : 13}
+      />
+      {isTall && (
+        <Text
+          x={post + 6}
+          y={hub[1] + usher / 2 + (charges ? 33 : 40)}
+          text={ALGORITHMS[algorithm] ?? algorithm}
+          max={isWide ? 150 : 84}
+          size={isWide ? 15 : 13}
+        />
+      )}
+      {charges && (
+        <At x={post + 8} y={height - 44}>
+          <Receipt charges={charges} />
+        </At>
+      )}
+      {shown.map((message) => {
+        const [x, y] = placeOf(message);
+        return (
+          <At key={message.id} x={x} y={y}>
+            <g pointerEvents="none">
+              <Message message={message} size={0.48 * size} isNamed={isQuiet} />
+            </g>
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { counters, charges }, deciding }) =>
+    counters
+      .map(
+        ({ id, length, count, fails, isOut }) =>
+          `${id}: ${deciding ? count : length} in line, ${isOut ? "out of rotation" : `${fails} failed checks`}.`,
+      )
+      .join(" ") + (charges ? ` The bill is $${PRICE * charges.length}.` : ""),
+  Picture,
+} satisfies Drawing<Store>;
