@@ -18,8 +18,9 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/scatter-gather/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { HOP_MS, latency, searches } from "../../protocols/scatter-gather/metrics.ts";
+import { HOP_MS, latency, odds, searches, tail } from "../../protocols/scatter-gather/metrics.ts";
 import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
+import { library } from "../../protocols/scatter-gather/library.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
   bothReplicasQueried,
@@ -86,6 +87,8 @@ function withServers(count: number) {
       hedged: "asked a friend",
       "best hits": "best books",
       Hedge: "Friend",
+      hedge: "Can you help?",
+      "have responded": "are back",
       "via hedge": "a friend helped",
       query: "question",
       queries: "questions",
@@ -110,7 +113,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [honestResult, bothReplicasQueried, everySearchEnds, searchesServed(config.timeout)],
-  metrics: [latency, timeline, merge, searches],
+  metrics: [latency, timeline, merge, library, searches, odds, tail],
   board: { figure: "timeline", side: "below" },
   dashboard: ["latency"],
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

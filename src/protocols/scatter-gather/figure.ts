@@ -206,6 +206,9 @@ const PICTURES: Readonly<Record<string, readonly string[]>> = {
   ships: ["sailboat"],
 };
 
+export const picturesFor = (word: string): readonly string[] =>
+  PICTURES[word] ?? ["page-facing-up"];
+
 /** Shows each shard's hits next to the best ones that the root has kept. */
 export const merge: VisualMetric<Search> = {
   ...timeline,
@@ -213,7 +216,7 @@ export const merge: VisualMetric<Search> = {
   figure(search, world) {
     const root = roots.getContext(world.node(ROOT));
     if (!root) return null;
-    const pictures = PICTURES[root.word] ?? ["page-facing-up"];
+    const pictures = picturesFor(root.word);
     const isKept = (hit: Hit) =>
       root.hits.some((h) => h.shard === hit.shard && h.page === hit.page);
     const token = (hit: Hit): Token => ({

@@ -6,7 +6,6 @@ import {
   metricValue,
   MILLISECOND,
   percentile,
-  plural,
   power,
   publishedSeries,
   durationValue,
@@ -18,7 +17,7 @@ import {
   trackFault,
   World,
   type Bar,
-  type Card,
+  type Illustration,
   type Micros,
   type Plot,
   type Settings,
@@ -266,27 +265,69 @@ export const latency = defineChecks<typeof logEvents>().defineMetric<Latency>({
 });
 
 /** The most searches that are drawn as dots. */
-const MAX_DOTS = 200;
+const MAX_READERS = 200;
 
-/** Draws a dot for each recent search, in order, and marks the slow ones. */
-export const searches: VisualMetric<Latency> = {
+export interface Readers {
+  /** How long each of the latest searches took. One that took longer than `stall` is slow. */
+  readonly times: readonly Micros[];
+  readonly stall: Micros;
+  /** The percentages of slow searches and of extra queries. The second is null without hedging. */
+  readonly slow: number;
+  readonly extra: number | null;
+  /** Whether to draw the formula, for this fan-out and this chance that a leaf is slow. */
+  readonly hasCurve: boolean;
+  readonly fanOut: number;
+  readonly risk: number;
+}
+
+/** Creates a metric that only draws the searches that ran under the current settings. */
+const picturing = (
+  id: string,
+  draw: (all: Searches, settings: Settings) => Illustration,
+): VisualMetric<Latency> => ({
   ...latency,
-  id: "searches",
+  id,
   read: () => [],
   plots: () => [],
-  figure({ ended }, { settings }) {
-    const all = under(settings, ended).slice(-MAX_DOTS);
-    const card: Card = {
-      emblem: (slow(all) ?? 0) > 10 ? "sleeping-face" : "smiling-cat-with-heart-eyes",
-      value: `${slow(all) ?? 0}% are slow`,
-      tokens: all.map(({ time }) => ({ severity: time > STALL ? "bad" : "good" })),
-      tokensPerLine: 20,
-    };
+  figure: ({ ended }, { settings }) => draw(under(settings, ended), settings),
+});
+
+const readers = (id: string, hasCurve: boolean) =>
+  picturing(id, (ended, settings): Illustration<Readers> => {
+    const all = ended.slice(-MAX_READERS);
+    const { fanOut, slow: risk } = tuning(settings);
     return {
-      type: "cards",
-      title: plural(all.length, "{n} search", "{n} searches"),
-      rows: [{ cards: [card] }],
-      ...(settings.rules[HEDGE] && { below: `Extra queries: ${extra(all) ?? 0}%` }),
+      type: "illustration",
+      name: "scatter-gather/readers",
+      title: "One reader for each search",
+      facts: {
+        times: all.map(({ time }) => time),
+        stall: STALL,
+        slow: slow(all) ?? 0,
+        extra: settings.rules[HEDGE] ? (extra(all) ?? 0) : null,
+        hasCurve,
+        fanOut,
+        risk,
+      },
     };
-  },
-};
+  });
+
+export const searches = readers("searches", false);
+export const odds = readers("odds", true);
+
+export interface Tail {
+  /** The latencies from p1 to p100. */
+  readonly percentiles: readonly Micros[];
+  readonly stall: Micros;
+}
+
+export const tail = picturing("tail", (all): Illustration<Tail> => {
+  const times = all.map(({ time }) => time).toSorted((a, b) => a - b);
+  const percentiles = Array.from({ length: 100 }, (_, i) => percentile(times, (i + 1) / 100) ?? 0);
+  return {
+    type: "illustration",
+    name: "scatter-gather/tail",
+    title: "Searches, sorted by latency",
+    facts: { percentiles, stall: STALL },
+  };
+});

@@ -1,0 +1,13 @@
+/** Tests the facts behind the pictures at the lesson's decisive moments. */
+import { expect, test } from "vitest";
+import { figureOf, play } from "../testing/play.ts";
+import { scenario } from "./scenario.ts";
+
+test.each([
+  ["2-straggler", 1.4, "library", "leaves.1.isSlow", true],
+  ["7-deadline", 3.3, "library", "waits.1.answered", null],
+  ["8-counted-twice", 1.5, "library", "waits.2.isCountedTwice", true],
+  ["4-one-leaf", 358.8, "tail", "percentiles.length", 100],
+])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
+  expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
+});

@@ -1,0 +1,85 @@
+/** Collects the facts for the picture of the library: the leaves, the root's wait for each shard, and the results. */
+import { contextOf, ruleOn, type Illustration, type Micros, type NodeId } from "#sdk";
+import { picturesFor, timeline } from "./figure.ts";
+import { LEAF, type Leaf } from "./leaf.ts";
+import { ROOT, type Root } from "./root.ts";
+import { DEADLINE, timeTo } from "./settings.ts";
+import { shardsUpTo } from "./shards.ts";
+
+export interface Shelf {
+  readonly id: NodeId;
+  /** Its own shard, and then the one that it has a spare copy of. */
+  readonly shards: readonly number[];
+  readonly isSlow: boolean;
+}
+
+/** The root's wait for one shard. */
+export interface Wait {
+  readonly shard: number;
+  /** When the first response arrived, and when the first replica's did, even if that was too late. */
+  readonly answered: Micros | null;
+  readonly original: Micros | null;
+  readonly isCountedTwice: boolean;
+}
+
+export interface Library {
+  readonly leaves: readonly Shelf[];
+  readonly waits: readonly Wait[];
+  /** When the client asked, and when the root scattered, hedged, and replied. Each is null until then. */
+  readonly asked: Micros | null;
+  readonly began: Micros | null;
+  readonly hedged: Micros | null;
+  readonly ended: Micros | null;
+  /** How long the client waited, once it has stopped waiting. */
+  readonly waited: Micros | null;
+  /** How long the root waits at most, or null if it has no deadline. */
+  readonly deadline: Micros | null;
+  /** The best hits so far, and the number of shards that the root believes they cover. */
+  readonly hits: readonly {
+    readonly shard: number;
+    readonly score: number;
+    readonly emblem: string;
+  }[];
+  readonly searched: number;
+}
+
+export const library: typeof timeline = {
+  ...timeline,
+  id: "library",
+  figure(search, world): Illustration<Library> {
+    const { asked, began, hedged, ended, waited, responses, originals } = search;
+    const { hits = [], searched = 0, word = "" } = contextOf<Root>(world.node(ROOT)) ?? {};
+    const pictures = picturesFor(word);
+    const leaves = world.nodes.filter(({ spec }) => spec.kind === LEAF);
+    return {
+      type: "illustration",
+      name: "scatter-gather/library",
+      title: "One search",
+      facts: {
+        leaves: leaves.map((node, i) => ({
+          id: node.spec.id,
+          shards: [i + 1, i || leaves.length],
+          isSlow: (contextOf<Leaf>(node)?.pending ?? 0) > 0,
+        })),
+        waits: shardsUpTo(search.shards).map((shard) => ({
+          shard,
+          answered: responses[shard]?.at ?? null,
+          original: originals[shard] ?? null,
+          isCountedTwice: responses[shard]?.countedTwice ?? false,
+        })),
+        asked,
+        began,
+        hedged,
+        ended,
+        waited,
+        deadline: ruleOn(world.settings, DEADLINE) ? timeTo("deadline", world.settings) : null,
+        hits: hits.map(({ shard, score }) => ({
+          shard,
+          score,
+          emblem: pictures[score % pictures.length]!,
+        })),
+        searched,
+      },
+    };
+  },
+};

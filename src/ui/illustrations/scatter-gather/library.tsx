@@ -1,0 +1,330 @@
+/** The library: the client and the root's desk on top, and a bookcase for each leaf below. */
+import type { Library } from "../../../protocols/scatter-gather/library.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Envelope,
+  FAINT,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+  Timer,
+  useSurroundings,
+  type Drawing,
+  type Mood,
+  type PictureProps,
+  type Point,
+  type Traveler,
+} from "../kit/index.ts";
+import { Board, Screen } from "./parts/Desk.tsx";
+import { Bookcase, Room, seconds, shardHue, SmallBookcase } from "./parts/props.tsx";
+
+/** With more leaves than this, they're drawn small, in rows. */
+const [FEW, COLUMNS] = [4, 20];
+
+function moodOf({ asked, waited, ended, waits }: Library, time: number): Mood {
+  if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
+  if (ended === null || waits.some((wait) => wait.isCountedTwice)) return "sad";
+  return waited > 1e6 ? "worried" : "happy";
+}
+
+/** Draws a query as an envelope, and a response as three books with their scores. */
+function Parcel({
+  message: { to, label, value },
+  isWide,
+  isAlone,
+}: {
+  readonly message: Traveler;
+  readonly isWide: boolean;
+  /** Whether its path has room for a label. */
+  readonly isAlone: boolean;
+}) {
+  const hue = shardHue(Number(value));
+  if (to !== "root")
+    return label === "hedge" && isAlone ? (
+      <Chip text="hedge" hue="warning" look="solid" size={isWide ? 16 : 13} />
+    ) : (
+      <Envelope hue={label === "hedge" ? "warning" : hue} size={isWide ? 36 : 24} />
+    );
+  const book = isWide ? 27 : 20;
+  return label.split(", ").map((score, i) => (
+    <At key={i} x={(i - 1) * book}>
+      <rect
+        x={1 - book / 2}
+        y={-0.65 * book}
+        width={book - 2}
+        height={1.3 * book}
+        rx={3}
+        strokeWidth={2.5}
+        style={{ fill: SCENERY.paper, stroke: color(hue) }}
+      />
+      <Text text={score} size={isWide ? 15 : 13} />
+    </At>
+  ));
+}
+
+interface LeavesProps extends PictureProps<Library> {
+  /** Where messages leave the root's desk. */
+  readonly desk: Point;
+}
+
+function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk }: LeavesProps) {
+  const isWide = width > 500;
+  const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
+  const top = height - tall - 14;
+  return leaves.map((leaf, i) => {
+    const x = 4 + (i + 0.5) * lot;
+    const ends: [Point, Point] = [
+      [desk[0] + (x - width / 2) / 5, desk[1]],
+      [x, top - 4],
+    ];
+    // The root can't see a response until it's about to arrive.
+    const isKnown = ({ to, progress }: Traveler) =>
+      deciding === null || to !== "root" || progress > 0.8;
+    const flying = messages.filter(
+      (one) =>
+        one.fate === "flying" && isKnown(one) && (one.from === leaf.id || one.to === leaf.id),
+    );
+    // Books go on top of an envelope that they pass.
+    flying.sort((a, b) => Number(a.to === "root") - Number(b.to === "root"));
+    return (
+      <g key={leaf.id}>
+        <path
+          d={`M${ends[0].join(" ")} L${ends[1].join(" ")}`}
+          strokeWidth={2.5}
+          strokeDasharray="1 8"
+          style={{ stroke: color("gray") }}
+        />
+        <At x={x} y={top}>
+          <Bookcase
+            leaf={leaf}
+            width={Math.min(136, lot - 10)}
+            height={tall}
+            isHidden={deciding !== null}
+          />
+        </At>
+        {flying.map((message) => {
+          const [left, y] = along(
+            ...ends,
+            0.2 + 0.66 * (message.to === leaf.id ? message.progress : 1 - message.progress),
+          );
+          return (
+            <At key={message.id} x={left} y={y}>
+              <Parcel message={message} isWide={isWide} isAlone={flying.length === 1} />
+            </At>
+          );
+        })}
+      </g>
+    );
+  });
+}
+
+/** Draws many leaves. Books turn green once their shard has responded, and a hedge is a bold arrow. */
+function ManyLeaves({
+  facts: { leaves, waits, hedged },
+  width,
+  height,
+  messages,
+  desk,
+}: LeavesProps) {
+  const [cell, row] = [(width - 20) / COLUMNS, 0.088 * height];
+  const placeOf = (i: number): Point => [
+    10 + ((i % COLUMNS) + 0.5) * cell,
+    0.54 * height + (Math.floor(i / COLUMNS) + 0.5) * row,
+  ];
+  const late = waits.flatMap(({ answered }, i) =>
+    hedged !== null && (answered ?? Infinity) > hedged ? [i] : [],
+  );
+  return (
+    <>
+      {leaves.slice(0, COLUMNS).map(({ id }, i) => (
+        <path
+          key={id}
+          d={`M${desk.join(" ")} L${placeOf(i).join(" ")}`}
+          style={{ stroke: FAINT }}
+        />
+      ))}
+      {leaves.map(({ id, isSlow }, i) => (
+        <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} opacity={waits[i]?.answered ? 0.5 : 1}>
+          <SmallBookcase
+            size={0.92 * cell}
+            hue={isSlow ? "bad" : waits[i]?.answered ? "good" : "gray"}
+          />
+        </At>
+      ))}
+      {messages
+        .filter(({ fate, from, to }) => fate === "flying" && from !== "c1" && to !== "c1")
+        .map(({ id, from, to, progress }) => {
+          const [x, y] = along(
+            desk,
+            placeOf(Number((from === "root" ? to : from).slice(1)) - 1),
+            from === "root" ? progress : 1 - progress,
+          );
+          return (
+            <Envelope
+              key={id}
+              x={x}
+              y={y}
+              size={0.45 * cell}
+              hue={from === "root" ? "blue" : "good"}
+            />
+          );
+        })}
+      {leaves.map(
+        ({ id, isSlow }, i) =>
+          isSlow && (
+            <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]}>
+              <circle
+                r={0.72 * cell}
+                strokeWidth={3.5}
+                style={{ fill: SCENERY.paper, stroke: color("bad") }}
+              />
+              <SmallBookcase size={cell} hue="bad" />
+              <Emblem name="zzz" x={-0.6 * cell} y={-0.8 * cell} size={1.1 * cell} />
+            </At>
+          ),
+      )}
+      {late.slice(0, 3).map((i) => (
+        <Arrow
+          key={i}
+          from={desk}
+          to={placeOf((i + 1) % leaves.length)}
+          bend={30}
+          width={5}
+          hue="warning"
+          label="hedge"
+          labelAt={0.35}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Draws the root behind its desk, whose front edge is at the origin. */
+function Librarian({
+  facts: { began, ended, deadline },
+  time,
+  size,
+}: {
+  readonly facts: Library;
+  readonly time: number;
+  readonly size: number;
+}) {
+  const { you, nodeOf } = useSurroundings();
+  const isDown = nodeOf("root")?.status === "crashed";
+  const elapsed = (ended ?? time) - (began ?? time);
+  return (
+    <Clickable
+      subject={{ type: "node", id: "root" }}
+      x={-0.65 * size}
+      y={-size - 30}
+      width={1.3 * size}
+      height={size + 34}
+    >
+      <Person
+        id="root"
+        look={5}
+        y={-26 - size / 2}
+        size={size}
+        mood={isDown ? "asleep" : ended === null && elapsed > 250_000 ? "worried" : "happy"}
+      />
+      <rect
+        x={-0.62 * size}
+        y={-28}
+        width={1.24 * size}
+        height={28}
+        rx={4}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Text y={-14} text={you === "root" ? "You" : "root"} size={size > 70 ? 16 : 13} />
+      {deadline !== null && elapsed > 0.65 * deadline && (
+        <Timer x={0.5 * size} y={-44} left={1 - elapsed / deadline} />
+      )}
+      {isDown && <Mark kind="cross" x={0.4 * size} y={-size} />}
+    </Clickable>
+  );
+}
+
+function Picture(props: PictureProps<Library>) {
+  const { facts, width, height, time, messages } = props;
+  const [isWide, isTall, isFew] = [width > 500, height > 250, facts.leaves.length <= FEW];
+  const floor = isWide ? 156 : isTall ? 146 : 152;
+  const screen = isWide
+    ? { x: 96, y: 34, width: 148, height: 108 }
+    : { x: 8, y: 6, width: 108, height: 84 };
+  const board = isWide
+    ? { x: 420, y: 18, width: 286, height: 138 }
+    : { x: 204, y: 8, width: width - 212, height: floor - 20 };
+  const desk: Point = [isWide ? 346 : 160, floor];
+  const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
+  const answered = facts.waits.filter((wait) => wait.answered !== null).length;
+  const Leaves = isFew ? FewLeaves : ManyLeaves;
+  return (
+    <>
+      <Room width={width} height={height} />
+      <Clickable
+        subject={{ type: "node", id: "c1" }}
+        x={alice.x - 0.42 * alice.size}
+        y={alice.y - alice.size / 2}
+        width={0.84 * alice.size}
+        height={alice.size}
+      >
+        <Person id="c1" {...alice} mood={moodOf(facts, time)} />
+      </Clickable>
+      <Text x={isWide ? alice.x : 80} y={isWide ? 154 : 136} text="c1" size={isWide ? 16 : 13} />
+      <At x={screen.x} y={screen.y}>
+        <Screen facts={facts} time={time} {...screen} />
+      </At>
+      <At x={board.x} y={board.y}>
+        {isFew ? (
+          <Board facts={facts} time={time} {...board} />
+        ) : (
+          <Chip
+            x={board.width / 2}
+            y={board.height / 2}
+            text={`${answered} of ${facts.waits.length}\nhave responded`}
+            size={isWide ? 26 : 15}
+            hue={answered < facts.waits.length ? "gray" : "good"}
+          />
+        )}
+      </At>
+      <At x={desk[0]} y={desk[1]}>
+        <Librarian facts={facts} time={time} size={isWide ? 96 : 60} />
+      </At>
+      {isTall && <Leaves {...props} desk={desk} />}
+      {messages
+        .filter(({ fate, from, to }) => fate === "flying" && (from === "c1" || to === "c1"))
+        .map(({ id, from, progress }) => {
+          const [x, y] = along(
+            [screen.x + screen.width, 0.5 * floor],
+            [desk[0] - 20, 0.5 * floor],
+            from === "c1" ? progress : 1 - progress,
+          );
+          return <Envelope key={id} x={x} y={y} size={isWide ? 34 : 22} hue="gray" />;
+        })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { waits, waited, hits } }) =>
+    `${waits.filter((wait) => wait.answered !== null).length} of ${waits.length} shards have responded.` +
+    (waited === null
+      ? ""
+      : ` After ${seconds(waited)}, the scores are ${hits.map((hit) => hit.score).join(", ")}.`),
+  Picture,
+} satisfies Drawing<Library>;

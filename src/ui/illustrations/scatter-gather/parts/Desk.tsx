@@ -1,0 +1,173 @@
+/** What the root tracks for each shard, and what the client finally gets. */
+import type { Library } from "../../../../protocols/scatter-gather/library.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  tint,
+  useSurroundings,
+} from "../../kit/index.ts";
+import { seconds, shardHue } from "./props.tsx";
+
+interface Props {
+  readonly facts: Library;
+  readonly time: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The time that the board covers at first, in simulated µs. */
+const MIN_SPAN = 1_300_000;
+
+/** Draws the root's board, from its top left corner. Each shard has a bar, and a hedge races it on a second one. */
+export function Board({ facts: { waits, began, hedged, ended }, time, width, height }: Props) {
+  const now = ended ?? time;
+  const span = Math.max(MIN_SPAN, now - (began ?? now));
+  const isRoomy = width > 250;
+  const [left, row] = [isRoomy ? 68 : 22, (height - 10) / waits.length];
+  const xOf = (at: number) =>
+    left + ((width - left - (isRoomy ? 76 : 62)) * Math.max(0, at - (began ?? at))) / span;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={6}
+        strokeWidth={4}
+        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
+      />
+      {waits.map(({ shard, answered, original, isCountedTwice }, i) => {
+        const isHedged = hedged !== null && (answered === null || answered > hedged);
+        const hasHedgeWon = answered !== null && answered !== original;
+        const isMissing = answered === null && ended !== null;
+        const [hue, bar] = [shardHue(shard), (isHedged ? 0.38 : 0.6) * row];
+        const verdict = isCountedTwice
+          ? "twice!"
+          : isMissing
+            ? "missing"
+            : answered === null
+              ? "waiting"
+              : seconds(answered - (began ?? 0));
+        return (
+          <At key={shard} y={5 + (i + 0.5) * row}>
+            <Text
+              x={8}
+              anchor="start"
+              text={isRoomy ? `Shard ${shard}` : String(shard)}
+              hue={hue}
+              size={14}
+            />
+            {began !== null && (
+              <>
+                <rect
+                  x={left}
+                  y={isHedged ? -bar - 0.5 : -bar / 2}
+                  width={xOf(Math.min(original ?? time, began + span)) - left}
+                  height={bar}
+                  rx={3}
+                  style={{ fill: hasHedgeWon || isMissing ? tint(hue, 0.35) : color(hue) }}
+                />
+                {isHedged && (
+                  <rect
+                    x={xOf(hedged)}
+                    y={1}
+                    width={Math.max(0, xOf(answered ?? now) - xOf(hedged))}
+                    height={bar}
+                    rx={3}
+                    strokeWidth={1.2}
+                    style={{ fill: SCENERY.sun, stroke: EDGE }}
+                  />
+                )}
+                <Text
+                  x={width - 8}
+                  anchor="end"
+                  text={verdict}
+                  size={isRoomy ? 15 : 13}
+                  hue={isCountedTwice || isMissing ? "bad" : answered === null ? "gray" : "good"}
+                />
+              </>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
+/** Draws the client's screen, from its top left corner: a stopwatch until the results arrive. */
+export function Screen({
+  facts: { asked, waited, ended, hits, searched, waits },
+  time,
+  width,
+  height,
+}: Props) {
+  const { isForChild } = useSurroundings();
+  const hasResults = waited !== null && ended !== null;
+  const wait = waited ?? time - (asked ?? time);
+  const cell = (width - 10) / 3;
+  const coverage = `${searched} of ${waits.length}`;
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={9}
+        strokeWidth={isForChild ? 2 : 3.5}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      {!hasResults &&
+        waited === null &&
+        (asked === null ? (
+          <Emblem
+            name="magnifying-glass-tilted-left"
+            x={width / 2}
+            y={0.42 * height}
+            size={0.4 * height}
+          />
+        ) : (
+          <Timer x={width / 2} y={0.42 * height} size={0.4 * height} left={(wait / 2e6) % 1} />
+        ))}
+      {!hasResults && waited !== null && (
+        <Mark kind="cross" x={width / 2} y={0.4 * height} size={0.4 * height} />
+      )}
+      {hasResults &&
+        hits.map(({ shard, score, emblem }, i) => {
+          const isTwin = hits.some(
+            (other, k) => k !== i && other.shard === shard && other.score === score,
+          );
+          return (
+            <At key={i} x={5 + (i + 0.5) * cell}>
+              <Emblem name={emblem} y={0.26 * height} size={Math.min(0.9 * cell, 0.4 * height)} />
+              <Chip
+                y={0.57 * height}
+                text={String(score)}
+                size={14}
+                hue={isTwin ? "bad" : shardHue(shard)}
+                look={isTwin ? "solid" : "soft"}
+              />
+            </At>
+          );
+        })}
+      <Text
+        x={width / 2}
+        y={height - 14}
+        text={
+          asked === null
+            ? "cats"
+            : hasResults && waits.length < 10
+              ? `${seconds(wait)}, ${coverage}`
+              : seconds(wait)
+        }
+        size={width > 120 ? 16 : 13}
+        hue={wait > 1e6 ? "bad" : undefined}
+      />
+    </>
+  );
+}

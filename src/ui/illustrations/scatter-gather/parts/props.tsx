@@ -1,0 +1,147 @@
+/** The library's room, and the bookcases that stand for leaves. */
+import type { Shelf } from "../../../../protocols/scatter-gather/library.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  useSurroundings,
+  type Hue,
+} from "../../kit/index.ts";
+
+/** Returns the color of a shard's books, which its messages and its bar share. */
+export const shardHue = (shard: number): Hue => hueOf(String(shard));
+
+export const seconds = (time: number): string => `${Number((time / 1e6).toFixed(2))} s`;
+
+export function Room({ width, height }: { readonly width: number; readonly height: number }) {
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <path
+        d={`M0 ${height - 30} H${width} v18 q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.sand }}
+      />
+    </>
+  );
+}
+
+interface BookcaseProps {
+  readonly leaf: Shelf;
+  readonly width: number;
+  readonly height: number;
+  /** Hides whether the leaf is slow or down, which the root can't see. */
+  readonly isHidden: boolean;
+}
+
+const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
+
+/** Draws a leaf below the origin, with a shelf for each of its shards. */
+export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden }: BookcaseProps) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const isDown = !isHidden && nodeOf(id)?.status === "crashed";
+  const isAsleep = isSlow && !isHidden;
+  const [left, shelf, spine] = [-width / 2, (height - 28) / 2, (width - 14) / SPINES.length];
+  const isRoomy = width > 100;
+  return (
+    <Clickable
+      subject={{ type: "node", id }}
+      x={left - 4}
+      y={-4}
+      width={width + 8}
+      height={height + 8}
+    >
+      <At opacity={isDown ? 0.3 : 1}>
+        <rect
+          x={left}
+          width={width}
+          height={height}
+          rx={6}
+          strokeWidth={2}
+          style={{ fill: SCENERY.wood, stroke: EDGE }}
+        />
+        {shards.map((shard, row) => (
+          <At key={row} x={left + 7} y={24 + (row + 1) * shelf - 3}>
+            <rect
+              x={-2}
+              y={3 - shelf}
+              width={width - 10}
+              height={shelf - 3}
+              style={{ fill: SCENERY.paper }}
+            />
+            {SPINES.map((tall, i) => (
+              <rect
+                key={i}
+                x={i * spine}
+                y={-tall * shelf}
+                width={spine - 1.5}
+                height={tall * shelf}
+                rx={1.5}
+                style={{ fill: row ? tint(shardHue(shard), 0.4) : color(shardHue(shard)) }}
+              />
+            ))}
+            <Chip
+              x={width / 2 - 7}
+              y={-12}
+              text={`${row && !isForChild ? "Spare" : "Shard"} ${shard}`}
+              size={13}
+              hue={shardHue(shard)}
+            />
+          </At>
+        ))}
+      </At>
+      <Text x={isForChild ? 10 : 0} y={13} text={id} size={isRoomy ? 16 : 13} />
+      {isForChild && !isDown && (
+        <Head
+          id={id}
+          x={left + 14}
+          y={6}
+          size={isRoomy ? 36 : 24}
+          mood={isAsleep ? "asleep" : "happy"}
+        />
+      )}
+      {isAsleep && <Emblem name="zzz" x={-left - 10} y={-2} size={isRoomy ? 44 : 28} />}
+      {isAsleep && (
+        <Chip
+          y={height + 2}
+          text={isForChild ? "napping" : "slow"}
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
+      {isDown && <Mark kind="cross" x={-left - 8} y={6} size={isRoomy ? 34 : 22} />}
+    </Clickable>
+  );
+}
+
+/** Draws one of many leaves as a tiny bookcase, centered on the origin. */
+export function SmallBookcase({ size, hue }: { readonly size: number; readonly hue: Hue }) {
+  return (
+    <At scale={size / 24}>
+      <rect
+        x={-11}
+        y={-13}
+        width={22}
+        height={26}
+        rx={2}
+        strokeWidth={1.2}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <path
+        d="M-6 -2 v-8 M0 -2 v-6 M6 -2 v-8 M-6 10 v-7 M0 10 v-9 M6 10 v-7"
+        strokeWidth={4.8}
+        strokeLinecap="butt"
+        style={{ stroke: color(hue) }}
+      />
+    </At>
+  );
+}

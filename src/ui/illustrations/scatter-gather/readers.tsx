@@ -1,0 +1,119 @@
+/** A reading room with one reader for each search, and the curve that predicts how many of them have to wait. */
+import type { Readers } from "../../../protocols/scatter-gather/metrics.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Head,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Room } from "./parts/props.tsx";
+
+const COLUMNS = 20;
+/** The largest fan-out on the curve. */
+const MAX_FAN_OUT = 100;
+
+const summaryOf = ({ times, slow, extra }: Readers): string =>
+  `${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
+
+/** Draws 1 − (1 − p)ⁿ from the origin, with a dot at this run's fan-out. */
+function Curve({
+  facts: { fanOut, risk },
+  width,
+  height,
+}: {
+  readonly facts: Readers;
+  readonly width: number;
+  readonly height: number;
+}) {
+  const oddsAt = (n: number) => 1 - (1 - risk) ** n;
+  const at = (n: number) => [(width * n) / MAX_FAN_OUT, (-height * oddsAt(n)) / 0.7] as const;
+  const [[x, y], half] = [at(fanOut), (-height * 0.5) / 0.7];
+  return (
+    <>
+      <path
+        d={`M0 ${-height} V0 H${width}`}
+        strokeWidth={2}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      <path d={`M0 ${half} H${width}`} strokeDasharray="5 5" style={{ stroke: EDGE }} />
+      <Text x={-5} y={half} anchor="end" text="50%" />
+      <polyline
+        points={Array.from({ length: MAX_FAN_OUT + 1 }, (_, n) => at(n)).join(" ")}
+        strokeWidth={4}
+        style={{ fill: "none", stroke: color("bad") }}
+      />
+      <circle cx={x} cy={y} r={8} style={{ fill: color("bad") }} />
+      <Text
+        x={width / 2}
+        y={16}
+        text={`Fan-out ${fanOut}: the formula gives ${Math.round(100 * oddsAt(fanOut))}%`}
+      />
+    </>
+  );
+}
+
+function Picture({ facts, width, height }: PictureProps<Readers>) {
+  const { times, stall, hasCurve, slow } = facts;
+  const [cell, row] = [(width - 24) / COLUMNS, 0.078 * height];
+  const shown = hasCurve ? times.slice(-5 * COLUMNS) : times;
+  return (
+    <>
+      <Room width={width} height={height} />
+      <Chip
+        x={width / 2}
+        y={0.085 * height}
+        text={summaryOf(facts)}
+        size={width > 500 ? 21 : 15}
+        hue={slow > 10 ? "bad" : "good"}
+      />
+      {shown.map((time, i) => (
+        <At
+          key={i}
+          x={12 + ((i % COLUMNS) + 0.5) * cell}
+          y={0.17 * height + (Math.floor(i / COLUMNS) + 0.5) * row}
+        >
+          <rect
+            x={-0.46 * cell}
+            y={-0.44 * row}
+            width={0.92 * cell}
+            height={0.9 * row}
+            rx={cell / 4}
+            style={{ fill: time > stall ? color("bad") : tint("good", 0.25) }}
+          />
+          <Head
+            look={7 * i + Math.floor(i / 3)}
+            size={0.6 * cell}
+            mood={time > stall ? "asleep" : "happy"}
+          />
+          <rect
+            x={-cell / 2}
+            y={0.34 * row}
+            width={cell}
+            height={0.14 * row}
+            style={{ fill: SCENERY.wood }}
+          />
+        </At>
+      ))}
+      {hasCurve && (
+        <At x={48} y={height - 32}>
+          <Curve facts={facts} width={width - 72} height={0.33 * height} />
+        </At>
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) => `${summaryOf(facts)}.`,
+  Picture,
+} satisfies Drawing<Readers>;

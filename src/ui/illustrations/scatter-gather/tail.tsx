@@ -1,0 +1,77 @@
+/** A shelf of 100 books, one for each percentile, each as tall as its search's latency. */
+import type { Tail } from "../../../protocols/scatter-gather/metrics.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Room } from "./parts/props.tsx";
+
+/** The latency that reaches the top of the picture, in simulated µs. */
+const TALLEST = 1_600_000;
+const NAMED = [50, 99];
+
+const labelOf = ({ percentiles }: Tail, p: number): string =>
+  `p${p}: ${((percentiles[p - 1] ?? 0) / 1e6).toFixed(1)} s`;
+
+function Picture({ facts, width, height }: PictureProps<Tail>) {
+  const [spine, floor] = [(width - 32) / 100, height - 34];
+  const tallOf = (time = 0) => (floor - 38) * Math.min(1, time / TALLEST);
+  const size = width > 500 ? 17 : 13;
+  return (
+    <>
+      <Room width={width} height={height} />
+      {facts.percentiles.map((time, i) => (
+        <rect
+          key={i}
+          x={16 + i * spine}
+          y={floor - tallOf(time)}
+          width={0.82 * spine}
+          height={tallOf(time)}
+          rx={1.5}
+          style={{ fill: color(time > facts.stall ? "bad" : "good") }}
+        />
+      ))}
+      <rect
+        x={8}
+        y={floor}
+        width={width - 16}
+        height={8}
+        rx={3}
+        strokeWidth={1.6}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      <Text x={16} y={height - 14} anchor="start" text="Fastest" />
+      <Text x={width / 2} y={height - 14} text="Each book is 1% of the searches" size={13} />
+      <Text x={width - 16} y={height - 14} anchor="end" text="Slowest" />
+      {NAMED.map((p) => (
+        <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>
+          <path d="M0 -1 l-6 -10 h12 Z" style={{ fill: EDGE }} />
+          <Chip
+            x={p > 90 ? 14 : 0}
+            y={-23}
+            anchor={p > 90 ? "end" : "middle"}
+            text={labelOf(facts, p)}
+            size={size}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts }) => `${NAMED.map((p) => labelOf(facts, p)).join(", ")}.`,
+  Picture,
+} satisfies Drawing<Tail>;
