@@ -1,0 +1,186 @@
+/** Collects the facts for the pictures of the store, the line at Payments, the monolith, and Little's law. */
+import {
+  contextOf,
+  defineChecks,
+  figureMetric,
+  metricValue,
+  readMonotonic,
+  SECOND,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type QueueContext,
+  type World,
+} from "#sdk";
+import type { Service } from "./messages.ts";
+import { disciplineOf, speedOf } from "./services.ts";
+import { BULKHEAD, bulkheadOf, rateOf, threadsOf, timeoutOf } from "./settings.ts";
+import type { Shop } from "./shop.ts";
+
+const { defineMetric } = defineChecks();
+
+/** The most threads, queued calls, and finished requests that the pictures show. */
+const [MAX_THREADS, MAX_QUEUED, MAX_ENDED] = [16, 8, 10];
+const SERVICES = ["stock", "pay", "recs"] as const;
+
+/** A request that has ended. */
+export interface Visit {
+  readonly isOrder: boolean;
+  readonly result: "served" | "fallback" | "failed" | "unknown";
+}
+
+interface Visits {
+  /** The operation that each thread is running, or null if it's free. An operation takes the first free thread. */
+  readonly pool: readonly ({ readonly op: number; readonly began: Micros } | null)[];
+  readonly recent: readonly Visit[];
+  readonly orders: number;
+  readonly failedOrders: number;
+}
+
+export interface Stall {
+  readonly id: Service;
+  /** For each of the first calls, starting with the one in service, whether the Shop has stopped waiting for it. */
+  readonly abandoned: readonly boolean[];
+  readonly length: number;
+  readonly speed: number;
+}
+
+export interface Store extends Omit<Visits, "pool"> {
+  /** What each thread is waiting for, or null if it's free. */
+  readonly threads: readonly ({ readonly service: Service; readonly began: Micros } | null)[];
+  readonly timeout: Micros;
+  /** The most threads that may wait for recommendations, or null without a bulkhead. */
+  readonly bulkhead: number | null;
+  readonly stalls: readonly Stall[];
+  readonly hasBus: boolean;
+}
+
+const serverAt = (world: World, id: NodeId) => contextOf<QueueContext>(world.node(id));
+
+/** Follows the Shop's threads and how its requests end. */
+const following = (id: string, figure: (visits: Visits, world: World) => Illustration) =>
+  defineMetric<Visits>({
+    id,
+    figure,
+    current: true,
+    read: () => [],
+    start: () => ({ pool: [], recent: [], orders: 0, failedOrders: 0 }),
+    on: {
+      call(all, { time: began, data: { op } }) {
+        const free = [...all.pool, null].indexOf(null);
+        return free < MAX_THREADS
+          ? { ...all, pool: all.pool.toSpliced(free, 1, { op, began }) }
+          : all;
+      },
+      return(all, { data: { op, operation, outcome, value } }) {
+        const isOrder = operation.f === "order";
+        const success = value === "bestsellers" ? "fallback" : "served";
+        const result = outcome === "ok" ? success : outcome === "fail" ? "failed" : "unknown";
+        return {
+          pool: all.pool.map((task) => (task?.op === op ? null : task)),
+          recent: [...all.recent.slice(1 - MAX_ENDED), { isOrder, result }],
+          orders: all.orders + Number(isOrder),
+          failedOrders: all.failedOrders + Number(isOrder && result === "failed"),
+        };
+      },
+      crash: (all, { node }) => (node === "shop" ? { ...all, pool: [] } : all),
+    },
+  });
+
+export const store = following("store", ({ pool, ...visits }, world): Illustration<Store> => {
+  const { settings, nodes } = world;
+  const tasks = contextOf<Shop>(world.node("shop"))?.tasks ?? [];
+  const threads = Array.from({ length: Math.min(MAX_THREADS, threadsOf(settings)) }, (_, i) => {
+    const task = pool[i] && tasks.find(({ op }) => op === pool[i]!.op);
+    return task ? { service: task.service, began: pool[i]!.began } : null;
+  });
+  const stalls = SERVICES.map((id): Stall => {
+    const server = serverAt(world, id);
+    const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
+    return {
+      id,
+      abandoned: jobs.slice(0, MAX_QUEUED).map((job) => !tasks.some((task) => task.id === job.id)),
+      length: jobs.length,
+      speed: server ? speedOf(server) : 1,
+    };
+  });
+  return {
+    type: "illustration",
+    name: "microservices/store",
+    title: "Who is waiting for whom?",
+    facts: {
+      ...visits,
+      threads,
+      stalls,
+      timeout: timeoutOf(settings),
+      bulkhead: settings.rules[BULKHEAD] ? bulkheadOf(settings) : null,
+      hasBus: nodes.some(({ spec }) => spec.id === "bus"),
+    },
+  };
+});
+
+export interface Line {
+  /** How many orders are queued, and how many of those have timed out. */
+  readonly length: number;
+  readonly gone: number;
+  readonly newestFirst: boolean;
+  readonly limit: number | null;
+  /** How long the order in service has waited, or null if there is none. */
+  readonly waited: Micros | null;
+  readonly timeout: Micros;
+  readonly recent: readonly Visit[];
+}
+
+/** Counts and draws the payment queue. */
+export const paymentLine: typeof store = {
+  ...following("line", ({ recent }, world): Illustration<Line> => {
+    const { queue = [], served: [job] = [] } = serverAt(world, "pay") ?? {};
+    const now = readMonotonic(world.node("pay").clock, world.time);
+    const timeout = timeoutOf(world.settings);
+    const { newestFirst, limit } = disciplineOf(world.settings);
+    return {
+      type: "illustration",
+      name: "microservices/line",
+      title: "The line at pay",
+      facts: {
+        length: queue.length,
+        gone: queue.filter(({ queued = now }) => now - queued > timeout).length,
+        newestFirst,
+        limit: limit === Infinity ? null : limit,
+        waited: job ? now - (job.queued ?? now) : null,
+        timeout,
+        recent,
+      },
+    };
+  }),
+  read(_, world) {
+    const length = serverAt(world, "pay")?.queue.length ?? null;
+    return [metricValue("line", "orders waiting at pay", length, { kind: "current" })];
+  },
+};
+
+/** The page views per second, the seconds that each one waits, and the threads that exist. */
+export interface Demand {
+  readonly rate: number;
+  readonly wait: number;
+  readonly threads: number;
+}
+
+/** Applies Little's law to page views that all wait until they time out. */
+export const littlesLaw = figureMetric("littles-law", ({ settings }): Illustration<Demand> => ({
+  type: "illustration",
+  name: "microservices/demand",
+  title: "What stuck page views need",
+  facts: {
+    rate: rateOf(settings, "pages"),
+    wait: timeoutOf(settings) / SECOND,
+    threads: threadsOf(settings),
+  },
+}));
+
+export const monolith = figureMetric("monolith", (): Illustration<null> => ({
+  type: "illustration",
+  name: "microservices/monolith",
+  title: "One program becomes four",
+  facts: null,
+}));

@@ -1,0 +1,195 @@
+/** The line at Payments, with one figure for each order. It winds away from the counter, front first. */
+import type { Line } from "../../../protocols/microservices/pictures.ts";
+import {
+  At,
+  Chip,
+  color,
+  EDGE,
+  Emblem,
+  Person,
+  SCENERY,
+  Text,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Floor, hueAt, Leaving, Storefront, Waiting } from "./parts/props.tsx";
+
+/** The numbers of columns to try, from the largest figures to the smallest. */
+const COLUMNS = [11, 16, 22, 28, 34, 40];
+
+function Counter({
+  facts: { waited, timeout },
+  width,
+  height,
+  isHidden,
+}: {
+  readonly facts: Line;
+  readonly width: number;
+  readonly height: number;
+  readonly isHidden: boolean;
+}) {
+  const { you } = useSurroundings();
+  const isLate = waited !== null && waited > timeout && !isHidden;
+  const [size, desk, isRoomy] = [Math.min(0.46 * width, 0.36 * height), 0.6 * height, width > 150];
+  return (
+    <>
+      <Storefront width={width} height={height} hue={hueAt("pay")} isAlarmed={isLate} />
+      <Text x={width / 2} y={25} text={you === "pay" ? "You" : "pay"} size={isRoomy ? 18 : 14} />
+      <Person
+        id="pay"
+        look={3}
+        shirt={hueAt("pay")}
+        x={0.72 * width}
+        y={desk - size / 2}
+        size={size}
+        mood="neutral"
+      />
+      <rect
+        x={4}
+        y={desk}
+        width={width - 8}
+        height={9}
+        rx={3}
+        strokeWidth={1.5}
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+      {waited === null ? (
+        <Emblem name="credit-card" x={0.27 * width} y={desk - 0.3 * size} size={0.6 * size} />
+      ) : (
+        <At x={0.27 * width} y={desk - size / 2}>
+          {isLate ? (
+            <Waiting isGone look={0} size={size} />
+          ) : (
+            <Person look={1} size={size} mood={isHidden ? "neutral" : "happy"} />
+          )}
+        </At>
+      )}
+      {waited !== null && !isHidden && (
+        <Text
+          x={width / 2}
+          y={0.5 * (desk + height) + 4}
+          text={`Waited ${(waited / 1e6).toFixed(1)} s\n${isLate ? "Already left" : "In time"}`}
+          size={isRoomy ? 17 : 13}
+          hue={isLate ? "bad" : "good"}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
+  const { length, newestFirst, recent } = facts;
+  const isHidden = deciding !== null;
+  const limit = isHidden ? null : facts.limit;
+  const gone = isHidden ? 0 : facts.gone;
+  const [isWide, isTall] = [width > 500, height > 250];
+  const counter = {
+    width: isWide ? (isTall ? 180 : 140) : 100,
+    height: isTall ? 0.5 * height : height - 20,
+  };
+  const area = { width: width - counter.width - 34, height: height - (isTall ? 74 : 42) };
+  const places = Math.max(length, limit ?? 0);
+  const rowsIn = (count: number) => Math.floor((area.height * count) / area.width / 1.12);
+  const columns = COLUMNS.find((count) => count * rowsIn(count) >= places) ?? COLUMNS.at(-1)!;
+  const cell = area.width / columns;
+  const placeOf = (i: number): Point => {
+    const [row, column] = [Math.floor(i / columns), i % columns];
+    return [
+      12 + (0.5 + (row % 2 ? column : columns - 1 - column)) * cell,
+      36 + (row + 0.5) * 1.12 * cell,
+    ];
+  };
+  const capacity = columns * rowsIn(columns);
+  const carpet = Array.from(
+    { length: Math.min(capacity, limit ?? Math.max(length, columns)) },
+    (_, i) => placeOf(i),
+  );
+  const end = carpet.at(-1)!;
+  const isRejecting = messages.some(({ fate, label }) => fate === "flying" && label === "rejected");
+  const size = isWide ? 17 : 13;
+  return (
+    <>
+      <Floor width={width} height={height} />
+      <Text
+        x={14}
+        y={19}
+        anchor="start"
+        text={`${length} in line${gone > 0 ? `, ${gone} gave up` : ""}`}
+        size={size}
+        hue={gone > 0 ? "bad" : undefined}
+      />
+      <Text
+        x={area.width + 12}
+        y={19}
+        anchor="end"
+        text={newestFirst ? "Newest ›" : "Oldest ›"}
+        size={size}
+        hue={hueAt("pay")}
+      />
+      <polyline
+        points={carpet.join(" ")}
+        strokeWidth={0.86 * cell}
+        strokeLinejoin="round"
+        style={{ fill: "none", stroke: SCENERY.velvet }}
+      />
+      {carpet.slice(0, length).map(([x, y], i) => (
+        <g key={i} transform={`translate(${x} ${y})`}>
+          <Waiting
+            isGone={newestFirst ? i >= length - gone : i < gone}
+            look={7 * i + Math.floor(i / 3)}
+            size={0.92 * cell}
+          />
+        </g>
+      ))}
+      {limit !== null && (
+        <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
+          <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />
+          <Chip
+            x={Math.max(0, 70 - end[0])}
+            y={0.5 * cell + 15}
+            text={isRejecting && isTall ? "Full: rejected!" : `Limit: ${limit}`}
+            size={isTall ? size : 13}
+            hue="bad"
+            look={isRejecting && isTall ? "solid" : "soft"}
+          />
+        </At>
+      )}
+      <At x={width - counter.width - 10} y={12}>
+        <Counter facts={facts} {...counter} isHidden={isHidden} />
+        {isTall && !isHidden && recent.length > 0 && (
+          <Text x={counter.width / 2} y={counter.height + 22} text="Latest results" size={size} />
+        )}
+        {isTall &&
+          !isHidden &&
+          recent.slice(-9).map((visit, i) => (
+            <At
+              key={i}
+              x={(((i % 3) + 0.45) * counter.width) / 3}
+              y={
+                counter.height +
+                0.135 * height +
+                Math.floor(i / 3) * 0.115 * height +
+                (isWide ? 0 : 8)
+              }
+            >
+              <Leaving visit={visit} look={i} size={0.21 * counter.width} />
+            </At>
+          ))}
+      </At>
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { length, gone }, deciding }) =>
+    `${length} orders are in line${deciding ? "" : `, and ${gone} of those customers gave up`}.`,
+  Picture,
+} satisfies Drawing<Line>;

@@ -1,0 +1,65 @@
+/** A service: a stall with its own database, and the calls that are queued in front of it. */
+import type { Stall as Facts } from "../../../../protocols/microservices/pictures.ts";
+import { At, Chip, Clickable, Emblem, Mark, Text, useSurroundings } from "../../kit/index.ts";
+import { Database, EMBLEMS, hueAt, Storefront, Waiting } from "./props.tsx";
+
+interface Props {
+  readonly stall: Facts;
+  readonly width: number;
+  readonly height: number;
+  /** Hides what the Shop can't see. */
+  readonly isHidden: boolean;
+}
+
+/** Draws the stall from its top left corner, with its line below it. */
+export function Stall({ stall: { id, abandoned, length, speed }, width, height, isHidden }: Props) {
+  const { nodeOf, isForChild } = useSurroundings();
+  const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
+  const isRoomy = width > 150;
+  const notice = {
+    up: speed < 1 && !isHidden ? `${Math.round(1 / speed)}× slower` : null,
+    paused: "Frozen",
+    crashed: "Down",
+  }[status];
+  const [y, step] = [0.68 * height, width / 8];
+  const line = isHidden ? [] : abandoned.slice(0, length > 8 ? 6 : 8);
+  return (
+    <Clickable subject={{ type: "node", id }} x={-8} y={-9} width={width + 16} height={height + 14}>
+      <Storefront
+        width={width}
+        height={height}
+        hue={status === "crashed" ? "gray" : hueAt(id)}
+        isAlarmed={notice !== null}
+      />
+      <Text x={width / 2} y={isRoomy ? 28 : 22} text={id} size={isRoomy ? 17 : 13} />
+      <Emblem name={EMBLEMS[id]} x={0.14 * width} y={y} size={0.42 * height} />
+      {notice ? (
+        <Chip
+          x={0.63 * width}
+          y={y}
+          text={notice}
+          hue="bad"
+          look="solid"
+          size={isRoomy ? 15 : 13}
+        />
+      ) : (
+        !isForChild && <Database x={0.84 * width} y={y} scale={height / 80} />
+      )}
+      {status === "crashed" && <Mark kind="cross" x={width} size={24} />}
+      {line.map((isGone, i) => (
+        <At key={i} x={width - (i + 0.5) * step} y={height + 0.6 * step + 2}>
+          <Waiting isGone={isGone} look={i} size={1.08 * step} />
+        </At>
+      ))}
+      {!isHidden && length > 8 && (
+        <Text
+          x={step}
+          y={height + 0.6 * step + 2}
+          text={`+${length - 6}`}
+          size={isRoomy ? 16 : 13}
+          hue="bad"
+        />
+      )}
+    </Clickable>
+  );
+}

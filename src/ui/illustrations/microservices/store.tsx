@@ -1,0 +1,287 @@
+/** The store: each of the Shop's threads is a clerk, tied by a cord to the service that it's waiting for. */
+import type { Store } from "../../../protocols/microservices/pictures.ts";
+import {
+  along,
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Mark,
+  Person,
+  SCENERY,
+  SURFACE,
+  Text,
+  Timer,
+  useSurroundings,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
+import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
+import { Stall } from "./parts/Stall.tsx";
+
+/** A thread that has waited this long, in simulated µs, is drawn as stuck. */
+const STUCK = 500_000;
+const PAGES = {
+  served: ["sparkles", "Just for you"],
+  fallback: ["glowing-star", "Bestsellers"],
+  failed: ["collision", "Error"],
+  unknown: ["collision", "Error"],
+} as const;
+
+interface ClerkProps {
+  readonly thread: Store["threads"][number];
+  readonly look: number;
+  readonly size: number;
+  readonly time: number;
+  readonly timeout: number;
+}
+
+function Clerk({ thread, look, size, time, timeout }: ClerkProps) {
+  const waited = time - (thread?.began ?? time);
+  const hue = thread ? hueAt(thread.service) : "gray";
+  return (
+    <>
+      <Person
+        look={look}
+        size={size}
+        shirt={hue}
+        mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
+      />
+      <rect
+        x={-0.56 * size}
+        y={0.4 * size}
+        width={1.12 * size}
+        height={0.17 * size}
+        rx={3}
+        strokeWidth={1.5}
+        style={{ fill: thread ? color(hue) : SCENERY.wood, stroke: EDGE }}
+      />
+      {thread && (
+        <Timer
+          x={0.48 * size}
+          y={0.18 * size}
+          size={0.38 * size}
+          left={1 - waited / timeout}
+          hue={hue}
+        />
+      )}
+    </>
+  );
+}
+
+/** Draws the latest customers below the origin. The only visitor so far gets a whole phone, if it's a page view. */
+function Customers({
+  facts: { recent, threads, orders, failedOrders },
+  width,
+  height,
+}: {
+  readonly facts: Store;
+  readonly width: number;
+  readonly height: number;
+}) {
+  const isRoomy = width > 100;
+  const busy = threads.filter((thread) => thread !== null);
+  const isOnePage =
+    orders === 0 &&
+    recent.length + busy.length === 1 &&
+    busy.every(({ service }) => service === "recs");
+  const size = isRoomy ? 40 : 25;
+  if (isOnePage) {
+    const [emblem, words] = recent[0]
+      ? PAGES[recent[0].result]
+      : ["hourglass-not-done", "Loading…"];
+    return (
+      <At y={0.45 * height}>
+        <rect
+          x={3 - width / 2}
+          y={-2.3 * size}
+          width={width - 6}
+          height={4.8 * size}
+          rx={12}
+          strokeWidth={3}
+          style={{ fill: SURFACE, stroke: EDGE }}
+        />
+        <Emblem name="running-shoe" y={-1.2 * size} size={1.5 * size} />
+        <path d={`M${-0.38 * width} ${-0.2 * size} h${0.76 * width}`} style={{ stroke: EDGE }} />
+        <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
+        <Text y={1.8 * size} text={words} size={isRoomy ? 16 : 13} hue={hueAt("recs")} />
+      </At>
+    );
+  }
+  return (
+    <>
+      <Text y={26} text="Customers" size={isRoomy ? 16 : 13} />
+      {busy.length > 0 && recent.length === 0 && (
+        <Person look={2} y={0.45 * height} size={2.2 * size} mood="neutral" />
+      )}
+      {recent.map((visit, i) => (
+        <At
+          key={i}
+          x={((i % 2) - 0.55) * 1.42 * size}
+          y={(0.18 + 0.135 * Math.floor(i / 2)) * height}
+        >
+          <Leaving visit={visit} look={i + 2} size={size} />
+        </At>
+      ))}
+      {failedOrders > 0 && (
+        <Chip
+          y={0.88 * height}
+          text={`${failedOrders} of ${orders}\norders\nfailed`}
+          hue="bad"
+          look="solid"
+          size={isRoomy ? 16 : 13}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
+  const { nodeOf, you } = useSurroundings();
+  const { threads, stalls, hasBus, bulkhead, timeout } = facts;
+  const isWide = width > 500;
+  const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
+  const stall = { width: isWide ? 188 : 124, height: isWide ? 96 : 66 };
+  const stallX = width - stall.width - (isWide ? 16 : 10);
+  const stallY = (i: number) => 18 + (i * (height - 12)) / 3;
+  const portOf = (id: string): Point => [
+    stallX,
+    stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
+  ];
+  const columns = threads.length > 8 ? 3 : 2;
+  const row = (shop.height - 84) / Math.max(4, Math.ceil(threads.length / columns));
+  const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
+  const seatOf = (i: number): Point => [
+    shop.x + (((i % columns) + 0.46) * shop.width) / columns,
+    shop.y + 40 + (Math.floor(i / columns) + 0.48) * row,
+  ];
+  const exit: Point = [shop.x + shop.width, portOf("pay")[1] + 16];
+  const bus: Point = [(exit[0] + stallX) / 2, exit[1]];
+  const endOf = (id: string): Point => (id === "bus" ? bus : portOf(id));
+  const free = threads.filter((thread) => !thread).length;
+  const isDown = (id: string) => nodeOf(id)?.status === "crashed";
+  const flying = messages.filter(({ fate }) => fate === "flying");
+  return (
+    <>
+      <Floor width={width} height={height} />
+      <At x={shop.x / 2 - 2}>
+        <Customers facts={facts} width={shop.x - (isWide ? 14 : 2)} height={height} />
+      </At>
+      {hasBus &&
+        stalls.map(({ id }) => (
+          <polyline
+            key={id}
+            points={[exit, bus, portOf(id)].join(" ")}
+            strokeWidth={2}
+            strokeDasharray="1 8"
+            style={{ fill: "none", stroke: color("gray") }}
+          />
+        ))}
+      <At x={shop.x} y={shop.y}>
+        <Clickable
+          subject={{ type: "node", id: "shop" }}
+          x={-8}
+          y={-9}
+          width={shop.width + 16}
+          height={shop.height + 14}
+        >
+          <Storefront {...shop} hue={isDown("shop") ? "gray" : "orange"} isAlarmed={free === 0} />
+        </Clickable>
+        <Text
+          x={shop.width / 2}
+          y={28}
+          text={you === "shop" ? "You" : "shop"}
+          size={isWide ? 19 : 14}
+        />
+        {bulkhead !== null && threads.length <= 4 && (
+          <Chip
+            x={shop.width / 2}
+            y={shop.height - 92}
+            text={`Bulkhead: at most ${bulkhead} page views`}
+            max={shop.width - 24}
+            hue={hueAt("recs")}
+            size={isWide ? 16 : 13}
+          />
+        )}
+        <Chip
+          x={shop.width / 2}
+          y={shop.height - 20}
+          text={isDown("shop") ? "Down" : `${free} of ${threads.length} free`}
+          hue={free === 0 || isDown("shop") ? "bad" : "good"}
+          size={isWide ? 17 : 13}
+        />
+      </At>
+      {threads.map((thread, i) => {
+        if (!thread) return null;
+        const [x, y] = [seatOf(i)[0], seatOf(i)[1] + 0.5 * size];
+        const [toX, toY] = hasBus ? bus : portOf(thread.service);
+        const [wall, sag] = [exit[0], y + 0.1 * size + 4 * (i % 2)];
+        const route = `M${x} ${y} V${sag} H${wall} C${(wall + toX) / 2} ${sag} ${(wall + toX) / 2} ${toY} ${toX} ${toY}`;
+        return (
+          <path
+            key={i}
+            d={hasBus ? `${route} L${portOf(thread.service).join(" ")}` : route}
+            strokeWidth={isWide ? 3.5 : 2.2}
+            style={{ fill: "none", stroke: color(hueAt(thread.service)) }}
+          />
+        );
+      })}
+      {threads.map((thread, i) => (
+        <At key={i} x={seatOf(i)[0]} y={seatOf(i)[1]} opacity={isDown("shop") ? 0.25 : 1}>
+          <Clerk thread={thread} look={i} size={size} time={time} timeout={timeout} />
+        </At>
+      ))}
+      {stalls.map((one, i) => (
+        <At key={one.id} x={stallX} y={stallY(i)}>
+          <Stall stall={one} {...stall} isHidden={deciding !== null} />
+        </At>
+      ))}
+      {hasBus && (
+        <At x={bus[0]} y={bus[1]}>
+          <Emblem name="bus" size={isWide ? 76 : 38} />
+          <Chip
+            y={isWide ? 50 : 32}
+            text="bus"
+            size={isWide ? 16 : 13}
+            hue={isDown("bus") ? "bad" : "gray"}
+          />
+          {isDown("bus") && <Mark kind="cross" size={isWide ? 40 : 24} />}
+        </At>
+      )}
+      {flying.length === 1 &&
+        flying.map(({ id, from, to, label, progress, value }) => {
+          const seat = threads.findIndex(
+            (thread) => thread?.service === from || thread?.service === to,
+          );
+          const cord: Point = seat < 0 ? exit : [exit[0], seatOf(seat)[1] + 0.6 * size];
+          const [start, end] = [from, to].map((node) => (node === "shop" ? cord : endOf(node)));
+          const [x, y] = along(start!, end!, 0.2 + 0.6 * progress);
+          return (
+            <Chip
+              key={id}
+              x={x}
+              y={y}
+              text={label}
+              max={isWide ? 120 : 40}
+              hue={hueAt(value === "page" ? "recs" : "pay")}
+              look="solid"
+              size={isWide ? 16 : 13}
+            />
+          );
+        })}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { threads, stalls, orders, failedOrders } }) =>
+    `Threads waiting for ${stalls.map(({ id }) => `${id}: ${threads.filter((thread) => thread?.service === id).length}`).join(", ")}. ${failedOrders} of ${orders} orders failed.`,
+  Picture,
+} satisfies Drawing<Store>;
