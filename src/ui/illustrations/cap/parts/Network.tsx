@@ -64,6 +64,18 @@ function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readon
 }
 
 function Letter({ message: { value, label }, size }: { message: Traveler; size: number }) {
+  if (useSurroundings().isForChild) {
+    const hue = value === undefined ? "gray" : hueOf(value);
+    // The child's animals throw paper airplanes.
+    return (
+      <path
+        d="M-15 1 L15 -11 L6 12 L-2 6 L-6 12 L-7 4 Z M-7 4 L15 -11 L-2 6"
+        transform={`scale(${size / 30})`}
+        strokeWidth={1.8}
+        style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
+      />
+    );
+  }
   if (value !== undefined)
     return (
       <>
