@@ -10,8 +10,8 @@ import {
   Emblem,
   Mark,
   SCENERY,
-  SURFACE,
   Text,
+  tint,
   useSurroundings,
   type Drawing,
   type PictureProps,
@@ -72,7 +72,7 @@ function Landscape({
         width={width}
         height={height - horizon + 4}
         rx={12}
-        style={{ fill: isForChild ? SURFACE : SCENERY.grass }}
+        style={{ fill: isForChild ? tint("blue", 0.14) : SCENERY.grass }}
       />
       <At x={90 * props} y={horizon} scale={props}>
         <Village />
@@ -160,7 +160,7 @@ function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly 
   return [...new Map(shown.map((one) => [`${one.from} ${one.to}`, one])).values()];
 }
 
-/** Returns how far a report curves. Opposite directions get separate lanes, and long trips arch over those in between. */
+/** Returns how far a report curves. Opposite directions get separate paths, and long trips arch over those in between. */
 function bendOf(distance: number, lieutenants: number, width: number): number {
   if (lieutenants > FEW) return 0.2 * distance;
   const isLong = lieutenants === FEW && Math.abs(distance) > width / 2;
