@@ -96,7 +96,7 @@ export const banks = figureMetric("banks", (world): Illustration<Banks> => {
 });
 
 export interface Pattern {
-  readonly lanes: readonly NodeId[];
+  readonly nodes: readonly NodeId[];
   readonly phases: readonly {
     readonly name: string;
     readonly hops: readonly (readonly [from: NodeId, to: NodeId])[];
@@ -133,6 +133,6 @@ export const pattern = figureMetric("pattern", (world): Illustration<Pattern> =>
     type: "illustration",
     name: "pbft/pattern",
     title: "The messages for one request",
-    facts: { lanes: [client, ...ids], phases },
+    facts: { nodes: [client, ...ids], phases },
   };
 });

@@ -23,9 +23,25 @@ import {
 } from "../kit/index.ts";
 import { Branch } from "./parts/Branch.tsx";
 
-/** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights in the two rows. */
-const WIDE = { bank: 106, door: 216, roofs: [58, 286], doors: [128, 322], client: 46, person: 58 };
-const NARROW = { bank: 67, door: 138, roofs: [43, 207], doors: [108, 222], client: 24, person: 36 };
+/** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
+const WIDE = {
+  bank: 106,
+  door: 216,
+  roofs: [58, 286],
+  doors: [128, 322],
+  client: 46,
+  person: 58,
+  porch: 29,
+};
+const NARROW = {
+  bank: 67,
+  door: 138,
+  roofs: [43, 207],
+  doors: [108, 222],
+  client: 24,
+  person: 36,
+  porch: 56,
+};
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
 /** A label stays this far from the sides, clear of the banks. */
@@ -100,7 +116,7 @@ function Picture(picture: PictureProps<Banks>) {
   const seat = (i: number): number => (i === 0 ? layout.client : height - layout.client);
   const doors = new Map<string, Point>([
     ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
-    ...clients.map((id, i) => [id, [width / 2, seat(i) + (0.5 - i) * layout.person]] as const),
+    ...clients.map((id, i) => [id, [width / 2, seat(i) + (1 - 2 * i) * layout.porch]] as const),
   ]);
   const letters = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
   const reader = you ?? banks.at(letters.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
@@ -198,13 +214,8 @@ function Picture(picture: PictureProps<Banks>) {
             hasLabel={isWide && isNamed(message)}
           />
         ))}
-      {!isWide && headline && (
-        <Chip
-          x={width / 2}
-          y={layout.doors[0]! - 22}
-          text={kindOf(headline) === "other" ? headline.label : kindOf(headline)}
-          size={13}
-        />
+      {!isWide && headline && kindOf(headline) !== "other" && (
+        <Chip x={width / 2} y={layout.doors[0]! - 22} text={kindOf(headline)} size={13} />
       )}
     </g>
   );

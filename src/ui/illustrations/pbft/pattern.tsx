@@ -1,16 +1,16 @@
-/** The textbook diagram of PBFT: a lane for each node, and a colored band for each phase. */
+/** The textbook diagram of PBFT: a line for each node, and a colored band for each phase. */
 import type { Pattern } from "../../../protocols/pbft/banks.ts";
 import { Arrow, Chip, FAINT, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
 
 const HUES = ["gray", "orange", "blue", "green", "gray"] as const;
 const NAMES = 48;
 
-function Picture({ facts: { lanes, phases }, width, height }: PictureProps<Pattern>) {
+function Picture({ facts: { nodes, phases }, width, height }: PictureProps<Pattern>) {
   const isWide = width > 500;
   const band = (width - NAMES) / phases.length;
   const size = isWide ? 18 : 13;
-  const laneOf = (id: string): number =>
-    60 + (lanes.indexOf(id) * (height - 124)) / (lanes.length - 1);
+  const rowOf = (id: string): number =>
+    60 + (nodes.indexOf(id) * (height - 124)) / (nodes.length - 1);
   return (
     <g>
       {phases.map(({ name, hops }, i) => {
@@ -32,10 +32,10 @@ function Picture({ facts: { lanes, phases }, width, height }: PictureProps<Patte
               hue={hue}
               size={size}
             />
-            {lanes.map((id) => (
+            {nodes.map((id) => (
               <path
                 key={id}
-                d={`M${x} ${laneOf(id)} h${band}`}
+                d={`M${x} ${rowOf(id)} h${band}`}
                 strokeWidth={2}
                 style={{ stroke: FAINT }}
               />
@@ -43,8 +43,8 @@ function Picture({ facts: { lanes, phases }, width, height }: PictureProps<Patte
             {hops.map(([from, to]) => (
               <Arrow
                 key={from + to}
-                from={[x + 5, laneOf(from)]}
-                to={[x + band - 8, laneOf(to)]}
+                from={[x + 5, rowOf(from)]}
+                to={[x + band - 8, rowOf(to)]}
                 gap={4}
                 hue={hue}
                 width={isWide ? 2 : 1.3}
@@ -62,8 +62,8 @@ function Picture({ facts: { lanes, phases }, width, height }: PictureProps<Patte
           </g>
         );
       })}
-      {lanes.map((id) => (
-        <Text key={id} x={NAMES / 2} y={laneOf(id)} text={id} size={isWide ? 16 : 13} />
+      {nodes.map((id) => (
+        <Text key={id} x={NAMES / 2} y={rowOf(id)} text={id} size={isWide ? 16 : 13} />
       ))}
     </g>
   );
