@@ -175,7 +175,7 @@ function Parcel({
 }
 
 function Picture(picture: PictureProps<Town>) {
-  const { facts, width, height, messages } = picture;
+  const { facts, width, height, messages, deciding } = picture;
   const { miners, headline, sale } = facts;
   const layout = width > 500 ? WIDE : NARROW;
   const { street, middle, mines, rig, scale } = layout;
@@ -187,7 +187,11 @@ function Picture(picture: PictureProps<Town>) {
   const roof = middle - 20 - 0.4 * rig;
   const parcels = messages.filter(
     ({ fate, label, from, to }) =>
-      fate === "flying" && !label.endsWith("?") && xs.has(from) && xs.has(to),
+      fate === "flying" &&
+      (deciding === null || to === deciding) &&
+      !label.endsWith("?") &&
+      xs.has(from) &&
+      xs.has(to),
   );
   return (
     <g>
