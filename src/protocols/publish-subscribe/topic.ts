@@ -103,7 +103,9 @@ function shelvesIn(world: World): Shelf[] {
 }
 
 function readersIn(world: World, { tasks, counted }: History): Reader[] {
-  const nodes = [...screens.all(world), ...consumers.all(world)].slice(0, MAX_READERS);
+  const members = consumers.all(world).slice(0, MAX_READERS);
+  // The screen gets a place only if the consumers leave one free.
+  const nodes = [...screens.all(world), ...members].slice(-MAX_READERS);
   return nodes.map((node): Reader => {
     const { id, kind, config } = node.spec;
     const claims = consumers.getContext(node)?.claims ?? [];
