@@ -306,7 +306,7 @@ export const LAYERS = [
   {
     name: "illustration kit",
     files: /^ui\/illustrations\/kit\//,
-    imports: ["loading", "messages", "canvas"],
+    imports: ["loading", "messages", "canvas", "components"],
     packages: ["react"],
   },
   // A drawing gets its facts from the worker, so it needs only their types.

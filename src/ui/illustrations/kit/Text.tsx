@@ -1,7 +1,9 @@
 /** Text, and the shapes that size themselves to it. Node IDs in the text become display names. */
+import { useContext } from "react";
+import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { At, type Place } from "./At.tsx";
 import { color, EDGE, shade, SURFACE, tint, type Hue } from "./colors.ts";
-import { useSurroundings, type Surroundings } from "./drawing.ts";
+import { useSurroundings } from "./drawing.ts";
 
 /** The default font size. The smallest that is legible is 13. */
 const SIZE = 14;
@@ -19,15 +21,19 @@ interface Words extends Place {
 }
 
 /** Breaks text into lines, and returns them with their total size. */
-function layOut({ text, size = SIZE, max = Infinity }: Words, measure: Surroundings["measure"]) {
-  const lines = text.split("\n").flatMap((paragraph) =>
-    paragraph.split(" ").reduce<string[]>((done, word) => {
-      const longer = `${done.at(-1)} ${word}`;
-      return done.length > 0 && measure(longer, size) <= max
-        ? done.with(-1, longer)
-        : [...done, word];
-    }, []),
-  );
+function useBlock({ text, size = SIZE, max = Infinity }: Words) {
+  const { measure } = useSurroundings();
+  // A child's name for something can replace several words, so the text is renamed before it's broken up.
+  const lines = useContext(NamesContext)(text)
+    .split("\n")
+    .flatMap((paragraph) =>
+      paragraph.split(" ").reduce<string[]>((done, word) => {
+        const longer = `${done.at(-1)} ${word}`;
+        return done.length > 0 && measure(longer, size) <= max
+          ? done.with(-1, longer)
+          : [...done, word];
+      }, []),
+    );
   const width = Math.max(...lines.map((line) => measure(line, size)));
   return { lines, width, height: lines.length * size * LEADING };
 }
@@ -43,7 +49,7 @@ interface TextProps extends Words {
 /** Writes text whose vertical center is at `y`. */
 export function Text(props: TextProps) {
   const { x = 0, y = 0, size = SIZE, hue, anchor = "middle", weight = 680, fill } = props;
-  const { lines } = layOut(props, useSurroundings().measure);
+  const { lines } = useBlock(props);
   const ink = fill ?? (hue === undefined ? "var(--ink)" : shade(hue));
   return lines.map((line, i) => (
     <text
@@ -56,7 +62,7 @@ export function Text(props: TextProps) {
       textDecoration={props.isStruck ? "line-through" : undefined}
       style={{ fill: ink }}
     >
-      {line}
+      <NamesContext value={asWritten}>{line}</NamesContext>
     </text>
   ));
 }
@@ -72,7 +78,7 @@ interface ChipProps extends Words {
 /** Draws text on a small colored plate. The plate is opaque, so it can sit on a line. */
 export function Chip(props: ChipProps) {
   const { x = 0, y = 0, hue = "gray", look = "soft", anchor = "middle", ...words } = props;
-  const block = layOut(props, useSurroundings().measure);
+  const block = useBlock(props);
   const width = Math.max(props.width ?? 0, block.width + 12);
   const height = block.height + 6;
   const paint = {
@@ -102,7 +108,7 @@ const TURNS = { above: 0, right: 90, below: 180, left: 270 };
 
 /** Draws a speech bubble. */
 export function Bubble({ x = 0, y = 0, side = "above", shift = 0, ...words }: BubbleProps) {
-  const block = layOut(words, useSurroundings().measure);
+  const block = useBlock(words);
   const [width, height] = [Math.max(34, block.width + 16), block.height + 10];
   const [across, along] = [width / 2 + TAIL, height / 2 + TAIL];
   const [dx, dy] = {
