@@ -79,7 +79,7 @@ interface ChipProps extends Words {
 export function Chip(props: ChipProps) {
   const { x = 0, y = 0, hue = "gray", look = "soft", anchor = "middle", ...words } = props;
   const block = useBlock(props);
-  const width = Math.max(props.width ?? 0, block.width + 12);
+  const width = Math.max(props.width ?? 0, block.width + Math.max(12, 0.7 * (props.size ?? SIZE)));
   const height = block.height + 6;
   const paint = {
     solid: { fill: shade(hue) },
