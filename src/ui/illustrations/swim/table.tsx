@@ -97,7 +97,9 @@ function Picture(props: PictureProps<Table>) {
         </g>
       )}
       {!isSplit &&
-        cuts.map(([a, b]) => <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, 0)} />)}
+        cuts.map(([a, b]) => (
+          <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
+        ))}
       <g pointerEvents="none">
         <Messages {...props} pathOf={pathOf} />
       </g>

@@ -104,7 +104,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
           );
         })}
       {last &&
-        (last.news !== undefined || ended.length <= 2) &&
+        (last.news !== undefined || last.kind === "ack" || ended.length <= 2) &&
         last.fate !== "lost" &&
         (deciding === null || last.kind === "ack") && (
           <Label hop={last} path={pathOf(last.from, last.to)} width={width} />
