@@ -134,11 +134,12 @@ function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
 /** Draws an event as its vector, or as its letter in a quiz. */
 function Event({ index, ...props }: Props & { readonly index: number }) {
   const { facts } = props;
-  const { topic, moments, people } = facts;
-  const { pointOf, cell, isLarge } = placesOf(props);
+  const { topic, moments, flights } = facts;
+  const { pointOf, yOf, cell, isLarge } = placesOf(props);
   const moment = moments[index]!;
   const marked = topic === "compare" ? pairOf(facts) : topic === "past" ? [focusOf(facts)] : [];
   const relation = signOf(moments[0]!.vector, moment.vector) === "<" ? "→" : "∥";
+  const sendsDown = flights.some(({ send, to }) => send === index && yOf(to) > yOf(moment.node));
   return (
     <g transform={`translate(${pointOf(index).join(" ")})`}>
       {topic === "quiz" ? (
@@ -162,7 +163,7 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
       )}
       {topic === "answers" && (
         <Chip
-          y={(moment.node === people[0] ? -1 : 1) * (cell + 10)}
+          y={(sendsDown ? -1 : 1) * (cell + 10)}
           text={index === 0 ? "a" : `a ${relation} ${letterOf(index)}`}
           hue={relation === "→" ? "good" : "gray"}
           size={isLarge ? 18 : 13}

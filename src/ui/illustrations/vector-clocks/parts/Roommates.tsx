@@ -11,7 +11,7 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { size, isLarge } = placesOf(props);
   const { id, isDown, clock, isReset, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;
-  const content = versions.length > 1 || isReset ? "worried" : versions[0] ? "happy" : "neutral";
+  const content = isReset ? "worried" : versions.length === 1 ? "happy" : "neutral";
   const mood = isDown ? "asleep" : lost.length > 0 ? "sad" : isHidden ? "neutral" : content;
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
