@@ -61,27 +61,33 @@ function Plate({ fork, isLeaf, isWide }: { fork: Fork; isLeaf: boolean; isWide: 
   const ink = verdict === "bad" ? { fill: SURFACE } : {};
   const paint = { fill, stroke: verdict ? color(verdict) : EDGE };
   return (
-    <At opacity={isSkipped ? 0.4 : 1}>
-      {isLeaf ? (
-        <path
-          d={`M${-w} ${-h} H${w - r} q${r} 0 ${r} ${r} V${h} H${r - w} q${-r} 0 ${-r} ${-r} Z`}
-          strokeWidth={2}
-          style={paint}
-        />
-      ) : (
-        <rect x={-w} y={-h} width={2 * w} height={2 * h} rx={8} strokeWidth={2} style={paint} />
+    <>
+      {/* This hides the branches behind a faded plate. */}
+      {isSkipped && (
+        <rect x={-w} y={-h} width={2 * w} height={2 * h} style={{ fill: SCENERY.sky }} />
       )}
-      {hashes.length === 0 && <Text text={isSkipped ? "skip" : "?"} size={isWide ? 17 : 13} />}
-      {hashes.map((hash, i) => (
-        <Text
-          key={i}
-          y={isPair ? (i - 0.5) * 0.85 * h : 0}
-          text={isPair && isWide ? `n${i + 1} ${hash}` : hash}
-          size={!isWide ? 13 : isPair ? 14 : 20}
-          {...ink}
-        />
-      ))}
-    </At>
+      <At opacity={isSkipped ? 0.4 : 1}>
+        {isLeaf ? (
+          <path
+            d={`M${-w} ${-h} H${w - r} q${r} 0 ${r} ${r} V${h} H${r - w} q${-r} 0 ${-r} ${-r} Z`}
+            strokeWidth={2}
+            style={paint}
+          />
+        ) : (
+          <rect x={-w} y={-h} width={2 * w} height={2 * h} rx={8} strokeWidth={2} style={paint} />
+        )}
+        {hashes.length === 0 && <Text text={isSkipped ? "skip" : "?"} size={isWide ? 17 : 13} />}
+        {hashes.map((hash, i) => (
+          <Text
+            key={i}
+            y={isPair ? (i - 0.5) * 0.85 * h : 0}
+            text={isPair && isWide ? `n${i + 1} ${hash}` : hash}
+            size={!isWide ? 13 : isPair ? 14 : 20}
+            {...ink}
+          />
+        ))}
+      </At>
+    </>
   );
 }
 
@@ -94,6 +100,8 @@ function Rows(props: Props & { readonly top: number }) {
     const leaf = i >> 1;
     const isSent = facts.sent.includes(leaf);
     const isOpen = facts.view !== "compared" || isSent;
+    const { isSkipped, verdict } = forkAt(props, LEAF_LEVEL, leaf);
+    const isRuledOut = isSkipped || (verdict === "good" && facts.view !== "both");
     const differs = showsBoth && isOpen && cities[0] !== cities[1];
     const [w, h] = isWide ? [42, showsBoth ? 62 : 46] : [42, 21];
     return (
@@ -101,7 +109,7 @@ function Rows(props: Props & { readonly top: number }) {
         key={name}
         x={(width * (leaf + 0.5)) / 8 + (isWide ? 42 * ((i % 2) - 0.5) : 0)}
         y={top + (isWide ? 0 : 22 * (i % 2))}
-        opacity={forkAt(props, LEAF_LEVEL, leaf).isSkipped ? 0.4 : 1}
+        opacity={isRuledOut ? 0.4 : 1}
       >
         <rect
           x={-w / 2}

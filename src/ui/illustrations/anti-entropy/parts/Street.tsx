@@ -58,6 +58,7 @@ interface StreetProps {
 }
 
 export function Street({ facts, width, ground, scale }: StreetProps) {
+  const { isForChild } = useSurroundings();
   const { wanted, shippedTo, copies } = facts;
   const isWrong = shippedTo !== null && shippedTo !== wanted;
   const other = isWrong
@@ -69,7 +70,12 @@ export function Street({ facts, width, ground, scale }: StreetProps) {
   return (
     <g>
       {wanted === null ? (
-        <Text x={home} y={ground - 30 * scale} text={"Fay wants\nno address"} size={13} />
+        <Text
+          x={home}
+          y={ground - 30 * scale}
+          text={isForChild ? "Fay moved\naway" : "Fay deleted\nher address"}
+          size={13}
+        />
       ) : (
         <g>
           <At x={home} y={ground} scale={scale}>
