@@ -47,6 +47,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const rack = Math.min(left - 12, floor - goal - 16);
   /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
   const bed = pipe + unit * members.length;
+  const formula = helpers === 0 ? "S" : `S + ${helpers < members.length ? "sharers" : "N"} × u`;
   const sum =
     helpers > 0 ? `${serverRate} + ${helpers} × 1 = ${serverRate + helpers}` : `${serverRate}`;
   return (
@@ -114,11 +115,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       <Text
         x={width / 2}
         y={height - (isTall ? 17 : 11)}
-        text={
-          isForChild
-            ? `Pencils at work: ${1 + helpers}`
-            : `Upload rate: ${helpers > 0 ? "S + N × u" : "S"} = ${sum}`
-        }
+        text={isForChild ? `Pencils at work: ${1 + helpers}` : `Upload rate: ${formula} = ${sum}`}
         size={size}
       />
     </>

@@ -89,9 +89,13 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           key={distance}
           x={table}
           y={cy + (i - 2.4) * row}
-          text={isWide ? `${start} + ${distance} → peer ${peer}` : `+${distance} → ${peer}`}
-          width={isWide ? 176 : 86}
-          size={font}
+          text={
+            isWide
+              ? `${start} + ${distance} = ${(start + distance) % size} → peer ${peer}`
+              : `+${distance} → ${peer}`
+          }
+          width={isWide ? 188 : 86}
+          size={isWide ? 15 : font}
           hue={peer === route[1] ? "orange" : "blue"}
           look={peer === route[1] ? "solid" : "soft"}
         />

@@ -20,14 +20,14 @@ import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Station } from "./parts/Station.tsx";
 
-/** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. */
-function arcOf({ xOf, top, pitch }: Layout, a: number, b: number) {
+/** Returns the arc from one desk to another. Longer arcs are higher, so that each has its own middle. An outer arc passes over the regular one. */
+function arcOf({ xOf, top, pitch }: Layout, a: number, b: number, isOuter = false) {
   const side = Math.sign(b - a);
   const span = Math.abs(b - a);
-  const inset = side * pitch * (0.32 - 0.08 * span);
+  const inset = side * pitch * (0.32 - 0.08 * span - (isOuter ? 0.2 : 0));
   const from: Point = [xOf(a) + inset, top - 6];
   const to: Point = [xOf(b) - inset, top - 6];
-  return { from, to, bend: side * (top - 26) * (0.12 + 0.215 * span) };
+  return { from, to, bend: side * (top - 26) * (0.12 + 0.215 * span + (isOuter ? 0.24 : 0)) };
 }
 
 interface TransfersProps {
@@ -48,7 +48,9 @@ function Transfers({ uploads, ids, layout, time }: TransfersProps) {
   const isFree = ([x, y]: Point) =>
     taken.every((it) => Math.max(Math.abs(it[0] - x), Math.abs(it[1] - y)) > size);
   const transfers = uploads.map(({ from, to, chunk, isSent }) => {
-    const arc = arcOf(layout, ids.indexOf(from), ids.indexOf(to));
+    const [a, b] = [ids.indexOf(from), ids.indexOf(to)];
+    const isTrade = uploads.some((other) => other.from === to && other.to === from);
+    const arc = arcOf(layout, a, b, isTrade && a > b);
     const timer = nodeOf(from)?.timers.find(({ label }) => label === "upload");
     const done = isSent || !timer ? 1 : Math.min(1, (time - timer.set) / (timer.due - timer.set));
     const place = DODGES.map((dodge) => 0.2 + 0.55 * done + dodge)
