@@ -127,12 +127,21 @@ export function Clipboard({
   );
 }
 
+/** Returns the client's words if her answer was a refusal or turned out to be false, and otherwise null. */
+function complaintOf(answer: { readonly text: string; readonly note?: string | undefined }) {
+  if (answer.note === "not really") return "Not what I\nwas told!";
+  return answer.text === "Refused" ? "The party\nis off" : null;
+}
+
 /** Draws the client, next to a table with the parts of her party that are booked. */
 export function Client({ facts, width, height, deciding }: PictureProps<Street>) {
   const { client, person, isFull, isNarrow } = layoutOf(width, height);
   const isRuined = deciding === null && facts.shops.some(({ isMissing }) => isMissing);
   const isComplete = facts.shops.every(({ state }) => state === "committed");
-  const isWaiting = useSurroundings().nodeOf(CLIENT)?.waitingSince !== undefined;
+  const node = useSurroundings().nodeOf(CLIENT);
+  const isWaiting = node?.waitingSince !== undefined;
+  const complaint = !isWaiting && node?.outcomes ? complaintOf(node.outcomes.latest) : null;
+  const size = isFull && !isNarrow ? 14 : 13;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
@@ -153,8 +162,11 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
         />
         {!isTiny && <Text y={person / 2 + 10} text={CLIENT} />}
       </Clickable>
-      {deciding === null && !(isComplete && isWaiting) && (
-        <Speech id={CLIENT} size={isFull && !isNarrow ? 14 : 13} {...bubble} />
+      {deciding === null && complaint && (
+        <Bubble text={complaint} hue="bad" size={size} {...bubble} />
+      )}
+      {deciding === null && !complaint && !(isComplete && isWaiting) && (
+        <Speech id={CLIENT} size={size} {...bubble} />
       )}
       {isFull && !isNarrow && deciding === null && (
         <At x={106} y={32}>

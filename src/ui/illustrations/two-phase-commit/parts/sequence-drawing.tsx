@@ -39,7 +39,7 @@ function scalesOf({ facts: { hops, lanes, span }, width, height, time }: Props) 
   const [isTall, isNarrow] = [height > 250, width < 500];
   const start = hops[0]?.sent ?? time;
   const left = isNarrow ? 44 : 132;
-  const [top, bottom] = isTall ? [0.24 * height, height - 52] : [38, height - 16];
+  const [top, bottom] = isTall ? [0.24 * height, height - 52] : [38, height - 20];
   // The coordinator's lane gets extra room below it, where the arrows fan out.
   const gap = (bottom - top) / (lanes.length - 0.6);
   return {
@@ -97,10 +97,10 @@ function Phases(props: Props) {
 
 /** Draws a lock or an outage on its node's lane. */
 function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly period: Period }) {
-  const { xOf, yOf, gap, isDetailed } = scalesOf(props);
+  const { xOf, yOf, gap, isTall, isDetailed } = scalesOf(props);
   const end = to ?? props.time;
   const [x, width] = [xOf(from), Math.max(0, xOf(end) - xOf(from))];
-  const height = Math.min(26, gap - 5);
+  const height = Math.min(isTall ? 26 : 19, gap - 4);
   const seconds = `${((end - from) / 1_000_000).toFixed(2)} s`;
   const text = kind === "down" ? "down" : width > 110 ? `locked ${seconds}` : seconds;
   return (
