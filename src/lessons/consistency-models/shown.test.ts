@@ -19,7 +19,7 @@ test("a replica stops showing a request after its client gives up", () => {
     const { state, spec } = run.world.node(id);
     return scenario.renderers[spec.kind]!.view(state, spec).caption;
   };
-  expect(caption(3, "n3")).toBe("waiting its turn");
+  expect(caption(3, "n3")).toBe("request waiting");
   expect(caption(3, "c3")).toBe("Checking day…");
   expect(caption(7.9, "n3")).toBe(undefined);
 });

@@ -163,7 +163,7 @@ const orderStyle: StoreStyle<OrderContext, OrderDisk, Submit | Ordered | Deliver
     return {
       ...(isSequencer(context) && { ...sequencer, caption: "sets the order" }),
       badge: { text: `#${delivered}`, title: `has applied every operation up to #${delivered}` },
-      ...(pending !== null && { caption: "waiting its turn", severity: "warning" }),
+      ...(pending !== null && { caption: "request waiting", severity: "warning" }),
       ...holding(early.filter(({ applied }) => !applied).map(({ entry }) => entry.operation)),
     };
   },

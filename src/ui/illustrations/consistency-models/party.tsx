@@ -29,7 +29,7 @@ import { Sign, SIGN } from "./parts/Sign.tsx";
  */
 const LAYOUTS = {
   450: { inset: 125, signY: 200, scale: 1.5, arc: 84, guestY: 386, guest: 92, size: 16 },
-  330: { inset: 62, signY: 136, scale: 1, arc: 48, guestY: 243, guest: 54, size: 13 },
+  330: { inset: 62, signY: 136, scale: 1, arc: 48, guestY: 237, guest: 54, size: 13 },
   190: { inset: 215, signY: 88, scale: 1.15, arc: 0, guestY: 122, guest: 72, size: 14 },
   170: { inset: 60, signY: 50, scale: 1, arc: 0, guestY: 136, guest: 48, size: 13 },
 } as const;
@@ -110,7 +110,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         />
         {notes.map((one) => {
           const isForward = one.from === a;
-          const margin = arc > 0 || isLocal ? 0.14 : 0.25;
+          const margin = isLocal ? 0.32 : arc > 0 ? 0.14 : 0.25;
           const t = margin + (1 - 2 * margin) * one.progress;
           const [x, y] = along(from, to, isForward ? t : 1 - t, bend);
           const hue = one.value === undefined ? "blue" : hueOf(one.value);

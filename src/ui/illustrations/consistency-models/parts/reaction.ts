@@ -10,6 +10,7 @@ interface Reaction {
 }
 
 const HURT = { mood: "sad", hue: "bad" } as const;
+const BEHIND = { mood: "worried", hue: "warning" } as const;
 const FINE = { mood: "happy", hue: "good" } as const;
 
 /** Returns the clients who found the van unclaimed. */
@@ -54,16 +55,15 @@ export function reactionOf(
   if (key !== "x")
     return { text: value === NOTHING ? "No food yet" : `${value}!`, mood: "neutral" };
   const food = own.findLast((one) => one.f === "read" && one.key === "y")?.value;
-  if (food)
-    return hasExisted(requests, value!, food)
-      ? {
-          text: `${value}, ${food === NOTHING ? "no food" : food}${isStale ? "\n(stale, but fits)" : ""}`,
-          mood: "neutral",
-        }
-      : { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
+  if (food) {
+    if (!hasExisted(requests, value!, food))
+      return { text: `${food} on ${value}?\nNo such plan!`, ...HURT };
+    const plan = `${value}, ${food === NOTHING ? "no food" : food}`;
+    return isStale ? { text: `${plan}\n(stale)`, ...BEHIND } : { text: plan, mood: "neutral" };
+  }
   const wanted = own.findLast((one) => one.f === "write" && one.key === "x")?.value;
   if (wanted && wanted !== value) return { text: `${value}? But I said ${wanted}!`, ...HURT };
   return isStale
-    ? { text: `It’s on ${value}!\n(stale)`, mood: "worried", hue: "warning" }
+    ? { text: `It’s on ${value}!\n(stale)`, ...BEHIND }
     : { text: `It’s on ${value}!`, ...FINE };
 }
