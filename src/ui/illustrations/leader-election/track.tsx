@@ -35,9 +35,14 @@ function verdictOf(
   isForChild: boolean,
 ): string {
   const order = Math.sign(rankIn(candidate) - rankIn(receiver)) + 1;
-  return isForChild
-    ? ["Toss it!", "It’s back!", "Pass it on!"][order]!
-    : `${candidate} ${"<=>"[order]} ${receiver}\n${["discard", "lead!", "forward"][order]}`;
+  const verdicts = isForChild
+    ? ["Toss it!", "It’s back!", "Pass it on!"]
+    : [
+        `${candidate} < ${receiver}\ndiscard`,
+        `${receiver}’s ID\nis back!`,
+        `${candidate} > ${receiver}\nforward`,
+      ];
+  return verdicts[order]!;
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
@@ -131,10 +136,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {
         const [x, y] = placeOf(indexOf(from) + 0.42 + 0.16 * progress);
         const isElection = label.startsWith("election");
+        const card = isForChild ? label.slice("election ".length) : `ID ${rankIn(label)}`;
         return (
           <At key={id} x={x} y={y}>
             <Chip
-              text={isElection ? label.slice("election ".length) : label.replace(" ", "\n")}
+              text={isElection ? card : label.replace(" ", "\n")}
               hue={hueOfRank(rankIn(label))}
               look="solid"
               size={isElection ? font + 3 : 13}

@@ -22,7 +22,7 @@ interface StakesProps {
   readonly isHigh?: boolean;
 }
 
-const [BILL_WIDTH, BILL_HEIGHT] = [58, 26];
+const [BILL_WIDTH, BILL_HEIGHT] = [74, 26];
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
 export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
@@ -73,7 +73,7 @@ export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
                 strokeWidth={2}
                 style={{ fill: tint("green", 0.3), stroke: color(hueOfRank(rank)) }}
               />
-              <Text y={count > 3 ? -4 : 0} text={`$${rent}`} size={count > 3 ? 13 : 16} />
+              <Text y={count > 3 ? -4 : 0} text={`${id}: $${rent}`} size={count > 3 ? 13 : 14} />
             </>
           )}
         </At>

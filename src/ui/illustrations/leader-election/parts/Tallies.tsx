@@ -22,7 +22,9 @@ export function Cost({ facts: { members, carried, messages, replies }, isWide }:
       <Text
         y={10}
         anchor="start"
-        text={isWide ? `${terms.join(" + ")} = ${messages}` : `${messages} messages`}
+        text={
+          isWide && terms.length > 1 ? `${terms.join(" + ")} = ${messages}` : `${messages} messages`
+        }
         size={size}
       />
       {members.slice(0, -1).map(({ id, rank }, i) => (
@@ -45,7 +47,7 @@ export function Cost({ facts: { members, carried, messages, replies }, isWide }:
 /** Draws each leader's followers as votes, against the line of a majority. */
 export function Votes({ facts: { members }, isWide }: TallyProps) {
   const needed = Math.floor(members.length / 2) + 1;
-  const [slot, size] = isWide ? [36, 17] : [23, 13];
+  const [slot, size] = isWide ? [33, 16] : [23, 13];
   return (
     <>
       <Text y={10} anchor="start" text={`Needs ${needed} of ${members.length} votes`} size={size} />
