@@ -52,7 +52,7 @@ export interface Street {
   readonly visit: Visit | null;
   /** The visitor's token, latest steps, and what went wrong with the last of them. */
   readonly token: VersionVector;
-  readonly trail: readonly Step[];
+  readonly trail: readonly (Step & { readonly isBadRead: boolean })[];
   readonly harm: Harm | null;
 }
 
@@ -141,7 +141,10 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
         token: session?.rules
           ? join(needs(session as Session, "read"), needs(session as Session, "write"))
           : {},
-        trail,
+        trail: trail.map((step, i) => ({
+          ...step,
+          isBadRead: step.f === "read" && harmOf(steps, trail.slice(0, i + 1)) !== null,
+        })),
         harm: visit?.status === "served" ? harmOf(steps, trail, counter) : null,
       },
     };

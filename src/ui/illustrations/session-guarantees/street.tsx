@@ -57,7 +57,7 @@ function reactionOf(
     : { text: `Party on ${value}!`, ...fine };
 }
 
-/** Draws the visitor's latest reads and writes, from left to right. The one that went wrong is red. */
+/** Draws the visitor's latest reads and writes, from left to right. Those that went wrong are red. */
 function Trail({ facts, client, layout }: { facts: Street; client: string; layout: typeof WIDE }) {
   const { size } = layout;
   const { measure } = useSurroundings();
@@ -68,7 +68,7 @@ function Trail({ facts, client, layout }: { facts: Street; client: string; layou
     <>
       <Text x={10} text={`${client}:`} anchor="start" size={size} />
       {steps.map((step, i) => {
-        const isHarmed = facts.harm !== null && i === steps.length - 1;
+        const isHarmed = step.isBadRead || (facts.harm !== null && i === steps.length - 1);
         return (
           <At key={i} x={startOf(i)}>
             {i > 0 && <Text x={6 - size} text="›" size={size} />}
