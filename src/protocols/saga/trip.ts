@@ -40,6 +40,7 @@ export interface Agent {
   readonly client: NodeId;
   /** The saga log on its disk, in words. */
   readonly log: string;
+  readonly isCalledOff: boolean;
   /** The services whose state it can tell from that log. */
   readonly knows: readonly NodeId[];
 }
@@ -90,13 +91,15 @@ function agentOf(number: number, world: World): Agent {
   const id = `o${number}`;
   const saga = world.node(id).disk["log"] as Saga | null | undefined;
   const client = `c${number}`;
-  if (!saga) return { id, client, log: "empty", knows: [] };
+  if (!saga) return { id, client, log: "empty", isCalledOff: false, knows: [] };
   const verb = { booking: "book", compensating: "undo", completed: null, failed: null }[saga.phase];
+  const isCalledOff = saga.phase === "failed";
   return {
     id,
     client,
     knows: SERVICES.filter((_, i) => (verb === "book" ? i < saga.step : i !== saga.step)),
-    log: verb ? `${verb} ${SERVICES[saga.step]}` : saga.phase,
+    log: verb ? `${verb} ${SERVICES[saga.step]}` : isCalledOff ? "called off" : saga.phase,
+    isCalledOff,
   };
 }
 

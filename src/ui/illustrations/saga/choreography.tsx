@@ -9,6 +9,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
   const [ground, last] = [0.58 * height, services.length - 1];
   const [above, below, bend] = [ground - 105 * scale, ground + 34, 0.13 * height];
   const xOf = (i: number) => (i + 0.5) * column;
+  const senderOf = (i: number) => (width > 500 ? `${services[i]} ` : "");
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -33,7 +34,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
             bend={bend}
             hue="good"
             width={5}
-            label={`${i + 1}. booked`}
+            label={`${i + 1}. ${senderOf(i)}booked`}
           />
           <Arrow
             from={[xOf(i + 1) - 10, below]}
@@ -41,7 +42,7 @@ function Picture({ facts: { services }, width, height }: PictureProps<Choreograp
             bend={bend}
             hue="blue"
             width={5}
-            label={`${2 * last - i}. ${i + 1 === last ? "refused" : "canceled"}`}
+            label={`${2 * last - i}. ${senderOf(i + 1)}${i + 1 === last ? "refused" : "canceled"}`}
           />
         </g>
       ))}

@@ -52,6 +52,9 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
           isDashed={!isRequest}
         />
       )}
+      {type === "Cancelled" && ended !== null && !isLost && (
+        <Text x={xOf(ended) + 4} y={top + 48} anchor="start" text="confirmed" hue={hue} />
+      )}
       {isRequest && (
         <Chip
           x={xOf(sent)}

@@ -25,8 +25,7 @@ export function Traveler({ side, ...props }: Props) {
   const isPaused = useSurroundings().nodeOf(id)?.status === "paused";
   const isKnown = props.deciding === null;
   const isCheated = side === 0 && props.facts.isOvercharged;
-  const isRefunded =
-    side === 0 && props.facts.agents[0]!.log === "failed" && props.facts.paid === 0;
+  const isRefunded = side === 0 && props.facts.agents[0]!.isCalledOff && props.facts.paid === 0;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
