@@ -129,9 +129,9 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
       </>
     );
   }
-  const text = { clocks: wordsOf(post.send), stamps: sent.stamp, both: sent.stamp }[
-    labels as string
-  ];
+  const stamp = labels === "stamps" || labels === "both" ? String(sent.stamp) : undefined;
+  const caption = { clocks: wordsOf(post.send), letters: `to ${post.to}` }[labels as string];
+  const font = isLarge ? 15 : 13;
   const isOut = Math.hypot(tip[0] - from[0], tip[1] - from[1]) > 1.6 * radius;
   return (
     <>
@@ -140,9 +140,8 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
         <At x={tip[0]} y={tip[1]}>
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
           {isSecret && <Emblem name="key" size={26} />}
-          {text !== undefined && isOut && (
-            <Chip text={String(text)} hue={hue} look="solid" size={isLarge ? 15 : 13} />
-          )}
+          {stamp && isOut && <Chip text={stamp} hue={hue} look="solid" size={font} />}
+          {caption && isOut && <Chip y={isLarge ? 30 : 23} text={caption} hue={hue} size={font} />}
         </At>
       )}
     </>
@@ -165,6 +164,7 @@ function SteppingStone({ index, ...props }: TrailProps & { readonly index: numbe
     labels as string
   ];
   const side = stone.node === people[0]!.id ? -1 : 1;
+  const other = labels === "letters" && isLarge ? ` with ${letterOf(facts.path.at(-1) ?? 0)}` : "";
   const note =
     labels === "clocks"
       ? formatReading(reading, isForChild)
@@ -172,7 +172,7 @@ function SteppingStone({ index, ...props }: TrailProps & { readonly index: numbe
         ? letterOf(index)
         : isWrong
           ? "too low!"
-          : tracesPath && concurrent.includes(index) && "concurrent";
+          : tracesPath && concurrent.includes(index) && `concurrent${other}`;
   return (
     <g transform={`translate(${pointOf(index).join(" ")})`}>
       <circle cy={3} r={radius + 1} style={{ fill: SHADOW }} />
