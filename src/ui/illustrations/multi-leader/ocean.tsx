@@ -16,7 +16,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
-import { Building, BUILDING, Ticket } from "./parts/Shore.tsx";
+import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 
 /** Distances from the west edge are mirrored in the east. `lanes` are the postcards’ offsets from the cable. */
@@ -132,6 +132,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const [x, y] = mirror(side, person);
         const flight = rule === "merge" ? undefined : flights[client];
         const isKnown = deciding === null || deciding === leader;
+        const own = sites[side];
+        const gap = isKnown && own && hasArrivals(own, rule) ? 26 * scale : 0;
         const usesFar =
           rule === "home" ||
           isCut(client, far) ||
@@ -168,7 +170,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               a={client}
               b={leader}
               from={[x, y - tall / 2]}
-              to={[x, base + 26 * scale]}
+              to={[x, base + gap]}
               messages={unlanded}
               hasLabel={false}
             />

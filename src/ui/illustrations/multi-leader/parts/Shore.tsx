@@ -31,8 +31,13 @@ interface BuildingProps {
   readonly isHidden: boolean;
 }
 
+/** Returns whether a leader lists its last two writes. Between siblings, the arrow would suggest a replacement. */
+export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
+  rule !== "merge" && got.length > 1 && row.length < 2;
+
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
-export function Building({ site: { id, row, got }, rule, hue, time, isHidden }: BuildingProps) {
+export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
+  const { id, row, got } = site;
   const { nodeOf, you, isForChild } = useSurroundings();
   const node = nodeOf(id);
   const clock = node?.clock;
@@ -87,7 +92,7 @@ export function Building({ site: { id, row, got }, rule, hue, time, isHidden }: 
         ))}
         {node?.status === "crashed" && <Mark kind="cross" x={58} y={-62} />}
       </Clickable>
-      {rule !== "merge" && got.length > 1 && !isHidden && (
+      {hasArrivals(site, rule) && !isHidden && (
         <At y={57}>
           <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
           {got.slice(-2).map(({ value, isKept }, i) => (

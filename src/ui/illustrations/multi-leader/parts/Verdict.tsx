@@ -38,9 +38,9 @@ export function Verdict({ site, rule }: { readonly site: Site; readonly rule: Oc
   const winner = site.row[0]?.value;
   const outcome =
     site.row.length > 1
-      ? "Concurrent:\nkeep both"
+      ? `Concurrent:\nkeep ${cards.length > 2 ? site.row.length : "both"}`
       : rule === "vectors"
-        ? `${winner} includes\nthe rest`
+        ? `${winner} replaces\nthe rest`
         : `${winner} has the\nhigher time`;
   return (
     <>
