@@ -67,7 +67,7 @@ function Picture({ width, height }: PictureProps<null>) {
         </At>
       ))}
       <Chip y={-0.86 * ry} text="CA" look="gone" size={large} />
-      <Text y={-0.64 * ry} text={isWide ? "partitions happen" : "not a choice"} size={small} />
+      <Text y={-0.64 * ry} text="not a choice" size={small} />
       <Mark kind="cross" y={-0.2 * ry} size={1.5 * large} />
       <Text y={0.02 * ry} text="impossible" hue="bad" size={small} />
     </At>

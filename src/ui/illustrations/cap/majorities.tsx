@@ -8,6 +8,7 @@ import {
   hueOf,
   Text,
   tint,
+  useSurroundings,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -18,7 +19,11 @@ const groupsIn = ({ counts }: Majorities) => FRIENDS.map((id) => counts[id]?.hea
 
 function Picture({ facts, width, height }: PictureProps<Majorities>) {
   const isWide = width > 500;
-  const groups = groupsIn(facts);
+  const { isCut } = useSurroundings();
+  // A group that a partition has split since it answered can't answer again.
+  const groups = groupsIn(facts).map((group) =>
+    group.some((id) => isCut(group[0]!, id)) ? [] : group,
+  );
   const [hers, his] = groups as [readonly string[], readonly string[]];
   // Alice's replicas go to the left and Bob's to the right, so that each loop is in one piece.
   const rank = (id: string): number =>

@@ -16,7 +16,7 @@ import {
 import { Network, placesIn } from "./parts/Network.tsx";
 import { FRIENDS, isBroken, Stakes, storyOf } from "./parts/Stakes.tsx";
 
-const RULES = { CP: "ask a majority", AP: "answer alone", CA: "one primary" };
+const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
 /** Draws a guarantee: checked while the mode promises it and it holds, and crossed once it has been violated. */
 function Guarantee({ facts, letter, size }: { facts: Town; letter: "C" | "A"; size: number }) {

@@ -134,7 +134,7 @@ function Replica({ copy: { id, values, version }, isWide, isHidden, hasVersion }
 }
 
 export function Network({ facts, width, height, messages, deciding }: NetworkProps) {
-  const { isCut, isForChild } = useSurroundings();
+  const { isCut, isForChild, nodeOf } = useSurroundings();
   const isWide = width > 500;
   const copies = facts.copies.slice(0, WIDE.length);
   const ids = copies.map(({ id }) => id);
@@ -146,10 +146,11 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
     [width * (0.5 - lean * (isWide ? 0.01 : 0.03)), height - 4],
   ] as const;
   const isSplit = near < ids.length;
+  const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const counts = FRIENDS.flatMap((client, i) => {
     const count = facts.counts[client];
     const isKnown = count && (deciding ?? count.heard[0]) === count.heard[0];
-    return isKnown && facts.mode === "CP"
+    return isKnown && facts.mode === "CP" && !isDown(count.heard[0]!)
       ? [{ ...count, hue: i === 0 ? "orange" : "blue" } as const]
       : [];
   });
@@ -237,7 +238,15 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
       {isSplit && <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />}
       {counts.map(({ heard, hue, isRefused }) => {
         const hasMajority = 2 * heard.length > ids.length;
-        const verdict = hasMajority ? ": majority" : isRefused ? ": too few" : "";
+        // A crash or a partition can break up a majority after its request has finished.
+        const isPast = hasMajority && heard.some((id) => isDown(id) || isCut(heard[0]!, id));
+        const verdict = isPast
+          ? " earlier"
+          : hasMajority
+            ? ": majority"
+            : isRefused
+              ? ": too few"
+              : "";
         const [x, y] = at(heard[0]!);
         return (
           <Chip
@@ -245,7 +254,7 @@ export function Network({ facts, width, height, messages, deciding }: NetworkPro
             x={isWide ? x : hue === "orange" ? 28 : width - 28}
             y={isWide ? y - 52 : height - 16}
             text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
-            hue={hasMajority ? "good" : isRefused ? "bad" : hue}
+            hue={isPast ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
             look="solid"
             size={13}
           />
