@@ -37,7 +37,11 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
   const seconds = `${(stamp / 1e6).toFixed(1)} s`;
   const hint = `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
   const hasHint = owes.length > 0 && (isRoomy || isStandIn || owes.length === 1);
-  const note = hasHint ? hint : isForChild ? "" : `${isRoomy ? "stamped " : ""}${seconds}`;
+  const note = hasHint
+    ? hint
+    : isForChild
+      ? ""
+      : `${body > 100 ? "stamped " : isRoomy ? "at " : ""}${seconds}`;
   const low = tall / 2 - 12;
   const card = Math.min(body - 12, (tall - 66) / 0.75);
   return (

@@ -19,11 +19,13 @@ interface QuorumsProps {
   readonly layout: Layout;
 }
 
-/** Returns the replicas that are in both the first request's quorum, which must be a write's, and the last one's. */
+/** Returns the replicas that are in both the last request's quorum and that of the latest write before it. */
 export function overlapOf(rounds: readonly Round[]): string[] {
-  const [first, last] = [rounds[0], rounds.at(-1)];
-  if (!first?.isWrite || !last || first === last) return [];
-  return Object.keys(first.heard).filter((id) => id in last.heard);
+  const write = rounds.slice(0, -1).findLast(({ isWrite }) => isWrite);
+  if (!write) return [];
+  return Object.keys(write.heard)
+    .filter((id) => id in rounds.at(-1)!.heard)
+    .toSorted();
 }
 
 /** Draws a green column through each replica that two quorums share. */
