@@ -137,6 +137,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const props = { facts, layout, known };
   const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
   const cheat = front === "ballots" ? doubleVoter(known) : undefined;
+  // A candidate's own box is in front of it, so its label goes between the boxes.
+  const runners = runnersIn(known).map(({ id }) => id);
+  const labelX = (id: string): number =>
+    runners.includes(id) ? (xOf(runners[0]!) + xOf(runners[1]!)) / 2 : xOf(id);
   const hasMail = arc > 0 && front !== "majorities";
   const person = isWide ? 72 : 46;
   return (
@@ -173,7 +177,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <Front {...props} />
       {cheat !== undefined && (
         <Chip
-          x={xOf(cheat)}
+          x={labelX(cheat)}
           y={(floor + height) / 2}
           text={"voted\ntwice!"}
           hue="bad"

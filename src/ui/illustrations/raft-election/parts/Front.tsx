@@ -104,8 +104,10 @@ export function Ballots({ layout, known }: FrontProps) {
           y={0.81 * tall}
           text={
             hasWon
-              ? `${isWide ? `${id} ` : ""}wins`
-              : `${isWide ? `${id} ` : ""}needs ${needed - ballots.length}`
+              ? isWide
+                ? `won term ${term}`
+                : "wins"
+              : `${isWide ? "needs " : ""}${needed - ballots.length} more`
           }
           hue={hasWon ? "good" : undefined}
           size={isWide ? 17 : 13}
@@ -177,32 +179,36 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
   const row = (height - floor - 8) / 4;
   const size = isWide ? 16 : 13;
   return known.flatMap(({ id, log }) =>
-    log.map(({ term, city }, i) => (
-      <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
-        <rect
-          x={-body / 2}
-          y={1 - row / 2}
-          width={body}
-          height={row - 2}
-          rx={4}
-          strokeWidth={i === log.length - 1 ? 3 : 1}
-          style={{ fill: tint(hueOf(term), 0.25), stroke: color(hueOf(term)) }}
-        />
-        <Text
-          x={0.75 * size - body / 2}
-          text={String(term)}
-          hue={hueOf(term)}
-          size={size}
-          weight={800}
-        />
-        <Text
-          x={0.55 * size}
-          text={city ?? "start"}
-          hue={city === null ? "gray" : undefined}
-          size={size}
-        />
-      </At>
-    )),
+    log.length === 0 ? (
+      <Text key={id} x={xOf(id)} y={floor + 5 + row / 2} text="empty" hue="gray" size={size} />
+    ) : (
+      log.map(({ term, city }, i) => (
+        <At key={`${id} ${i}`} x={xOf(id)} y={floor + 5 + (i + 0.5) * row}>
+          <rect
+            x={-body / 2}
+            y={1 - row / 2}
+            width={body}
+            height={row - 2}
+            rx={4}
+            strokeWidth={i === log.length - 1 ? 3 : 1}
+            style={{ fill: tint(hueOf(term), 0.25), stroke: color(hueOf(term)) }}
+          />
+          <Text
+            x={0.75 * size - body / 2}
+            text={String(term)}
+            hue={hueOf(term)}
+            size={size}
+            weight={800}
+          />
+          <Text
+            x={0.55 * size}
+            text={city ?? "start"}
+            hue={city === null ? "gray" : undefined}
+            size={size}
+          />
+        </At>
+      ))
+    ),
   );
 }
 

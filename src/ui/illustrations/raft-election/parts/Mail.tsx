@@ -108,7 +108,20 @@ export function Mail({ layout, messages, deciding }: MailProps) {
           isLatest(one, i) &&
           (one.fate === "lost" ? isCut(one.from, one.to) : kindOf(one)?.name === "no"))),
   );
-  const kinds = KINDS.filter((kind) =>
+  // Every arrow is drawn before any token, so that no arrow crosses over one.
+  const flights = shown.map((message) => {
+    const { id, from, to, fate } = message;
+    const route = routeOf(from, to, layout);
+    const isLost = fate === "lost";
+    const toWall =
+      wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
+    const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
+    const share = fate === "arrived" ? 0.5 : isLost ? 0.75 : 0.2 + 0.68 * message.progress;
+    const progress = isBlocked ? toWall * (isLost ? 1 : Math.min(1, 2 * message.progress)) : share;
+    return { id, route, kind: kindOf(message), isLost, isBlocked, progress };
+  });
+  // A message of no kind is a reply, which is drawn as a dot.
+  const kinds = [...KINDS, undefined].filter((kind) =>
     shown.some((one) => one.fate !== "lost" && kindOf(one) === kind),
   );
   return (
@@ -132,45 +145,37 @@ export function Mail({ layout, messages, deciding }: MailProps) {
         <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
       ))}
       <g pointerEvents="none">
-        {shown.map((message) => {
-          const { from, to, fate } = message;
-          const route = routeOf(from, to, layout);
-          const kind = kindOf(message);
-          const toWall =
-            wallX === null ? -1 : (wallX - route.from[0]) / (route.to[0] - route.from[0] || 1);
-          const isBlocked = isCut(from, to) && toWall > 0 && toWall < 1;
-          const share =
-            fate === "arrived" ? 0.5 : fate === "lost" ? 0.75 : 0.08 + 0.8 * message.progress;
-          const progress = isBlocked
-            ? toWall * (fate === "lost" ? 1 : Math.min(1, 2 * message.progress))
-            : share;
+        {flights.map(({ id, route, kind, isLost, isBlocked, progress }) =>
+          isLost ? (
+            <Arrow key={id} {...route} progress={progress} width={1.5} isDashed isLost />
+          ) : (
+            kind && (
+              <Arrow
+                key={id}
+                {...route}
+                hue={kind.hue}
+                width={2}
+                gap={6}
+                progress={isBlocked ? progress : 1}
+              />
+            )
+          ),
+        )}
+        {flights.map(({ id, route, kind, isLost, progress }) => {
           const [x, y] = along(route.from, route.to, progress, route.bend);
-          if (fate === "lost")
-            return (
-              <Arrow key={message.id} {...route} progress={progress} width={1.5} isDashed isLost />
-            );
           return (
-            <g key={message.id}>
-              {kind && (
-                <Arrow
-                  {...route}
-                  hue={kind.hue}
-                  width={2}
-                  gap={6}
-                  progress={isBlocked ? progress : 1}
-                />
-              )}
-              <At x={x} y={y}>
+            !isLost && (
+              <At key={id} x={x} y={y}>
                 <Token kind={kind} size={isWide ? 32 : 22} />
               </At>
-            </g>
+            )
           );
         })}
       </g>
       {kinds.slice(0, isWide ? 3 : 2).map((kind, i) => (
-        <At key={kind.name} x={width - (isWide ? 128 : 104)} y={(isWide ? 25 : 21) * (i + 0.8)}>
+        <At key={i} x={width - (isWide ? 128 : 104)} y={(isWide ? 25 : 21) * (i + 0.8)}>
           <Token kind={kind} size={isWide ? 22 : 18} />
-          <Text x={16} anchor="start" text={kind.name} size={isWide ? 15 : 13} />
+          <Text x={16} anchor="start" text={kind?.name ?? "reply"} size={isWide ? 15 : 13} />
         </At>
       ))}
     </>
