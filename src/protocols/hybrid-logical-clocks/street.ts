@@ -68,6 +68,10 @@ const priceOf = ({ value, stamp }: Pick<Write, "value" | "stamp">): Price => ({
   stamp: describeHLC(stamp),
 });
 
+/** Describes a hybrid clock, with its counter even if that's 0. */
+const describeMemory = ({ l, c }: HLC): string =>
+  l === 0 ? "nothing" : `${describeHLC({ l, c: 0 })} #${c}`;
+
 /** Notes which of two versions a replica threw away. */
 function afterComparing(seen: Seen, mine: Compared, { node }: { readonly node: NodeId }): Seen {
   const { other } = mine;
@@ -153,7 +157,7 @@ function streetOf(id: string, topic: Street["topic"], shops: NodeId[], clients: 
           return {
             id: shop,
             price: version ? priceOf({ ...version, stamp: unpack(version.stamp.counter) }) : null,
-            memory: clock && isHybrid(world.settings) ? describeHLC(clock) : null,
+            memory: clock && isHybrid(world.settings) ? describeMemory(clock) : null,
             discarded: seen.discarded[shop] ?? null,
           };
         }),

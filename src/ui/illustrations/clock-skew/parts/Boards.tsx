@@ -20,11 +20,18 @@ interface BoardProps {
   readonly height: number;
 }
 
-/** Moves sorted positions apart until they are `gap` from each other and within the limits. */
-function spread(xs: readonly number[], gap: number, low: number, high: number): number[] {
+/** Moves sorted positions to the right until they are `gap` from each other, but keeps them within the limits. */
+function pushRight(xs: readonly number[], gap: number, low: number, high: number): number[] {
   const placed: number[] = [];
-  for (const x of xs) placed.push(Math.max(x, low, (placed.at(-1) ?? -gap) + gap));
+  for (const x of xs) placed.push(Math.max(x, low, (placed.at(-1) ?? -Infinity) + gap));
   return placed.map((x, i) => Math.min(x, high - (xs.length - 1 - i) * gap));
+}
+
+/** Moves sorted positions apart in both directions, so that crowded labels stay centered on their arrows. */
+function spread(xs: readonly number[], gap: number, low: number, high: number): number[] {
+  const mirror = (all: readonly number[]) => all.map((x) => -x).toReversed();
+  const leftward = mirror(pushRight(mirror(xs), gap, -high, -low));
+  return pushRight(xs, gap, low, high).map((x, i) => (x + leftward[i]!) / 2);
 }
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
@@ -39,7 +46,7 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
   const gap = 7.3 * size;
   const place = (xs: number[]) => spread(xs, gap, left + gap / 2 - 8, right - gap / 2 + 10);
   const ranked = writes.toSorted((a, b) => a.rank - b.rank);
-  const above = place(writes.map(({ at }) => xOf(at / 1e6) - gap / 4));
+  const above = place(writes.map(({ at }) => xOf(at / 1e6)));
   const below = place(ranked.map(({ seconds }) => xOf(seconds)));
   const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
   return (
