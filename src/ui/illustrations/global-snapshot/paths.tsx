@@ -28,6 +28,11 @@ function Picture({
   const xOf = (i: number) => (i - (banks.length - 1) / 2) * step;
   const [start, end] = [placeOf(0), placeOf(last)];
   const [rise, drop] = [70 * scale, 54 * scale + 26];
+  /** Names the bank whose balance fell, if there's room for a label. */
+  const changeOf = (before: readonly number[], after: readonly number[]) => {
+    const payer = banks.find((_, i) => after[i]! < before[i]!);
+    return isNarrow || payer === undefined ? undefined : `${payer} pays`;
+  };
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -41,6 +46,7 @@ function Picture({
       <Arrow
         from={[start[0], start[1] - rise]}
         to={[width / 2 - margin, 0.2 * height]}
+        label={changeOf(states[0]!, states[1]!)}
         bend={16}
         hue="blue"
         width={4}
@@ -48,6 +54,7 @@ function Picture({
       <Arrow
         from={[width / 2 + margin, 0.2 * height]}
         to={[end[0], end[1] - rise]}
+        label={changeOf(states[1]!, states[last]!)}
         bend={16}
         hue="blue"
         width={4}
@@ -55,6 +62,7 @@ function Picture({
       <Arrow
         from={[start[0], start[1] + drop]}
         to={[snapshot[0] - margin, snapshot[1]]}
+        label={changeOf(states[0]!, recorded)}
         bend={-16}
         hue="purple"
         width={4}
@@ -63,6 +71,7 @@ function Picture({
       <Arrow
         from={[snapshot[0] + margin, snapshot[1]]}
         to={[end[0], end[1] + drop]}
+        label={changeOf(recorded, states[last]!)}
         bend={-16}
         hue="purple"
         width={4}

@@ -1,6 +1,7 @@
 /** The auditor's paperwork: the sum, and a space-time diagram with the snapshot's cut. */
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import {
+  along,
   Arrow,
   Chip,
   color,
@@ -52,6 +53,7 @@ interface DiagramProps {
 /** Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded. */
 export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
   const { processes, events, messages, from } = diagram;
+  const { isForChild } = useSurroundings();
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 16, 13] : [78, width - 30, 14];
   const to = Math.max(diagram.to, ...events.map(({ at }) => at));
@@ -72,6 +74,7 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
   const edge = cut
     .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y - 8} V${i === cut.length - 1 ? height : y + 8}`)
     .join(" ");
+  const [nameX, nameY] = cut.length === 2 ? along(cut[0]!, cut[1]!, 0.25) : [0, 0];
   // The arrows that cross the cut go on top, with their labels.
   const layered = [
     ...messages.filter(({ crosses }) => !crosses),
@@ -93,7 +96,17 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {cut.length === processes.length && only === null && (
-        <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.22) }} />
+        <>
+          <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.22) }} />
+          <path
+            d={edge.replace("L", "M")}
+            strokeWidth={2.5}
+            style={{ fill: "none", stroke: color(hue) }}
+          />
+          {cut.length === 2 && !isNarrow && !isForChild && (
+            <Text x={nameX - 14} y={nameY + 12} anchor="end" text="the cut" hue={hue} size={size} />
+          )}
+        </>
       )}
       {processes.map(({ id }) => (
         <g key={id}>
@@ -118,6 +131,7 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
               hue={control ? "purple" : crosses === "backward" ? "bad" : "warning"}
               width={control ? 1.6 : crosses ? 4.5 : 2.8}
               isDashed={control === true}
+              isLost={receipt === null && (message.progress ?? 1) < 1}
               label={label && receipt !== null ? label : undefined}
             />
           );

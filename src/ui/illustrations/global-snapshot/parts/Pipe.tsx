@@ -6,7 +6,6 @@ import {
   Chip,
   color,
   EDGE,
-  FAINT,
   SCENERY,
   shade,
   SURFACE,
@@ -81,7 +80,7 @@ export function Pipe({ from, to, inlet, radius }: PipeProps) {
           d="M-3 -5 L3 0 L-3 5"
           transform={`translate(${along(from, to, t).join(" ")}) rotate(${angle})`}
           strokeWidth={2.5}
-          style={{ fill: "none", stroke: FAINT }}
+          style={{ fill: "none", stroke: color(isIdle ? "gray" : HUES[inlet.state]), opacity: 0.6 }}
         />
       ))}
     </>
