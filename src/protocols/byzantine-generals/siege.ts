@@ -2,7 +2,7 @@
 import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
 import { loyalIn, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
-import { usesSignatures, type Plan } from "./messages.ts";
+import { RETREAT, usesSignatures, type Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
 import { commanders } from "./selectors.ts";
 
@@ -11,6 +11,8 @@ export interface Vote {
   /** Null until it arrives. */
   readonly plan: Plan | null;
   readonly isForged?: boolean;
+  /** Whether it never arrived, and was counted as a retreat. */
+  readonly isAssumed?: boolean;
 }
 
 export interface General {
@@ -36,9 +38,12 @@ function votesOf(lieutenant: LieutenantContext): Vote[] {
     if (forgery?.path.at(-1) === from) return { from, plan: forgery.plan, isForged: true };
     const branch = tree.reports[from];
     const heard = branch?.heard ?? null;
-    return { from, plan: isCounted ? valueOf(branch, without(others, from), depth - 1) : heard };
+    if (!isCounted) return { from, plan: heard };
+    const plan = valueOf(branch, without(others, from), depth - 1);
+    return { from, plan, isAssumed: heard === null && depth === 1 };
   });
-  return [{ from: commander, plan: tree.heard }, ...reports];
+  const isAssumed = isCounted && tree.heard === null;
+  return [{ from: commander, plan: isAssumed ? RETREAT : tree.heard, isAssumed }, ...reports];
 }
 
 function siegeIn(world: World): Siege {

@@ -6,7 +6,7 @@ import { COMMANDER, LIEUTENANT } from "./selectors.ts";
 
 const claims = (["attack", "retreat"] as const).map((plan) => ({
   id: plan,
-  label: `“${plan}”`,
+  label: plan,
   says: rewritePlan(() => plan),
 }));
 

@@ -216,10 +216,10 @@ function Picture(picture: PictureProps<Siege>) {
       {verdict && (
         <Chip
           {...verdict}
-          x={outcome === "safe" ? 100 * props : width - 100 * props}
-          y={horizon + 72 * props + 8}
+          x={outcome === "safe" ? 208 * props : width - 212 * props}
+          y={horizon - 80 * props}
           look="solid"
-          size={props < 1 ? 14 : 18}
+          size={props < 1 ? 13 : 18}
         />
       )}
       {generals.map((general) => {

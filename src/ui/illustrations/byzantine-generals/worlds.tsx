@@ -98,7 +98,11 @@ function Picture({ facts: { commander, lieutenants }, width, height }: PicturePr
   const third = width / 3;
   const worlds = [
     { liar: right.id, orders: [a, a], title: `If ${right.id} lies` },
-    { liar: commander.id, orders: [a, b], title: "This run" },
+    {
+      liar: commander.id,
+      orders: [a, b],
+      title: width > 500 ? `If ${commander.id} lies` : "If she lies",
+    },
     { liar: left.id, orders: [b, b], title: `If ${left.id} lies` },
   ];
   return (

@@ -27,14 +27,15 @@ export function Votes({ votes, room, largest }: VotesProps) {
         strokeWidth={1.6}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
-      {votes.map(({ from, plan, isForged }, i) => (
+      {votes.map(({ from, plan, isForged, isAssumed }, i) => (
         <At
           key={from}
           x={cell * ((i % columns) + 0.5) - width / 2}
           y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
         >
           {hasFaces && <Head id={from} mood="neutral" y={-0.85 * cell} size={0.62 * cell} />}
-          <At opacity={isForged ? 0.35 : 1}>
+          {isAssumed && <Token plan={null} size={0.9 * cell} />}
+          <At opacity={isForged || isAssumed ? 0.4 : 1}>
             <Token plan={plan} size={0.9 * cell} />
           </At>
           {isForged && <Mark kind="cross" size={0.6 * cell} />}
