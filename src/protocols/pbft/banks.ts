@@ -19,6 +19,7 @@ export interface Bank {
   readonly view: number;
   /** The request that the tallies are about: the next to execute, or else the latest. */
   readonly request: string | null;
+  readonly seq: number | null;
   readonly prepares: Tally;
   readonly commits: Tally;
   readonly hasCertificate: boolean;
@@ -42,13 +43,17 @@ function progressOf(replica: Replica) {
   const slot = replica.log[replica.executed + 1] ?? replica.log[replica.executed];
   const tally = (type: Vote["type"]): Tally => {
     const needs = needed(replica, type);
-    return { needs, voters: slot ? matching(replica, type, slot).slice(0, needs) : [] };
+    const voters = slot ? matching(replica, type, slot) : [];
+    // A replica's own vote comes first, so that later ones don't push it out of the picture.
+    const own = voters.filter((id) => id === replica.id);
+    return { needs, voters: [...new Set([...own, ...voters])].slice(0, needs) };
   };
   const certificate = slot && replica.prepared[slot.prePrepare.seq];
   const prepares = tally("Prepare");
   return {
     isPrimary: isPrimary(replica),
     request: slot ? nameOf(slot.digest) : null,
+    seq: slot?.prePrepare.seq ?? null,
     prepares,
     commits: tally("Commit"),
     hasCertificate:
@@ -61,6 +66,7 @@ function progressOf(replica: Replica) {
 const DOWN = {
   isPrimary: false,
   request: null,
+  seq: null,
   prepares: NO_VOTES,
   commits: NO_VOTES,
   hasCertificate: false,

@@ -59,12 +59,17 @@ function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly 
     (one) => !ignored.includes(kindOf(one)) && (deciding === null || one.to === deciding),
   );
   const flying = all.filter(({ fate }) => fate === "flying");
-  const wave =
-    flying.length > 0 ? flying : all.filter((one) => kindOf(one) === kindOf(all.at(-1)!));
-  const lost = all.filter(
-    (one) => one.fate === "lost" && wave.some((other) => kindOf(other) === kindOf(one)),
+  const isReply = ({ to }: Traveler): boolean => facts.clients.includes(to);
+  const isLike = (one: Traveler, other: Traveler): boolean =>
+    kindOf(one) === kindOf(other) && (!isReply(one) || one.to === other.to);
+  const wave = flying.length > 0 ? flying : all.filter((one) => isLike(one, all.at(-1)!));
+  // Lost letters stay with their wave, and so do the answers that a client is comparing.
+  const ended = all.filter(
+    (one) =>
+      (one.fate === "lost" || (isReply(one) && kindOf(one) === "other")) &&
+      wave.some((other) => isLike(one, other)),
   );
-  const letters = [...lost, ...wave].toSorted(
+  const letters = [...ended, ...wave].toSorted(
     (a, b) => Number(a.label.includes("#1")) - Number(b.label.includes("#1")),
   );
   return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];

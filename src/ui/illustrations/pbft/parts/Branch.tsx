@@ -88,6 +88,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
   const isDown = node?.status === "crashed";
   const timer = node?.timers.find(({ label }) => /view/i.test(label));
   const hue = request === null ? "gray" : hueOf(request);
+  const number = isWide && !isForChild && bank.seq !== null ? ` #${bank.seq}` : "";
   const street = height + 6 + road / 2;
   const isChanging = node?.stateName === "changing";
   return (
@@ -155,13 +156,13 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
           {bank.prepares.needs > 0 && (
             <g>
               <At y={seals}>
-                <Seals name="prepare" tally={bank.prepares} hue={hue} layout={layout} />
+                <Seals name={`prepare${number}`} tally={bank.prepares} hue={hue} layout={layout} />
                 {bank.hasCertificate && (
                   <Emblem name="ticket" x={0.43 * width - seal / 2} size={1.25 * seal} />
                 )}
               </At>
               <At y={seals + line}>
-                <Seals name="commit" tally={bank.commits} hue={hue} layout={layout} />
+                <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
               </At>
             </g>
           )}
