@@ -1,5 +1,5 @@
 /** Collects the facts for the picture of the mountain: what each hiker's phone shows, and what the scheduler holds. */
-import type { Illustration, NodeId } from "#sdk";
+import type { Illustration, NodeId, World } from "#sdk";
 import { delayedIn } from "./close-ups.ts";
 import { heard, type Durable } from "./machine.ts";
 import { roundsFigure, type Round } from "./recent-rounds.ts";
@@ -24,7 +24,7 @@ export interface Mountain {
 /** The picture has room for this many hikers. */
 const SHOWN = 3;
 
-export const mountain = roundsFigure("mountain", (rounds, world): Illustration<Mountain> => {
+function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
   const hikers = peers
     .all(world)
     .slice(0, SHOWN)
@@ -61,4 +61,12 @@ export const mountain = roundsFigure("mountain", (rounds, world): Illustration<M
     title: "Cabin or bridge?",
     facts: { hikers, isHostile, delayed, decisions },
   };
+}
+
+export const mountain = roundsFigure("mountain", mountainIn);
+
+/** Leaves out the scheduler, for runs in which texts are late only because a phone was paused. */
+export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
 });

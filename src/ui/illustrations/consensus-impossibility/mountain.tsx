@@ -258,7 +258,7 @@ function Picture(picture: PictureProps<Mountain>) {
           <At scale={phones ? Math.max(0.7, props) : 0.8 * props}>
             <Imp isBeaten={facts.decisions.length > 0} />
           </At>
-          {layout === WIDE && <Text y={50} text="Scheduler" hue="orange" size={14} />}
+          {layout === WIDE && <Chip y={50} text="Scheduler" hue="orange" size={13} />}
         </At>
       )}
       {facts.hikers.map((hiker, i) => {

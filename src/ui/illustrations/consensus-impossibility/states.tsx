@@ -60,7 +60,7 @@ function diamond(labels: readonly [string, string, string, string], verdict: str
       { at: [0.5, 0.15], value: "both", note: "Bivalent", isNoteAbove: true },
       { at: [0.12, 0.46], value: 1, note: "Cabin?" },
       { at: [0.88, 0.46], value: 0, note: "Bridge?" },
-      { at: [0.5, 0.77], value: null },
+      { at: [0.5, 0.75], value: null, note: "One result" },
     ],
     steps: [
       [0, 1, labels[0], "orange"],
@@ -78,12 +78,12 @@ function endless(rounds: States["rounds"]): Graph {
     at: [0.14 + 0.26 * i, 0.45],
     value: reachable.length > 1 ? "both" : (reachable[0] ?? null),
   }));
-  states.push({ at: [0.14 + 0.26 * rounds.length, 0.45], value: null });
+  states.push({ at: [0.14 + 0.26 * rounds.length, 0.45], value: null, note: "and so on" });
   const steps: Graph["steps"][number][] = [];
   rounds.forEach(({ round, reachable }, i) => {
     steps.push([i, i + 1, undefined, "ink"]);
     for (const value of reachable) {
-      const note = value === 1 ? `Round ${round}\n${nameOf(value)}` : nameOf(value);
+      const note = value === 1 ? `Round ${round}\n${nameOf(value)}?` : `${nameOf(value)}?`;
       steps.push([i, states.length, undefined, hueFor(value)]);
       states.push({
         at: [0.14 + 0.26 * i, value === 1 ? 0.21 : 0.69],
