@@ -7,6 +7,7 @@ import {
   Chip,
   Clickable,
   Emblem,
+  Envelope,
   hueOf,
   Link,
   Machine,
@@ -46,6 +47,8 @@ const NARROW = {
   scale: 0.55,
 };
 type Layout = typeof WIDE;
+/** A parcel is hidden for this fraction of its trip at each end, so that it doesn't cover anyone. */
+const CLEARANCE = 0.08;
 
 /** Draws a miner with its latest block. Under it is its hash power, or its latest hash during the lottery. */
 function Rig({
@@ -165,7 +168,7 @@ function Parcel({
         {label === "Bike" ? (
           <Goods size={52 * scale} />
         ) : label === "Payment" ? (
-          <Emblem name="coin" size={28 * scale} />
+          <Envelope hue="good" size={28 * scale} />
         ) : (
           <Cube size={22 * scale} hue={hue} text="" />
         )}
@@ -186,8 +189,9 @@ function Picture(picture: PictureProps<Town>) {
   ]);
   const roof = middle - 20 - 0.4 * rig;
   const parcels = messages.filter(
-    ({ fate, label, from, to }) =>
+    ({ fate, label, from, to, progress }) =>
       fate === "flying" &&
+      Math.min(progress, 1 - progress) > CLEARANCE &&
       (deciding === null || to === deciding) &&
       !label.endsWith("?") &&
       xs.has(from) &&
