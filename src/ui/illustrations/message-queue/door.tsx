@@ -17,22 +17,25 @@ import {
 import { lookOfFan } from "./parts/Theater.tsx";
 
 const FIRST_NUMBER = 101;
+/** How far the friend's look is from the fan's, so that they never match. */
+const FRIEND = 3;
 const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
 
 interface HolderProps {
   readonly name: string;
+  readonly look: number;
   readonly ticket: number | null;
   readonly mood: Mood;
   readonly isWide: boolean;
 }
 
 /** Draws someone who stands on y = 0 and holds up a ticket. */
-function Holder({ name, ticket, mood, isWide }: HolderProps) {
+function Holder({ name, look, ticket, mood, isWide }: HolderProps) {
   const size = isWide ? 104 : 66;
   const hue: Hue = ticket === FIRST_NUMBER ? "orange" : "purple";
   return (
     <>
-      <Person id={name} look={lookOfFan(name)} y={-size / 2 - 18} size={size} mood={mood} />
+      <Person id={name} look={look} y={-size / 2 - 18} size={size} mood={mood} />
       <Text y={-8} text={name} />
       {ticket !== null && (
         <At y={isWide ? -38 : -30}>
@@ -105,6 +108,7 @@ function Entrance({
       <At x={(tickets > 0 ? 0.86 : 0.28) * width} y={floor}>
         <Holder
           name={fan}
+          look={lookOfFan(fan)}
           ticket={tickets > 0 ? FIRST_NUMBER : null}
           mood={isInside ? "worried" : "happy"}
           isWide={isWide}
@@ -113,6 +117,7 @@ function Entrance({
       <At x={(isInside ? 0.66 : 0.2) * width} y={floor}>
         <Holder
           name="Her friend"
+          look={lookOfFan(fan) + FRIEND}
           ticket={hasSpare ? spare : null}
           mood={isInside ? "happy" : "neutral"}
           isWide={isWide}

@@ -30,14 +30,17 @@ interface GuestProps {
   /** The width that the fan may take up. The more there is, the more is said about them. */
   readonly room: number;
   readonly height: number;
+  /** Whether the queue has stopped moving, which worries those who wait. */
+  readonly isStalled: boolean;
 }
 
-function Guest({ fan: { name, state, tickets }, room, height }: GuestProps) {
+function Guest({ fan: { name, state, tickets }, room, height, isStalled }: GuestProps) {
   const look =
     tickets > 1
       ? ({ mood: "worried", text: `${tickets} tickets`, hue: "bad" } as const)
       : STATES[state];
-  const who = { id: name, look: lookOfFan(name), mood: look.mood };
+  const mood: Mood = isStalled && state === "waiting" ? "worried" : look.mood;
+  const who = { id: name, look: lookOfFan(name), mood };
   if (room < 34) return <Head {...who} y={-height / 2} size={Math.min(26, room + 2)} />;
   if (room < 100)
     return (
@@ -91,7 +94,9 @@ interface TheaterProps {
 }
 
 /** Draws the strip from its top left corner. A fan glides through the door on getting a ticket. */
-export function Theater({ facts: { fans, admitted }, width, height, isUnseen }: TheaterProps) {
+export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
+  const { fans, admitted, queue, capacity, desks } = facts;
+  const isStalled = queue.length > capacity || desks.every(({ work }) => work === "stuck");
   const { isForChild } = useSurroundings();
   const door = width > 500 ? 64 : 40;
   const side = (width - door) / 2;
@@ -156,7 +161,7 @@ export function Theater({ facts: { fans, admitted }, width, height, isUnseen }: 
         .toSorted((a, b) => (a.fan.job < b.fan.job ? -1 : 1))
         .map(({ fan, room, x, y }) => (
           <At key={fan.job} x={x} y={y}>
-            <Guest fan={fan} room={room} height={height} />
+            <Guest fan={fan} room={room} height={height} isStalled={isStalled} />
           </At>
         ))}
     </>
