@@ -277,7 +277,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           hasLabel={false}
         />
       )}
-      <At x={width - panel - 4} y={0.28 * height}>
+      <At x={width - panel - 4} y={(isTall ? 0.28 : 0.13) * height}>
         {isr && <Clipboard facts={facts} width={panel} />}
         {watermark !== null && (
           <At x={panel / 2}>
@@ -291,7 +291,7 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
                 key={i}
                 name={emblemOf(item)}
                 x={0.33 * panel * (i - (readable.length - 1) / 2)}
-                y={isTall ? panel : 0.86 * panel}
+                y={0.98 * panel}
                 size={0.32 * panel}
               />
             ))}

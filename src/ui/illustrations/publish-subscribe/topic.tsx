@@ -183,7 +183,7 @@ function Picture(props: PictureProps<Topic>) {
               b={reader.id}
               from={[x, base + 2]}
               to={[x, heads]}
-              messages={messages}
+              messages={reader.isInSetup ? [] : messages}
             />
           </g>
         );
@@ -192,7 +192,7 @@ function Picture(props: PictureProps<Topic>) {
         <Text
           x={width / 2}
           y={(floor + height) / 2}
-          text={isUnseen ? "?" : "No orders yet"}
+          text={isUnseen ? "?" : isForChild ? "No cards yet" : "No coupons yet"}
           weight={500}
         />
       )}

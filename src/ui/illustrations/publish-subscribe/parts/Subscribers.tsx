@@ -42,7 +42,8 @@ interface StationProps {
 function Work({ facts: { focus, commitsFirst }, reader: { task }, width }: StationProps) {
   if (!task) return null;
   const size = width > 150 ? 16 : 13;
-  if (focus !== "steps" && focus !== "generations")
+  const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
+  if (!hasSteps)
     return (
       <Chip
         y={-26}
@@ -81,6 +82,8 @@ export function Station(props: StationProps) {
   const role = kind !== "mailer" ? null : isInSetup ? "setup" : generation === null ? "idle" : held;
   const note =
     status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
+  // A mailer discards any event that arrives after it has lost its partition.
+  const hasDiscarded = status === "up" && generation === null && !reader.task?.isSent;
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -114,7 +117,7 @@ export function Station(props: StationProps) {
       )}
       <At x={0.18 * width} y={top}>
         {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
-        {!isUnseen && kind === "mailer" && !isInSetup && <Work {...props} />}
+        {!isUnseen && kind === "mailer" && !isInSetup && !hasDiscarded && <Work {...props} />}
         {!isUnseen && isInSetup && <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />}
         {!isUnseen && kind !== "mailer" && (
           <Text
