@@ -121,6 +121,12 @@ interface CounterProps {
   readonly messages: readonly Traveler[];
 }
 
+/** Renames a lost confirmation, because "Lost: saved as v4" would suggest that the event was lost. */
+const withClearLoss = (message: Traveler): Traveler =>
+  message.fate === "lost" && message.label.startsWith("saved")
+    ? { ...message, label: "reply" }
+    : message;
+
 /** The centers of the client and the handler, and the handler's width. */
 export const COUNTER = {
   wide: { client: 66, handler: 284, width: 108 },
@@ -137,10 +143,11 @@ export function Counter({
   isUnseen,
   messages,
 }: CounterProps) {
-  const { client, handler, check } = teller;
+  const { client, handler, check, phase } = teller;
+  const isWaiting = isRace && (phase === "loading" || phase === "appending");
   const isWide = right > 400;
   const at = isWide ? COUNTER.wide : COUNTER.narrow;
-  const size = isRace ? Math.min(84, height - 44) : isWide ? 120 : 68;
+  const size = isRace ? Math.min(84, height - 48) : isWide ? 120 : 68;
   const y = isRace ? height - size / 2 - 10 : 0.58 * height;
   const tall = isRace ? (isWide ? Math.min(104, height - 12) : 56) : isWide ? 140 : 80;
   const middle = isRace && isWide ? height / 2 + 2 : y;
@@ -171,7 +178,7 @@ export function Counter({
           x={at.client}
           y={y}
           size={size}
-          mood={isUnseen ? "neutral" : undefined}
+          mood={isUnseen || isWaiting ? "neutral" : undefined}
         />
         <Chip x={at.client} y={y + size / 2 - 2} text={client} hue="ink" look="solid" size={13} />
       </Clickable>
@@ -197,7 +204,7 @@ export function Counter({
         b={store}
         from={[at.handler + at.width / 2 + 2, wire]}
         to={[right - 3, wire]}
-        messages={messages}
+        messages={messages.map(withClearLoss)}
       />
       {isRace && check && (
         <Chip
@@ -205,7 +212,7 @@ export function Counter({
           y={middle + (isWide ? 24 : 14)}
           text={
             isWide
-              ? `expects v${check.expected}\nlog at v${check.found}: ${verdict}`
+              ? `expects v${check.expected}, finds v${check.found}\n${verdict}`
               : `v${check.expected} ${sign} v${check.found}`
           }
           hue={sign === "=" ? "good" : check.isAppended ? "bad" : "warning"}

@@ -25,7 +25,7 @@ interface Props extends Area {
 const RULES = 6;
 
 /** Draws the log from its top left corner, with one event on each line and a pen at the next free one. */
-export function Ledger({ facts: { store, lines, snapshot }, width, height }: Props) {
+export function Ledger({ facts: { store, lines }, width, height }: Props) {
   const { nodeOf, you, isForChild } = useSurroundings();
   const status = nodeOf(store)?.status ?? "up";
   const isWide = width > 180;
@@ -89,19 +89,10 @@ export function Ledger({ facts: { store, lines, snapshot }, width, height }: Pro
             {isWide && (
               <Text
                 x={spine + 42}
-                text={
-                  hue === "bad"
-                    ? "overdrawn"
-                    : version === snapshot && !isForChild
-                      ? "snapshot"
-                      : verbs[amount < 0 ? 1 : 0]!
-                }
+                text={hue === "bad" ? "overdrawn" : verbs[amount < 0 ? 1 : 0]!}
                 anchor="start"
                 weight={500}
               />
-            )}
-            {version === snapshot && !isForChild && isWide && (
-              <Emblem name="camera" x={spine + 122} y={-2} size={24} />
             )}
             <Text
               x={width - 13}
