@@ -33,6 +33,13 @@ test.each([
   });
 });
 
+test.each([
+  ["8-app-counts-taps", true],
+  ["8-you-are-the-app", false],
+])("in %s, whether payment #2 is one too many is %s", (run, isOverpaid) => {
+  expect(figureAt(run, 3.9, "bob-pays")).toMatchObject({ facts: { customers: [{ isOverpaid }] } });
+});
+
 test("sending once fails Alice, and retrying fails Bob", () => {
   expect(figureAt("3-ask-again", 2.62, "dilemma")).toMatchObject({
     facts: { once: [{ charges: 0 }, { charges: 1 }], retried: [{ charges: 1 }, { charges: 2 }] },

@@ -60,6 +60,8 @@ type Writing = { readonly job: Job; readonly phase: "writing" | "done" | "crashe
 interface History {
   readonly attempts: Attempts;
   readonly writing: Writing;
+  /** Each client's latest payment for which “Pay” was tapped again while it was still waiting. */
+  readonly retapped: Readonly<Record<NodeId, number>>;
 }
 
 const clients = nodeSelectors<PayerContext>("client");
@@ -85,10 +87,28 @@ function changesOf(writing: Writing): Change[] {
   ];
 }
 
-function customerOf(id: NodeId, all: Attempts, world: World): Customer {
+function retappedAfter(old: History["retapped"], cast: readonly NodeId[], world: World) {
+  return cast.reduce((retapped, id) => {
+    const app = clients.getContext(world.node(id));
+    const tap = app?.queue[0];
+    const isSame = tap && tap.key === app.payment?.to && Number(tap.value) === app.payment?.amount;
+    return isSame && retapped[id] !== app.op ? { ...retapped, [id]: app.op } : retapped;
+  }, old);
+}
+
+/** Marks the payment after `op` as a duplicate, which it is to the user, although it has its own ID. */
+function withSecondTap(attempts: Attempts, op: number | undefined): Attempts {
+  if (op === undefined || !attempts.some((one) => one.op === op && isCharged(one))) return attempts;
+  return attempts.map((one) =>
+    one.op === op + 1 && isCharged(one) ? { ...one, result: "twice" } : one,
+  );
+}
+
+function customerOf(id: NodeId, history: History, world: World): Customer {
   const node = world.node(id);
   const app = clients.getContext(node);
-  const attempts = all.filter(({ client }) => client === id);
+  const own = history.attempts.filter(({ client }) => client === id);
+  const attempts = withSecondTap(own, history.retapped[id]);
   const settled = app ? (app.last ?? "idle") : "off";
   return {
     id,
@@ -133,19 +153,20 @@ export const street = (id: string, cast: readonly NodeId[], { showsWrites = fals
   defineMetric<History>({
     id,
     current: true,
-    start: () => ({ attempts: [], writing: null }),
-    step: ({ attempts, writing }, step, world) => ({
+    start: () => ({ attempts: [], writing: null, retapped: {} }),
+    step: ({ attempts, writing, retapped }, step, world) => ({
       attempts: attemptsAfter(attempts, step, world),
       writing: writingAfter(writing, world),
+      retapped: retappedAfter(retapped, cast, world),
     }),
     read: () => [],
-    figure: ({ attempts, writing }, world): Illustration<Street> => ({
+    figure: (history, world): Illustration<Street> => ({
       type: "illustration",
       name: "exactly-once/street",
       title: "Did the payment go through?",
       facts: {
-        customers: cast.map((client) => customerOf(client, attempts, world)),
-        bank: bankAfter(writing, showsWrites, world),
+        customers: cast.map((client) => customerOf(client, history, world)),
+        bank: bankAfter(history.writing, showsWrites, world),
       },
     }),
   });

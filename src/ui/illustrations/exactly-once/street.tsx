@@ -48,9 +48,13 @@ function Row({ customer, band, facts: { bank }, width, time, messages, deciding 
   const layout = width > 500 ? WIDE : NARROW;
   const [left, right] = [layout.payer + 4, width - layout.bank - 10];
   const viewer = deciding === null ? undefined : deciding === bank.id ? "bank" : "client";
+  // While the bank decides, it sees only one request in flight: the newest one that is close.
+  const near = messages.filter(
+    ({ to, fate, progress }) => to === bank.id && fate === "flying" && progress > 0.45,
+  );
+  const newest = Math.max(...near.map(({ id }) => id));
   const isNear = ({ request }: Attempt): boolean =>
-    request.fate === "arrived" ||
-    messages.some(({ id, progress }) => id === request.message && progress > 0.45);
+    request.fate === "arrived" || request.message === newest;
   const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
   const shown = latest(known, Math.max(1, Math.min(5, Math.floor((band - 4) / TRIP))));
   const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));

@@ -143,6 +143,7 @@ export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: 
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
   const name = `${id === null ? "" : `#${id} `}pay ${amount}`;
   const answer = response && (isLost(response) ? `${response.answer}: lost` : response.answer);
+  const tone = response?.answer === "Refused" ? "warning" : "green";
   const stall = `TCP retries: ${retransmissions}`;
   return (
     <>
@@ -170,7 +171,7 @@ export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: 
             from={end}
             to={left}
             y={offset}
-            hue="green"
+            hue={tone}
             isSecret={viewer === "bank"}
           />
           <Text
@@ -178,11 +179,11 @@ export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: 
             y={label}
             text={answer}
             size={size}
-            hue={isLost(response) ? "bad" : "green"}
+            hue={isLost(response) ? "bad" : tone}
           />
         </>
       )}
-      {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={18 * zoom} />}
+      {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={22 * zoom} />}
       {viewer !== "client" && (
         <At x={right - 25 * zoom} scale={zoom}>
           <Result attempt={attempt} />
