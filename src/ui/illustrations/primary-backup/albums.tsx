@@ -116,7 +116,7 @@ function verdictOf({ saved, screens }: Albums) {
   if (reachable === 0) return { text: `${photo} is stranded`, hue: "bad" } as const;
   if (last.isLost) return { text: `The primary doesn’t have ${photo}`, hue: "bad" } as const;
   return reachable === 1
-    ? ({ text: `${photo}: only 1 copy in reach`, hue: "warning" } as const)
+    ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
     : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
 }
 
@@ -148,6 +148,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const own = known.filter((one) => one.from === id || one.to === id);
     return id === "op" ? own.filter(({ fate }) => fate === "flying") : own.slice(-1);
   };
+  // The middle of the operator's wire to the first album is also the middle of the second client's wire.
+  const isCrossed = callsOf("c2").some(({ from, to }) => [from, to].includes(albums[1]?.id ?? ""));
   const verdict = deciding === null ? verdictOf(facts) : null;
   return (
     <>
@@ -206,7 +208,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {(isTall ? [...CLIENTS, "op"] : CLIENTS).flatMap((id, i) =>
         albums.map((album, j) => {
           const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
-          const isWatched = id === "op" && album.isPrimary;
+          const isWatched = id === "op" && album.isPrimary && !(j === 0 && isCrossed);
           if (calls.length === 0 && !isWatched) return null;
           return (
             <Wire

@@ -78,7 +78,7 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
                   style={{ fill: tint("bad", 0.22) }}
                 />
                 <Text
-                  x={isTall ? xOf(waited) : xOf(waited) + 16}
+                  x={xOf(waited) + (isTall ? 4 : 16)}
                   y={(top + laneOf("n1")) / 2}
                   anchor="start"
                   hue="bad"
@@ -123,7 +123,7 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
                     {isPhoto && (
                       <Photo
                         photo={photo}
-                        x={end[0]}
+                        x={end[0] - (isRoomy ? photoSize / 2 + 4 : 0)}
                         y={end[1] + (isTall ? photoSize / 2 : 0)}
                         size={photoSize}
                       />

@@ -26,6 +26,7 @@ interface ClientProps {
 
 function wordsOn({ isUpload, outcome }: Screen) {
   if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
+  if (outcome === "unknown") return { text: "Gave up", hue: "warning" } as const;
   if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;
   return isUpload
     ? ({ text: "Saved", hue: "good" } as const)
