@@ -57,6 +57,8 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const span = seconds(isBlind ? Math.max(0, time - last) : facts.timeout);
   const label = isBlind ? `${span} of silence` : isNarrow ? span : `timeout ${span}`;
   const labelX = Math.max(end, xOf(time)) + 12;
+  // When the timeline is full, only the number fits, at the right edge.
+  const spanWidth = measure(span, size) + 6;
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
@@ -79,8 +81,13 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         strokeDasharray="5 3"
         style={{ fill: tint("orange", 0.12), stroke: color("orange") }}
       />
-      {labelX + measure(label, size) < width && (
+      {labelX + measure(label, size) < width ? (
         <Text x={labelX} y={yOf(1)} anchor="start" text={label} size={size} hue="orange" />
+      ) : (
+        <At x={width - spanWidth} y={yOf(1)}>
+          <rect y={-row / 2} width={spanWidth} height={row} style={{ fill: SCENERY.paper }} />
+          <Text x={2} y={0} anchor="start" text={span} size={size} hue="orange" />
+        </At>
       )}
       {facts.beats
         .filter(({ at, isLost }) => at >= from && !(isLost && isBlind))
