@@ -46,10 +46,10 @@ test("serializable aborts a transaction in every schedule that overlaps", () => 
 
 const PROVOKED = {
   "dirty read": "at 1s client ann admit; at 1.25s client bob admit; at 1.36s crash ann",
-  "lost update": "at 1s client ann admit; at 1.05s client bob admit",
-  "write skew": "at 1s client ann sign-off; at 1.05s client bob sign-off",
-  phantom: "at 1s client ann icu-admit; at 1.3s client bob icu-list",
   "non-repeatable read": "at 1s client ann admit; at 1.3s client bob count",
+  "lost update": "at 1s client ann admit; at 1.05s client bob admit",
+  phantom: "at 1s client ann icu-admit; at 1.3s client bob icu-list",
+  "write skew": "at 1s client ann sign-off; at 1.05s client bob sign-off",
 };
 
 test.each(Object.entries(ALLOWED))("the table of levels is right about %s", (level, allowed) => {

@@ -2,7 +2,7 @@
 import { figureMetric, nodeSelectors, type Illustration } from "#sdk";
 import { ORDERS, type Tester } from "./tester.ts";
 
-const ANOMALIES = ["dirty read", "lost update", "write skew", "phantom", "non-repeatable read"];
+const ANOMALIES = ["dirty read", "non-repeatable read", "lost update", "phantom", "write skew"];
 
 /** The anomalies that each of this database's levels allows. */
 export const ALLOWED: Readonly<Record<string, readonly string[]>> = {

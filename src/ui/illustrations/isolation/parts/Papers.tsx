@@ -140,8 +140,8 @@ export function Clipboard({
 
 /** Draws a write as a sticky note, which is dashed until it commits and crossed out if it aborts. */
 export function Sticky({ attempt: { write, outcome }, hue, isSmall }: NoteProps) {
-  if (!write && outcome !== "aborted") return null;
-  const text = write ? wordsFor(write) : "–";
+  if (!write) return null;
+  const text = wordsFor(write);
   const [w, h] = isSmall ? [31, 24] : [42, 36];
   const status = { running: "not final", committed: "saved", aborted: "aborted" }[outcome];
   const fill = { running: SCENERY.sun, committed: tint(hue, 0.2), aborted: tint("gray", 0.2) }[
