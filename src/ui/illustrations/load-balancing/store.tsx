@@ -219,12 +219,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <At x={lanesX} y={yOf(i)}>
             <Lane counter={counter} {...lane} time={time} isHidden={deciding !== null} />
           </At>
-          <At x={signOf(i)[0]} y={yOf(i)}>
-            <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
-            {algorithm === "two-choices" && isTall && deciding === null && compared.includes(i) && (
-              <Emblem name="eyes" x={0.5 * size} size={0.45 * size} />
-            )}
-          </At>
         </g>
       ))}
       <Clickable
@@ -276,6 +270,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </At>
         );
       })}
+      {counters.map((counter, i) => (
+        <At key={counter.id} x={signOf(i)[0]} y={yOf(i)}>
+          <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
+          {algorithm === "two-choices" && isTall && deciding === null && compared.includes(i) && (
+            <Emblem name="eyes" x={0.5 * size} size={0.45 * size} />
+          )}
+        </At>
+      ))}
     </>
   );
 }

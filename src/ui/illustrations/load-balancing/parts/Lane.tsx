@@ -7,7 +7,6 @@ import {
   color,
   EDGE,
   Emblem,
-  Head,
   Mark,
   Person,
   SCENERY,
@@ -231,10 +230,10 @@ export function Walker({
         strokeWidth={2}
         style={{ fill: SURFACE, stroke: color(isServed ? "good" : "blue") }}
       />
-      <Head
+      <Person
         id={name}
         look={lookFor(name)}
-        size={0.92 * size}
+        size={1.2 * size}
         mood={isServed ? "happy" : "neutral"}
       />
       {isServed && <Mark kind="check" x={0.6 * size} y={0.45 * size} size={0.6 * size} />}
