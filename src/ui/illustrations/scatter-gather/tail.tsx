@@ -1,4 +1,4 @@
-/** A shelf of 100 books, one for each percentile, each as tall as its search's latency. */
+/** A row of 100 bars, one for each percentile, each as tall as its search's latency. */
 import type { Tail } from "../../../protocols/scatter-gather/metrics.ts";
 import {
   At,
@@ -47,7 +47,7 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
       <Text x={16} y={height - 14} anchor="start" text="Fastest" />
-      <Text x={width / 2} y={height - 14} text="Each book is 1% of the searches" size={13} />
+      <Text x={width / 2} y={height - 14} text="Each bar is 1% of the searches" size={13} />
       <Text x={width - 16} y={height - 14} anchor="end" text="Slowest" />
       {NAMED.map((p) => (
         <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>

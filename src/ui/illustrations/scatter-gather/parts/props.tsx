@@ -59,7 +59,7 @@ export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden
       width={width + 8}
       height={height + 8}
     >
-      <At opacity={isDown ? 0.3 : 1}>
+      <At opacity={isDown ? 0.55 : 1}>
         <rect
           x={left}
           width={width}
