@@ -90,7 +90,7 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
 
 /** The moves that the learner makes beside the picture. */
 const IN_PANE = /^((client|lie|rule|set) |heal$)/;
-const ON_NODE = /^(?:crash|restart|pause|resume|fire) (\S+)/;
+const ON_NODE = /^(?:crash|restart|pause|resume|fire|traitor) (\S+)/;
 const ON_LINK = /^(?:cut|heal|stall) ([^\s>-]+)[>-](\S+)$/;
 
 /**

@@ -29,6 +29,13 @@ const SCISSORS =
 
 const hueFor = ({ value }: Traveler): Hue => (value === undefined ? "blue" : hueOf(value));
 
+/** Adds a sign for a message's direction of travel to its label. */
+function withHeading(label: string, start: Point, end: Point): string {
+  const [dx, dy] = [end[0] - start[0], end[1] - start[1]];
+  if (Math.abs(dy) > 2 * Math.abs(dx)) return `${label} ${dy > 0 ? "↓" : "↑"}`;
+  return dx >= 0 ? `${label} ›` : `‹ ${label}`;
+}
+
 /**
  * Draws a link with its messages. A cut link is dashed and red, a lost message ends in a cross, and the newest one to
  * have arrived leaves an arrow. In an exercise, the link and its messages can be clicked.
@@ -104,8 +111,10 @@ export function Link(props: LinkProps) {
         const isNamed = message === named;
         const [left, top] = place(message, isNamed ? reach(message.label) : CLEARANCE);
         const width = isNamed ? measure(message.label, 13) + 22 : 32;
-        const text =
-          (message.from === a) === from[0] <= to[0] ? `${message.label} ›` : `‹ ${message.label}`;
+        const text = withHeading(
+          message.label,
+          ...(message.from === a ? ([from, to] as const) : ([to, from] as const)),
+        );
         return (
           <At key={message.id} x={left} y={top}>
             <Clickable
