@@ -112,6 +112,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     .filter((one) => deciding === null || one.from === deciding || one.to === deciding)
     .map(shorten);
   const flying = known.filter(({ fate }) => fate === "flying");
+  // What the servers told each other before Bob's latest question is no part of its answer.
+  const asked = known.findLastIndex(({ from, fate }) => from === "c2" && fate === "arrived");
+  const recent = known.filter(({ fate }, i) => fate !== "arrived" || i > asked);
+  const inReach = boards.filter(({ id }) => !isCut("c2", id)).map(({ id }) => id);
   const isSilent = ({ id, isDown }: Airport["boards"][number]) => isDown || isCut(id, MASTER);
   const overdue = boards.find((one) => isSilent(one) && one.patience);
   const elapsed = time - facts.now;
@@ -215,6 +219,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <At x={bob[0]} y={bob[1]}>
         <Person id="c2" size={person} mood={deciding === null ? moodOfBob(facts) : "neutral"} />
         {hasStaff && <Text y={0.5 * person + 8} text="c2" size={13} />}
+        {hasStaff && inReach.length === 1 && (
+          <Text
+            x={92}
+            y={0.5 * person + 8}
+            text={`can reach only ${inReach[0]}`}
+            size={13}
+            hue="bad"
+          />
+        )}
         {hasStaff && isLarge && nodeOf("c2")?.waitingSince && (
           <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
         )}
@@ -244,11 +257,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         boards.slice(i + 1).map(({ id: b }, skipped) => {
           const isNext = chain.includes(a) && chain[chain.indexOf(a) + 1] === b;
           // A chain link is an arrow already, so only messages that haven't arrived are added to it.
-          const own = (isNext ? known.filter(({ fate }) => fate !== "arrived") : known)
+          const own = (isNext ? known.filter(({ fate }) => fate !== "arrived") : recent)
             .filter(isBetween(a, b))
             .filter(({ fate }) => fate !== "lost" || (isNext && isLarge));
           if (!isNext && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
             return null;
+          // The tail's answer matters more than a write or an ack that would cover it.
+          const answer = own.findLast(({ label, fate }) => fate === "flying" && /^v\d/.test(label));
           const [inset, y, bend] =
             skipped > 0 ? [0.35 * board, bottom, isLarge ? -42 : -24] : [board / 2, middle, 0];
           const ends = {
@@ -263,7 +278,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 a={a}
                 b={b}
                 {...ends}
-                messages={own}
+                messages={answer ? [answer] : own}
                 isBare={isNext}
                 hasLabel={!isForChild || own.at(-1)?.value !== undefined}
               />
