@@ -114,16 +114,30 @@ interface Mail {
   readonly wishes: Readonly<Record<NodeId, Operation>>;
 }
 
+/** Returns whether a replica has seen all of another's updates. */
+function hasSeen(id: NodeId, origin: NodeId, world: World): boolean {
+  const seenAt = (one: NodeId) => contextOrDisk(world.node(one)).seen?.[origin] ?? 0;
+  return seenAt(id) >= seenAt(origin);
+}
+
+/** Adds a client's update. An add that it saw and removed on purpose isn't lost, so it's forgotten. */
+function withWish({ wishes }: Mail, client: NodeId, update: Operation, world: World) {
+  const kept = Object.entries(wishes).filter(
+    ([other, { value }]) =>
+      update.f !== "remove" ||
+      value !== update.value ||
+      !hasSeen(client.replace("c", "n"), other.replace("c", "n"), world),
+  );
+  return { ...Object.fromEntries(kept), [client]: update };
+}
+
 function lostBy(wish: Operation | undefined, home: NodeId, ids: readonly NodeId[], world: World) {
   if (wish?.f !== "add" && wish?.f !== "assign") return null;
-  const seenAt = (id: NodeId) => contextOrDisk(world.node(id)).seen?.[home] ?? 0;
   const holds = (id: NodeId) =>
     [answerOf(schemaOf(world.node(id)), payloadsAt(world, id), wish.key!)]
       .flat()
       .includes(wish.value);
-  return ids.some((id) => seenAt(id) >= seenAt(home) && !holds(id))
-    ? formatValue(wish.value)
-    : null;
+  return ids.some((id) => hasSeen(id, home, world) && !holds(id)) ? formatValue(wish.value) : null;
 }
 
 const TITLES: Readonly<Record<ObjectType, string>> = {
@@ -140,9 +154,9 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
     id,
     start: () => ({ letters: [], wishes: {} }),
     on: {
-      return: (mail, { node, data: { operation, outcome } }) =>
+      return: (mail, { node, data: { operation, outcome } }, world) =>
         outcome === "ok" && operation.f !== "read" && ids.includes(node.replace("c", "n"))
-          ? { ...mail, wishes: { ...mail.wishes, [node]: operation } }
+          ? { ...mail, wishes: withWish(mail, node, operation, world) }
           : mail,
     },
     step(mail, step, world) {

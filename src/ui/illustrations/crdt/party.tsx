@@ -23,7 +23,7 @@ const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
   "pn-counter": "Keep every cake baked and every sale",
   "lww-register": "Keep the higher timestamp",
-  "or-set": "Keep every tag, unless it has a tombstone",
+  "or-set": "Keep every tag and every tombstone",
   rga: "Keep every letter after the one it followed",
 };
 

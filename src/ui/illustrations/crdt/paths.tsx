@@ -62,6 +62,9 @@ function Picture({ facts, width, height }: PictureProps<Paths>) {
                 }}
               />
               <Text text={`n1 = ${x}\nn2 = ${y}`} size={size} />
+              {x + y === 0 && here.length === 0 && (
+                <Text y={radius + 16} text="start" size={size} hue="gray" />
+              )}
               {here.length > 0 && (
                 <Chip
                   y={(y === 0 ? 1 : -1) * (radius + 16)}
