@@ -6,6 +6,7 @@ import {
   Clickable,
   Link,
   Mark,
+  Text,
   useSurroundings,
   type Drawing,
   type PictureProps,
@@ -63,6 +64,16 @@ const shorten = (message: Traveler): Traveler => ({
   label: message.label.replace(/^Rejected.*/, "Rejected").replace(/^(Write \d+) #/, "$1, #"),
 });
 
+/** Stands in for a node that the learner can't see, centered on the origin. */
+function Unseen({ id }: { readonly id: string }) {
+  return (
+    <>
+      <Mark kind="unknown" y={-14} size={48} />
+      <Text y={26} text={id} size={15} hue="gray" />
+    </>
+  );
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
   const { isForChild, you } = useSurroundings();
   const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
@@ -90,7 +101,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {booth && (
         <At x={booth.x} y={booth.y}>
           {deciding === "storage" ? (
-            <Mark kind="unknown" y={booth.height / 2} size={40} />
+            <At y={booth.height / 2}>
+              <Unseen id="lock" />
+            </At>
           ) : (
             <Booth facts={facts} time={time} {...booth} />
           )}
@@ -98,7 +111,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       <At x={bus.x} y={bus.y}>
         {deciding === "lock" ? (
-          <Mark kind="unknown" x={bus.width / 2} y={bus.height / 2} size={40} />
+          <At x={bus.width / 2} y={bus.height / 2}>
+            <Unseen id="storage" />
+          </At>
         ) : (
           <Clickable
             subject={{ type: "node", id: "storage" }}
@@ -158,7 +173,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 ]}
                 messages={messagesOf(id, "lock")}
                 hasLabel={!isForChild}
-                isBare={!isLarge}
+                isBare={!isLarge || deciding === "storage"}
               />
             )}
             <Link
@@ -167,7 +182,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               from={right}
               to={door}
               messages={messagesOf(id, "storage")}
-              isBare={!isLarge}
+              isBare={!isLarge || deciding === "lock"}
             />
           </g>
         );

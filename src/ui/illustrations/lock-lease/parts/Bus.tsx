@@ -184,6 +184,8 @@ interface FenceProps {
 /** Draws the fence in front of the storage, with the highest token that it has seen. The origin is its foot. */
 export function Fence({ highest, height }: FenceProps) {
   const isTall = height > 120;
+  // Messages would cover a sign on top of the largest fence, so it stands at the foot.
+  const signY = height > 200 ? 28 : (isTall ? -0.9 : -1.02) * height;
   const picket = isTall ? 14 : 10;
   return (
     <>
@@ -197,7 +199,7 @@ export function Fence({ highest, height }: FenceProps) {
         ))}
       </g>
       <Chip
-        y={(isTall ? -0.9 : -1.02) * height}
+        y={signY}
         text={`seen\n${highest > 0 ? highest : "none"}`}
         hue="ink"
         look="solid"
