@@ -45,6 +45,7 @@ export function Stall({ stall: { id, abandoned, length, speed }, width, height, 
       ) : (
         !isForChild && <Database x={0.84 * width} y={y} scale={height / 80} />
       )}
+      {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
       {status === "crashed" && <Mark kind="cross" x={width} size={24} />}
       {line.map((isGone, i) => (
         <At key={i} x={width - (i + 0.5) * step} y={height + 0.6 * step + 2}>
