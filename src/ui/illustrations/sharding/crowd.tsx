@@ -64,7 +64,7 @@ function Chart({
         x={0.14 * width}
         y={8}
         anchor="start"
-        text={isForChild ? "Popular cards" : "Reads per key"}
+        text={isForChild ? "Popular cards" : "Reads per 25 keys"}
         size={13}
         hue="gray"
       />
