@@ -32,6 +32,8 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
     : server.shelf;
   const size = Math.min(isWide ? 30 : 20, (width - 8) / (items.length || 1));
   const board = height - 10;
+  // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
+  const labelY = Math.max(10, board - (isWide ? 44 : 34));
   const lengthOf = (count: number) => Math.min(width, (width * count) / (0.7 * facts.keys.length));
   return (
     <>
@@ -44,9 +46,9 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
       <Chip
-        y={10}
+        y={labelY}
         anchor="start"
-        text={`${server.id}: ${isHidden ? "?" : server.count}`}
+        text={`${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : server.count}`}
         hue={hue}
         look="solid"
         size={13}
@@ -54,7 +56,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
       {!isHidden && isWide && (isDown || isOverloaded(server, facts)) && (
         <Text
           x={width}
-          y={10}
+          y={labelY}
           anchor="end"
           text={isDown ? "offline" : "overloaded"}
           hue="bad"

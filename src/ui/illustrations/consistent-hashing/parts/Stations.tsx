@@ -31,9 +31,11 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
   const { servers, keys, division } = facts;
   const hasMoved = keys.some(({ moved }) => moved);
   const chef = Math.max(24, 1.15 * plate);
+  // Plates shrink when there are too many stations for them to fit.
+  const size = Math.min(plate, width / servers.length / (1.2 * COLUMNS));
   const spotOf = (id: string, n: number): Point => [
-    stationX(facts, id, width) + 1.1 * plate * ((n % COLUMNS) - 1),
-    top + 14 + 1.1 * plate * (Math.floor(n / COLUMNS) + 0.5),
+    stationX(facts, id, width) + 1.1 * size * ((n % COLUMNS) - 1),
+    top + 14 + 1.1 * size * (Math.floor(n / COLUMNS) + 0.5),
   ];
   return (
     <>
@@ -69,7 +71,7 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
             <Plate
               dish={trip ? { ...dish, open: false } : dish}
               hue={hueIn(facts, dish.node)}
-              size={dish.id === facts.lookup?.key ? 1.2 * plate : plate}
+              size={dish.id === facts.lookup?.key ? 1.2 * size : size}
             />
           </At>
         );
