@@ -25,7 +25,7 @@ const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race
 const STRIPES = 7;
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
-function Front({ facts: { heard, reported }, width, height, time, deciding }: Props) {
+function Front({ facts: { heard, reported, charges }, width, height, time, deciding }: Props) {
   const { nodeOf, you } = useSurroundings();
   const size = Math.min(0.62 * width, 0.36 * height);
   const stripe = width / STRIPES;
@@ -34,8 +34,9 @@ function Front({ facts: { heard, reported }, width, height, time, deciding }: Pr
     ? undefined
     : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
   const told = isHidden ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
+  const isBilledTwice = deciding === null && charges.length > 1;
   const mood =
-    told.length > 1 || told[0] === "failed"
+    isBilledTwice || told.length > 1 || told[0] === "failed"
       ? "worried"
       : told[0] === "completed"
         ? "happy"
