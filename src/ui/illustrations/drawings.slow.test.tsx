@@ -6,7 +6,7 @@ import type { Illustration, LessonScenario } from "#sdk";
 import { play } from "../../lessons/testing/play.ts";
 import { readFigures } from "../../sdk/view/read-metrics.ts";
 import type { Run } from "../../sim/run.ts";
-import { SurroundingsContext, type Drawing, type Surroundings } from "./kit/drawing.ts";
+import { EnvironmentContext, type Drawing, type Environment } from "./kit/drawing.ts";
 
 const scenarios = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
   import: "scenario",
@@ -23,7 +23,7 @@ const MOMENTS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 1];
 /** Long runs are cut off here, in simulated µs. */
 const LONGEST = 12_000_000;
 
-const surroundingsFor = (isForChild: boolean): Surroundings => ({
+const environmentFor = (isForChild: boolean): Environment => ({
   measure: (text, size) => 0.55 * size * text.length,
   nameOf: (id) => id,
   faceOf: () => (isForChild ? "owl" : undefined),
@@ -50,11 +50,11 @@ async function expectToDraw(
   for (const [width, height] of drawing.sizes) {
     const props = { facts, width, height, time, messages: [], deciding: null };
     const markup = renderToStaticMarkup(
-      <SurroundingsContext value={surroundingsFor(isForChild)}>
+      <EnvironmentContext value={environmentFor(isForChild)}>
         <svg aria-label={drawing.describe(props)}>
           <drawing.Picture {...props} />
         </svg>
-      </SurroundingsContext>,
+      </EnvironmentContext>,
     );
     const at = markup.search(/NaN|undefined|Infinity|\[object|(width|height| r)="-\d/);
     const broken = at < 0 ? undefined : markup.slice(Math.max(0, at - 60), at + 20);

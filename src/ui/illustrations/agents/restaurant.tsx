@@ -11,7 +11,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
@@ -26,7 +26,7 @@ const STRIPES = 7;
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
 function Front({ facts: { heard, reported, charges }, width, height, time, deciding }: Props) {
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const size = Math.min(0.62 * width, 0.36 * height);
   const stripe = width / STRIPES;
   const isHidden = deciding !== null && deciding !== "c1";

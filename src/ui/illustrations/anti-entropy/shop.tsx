@@ -8,7 +8,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -48,7 +48,7 @@ function moodOfFay({ wanted, shippedTo, copies }: Shop): Mood {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Shop>) {
-  const { isCut, isForChild, nodeOf } = useSurroundings();
+  const { isCut, isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { box, top, margin, floor, ground, person, scale } = isWide ? WIDE : NARROW;
   const [inner, y] = [margin + box[0], top + box[1] / 2];

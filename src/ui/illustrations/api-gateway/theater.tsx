@@ -1,7 +1,7 @@
 /** The theater: callers on the street, the gateway in its wall, and the services' booths in the lobby. */
 import type { Theater } from "../../../protocols/api-gateway/theater.ts";
 import { along, At, Chip, EDGE, Emblem, Envelope, hueOf, Link, Machine } from "../kit/index.ts";
-import { Panel, SCENERY, useSurroundings } from "../kit/index.ts";
+import { Panel, SCENERY, useEnvironment } from "../kit/index.ts";
 import type { Drawing, PictureProps, Point, Traveler } from "../kit/index.ts";
 import { Caller, Entrance, Queue } from "./parts/Cast.tsx";
 import { Desk } from "./parts/Desk.tsx";
@@ -89,7 +89,7 @@ function Path({ messages, ...link }: PathProps) {
 
 function Picture(props: PictureProps<Theater>) {
   const { facts, width, messages } = props;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const height = hasDesk ? props.height - box.desk - 8 : props.height;

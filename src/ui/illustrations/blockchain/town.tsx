@@ -14,7 +14,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -58,7 +58,7 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const height = 28 + 0.72 * rig;
   const below = height / 2 + (id === you ? 31 : 18);
   return (
@@ -91,7 +91,7 @@ function Rig({
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
   const { shop, customer, customerShare, sale } = facts;
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { middle, scale } = layout;
   const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
   const isSold = sale === "delivered" || sale === "reversed";

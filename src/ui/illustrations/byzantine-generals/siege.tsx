@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -59,7 +59,7 @@ function Landscape({
   layout,
 }: PictureProps<Siege> & { readonly layout: Layout }) {
   const { horizon, props } = layout;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   return (
     <g>
       <rect width={width} height={horizon + 30} rx={12} style={{ fill: SCENERY.sky }} />
@@ -170,7 +170,7 @@ function bendOf(distance: number, lieutenants: number, width: number): number {
 function Picture(picture: PictureProps<Siege>) {
   const { facts, width, height, deciding } = picture;
   const { commander, lieutenants, outcome } = facts;
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;

@@ -1,7 +1,7 @@
 /** The cafeteria: the cache is a chalkboard, the database is the kitchen, and the web servers stand in the hall. */
 import type { Cafeteria } from "../../../protocols/caching/cafeteria.ts";
 import { along, Arrow, At, Chip, Clickable, hueOf, Mark, Text, Timer } from "../kit/index.ts";
-import { useSurroundings, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
+import { useEnvironment, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall, Kitchen, Ticket } from "./parts/Props.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
 
@@ -18,7 +18,7 @@ const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
 /** Draws what's written on the chalkboard, with the origin at its center. */
 function Chalk({ facts, width, time }: Props) {
   const { copy, menu, isDirty, refused, validFrom, loader } = facts;
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const box = layoutOf(width);
   const { text: size } = box;
   const node = nodeOf("cache");
@@ -80,7 +80,7 @@ function Chalk({ facts, width, time }: Props) {
 /** Draws the real menu, and the oldest answer that's waiting to leave the kitchen. */
 function Counter({ facts, width, deciding }: Props) {
   const box = layoutOf(width);
-  const isCacheDown = useSurroundings().nodeOf("cache")?.status === "crashed";
+  const isCacheDown = useEnvironment().nodeOf("cache")?.status === "crashed";
   const isHidden = deciding === "cache" || (deciding !== null && (isCacheDown || facts.isDirty));
   const [answer] = facts.answers;
   if (isHidden) return <Mark kind="unknown" x={-0.18 * box.width} y={12} size={0.6 * box.dish} />;
@@ -109,7 +109,7 @@ function Counter({ facts, width, deciding }: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const box = layoutOf(width);
   const isWide = box === WIDE;
   const board = { x: box.margin, y: box.top, width: box.width, height: box.height };

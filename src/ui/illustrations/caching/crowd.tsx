@@ -1,6 +1,6 @@
 /** The noon crowd. A reader stands at the kitchen while it queries, and by the chalkboard while it's told to wait. */
 import type { Crowd } from "../../../protocols/caching/metrics.ts";
-import { At, Chip, Emblem, Head, Text, Timer, useSurroundings } from "../kit/index.ts";
+import { At, Chip, Emblem, Head, Text, Timer, useEnvironment } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall, Kitchen } from "./parts/Props.tsx";
 
@@ -9,7 +9,7 @@ const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 const SWAMPED = 20;
 
 function Picture({ facts: { places, copy, queries }, width, height, time }: PictureProps<Crowd>) {
-  const timer = useSurroundings().nodeOf("cache")?.timers[0];
+  const timer = useEnvironment().nodeOf("cache")?.timers[0];
   const isTall = height > 300;
   const box = isTall
     ? { y: 12, width: 0.38 * width, height: 0.36 * height }

@@ -8,7 +8,7 @@ import {
   hueOf,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -19,7 +19,7 @@ const groupsIn = ({ counts }: Majorities) => FRIENDS.map((id) => counts[id]?.hea
 
 function Picture({ facts, width, height }: PictureProps<Majorities>) {
   const isWide = width > 500;
-  const { isCut } = useSurroundings();
+  const { isCut } = useEnvironment();
   // A group that a partition has split since it answered can't answer again.
   const groups = groupsIn(facts).map((group) =>
     group.some((id) => isCut(group[0]!, id)) ? [] : group,

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -76,7 +76,7 @@ function Friends({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Town>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const hasNetwork = height > 250;
   const hasGuarantees =

@@ -8,7 +8,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -26,7 +26,7 @@ interface HallProps {
 
 /** Draws a stage with its curtains and its audience, from the middle of its top edge. */
 function Hall({ day, guests, width, height }: HallProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const half = width / 2;
   const stage = 0.58 * height;
   const size = Math.min(0.36 * width, 0.38 * height);

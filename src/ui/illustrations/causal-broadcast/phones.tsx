@@ -11,7 +11,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -66,7 +66,7 @@ function Backdrop(props: Props) {
 
 /** Draws a message in flight, or a cross where it was lost. Messages in opposite directions pass each other. */
 function Message({ message, ...props }: Props & { readonly message: Traveler }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { phones, mail, hasStamps } = props.facts;
   const { isLarge } = placesOf(props);
   const { id, from, to, fate, progress, value } = message;
@@ -131,7 +131,7 @@ function Message({ message, ...props }: Props & { readonly message: Traveler }) 
 }
 
 function Picture(props: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { facts, height } = props;
   const { xOf, top, phone: width, size } = placesOf(props);
   const checks = isForChild ? null : facts.checks;

@@ -16,7 +16,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -55,7 +55,7 @@ interface MasterProps {
 
 /** Draws the master with its list of the chain. */
 function Master({ chain, width }: MasterProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(MASTER)?.status === "crashed";
   return (
     <Clickable
@@ -87,7 +87,7 @@ function Master({ chain, width }: MasterProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { isCut, actionOn, isForChild, nodeOf } = useSurroundings();
+  const { isCut, actionOn, isForChild, nodeOf } = useEnvironment();
   const { boards, chain, plane, directions, isCraq } = facts;
   const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
   const isLarge = height > 400;

@@ -1,7 +1,7 @@
 /** The store: shoppers wait at each client, whose wire runs through its breaker to the server's warehouse. */
 import type { Store } from "../../../protocols/circuit-breaker/store.ts";
 import { At, Chip, Emblem, Link, Machine, Panel, SCENERY, Text } from "../kit/index.ts";
-import { useSurroundings, type Drawing, type PictureProps } from "../kit/index.ts";
+import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
 import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
 import { STATES, States } from "./parts/States.tsx";
@@ -29,7 +29,7 @@ function Chart(props: PictureProps<Store>) {
 function Picture(props: PictureProps<Store>) {
   const { facts, width, time, messages } = props;
   const { clients, config, isBusy } = facts;
-  const { isForChild, nodeOf } = useSurroundings();
+  const { isForChild, nodeOf } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const height = hasDesk ? props.height - box.desk - 8 : props.height;

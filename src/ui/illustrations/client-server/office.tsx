@@ -14,7 +14,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -33,7 +33,7 @@ interface PhoneProps {
 
 /** Draws what a customer's app shows. A child has a plain sign instead. */
 function Phone({ customer: { open, last }, left, height }: PhoneProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const width = 0.62 * height;
   const state = open > 0 ? "waiting" : (last ?? "idle");
   const hasFailed = last === "gave up";
@@ -126,7 +126,7 @@ function moodOf({ open, last, sold }: Customer): Mood {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Office>) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   const isBlind = deciding !== null && deciding !== "s1";

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -127,7 +127,7 @@ function Wire(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { isStrip, isSmall, xs, half, curb, ground } = placesOf(props);
   const Board = deciding === null ? BOARDS[facts.topic] : Counter;
   const isHidden = (id: string) => deciding !== null && deciding !== id;

@@ -14,7 +14,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -112,7 +112,7 @@ function Landscape({
   deciding,
   layout: { horizon, props },
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const peaks = [0.5, 0.12, 0.6, 0.3, 0.05, 0.4, 0.62, 0.1, 0.5].map(
     (y, i) => `L${(i * width) / 8} ${(0.2 + y) * horizon}`,
   );
@@ -242,7 +242,7 @@ function Texts({
 
 function Picture(picture: PictureProps<Mountain>) {
   const { facts, width, height, deciding } = picture;
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const layout = height > 300 ? (width > 500 ? WIDE : NARROW) : width > 500 ? STRIP : NARROW_STRIP;
   const { person, phones, imp, props } = layout;
   const moodOf = ({ id, step, round }: Hiker): Mood => {

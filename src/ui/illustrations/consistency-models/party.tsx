@@ -13,7 +13,7 @@ import {
   SCENERY,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -75,7 +75,7 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isCut } = useSurroundings();
+  const { nodeOf, isForChild, isCut } = useEnvironment();
   const { replicas, requests } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = LAYOUTS[height as keyof typeof LAYOUTS];
   const [halfWidth, halfHeight] = [(scale * SIGN.width) / 2, (scale * SIGN.height) / 2];

@@ -13,7 +13,7 @@ import {
   Speech,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -85,7 +85,7 @@ function Cook({
 
 /** Mod N: a chalkboard with the pizza's arithmetic, over the numbered stations. */
 function Numbered({ facts, width, height, messages }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { hash, by, remainder } = facts.division!;
   const [top, plate, board, size] = width > 500 ? [178, 42, 66, 20] : [128, 23, 50, 13];
   const edge = top + counterDepth(plate);

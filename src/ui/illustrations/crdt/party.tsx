@@ -10,7 +10,7 @@ import {
   Person,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -100,7 +100,7 @@ function Picture({
   messages,
   deciding,
 }: PictureProps<Party>) {
-  const { isForChild, isCut } = useSurroundings();
+  const { isForChild, isCut } = useEnvironment();
   const { isWide, isPair, board, tops, sheet, person } = layoutOf(width, height, replicas.length);
   const ids = replicas.map(({ id }) => id);
   const opened = openedOf(letters, messages);

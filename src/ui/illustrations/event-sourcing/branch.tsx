@@ -6,7 +6,7 @@ import {
   Link,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -110,7 +110,7 @@ function Strip({ facts, pipeline, width, height, messages }: Props) {
     : [2, 100, 144, 88, 98];
   const [top, middle] = [height - 104, height - 52];
   const teller = facts.tellers[0]!;
-  const isDown = useSurroundings().nodeOf(teller.handler)?.status === "crashed";
+  const isDown = useEnvironment().nodeOf(teller.handler)?.status === "crashed";
   const link = { messages, hasLabel: isWide };
   return (
     <>

@@ -8,7 +8,7 @@ import {
   FAINT,
   SCENERY,
   SURFACE,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -44,7 +44,7 @@ interface RowProps extends PictureProps<Street> {
 
 /** Draws one client and their link, centered on y = 0. */
 function Row({ customer, band, facts: { bank }, width, time, messages, deciding }: RowProps) {
-  const { isCut } = useSurroundings();
+  const { isCut } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const [left, right] = [layout.payer + 4, width - layout.bank - 10];
   const viewer = deciding === null ? undefined : deciding === bank.id ? "bank" : "client";

@@ -13,7 +13,7 @@ import {
   SURFACE,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -67,7 +67,7 @@ function Character({
   readonly mood: Mood;
   readonly size: number;
 }) {
-  if (!useSurroundings().isForChild) return <Climber id={id} mood={mood} size={size} />;
+  if (!useEnvironment().isForChild) return <Climber id={id} mood={mood} size={size} />;
   return (
     <At scale={size / 80}>
       <Person id={id} mood={mood} size={80} />
@@ -78,7 +78,7 @@ function Character({
 
 /** Draws Bo, who is behind a cloud while the learner decides. */
 function Bo(props: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { status, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const hasFallen = status === "crashed" && !isForChild;
@@ -130,7 +130,7 @@ function Bo(props: Props) {
 /** Draws Amy with her stopwatch and her bill. */
 function Amy(props: Props) {
   const { facts, width } = props;
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const { status, suspects, silence, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const left = suspects ? 0 : Math.max(0, facts.timeout - silence);
@@ -212,7 +212,7 @@ function Signal(props: Props) {
 
 /** Draws the helicopter over Bo, and whether he needed it. */
 function Rescue(props: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { status, suspects, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   if (!suspects) return null;
@@ -239,7 +239,7 @@ function Rescue(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { ground } = placesOf(props);
-  const Backdrop = useSurroundings().isForChild ? Bedrooms : Peak;
+  const Backdrop = useEnvironment().isForChild ? Bedrooms : Peak;
   return (
     <>
       <Backdrop width={width} height={ground} />

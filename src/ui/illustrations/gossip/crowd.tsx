@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -52,7 +52,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
 /** Draws the messages that have ended, and then the ones in flight. */
 function Messages(props: Props) {
   const { facts, messages } = props;
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { path, cx, cy } = placesOf(props);
   const focus = you ?? facts.focus;
   const matters = ({ from, to }: { from: string; to: string }) =>
@@ -146,7 +146,7 @@ const screenOf = ({ news }: Fan): string =>
 
 function Picture(props: Props) {
   const { facts, width, height, deciding } = props;
-  const { isForChild, isCut, you } = useSurroundings();
+  const { isForChild, isCut, you } = useEnvironment();
   const { isFew, size, cx, cy, ix, iy, place, edge } = placesOf(props);
   const fence = ORDER.map((number) => `n${number}`)
     .filter((id) => facts.fans.length === ORDER.length && isCut("n1", id))

@@ -8,7 +8,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -28,7 +28,7 @@ function groupsOf({ fans, newest, updates }: Venues) {
 }
 
 function Picture({ facts, width, height }: PictureProps<Venues>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const groups = groupsOf(facts);
   const isTall = height > 250;
   const column = width / groups.length;

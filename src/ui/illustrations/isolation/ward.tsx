@@ -13,7 +13,7 @@ import {
   SCENERY,
   Speech,
   SURFACE,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -79,7 +79,7 @@ function layoutOf({ width, height }: Props) {
 /** Draws a doctor, who is replaced by a house (or a playground) after going off call. */
 function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, deciding } = props;
-  const { isForChild, nodeOf } = useSurroundings();
+  const { isForChild, nodeOf } = useEnvironment();
   const layout = layoutOf(props);
   const { id } = facts.doctors[side]!;
   const { size, doctor } = layout;

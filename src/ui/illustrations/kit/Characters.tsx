@@ -7,7 +7,7 @@ import { drawHead, drawUser, moodOf, speechOf, type Mood } from "../../canvas/ki
 import { At, type Place } from "./At.tsx";
 import { Clickable } from "./Clickable.tsx";
 import { color, EDGE, SHADOW, SURFACE, tint, type Hue } from "./colors.ts";
-import { useSurroundings } from "./drawing.ts";
+import { useEnvironment } from "./drawing.ts";
 import styles from "./kit.module.css";
 import { Crown, Mark } from "./Props.tsx";
 import { sketch } from "./svg-pen.ts";
@@ -29,7 +29,7 @@ interface PersonProps extends Place {
 }
 
 function useCharacter({ id = "", look = 0, mood }: PersonProps) {
-  const { nameOf, faceOf, nodeOf } = useSurroundings();
+  const { nameOf, faceOf, nodeOf } = useEnvironment();
   const node = nodeOf(id);
   const face = faceOf(id);
   const person = face === "girl" || face === "boy" ? face : undefined;
@@ -44,7 +44,7 @@ function useCharacter({ id = "", look = 0, mood }: PersonProps) {
 export function Person(props: PersonProps) {
   const { x = 0, y = 0, size = 60, shirt } = props;
   const { look, mood, animal } = useCharacter(props);
-  const isIntroduced = useSurroundings().isIntroduced(props.id ?? "");
+  const isIntroduced = useEnvironment().isIntroduced(props.id ?? "");
   if (animal) return <Head {...props} size={0.7 * size} />;
   return (
     <At x={x} y={y} scale={size / 80}>
@@ -79,7 +79,7 @@ interface SpeechProps extends Omit<BubbleProps, "text" | "hue"> {
 
 /** Draws the speech bubble that a node has on the canvas, if it has one. */
 export function Speech({ id, ownWords, ...bubble }: SpeechProps) {
-  const node = useSurroundings().nodeOf(id);
+  const node = useEnvironment().nodeOf(id);
   const speech = node && speechOf(node, ownWords);
   if (!speech) return null;
   const text = speech.note === undefined ? speech.text : `${speech.text}\n${speech.note}`;
@@ -106,12 +106,12 @@ const HEADER = 24;
 /** Draws a server or a database. It's gray while its node is down, and it says “You” if the learner plays it. */
 export function Machine(props: MachineProps) {
   const { x = 0, y = 0, id, kind = "server", width = 64, height = 52, children } = props;
-  const surroundings = useSurroundings();
-  const isDown = props.isDown ?? surroundings.nodeOf(id)?.status === "crashed";
+  const environment = useEnvironment();
+  const isDown = props.isDown ?? environment.nodeOf(id)?.status === "crashed";
   const hue = isDown ? "gray" : (props.hue ?? (props.isLeader ? "orange" : "blue"));
   const [right, low, top] = [width / 2, height / 2, -height / 2];
   const middle = top + HEADER / 2;
-  const hasFace = surroundings.faceOf(id) !== undefined;
+  const hasFace = environment.faceOf(id) !== undefined;
   return (
     <At x={x} y={y}>
       <Clickable
@@ -156,7 +156,7 @@ export function Machine(props: MachineProps) {
       </Clickable>{" "}
       {props.isLeader && !isDown && <Crown y={top - 8} size={26} />}
       {isDown && <Mark kind="cross" x={right} y={top} />}
-      {surroundings.you === id && <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />}
+      {environment.you === id && <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />}
     </At>
   );
 }

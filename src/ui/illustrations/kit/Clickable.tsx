@@ -1,6 +1,6 @@
 /** The parts of a picture that the learner can click, in an exercise or a role-play. */
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
-import { useSurroundings, type Subject } from "./drawing.ts";
+import { useEnvironment, type Subject } from "./drawing.ts";
 import styles from "./kit.module.css";
 
 interface ClickableProps {
@@ -15,7 +15,7 @@ interface ClickableProps {
 
 /** Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. The area also glows while the opening card points out its node. */
 export function Clickable({ subject, children, ...area }: ClickableProps) {
-  const { actionOn, isIntroduced } = useSurroundings();
+  const { actionOn, isIntroduced } = useEnvironment();
   const action = actionOn(subject);
   const act = ({ currentTarget }: MouseEvent<Element> | KeyboardEvent<Element>): void => {
     const { left, top, width, height } = currentTarget.getBoundingClientRect();

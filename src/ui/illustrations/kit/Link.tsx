@@ -2,7 +2,7 @@ import { along, Arrow, type Point } from "./Arrow.tsx";
 import { At } from "./At.tsx";
 import { Clickable } from "./Clickable.tsx";
 import { color, FAINT, hueOf, SURFACE, type Hue } from "./colors.ts";
-import { useSurroundings, type Traveler } from "./drawing.ts";
+import { useEnvironment, type Traveler } from "./drawing.ts";
 import { Envelope, Mark } from "./Props.tsx";
 import { Chip } from "./Text.tsx";
 
@@ -42,7 +42,7 @@ function withHeading(label: string, start: Point, end: Point): string {
  */
 export function Link(props: LinkProps) {
   const { a, b, from, to, bend = 0, messages = [], hasLabel = true } = props;
-  const { isCut, measure } = useSurroundings();
+  const { isCut, measure } = useEnvironment();
   const cut = isCut(a, b) || isCut(b, a);
   const own = messages.filter(
     (one) => (one.from === a && one.to === b) || (one.from === b && one.to === a),

@@ -3,7 +3,7 @@ import type { SyntheticEvent } from "react";
 import { readSvg } from "../../../loading/download.ts";
 import { At, type Place } from "./At.tsx";
 import { color, EDGE, shade, SURFACE, tint, type Hue } from "./colors.ts";
-import { useSurroundings } from "./drawing.ts";
+import { useEnvironment } from "./drawing.ts";
 
 interface Sized extends Place {
   /** The width, in the drawing's units. */
@@ -82,7 +82,7 @@ export function Timer({ left, hue = "orange", size = 30, ...place }: TimerProps)
 
 /** Draws a picture from `public/emblems/`. A child's story can swap it through `childNames`. */
 export function Emblem({ name, size = 32, ...place }: Sized & { readonly name: string }) {
-  const href = useSurroundings().emblemUrl(name);
+  const href = useEnvironment().emblemUrl(name);
   return (
     <At {...place}>
       <image

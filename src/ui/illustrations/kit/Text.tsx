@@ -3,7 +3,7 @@ import { useContext } from "react";
 import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { At, type Place } from "./At.tsx";
 import { color, EDGE, shade, SURFACE, tint, type Hue } from "./colors.ts";
-import { useSurroundings } from "./drawing.ts";
+import { useEnvironment } from "./drawing.ts";
 
 /** The default font size. The smallest that is legible is 13. */
 const SIZE = 14;
@@ -22,7 +22,7 @@ interface Words extends Place {
 
 /** Breaks text into lines, and returns them with their total size. */
 function useBlock({ text, size = SIZE, max = Infinity }: Words) {
-  const { measure } = useSurroundings();
+  const { measure } = useEnvironment();
   // A child's name for something can replace several words, so the text is renamed before it's broken up.
   const lines = useContext(NamesContext)(text)
     .split("\n")

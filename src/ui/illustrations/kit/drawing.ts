@@ -48,7 +48,7 @@ export type Subject =
   | { readonly type: "choice"; readonly label: string };
 
 /** What the kit's parts need to know about the page. */
-export interface Surroundings {
+export interface Environment {
   /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
   measure(this: void, text: string, size: number, weight?: number): number;
   nameOf(this: void, id: string): string;
@@ -72,11 +72,11 @@ export interface Surroundings {
   ): { readonly label: string; run(at: { x: number; y: number }): void } | null;
 }
 
-export const SurroundingsContext = createContext<Surroundings | null>(null);
+export const EnvironmentContext = createContext<Environment | null>(null);
 
 /** Returns the page's state. Throws outside an illustration. */
-export function useSurroundings(): Surroundings {
-  const surroundings = useContext(SurroundingsContext);
-  if (!surroundings) throw new Error("The kit’s parts must be drawn inside an illustration.");
-  return surroundings;
+export function useEnvironment(): Environment {
+  const environment = useContext(EnvironmentContext);
+  if (!environment) throw new Error("The kit’s parts must be drawn inside an illustration.");
+  return environment;
 }

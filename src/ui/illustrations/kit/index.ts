@@ -15,7 +15,7 @@ export {
   tint,
   type Hue,
 } from "./colors.ts";
-export { useSurroundings, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
+export { useEnvironment, type Drawing, type PictureProps, type Traveler } from "./drawing.ts";
 export { Link } from "./Link.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
 export { Bubble, Chip, Text } from "./Text.tsx";

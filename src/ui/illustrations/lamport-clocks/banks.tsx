@@ -10,7 +10,7 @@ import {
   FAINT,
   Person,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -75,7 +75,7 @@ function moodOf({ isDown, error, entries }: Bank): Mood {
 
 /** Draws a person with their piggy bank. In a role-play, only the learner's own balance is known. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const { people, size, counter, piggy, isLarge, isStrip } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps } = props.facts;

@@ -17,7 +17,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Point,
 } from "../kit/index.ts";
@@ -63,7 +63,7 @@ const isTooLow = ({ send, stamp }: Stone, { stones }: Trails): boolean =>
 
 /** Draws a person at the start of their trail, with their clock, their counter, or the secret. */
 function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number]) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const { facts, deciding, time } = props;
   const { isLarge, yOf } = layOutTrails(props);
   const [x, size, beside] = isLarge ? [48, 78, 120] : [28, 48, 70];
@@ -149,7 +149,7 @@ function Message({ post, ...props }: TrailProps & { readonly post: Post }) {
 }
 
 function SteppingStone({ index, ...props }: TrailProps & { readonly index: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { facts } = props;
   const { labels, tracesPath, concurrent, people } = facts;
   const { pointOf, radius, isLarge } = layOutTrails(props);

@@ -5,7 +5,7 @@ import {
   color,
   EDGE,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -16,7 +16,7 @@ import { Cost, Votes } from "./parts/Tallies.tsx";
 import { Tower } from "./parts/Tower.tsx";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Towers>) {
-  const { isCut, you, isForChild } = useSurroundings();
+  const { isCut, you, isForChild } = useEnvironment();
   const { members, focus, rent } = facts;
   const isWide = width > 500;
   const floor = isWide ? 292 : 214;

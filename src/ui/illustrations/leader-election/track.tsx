@@ -10,7 +10,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -46,7 +46,7 @@ function verdictOf(
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { members, trips, compared, rent } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];

@@ -16,7 +16,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -121,7 +121,7 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf } = useSurroundings();
+  const { you, nodeOf } = useEnvironment();
   const { counters, picked, compared, algorithm, charges } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [lanesX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];

@@ -7,7 +7,7 @@ import {
   Link,
   Mark,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -75,7 +75,7 @@ function Unseen({ id }: { readonly id: string }) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
   const { riders, check } = facts;
   const rowOf = (i: number) => ((i + 0.5) * height) / riders.length - 8;

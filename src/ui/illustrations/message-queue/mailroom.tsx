@@ -10,7 +10,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -100,7 +100,7 @@ function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
 
 function Picture(props: PictureProps<Mailroom>) {
   const { facts, width, height, time, deciding } = props;
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, producers, desks } = facts;
   const isWide = width > 500;

@@ -9,7 +9,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -30,7 +30,7 @@ function Counter({
   readonly height: number;
   readonly isHidden: boolean;
 }) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const isLate = waited !== null && waited > timeout && !isHidden;
   const [size, desk, isRoomy] = [Math.min(0.46 * width, 0.36 * height), 0.6 * height, width > 150];
   return (

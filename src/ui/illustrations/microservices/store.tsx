@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -140,7 +140,7 @@ function Customers({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const { threads, stalls, hasBus, bulkhead, timeout } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };

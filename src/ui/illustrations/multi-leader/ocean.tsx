@@ -10,7 +10,7 @@ import {
   SCENERY,
   Speech,
   SURFACE,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -74,7 +74,7 @@ function Coasts({ width, height, coast }: Record<"width" | "height" | "coast", n
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
-  const { nodeOf, isCut } = useSurroundings();
+  const { nodeOf, isCut } = useEnvironment();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
   const { coast, site, scale, person, tall, ticket, props, seaY, size, lanes } = isWide

@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -80,7 +80,7 @@ function Row({
   isHidden,
   winners,
 }: RowProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { server, serverWidth, left, right, span, pitch, slots, isWide } = layout;
   const bag = Math.min(52, pitch - (pitch < 50 ? 9 : 20));
   const x = server + serverWidth / 2;
@@ -163,7 +163,7 @@ function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
 
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut } = useSurroundings();
+  const { isForChild, isCut } = useEnvironment();
   const layout = layoutOf(props);
   const { isWide, isStrip, isCrowded, terminal, server, left, right, span, top, bottom, yOf } =
     layout;

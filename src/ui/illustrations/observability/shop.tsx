@@ -9,7 +9,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -69,7 +69,7 @@ function Siren({ isOn }: { readonly isOn: boolean }) {
 
 function Picture(props: PictureProps<Shop>) {
   const { facts, messages, width, height } = props;
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   if (height < 250 || (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1))
     return <Board {...props} />;
   const isWide = width > 500;

@@ -10,7 +10,7 @@ import {
   Link,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
@@ -75,7 +75,7 @@ function Verdict({ chosen }: { readonly chosen: readonly string[] }) {
 
 /** Offers the fruits that are choices in the current decision of a role-play, in a row that ends at the origin. */
 function Tray({ pitch }: { readonly pitch: number }) {
-  const { actionOn } = useSurroundings();
+  const { actionOn } = useEnvironment();
   const offered = ["Kiwi", "Plum", "Fig"].filter((label) => actionOn({ type: "choice", label }));
   if (offered.length < 3) return null;
   return offered.map((label, i) => (
@@ -96,7 +96,7 @@ function Tray({ pitch }: { readonly pitch: number }) {
 
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { acceptors, proposers, learners, batch, chosen, hasBallots } = facts;
   const { isWide, isShort, hasBelt, floor, top, pitch, station, side, person, middle } =
     layoutOf(props);

@@ -5,14 +5,14 @@ import {
   Bubble,
   Person,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Batch } from "./parts/Batch.tsx";
 
 function Picture({ facts, width, height }: PictureProps<Facts>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { label, jam } = facts;
   const [isWide, isShort] = [width > 500, height < 250];
   const size = isShort ? 48 : 0.27 * height;

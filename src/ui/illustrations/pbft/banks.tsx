@@ -15,7 +15,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -110,7 +110,7 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time, deciding } = picture;
   const { banks, clients, isSplit } = facts;
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
   // The banks go clockwise from the top left.

@@ -10,7 +10,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -32,7 +32,7 @@ function averagesOf({ members }: Crowd): string {
 }
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { members, serverRate } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const left = isWide ? 100 : 56;

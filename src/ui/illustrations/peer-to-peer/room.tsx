@@ -10,7 +10,7 @@ import {
   Link,
   SCENERY,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -42,7 +42,7 @@ const DODGES = [0, 0.15, -0.15, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6];
 
 /** Draws each chunk about as far along its arc as its upload has come. An offer is a dashed arrow. */
 function Transfers({ uploads, ids, layout, time }: TransfersProps) {
-  const { nodeOf } = useSurroundings();
+  const { nodeOf } = useEnvironment();
   const size = layout.isWide && !layout.isShort ? 34 : 22;
   const taken: Point[] = [];
   const isFree = ([x, y]: Point) =>
@@ -79,7 +79,7 @@ function Transfers({ uploads, ids, layout, time }: TransfersProps) {
 }
 
 function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
-  const { actionOn, isCut, you } = useSurroundings();
+  const { actionOn, isCut, you } = useEnvironment();
   const { desks, ledger, focus, kickoff } = room;
   const layout = layOut(width, height, desks.length);
   const { isShort, isWide, floor } = layout;

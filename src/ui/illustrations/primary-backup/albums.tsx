@@ -6,7 +6,7 @@ import {
   Chip,
   Link,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -72,7 +72,7 @@ interface WireProps {
 
 /** Draws a link on which photos travel as themselves. Of the messages that have ended, only a lost one is labeled. */
 function Wire({ messages, size, ...link }: WireProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { a, b, from, to, bend } = link;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const flying = own.filter(({ fate }) => fate === "flying");
@@ -131,7 +131,7 @@ function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): 
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step } = facts;
   const right = left + book.width + 2;

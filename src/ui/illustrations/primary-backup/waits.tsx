@@ -10,7 +10,7 @@ import {
   Mark,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -29,7 +29,7 @@ const MARGIN = 48;
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
 function Picture({ facts: writes, width, height, time, messages }: PictureProps<readonly Write[]>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isTall = height > 200;
   const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - 14];
   const laneOf = (id: string) => top + (Math.max(0, LANES.indexOf(id)) * (bottom - top)) / 3;

@@ -16,7 +16,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -41,7 +41,7 @@ interface ShelfProps {
 
 /** Draws a broker from its top left corner. */
 function Shelf({ log: { id, items }, isLeader, width, height, isUnseen }: ShelfProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const head = height > 80 ? 26 : 17;
   const [pitch, room] = [width / SLOTS, height - head - 5];
@@ -150,7 +150,7 @@ function Producer({
 
 /** Draws the controller's list of in-sync replicas on a clipboard, from its top left corner. */
 function Clipboard({ facts: { logs, isr }, width }: Pick<PictureProps<Copies>, "facts" | "width">) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const size = width > 100 ? 18 : 13;
   const line = 2.1 * size;
   return (
@@ -192,7 +192,7 @@ function Clipboard({ facts: { logs, isr }, width }: Pick<PictureProps<Copies>, "
 }
 
 function Picture({ facts, width, height, messages: all, deciding }: PictureProps<Copies>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { logs, leader, watermark, isr } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const { orders, left, shelf, panel } = isWide ? WIDE : NARROW;

@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
@@ -36,7 +36,7 @@ function shown(messages: readonly Traveler[], isUnseen: boolean): Traveler[] {
 
 /** Draws a storefront from its top left corner. */
 function Shop({ width, height }: { readonly width: number; readonly height: number }) {
-  const isDown = useSurroundings().nodeOf(SHOP)?.status === "crashed";
+  const isDown = useEnvironment().nodeOf(SHOP)?.status === "crashed";
   const stripe = width / STRIPES;
   return (
     <Clickable
@@ -64,7 +64,7 @@ function Shop({ width, height }: { readonly width: number; readonly height: numb
 
 /** Draws the broker's logs from their top left corner. */
 function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "width" | "height">) {
-  const isDown = useSurroundings().nodeOf(facts.broker)?.status === "crashed";
+  const isDown = useEnvironment().nodeOf(facts.broker)?.status === "crashed";
   const row = (height - 6) / facts.shelves.length;
   return (
     <>
@@ -111,7 +111,7 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
 
 function Picture(props: PictureProps<Topic>) {
   const { facts, width, height, time, deciding } = props;
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;

@@ -11,7 +11,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -29,7 +29,7 @@ interface ReplicaProps {
 
 /** Draws a replica with its address, and under that its timestamp or its hints. */
 function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden }: ReplicaProps) {
-  const { isForChild, nodeOf } = useSurroundings();
+  const { isForChild, nodeOf } = useEnvironment();
   const { xOf, top, tall, body } = layout;
   const clock = nodeOf(id)?.clock;
   const skew = clock ? Math.round((clock.local - clock.since) / 1e6) : 0;
@@ -119,7 +119,7 @@ function Sizes({ facts: { sizes, rounds }, y }: { facts: Store; y: number }) {
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Store>) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);

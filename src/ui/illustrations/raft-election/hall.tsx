@@ -12,7 +12,7 @@ import {
   Speech,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -37,7 +37,7 @@ interface SeatProps {
 }
 
 function Seat({ server, layout, sight, left }: SeatProps) {
-  const { nameOf, isForChild, you, isCut, nodeOf } = useSurroundings();
+  const { nameOf, isForChild, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
@@ -123,7 +123,7 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const layout = layOut(facts, width, height);
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;

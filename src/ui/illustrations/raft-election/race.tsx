@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -34,7 +34,7 @@ interface RunnerProps {
 }
 
 function Runner({ id, hue, size, swing }: RunnerProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const half = size / 2;
   return (
     <>
@@ -78,7 +78,7 @@ function Bell({ size, isRinging }: { readonly size: number; readonly isRinging: 
 }
 
 function Picture({ facts: { servers, longest }, width, height, time }: PictureProps<Cluster>) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isWide = width > 500;
   const isFull = height > 250;
   const top = isFull ? (isWide ? 74 : 56) : 2;

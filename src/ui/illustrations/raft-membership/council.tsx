@@ -7,7 +7,7 @@ import {
   Chip,
   color,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -47,7 +47,7 @@ function Benches({
 
 /** Draws an arc for each follower's most important message. Heartbeats are left out. */
 function Messages({ facts, width, messages, deciding }: PictureProps<Assembly>) {
-  const { isForChild, isCut } = useSurroundings();
+  const { isForChild, isCut } = useEnvironment();
   const isWide = width > 500;
   const ids = facts.members.map(({ id }) => id);
   const isJoint = facts.councils.some(({ age }) => age !== null);
@@ -105,7 +105,7 @@ function Messages({ facts, width, messages, deciding }: PictureProps<Assembly>) 
 
 function Picture(props: PictureProps<Assembly>) {
   const { facts, width, height, deciding } = props;
-  const { isCut, isForChild } = useSurroundings();
+  const { isCut, isForChild } = useEnvironment();
   const isWide = width > 500;
   const backdrop = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
   if (height < 250)

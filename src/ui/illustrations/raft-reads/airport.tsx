@@ -7,7 +7,7 @@ import {
   Emblem,
   Link,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -164,7 +164,7 @@ function Links({
   messages,
   deciding,
 }: { plan: Plan } & Pick<PictureProps<Airport>, "facts" | "messages" | "deciding">) {
-  const { actionOn, isCut, isForChild } = useSurroundings();
+  const { actionOn, isCut, isForChild } = useEnvironment();
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;
@@ -226,7 +226,7 @@ function Wall({ path }: { path: string }) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { actionOn, isCut, isForChild } = useSurroundings();
+  const { actionOn, isCut, isForChild } = useEnvironment();
   const isWide = width > 500;
   const plan = isWide ? WIDE : NARROW;
   const ids = facts.desks.map(({ id }) => id);

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Traveler,
@@ -102,7 +102,7 @@ function Footer({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { trains } = facts;
   const [isWide, isShort] = [width > 500, height < 250];
   const sizes = isWide ? WIDE : NARROW;

@@ -16,7 +16,7 @@ import {
   SCENERY,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Mood,
   type PictureProps,
@@ -217,7 +217,7 @@ function Librarian({
   readonly time: number;
   readonly size: number;
 }) {
-  const { you, nodeOf } = useSurroundings();
+  const { you, nodeOf } = useEnvironment();
   const isDown = nodeOf("root")?.status === "crashed";
   const elapsed = (ended ?? time) - (began ?? time);
   return (

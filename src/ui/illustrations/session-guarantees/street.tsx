@@ -11,7 +11,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type Mood,
@@ -60,7 +60,7 @@ function reactionOf(
 /** Draws the visitor's latest reads and writes, from left to right. Those that went wrong are red. */
 function Trail({ facts, client, layout }: { facts: Street; client: string; layout: typeof WIDE }) {
   const { size } = layout;
-  const { measure } = useSurroundings();
+  const { measure } = useEnvironment();
   const steps = facts.trail.slice(-layout.trail);
   const startOf = (i: number) =>
     steps.slice(0, i).reduce((x, step) => x + measure(labelOf(step), size) + 2 * size, 4.2 * size);
@@ -87,7 +87,7 @@ function Trail({ facts, client, layout }: { facts: Street; client: string; layou
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Street>) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
   const { counters, token } = facts;

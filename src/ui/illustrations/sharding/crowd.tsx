@@ -9,7 +9,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -30,7 +30,7 @@ function Chart({
   readonly width: number;
   readonly height: number;
 }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const step = width / facts.bars.length;
   const most = Math.max(18, ...facts.bars.map(({ percent }) => percent));
   const base = height - 28;

@@ -10,7 +10,7 @@ import {
   Person,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -117,7 +117,7 @@ const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238
 
 function Picture(props: PictureProps<Depot>) {
   const { facts, width, height, messages, deciding } = props;
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const isWide = width > 500;
   const { booth, directory, islands, alice, aliceY, lower } = isWide ? WIDE : NARROW;

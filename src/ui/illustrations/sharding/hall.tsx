@@ -7,7 +7,7 @@ import {
   Head,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -84,7 +84,7 @@ const summary = ({ shards, worth }: Hall) =>
     : `${shards.length} shards do the work of ${worth.toFixed(worth < 9.95 ? 1 : 0)} machines`;
 
 function Picture({ facts, width, height }: PictureProps<Hall>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [wall, booth, size] = isWide ? [200, 104, 17] : [140, 64, 14];
   const lane = (height - wall - 10) / 2;

@@ -10,7 +10,7 @@ import {
   Person,
   SCENERY,
   Speech,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -68,7 +68,7 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, you } = useSurroundings();
+  const { isCut, you } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const endsOf = (a: string, b: string) => {
     const [start, end] = [places[a]!, places[b]!];
@@ -153,7 +153,7 @@ function Network({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 250];
   const places = isWide ? WIDE : NARROW;
   const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;

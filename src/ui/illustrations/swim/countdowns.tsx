@@ -11,7 +11,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -33,7 +33,7 @@ interface TrackProps {
 }
 
 function Track({ outage, time, width, row, xOf }: TrackProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { member, kind, from, to, countdown, verdict } = outage;
   const isMistake = kind === "paused" && verdict?.isOut === true;
   const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;

@@ -7,7 +7,7 @@ import {
   EDGE,
   Link,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -46,7 +46,7 @@ function placesOf({ facts, width, height }: PictureProps<Table>) {
 
 function Picture(props: PictureProps<Table>) {
   const { facts, width, height, time, deciding } = props;
-  const { isCut, isForChild } = useSurroundings();
+  const { isCut, isForChild } = useEnvironment();
   const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
   const cuts = deciding === null ? pairs.filter(([a, b]) => isCut(a, b)) : [];

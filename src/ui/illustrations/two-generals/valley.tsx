@@ -8,7 +8,7 @@ import {
   Person,
   SCENERY,
   Speech,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -70,7 +70,7 @@ function Landscape(props: PictureProps<Valley>) {
 
 /** Draws a general's camp and army, which marches to the walls if the general attacks. */
 function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { attackers, generals } = props.facts;
   const { scale, field, camps } = placesOf(props);
   const [x, hue, inward] = [camps[side]!, HUES[side]!, side === 0 ? 1 : -1];
@@ -105,7 +105,7 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
 
 /** Draws a general with what they say and what they can't be sure of. In a role-play, the other one's mind is hidden. */
 function General({ side, ...props }: PictureProps<Valley> & { readonly side: number }) {
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const { road, camps } = placesOf(props);
   const id = props.facts.generals[side]!;
   const isHidden = props.deciding !== null && props.deciding !== id;
@@ -155,7 +155,7 @@ function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
   const [a, b] = facts.generals as [string, string];
-  const { isCut } = useSurroundings();
+  const { isCut } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
   /** Returns the position of the `i`th of `count` copies, which all stay clear of the generals. */
@@ -231,7 +231,7 @@ function Road(props: PictureProps<Valley>) {
 }
 
 function Picture(props: PictureProps<Valley>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { generals, attackers } = props.facts;
   const { isStrip, scale, field } = placesOf(props);
   return (

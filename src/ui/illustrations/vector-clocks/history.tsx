@@ -13,7 +13,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -57,7 +57,7 @@ function placesOf({ facts, width, height, time }: Props) {
 
 /** Draws a person and their timeline. */
 function Lane({ id, ...props }: Props & { readonly id: string }) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { isLarge, yOf } = placesOf(props);
   const [x, size] = isLarge ? [44, 64] : [28, 42];
   const hue = hueFor(id);

@@ -12,7 +12,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -90,7 +90,7 @@ function Proposal({
   readonly wire: WireProps;
   readonly isBrief: boolean;
 }) {
-  const { measure } = useSurroundings();
+  const { measure } = useEnvironment();
   const t = 0.05 + 0.9 * message.progress;
   const [x, y] = along(wire.from, wire.to, message.from === wire.a ? t : 1 - t, wire.bend);
   const text = isBrief ? message.label.split(" ").at(-1)! : message.label;
@@ -111,7 +111,7 @@ function Proposal({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { booths } = facts;
   const { row, top, booth, sag, person, seats, hasHall } = layoutOf(width, height);
   const isWide = width > 500;

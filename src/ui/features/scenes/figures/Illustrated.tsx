@@ -2,17 +2,13 @@ import { createElement, useLayoutEffect, useRef, useState, type ReactNode } from
 import type { Illustration } from "../../../../worker/messages/frame.ts";
 import { usePage } from "../../../components/lab-context.ts";
 import { lazy } from "../../../components/lazy.tsx";
-import {
-  SurroundingsContext,
-  type Drawing,
-  type Size,
-} from "../../../illustrations/kit/drawing.ts";
+import { EnvironmentContext, type Drawing, type Size } from "../../../illustrations/kit/drawing.ts";
 import type { Run } from "../../../store/run.ts";
 import { drawingLoaders } from "./drawings.ts";
 import styles from "./Illustrated.module.css";
 import { fitSize } from "./illustration-size.ts";
 import { travelersOf } from "./travelers.ts";
-import { usePageSurroundings } from "./use-surroundings.ts";
+import { usePageEnvironment } from "./use-environment.ts";
 
 interface IllustratedProps {
   readonly figure: Illustration;
@@ -48,7 +44,7 @@ function Frame({
   run,
 }: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
-  const [surroundings, deciding] = usePageSurroundings(run);
+  const [environment, deciding] = usePageEnvironment(run);
   const since = usePage((page) => page.staged?.since) ?? run.time;
   const { size, scale } = fitSize(drawing.sizes, room);
   const [width, height] = size;
@@ -74,9 +70,9 @@ function Frame({
         width={Math.floor(width * scale)}
         height={Math.floor(height * scale)}
       >
-        <SurroundingsContext value={surroundings}>
+        <EnvironmentContext value={environment}>
           <drawing.Picture {...props} />
-        </SurroundingsContext>
+        </EnvironmentContext>
       </svg>
     </figure>
   );

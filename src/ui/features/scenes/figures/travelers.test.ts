@@ -19,7 +19,7 @@ function runWith(event: number, packets: readonly Partial<PacketFrame>[] = []) {
       messageLabel: "yes",
       at: 0.4,
     },
-  ] as TraceRow[]);
+  ] as unknown as TraceRow[]);
   const frames = packets.map(
     (packet, id) => [id, { id, view: {}, ...packet } as PacketFrame] as const,
   );

@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -95,7 +95,7 @@ export function Agent({
   isBidding,
   isHidden,
 }: AgentProps) {
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const text = room > 140 ? 17 : 13;
   const step = 2.7 * text + 6;

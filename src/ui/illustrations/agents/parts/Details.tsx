@@ -14,7 +14,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
@@ -69,7 +69,7 @@ const RESULT_HUES = { right: "good", corrected: "warning", wrong: "bad", failed:
 
 /** Draws an open menu: every dish on the left, and the worst or the latest line on the right, with its diner. */
 export function Menu({ facts: { dishes, state }, width, height }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const page = 0.42 * width;
   const step = Math.min((page - 10) / (isWide ? 7 : 5), (height - 8) / (isWide ? 3 : 4));
@@ -150,7 +150,7 @@ export function Menu({ facts: { dishes, state }, width, height }: Props) {
 
 /** Draws a receipt with a line for each completed task. */
 export function Bill({ facts, width, height, deciding }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [half, size] = width > 500 ? [170, 18] : [130, 14];
   const charges = deciding ? [] : facts.charges;
   const isDouble = charges.length > 1;

@@ -1,6 +1,6 @@
 /** Fay's row in one replica: an index card, a tombstone, or an empty slot. */
 import type { Copy } from "../../../../protocols/anti-entropy/shop.ts";
-import { At, Chip, color, EDGE, hueOf, SCENERY, Text, useSurroundings } from "../../kit/index.ts";
+import { At, Chip, color, EDGE, hueOf, SCENERY, Text, useEnvironment } from "../../kit/index.ts";
 import { House } from "./Street.tsx";
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
@@ -14,7 +14,7 @@ interface RecordProps {
 
 /** Draws the row, centered on the origin, in front of the cards of the other customers. */
 export function Record({ copy, isHidden, width, height }: RecordProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [left, top, low] = [-width / 2, -height / 2, height / 2];
   const card = { x: left, y: top, width, height, rx: 6, strokeWidth: 2 };
   const paper = { fill: SCENERY.paper, stroke: EDGE };

@@ -11,7 +11,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 /** Draws a house that stands on the origin, in its city's color. */
@@ -30,7 +30,7 @@ export function House({ city }: { readonly city: string }) {
 
 /** Draws a van that stands on the origin and faces left. It carries a laptop, or a gift in the child's story. */
 function Van() {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: SURFACE }}>
       <path d="M-18 -8 H-42 V-22 L-33 -34 H-18 Z" style={{ fill: color("orange") }} />
@@ -58,7 +58,7 @@ interface StreetProps {
 }
 
 export function Street({ facts, width, ground, scale }: StreetProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { wanted, shippedTo, copies } = facts;
   const isWrong = shippedTo !== null && shippedTo !== wanted;
   const other = isWrong

@@ -1,7 +1,7 @@
 /** The theater's callers, entrances, and booths. Each is centered on the origin. */
 import type { Booth, Gate, Theater } from "../../../../protocols/api-gateway/theater.ts";
 import { At, Chip, color, EDGE, Emblem, Head, hueOf, Machine, Person } from "../../kit/index.ts";
-import { SCENERY, SURFACE, Text, useSurroundings, type Hue, type Mood } from "../../kit/index.ts";
+import { SCENERY, SURFACE, Text, useEnvironment, type Hue, type Mood } from "../../kit/index.ts";
 
 const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
   "200": ["200 OK", "Yay!", "good", "happy"],
@@ -13,7 +13,7 @@ const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
 
 /** Draws a caller with the answer to its latest request. */
 export function Caller({ id, facts, size }: { id: string; facts: Theater; size: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const visit = facts.visits[id];
   const [text, simple, hue, mood = "neutral"] = NEWS[visit?.status ?? ""] ?? [];
   const top = -0.25 * size;
@@ -56,7 +56,7 @@ interface EntranceProps {
 
 /** Draws a gateway as a doorway whose barrier drops when it turns a request away. */
 export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 34];
   const arm = `M0 0 H${Math.min(2 * half, gate.isShut ? Infinity : 0.75 * (low - top))}`;
   return (

@@ -1,7 +1,7 @@
 /** The three rate limiters, as the gateway sees them. The origin is the panel's top left corner. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
 import { At, Chip, color, EDGE, Emblem, FAINT, hueOf, SCENERY, SURFACE } from "../../kit/index.ts";
-import { Text, Timer, useSurroundings, type PictureProps } from "../../kit/index.ts";
+import { Text, Timer, useEnvironment, type PictureProps } from "../../kit/index.ts";
 
 type Props = PictureProps<Theater>;
 
@@ -69,7 +69,7 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
 /** Draws the admitted requests on a time axis, inside the fixed or sliding window that counts them. */
 export function Windows({ facts, width, height, time, deciding }: Props) {
   const { gates, bursts, limit, limiter } = facts;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const now = time / SECOND;
   const isFixed = limiter === "window";
   const isZoomed = isFixed && limit > FEW && now > 58.5 && now < 62.5;

@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -29,7 +29,7 @@ interface CubeProps {
 
 /** Draws a block in its miner's color, or a page in the child's story. */
 export function Cube({ size, hue, text, state }: CubeProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [half, depth] = [size / 2, size / 6];
   const ink = state === "gone" ? "gray" : hue;
   const isSolid = state === undefined;
@@ -67,7 +67,7 @@ export function Cube({ size, hue, text, state }: CubeProps) {
 
 /** Draws what the shop sells. */
 export function Goods({ size }: { readonly size: number }) {
-  return <Emblem name={useSurroundings().isForChild ? "birthday-cake" : "bicycle"} size={size} />;
+  return <Emblem name={useEnvironment().isForChild ? "birthday-cake" : "bicycle"} size={size} />;
 }
 
 /** Draws the shop's front, standing on its origin. */

@@ -11,7 +11,7 @@ import {
   shade,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
@@ -30,7 +30,7 @@ interface Placed {
 
 /** Draws an order or a vote: swords for attack, a house for retreat, or an empty place. */
 export function Token({ plan, size, ...place }: Placed & { readonly plan: Plan | null }) {
-  const attack = useSurroundings().isForChild ? SNOWFLAKE : SWORDS;
+  const attack = useEnvironment().isForChild ? SNOWFLAKE : SWORDS;
   return (
     <At {...place} scale={size / 24}>
       <circle
@@ -112,7 +112,7 @@ export function Troops({
 
 /** Draws the walled city, or the child's snow fort. It flies the attackers' flags once it's taken. */
 export function City({ isTaken }: { readonly isTaken: boolean }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   return (
     <g {...OUTLINE} style={{ fill: isForChild ? SURFACE : SCENERY.stone }}>
       {!isForChild && (

@@ -1,6 +1,6 @@
 import type { Kiosk } from "../../../../protocols/caching/cafeteria.ts";
 import { At, Chip, Clickable, EDGE, Machine, Person, SURFACE } from "../../kit/index.ts";
-import { Text, useSurroundings, type Mood } from "../../kit/index.ts";
+import { Text, useEnvironment, type Mood } from "../../kit/index.ts";
 import { Dish } from "./Props.tsx";
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
 
 /** Draws a web server and the student who uses it, or only a kid in the child's story. */
 export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: Props) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const { status = "up", annotation } = nodeOf(id) ?? {};
   const isStale = doing === "read" && dish !== menu;
   const isHurt = isLost || (isStale && annotation === "stale");

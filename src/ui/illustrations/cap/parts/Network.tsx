@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -64,7 +64,7 @@ function crossing([ax, ay]: Point, [bx, by]: Point, [[cx, cy], [dx, dy]]: readon
 }
 
 function Letter({ message: { value, label }, size }: { message: Traveler; size: number }) {
-  if (useSurroundings().isForChild) {
+  if (useEnvironment().isForChild) {
     const hue = value === undefined ? "gray" : hueOf(value);
     // The child's animals throw paper airplanes.
     return (
@@ -105,7 +105,7 @@ interface ReplicaProps {
 }
 
 function Replica({ copy: { id, values, version }, isWide, isHidden, hasVersion }: ReplicaProps) {
-  const view = useSurroundings().nodeOf(id)?.view;
+  const view = useEnvironment().nodeOf(id)?.view;
   const lines = values.length + (hasVersion && isWide && values.length === 1 ? 1 : 0);
   const yOf = (line: number): number => (line - (lines - 1) / 2) * (isWide ? 23 : 22);
   return (
@@ -134,7 +134,7 @@ function Replica({ copy: { id, values, version }, isWide, isHidden, hasVersion }
 }
 
 export function Network({ facts, width, height, messages, deciding }: NetworkProps) {
-  const { isCut, isForChild, nodeOf } = useSurroundings();
+  const { isCut, isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const copies = facts.copies.slice(0, WIDE.length);
   const ids = copies.map(({ id }) => id);

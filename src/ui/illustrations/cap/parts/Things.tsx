@@ -10,7 +10,7 @@ import {
   SCENERY,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Point,
 } from "../../kit/index.ts";
 
@@ -60,7 +60,7 @@ const ZIGZAGS = 12;
 /** Draws a partition: a crack in the ground, or a brick wall for a child. */
 export function Crack({ from, to }: { readonly from: Point; readonly to: Point }) {
   const line = `M${from.join(" ")} L${to.join(" ")}`;
-  if (useSurroundings().isForChild)
+  if (useEnvironment().isForChild)
     return (
       <g strokeLinecap="butt" fill="none">
         <path d={line} strokeWidth={22} style={{ stroke: color("brown") }} />

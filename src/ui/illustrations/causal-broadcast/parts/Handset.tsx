@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 import { Balloon, hueFor, Stamp } from "./Messages.tsx";
@@ -23,7 +23,7 @@ export function moodOf({ status, ticket, held }: Phone): Mood {
 
 /** Draws a ticket, which is red if it's for the wrong day. */
 function Ticket(props: NonNullable<Phone["ticket"]> & { readonly isLarge: boolean }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { day, isRight, isLarge } = props;
   const [x, y] = isLarge ? [68, 28] : [46, 19];
   const hue = isRight ? "good" : "bad";
@@ -50,7 +50,7 @@ interface HandsetProps {
 
 /** Draws the tray of held messages, downward from the origin. */
 function Tray({ phone, width, height }: HandsetProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isLarge = width > 150;
   const row = (height - 22) / 2;
   const isFull = phone.held.length > 0;
@@ -92,7 +92,7 @@ function Tray({ phone, width, height }: HandsetProps) {
 
 /** Draws the phone downward from the middle of its top edge. A ticket covers the empty tray. */
 export function Handset(props: HandsetProps) {
-  const { isForChild, you, measure } = useSurroundings();
+  const { isForChild, you, measure } = useEnvironment();
   const { phone, hasStamps, width, height } = props;
   const { id, status, vector, chat, held, ticket } = phone;
   const isLarge = width > 150;

@@ -15,7 +15,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 interface DisplayProps {
@@ -31,7 +31,7 @@ interface DisplayProps {
 
 /** Draws a server as a departure board, with its committed gate above its Sent list. The origin is its top center. */
 export function Display({ board, width, height, isCraq, isHidden, children }: DisplayProps) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { id, role, isDown, committed, sent } = board;
   const [left, header, tray] = [-width / 2, height > 110 ? 28 : 20, height > 110 ? 36 : 24];
   const screen = height - header - tray;

@@ -1,7 +1,7 @@
 /** Charts of one request's attempts, the queue and the traffic, and a herd of retries. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import { At, Chip, color, EDGE, Envelope, FAINT, hueOf, Mark, SCENERY } from "../../kit/index.ts";
-import { Text, tint, useSurroundings, type Hue, type PictureProps } from "../../kit/index.ts";
+import { Text, tint, useEnvironment, type Hue, type PictureProps } from "../../kit/index.ts";
 
 type Props = PictureProps<Store>;
 
@@ -76,7 +76,7 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
 /** Charts the queue over time, next to the attempts per second and the server's capacity. */
 export function Load({ facts, width, height, time }: Props) {
   const { past, queued, rates, config } = facts;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [left, right, top, base] = [12, 0.54 * width, 26, height - 22];
   const span = Math.max(24, time / SECOND);
   const peak = Math.max(80, queued, ...past.map(({ length }) => length));
@@ -162,7 +162,7 @@ const SLOTS = [1, 2, 3, 4, 5, 6, 7];
 
 /** Stacks up the retries that arrive in each tenth of a second. */
 export function Herd({ facts: { herd, config }, width, height }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const base = height - 24;
   const pitch = (base - 6) / 9;
   const line = base - config.workers * pitch;

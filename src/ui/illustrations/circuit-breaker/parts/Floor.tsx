@@ -1,7 +1,7 @@
 /** What stands on the store's floor: shoppers, a breaker's switch, and the server's warehouse. */
 import type { Client, Store } from "../../../../protocols/circuit-breaker/store.ts";
 import { At, Chip, color, EDGE, Emblem, Machine, Mark, Person, SCENERY } from "../../kit/index.ts";
-import { SURFACE, Text, tint, useSurroundings } from "../../kit/index.ts";
+import { SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { hueFor, SECOND } from "./Charts.tsx";
 import { STATES } from "./States.tsx";
 
@@ -77,7 +77,7 @@ export function Warehouse({
   height: number;
 }) {
   const { queue, queued, workers, speed, config, isBusy } = facts;
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isPaused = nodeOf(config.server)?.status === "paused";
   const bench = Math.min(0.22 * width, (height - 34) / workers.length);
   const [across, tall] = [width - bench - 14, height - 58];

@@ -1,6 +1,6 @@
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import { Arrow, At, color, FAINT, SURFACE, Text, Timer, tint } from "../../kit/index.ts";
-import { Envelope, useSurroundings, type PictureProps } from "../../kit/index.ts";
+import { Envelope, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { SECOND } from "./Charts.tsx";
 
 export const STATES = {
@@ -13,7 +13,7 @@ export const STATES = {
 export function States({ facts, width, height, time, deciding }: PictureProps<Store>) {
   const { clients, trip, config } = facts;
   const { breaker, outcomes } = clients[0]!;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 64 : 37;
   const [closed, open, halfOpen] = [half + 10, width / 2, width - half - 10];

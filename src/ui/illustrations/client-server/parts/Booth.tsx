@@ -10,7 +10,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Awning, Note, PRICE, Ticket } from "./props.tsx";
 
@@ -22,7 +22,7 @@ interface Props {
 
 /** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
 export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const { serving, sold, waiting, customers, load } = facts;
   const status = nodeOf("s1")?.status ?? "up";
   const isTall = height > 200;

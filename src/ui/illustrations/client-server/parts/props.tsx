@@ -9,7 +9,7 @@ import {
   shade,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 /** The price of a ticket, in dollars. */
@@ -24,7 +24,7 @@ interface PropPlace {
 
 /** Draws the evening sky and the sidewalk, or the park of the child's story. */
 export function Street({ width, height }: { readonly width: number; readonly height: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const curb = Math.round(0.88 * height);
   const ROOFS = [0.16, 0.27, 0.2, 0.33, 0.14, 0.24, 0.3, 0.18];
   const lot = width / ROOFS.length;
@@ -54,7 +54,7 @@ export function Street({ width, height }: { readonly width: number; readonly hei
 /** Draws a request: an envelope, or a paper airplane for a child. A retry has its own color. */
 export function Note({ isRetry, size, ...place }: PropPlace & { readonly isRetry: boolean }) {
   const hue = hueOf(isRetry ? "retry" : "request");
-  if (!useSurroundings().isForChild) return <Envelope {...place} size={size} hue={hue} />;
+  if (!useEnvironment().isForChild) return <Envelope {...place} size={size} hue={hue} />;
   return (
     <At {...place} scale={size / 22}>
       <path

@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 2 };
@@ -93,7 +93,7 @@ interface ShopProps {
 
 /** Draws a shop that hangs from its origin. */
 export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: ShopProps) {
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const m = isSmall ? SHOP.small : SHOP.large;
   const { clock, status = "up" } = nodeOf(id) ?? {};
   const reading = clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;

@@ -8,7 +8,7 @@ import {
   SCENERY,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Token } from "./Places.tsx";
 
@@ -27,7 +27,7 @@ export function Phone({
   row,
   isHidden,
 }: PhoneProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const status = nodeOf(id)?.status ?? "up";
   const [width, height] = [44 + 1.5 * row, 44 + senders.length * row];
   const isOff = status === "crashed" && !isHidden;

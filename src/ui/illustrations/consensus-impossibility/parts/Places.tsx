@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -119,7 +119,7 @@ export function Imp({ isBeaten }: { readonly isBeaten: boolean }) {
         style={{ fill: color("bad") }}
       />
       <circle cy={-4} r={21} />
-      {useSurroundings().isForChild && (
+      {useEnvironment().isForChild && (
         <path d="M-15 -19 V-29 H15 V-19 H24 Z" style={{ fill: color("blue") }} />
       )}
       <path d="M-13 -14 L-4 -10 M13 -14 L4 -10 M-8 -7 v2 M8 -7 v2" strokeWidth={2.6} />

@@ -8,7 +8,7 @@ import {
   Mark,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Dish, Page } from "./Props.tsx";
 
@@ -18,7 +18,7 @@ const CLAIMANTS = { bob: "c2", carol: "c3" };
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
 export function Sign({ id, isHidden }: { readonly id: string; readonly isHidden: boolean }) {
-  const { nodeOf, faceOf, you } = useSurroundings();
+  const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
   const { cells, badge, caption, isLeader, severity } = node.view;

@@ -13,7 +13,7 @@ import {
   SCENERY,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -85,7 +85,7 @@ export function Chef({
   readonly size: number;
   readonly tag: string;
 }) {
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const { id, isMember, epoch } = server;
   const isDown = nodeOf(id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(epoch);

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { fairShare, isOverloaded } from "./Props.tsx";
 
@@ -24,7 +24,7 @@ interface ShelfProps {
 
 /** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
-  const isDown = useSurroundings().nodeOf(server.id)?.status === "crashed";
+  const isDown = useEnvironment().nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
   const isWide = width > 150;
   const items = facts.replicas.includes(server.id)

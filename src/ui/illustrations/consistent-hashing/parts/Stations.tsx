@@ -6,7 +6,7 @@ import {
   EDGE,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -27,7 +27,7 @@ export const stationX = ({ servers }: Kitchen, id: string, width: number) =>
 export const counterDepth = (plate: number) => 3.3 * plate + 16;
 
 export function Stations({ facts, messages, width, top, plate }: StationsProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { servers, keys, division } = facts;
   const hasMoved = keys.some(({ moved }) => moved);
   const chef = Math.max(24, 1.15 * plate);

@@ -9,7 +9,7 @@ import {
   hueOf,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Point,
 } from "../../kit/index.ts";
 import { Chef, hueIn, Plate } from "./Props.tsx";
@@ -54,7 +54,7 @@ interface TableProps {
 }
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { points, keys, servers, headline } = facts;
   const plate = radius / 4.8;
   const rim = radius / 11;

@@ -10,7 +10,7 @@ import {
   Mark,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -110,7 +110,7 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
 
 /** Draws a poster with the title and its timestamp. */
 function Title({ copy, width, height, news }: ContentsProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [item] = copy.items;
   if (!item) return <Text y={height / 2} text="no title" hue="gray" />;
   const isLarge = height > 130 && width > 150;
@@ -138,7 +138,7 @@ function Title({ copy, width, height, news }: ContentsProps) {
 
 /** Draws each add with its tag. A tombstone is crossed out. The child's story has a sticker for a tag. */
 function Cart({ copy, width, height, news }: ContentsProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   if (copy.items.length === 0)
     return <Emblem name="shopping-cart" y={height / 2} size={0.5 * Math.min(width, height)} />;
   const row = Math.min(0.34 * width, height / Math.max(2, copy.items.length));

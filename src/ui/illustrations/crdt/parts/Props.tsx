@@ -9,7 +9,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfReplica } from "./Contents.tsx";
 
@@ -59,7 +59,7 @@ export function Board({
   height,
   children,
 }: FrameProps & { readonly id: string; readonly legs?: number }) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>

@@ -15,7 +15,7 @@ import {
   Speech,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
 import { money, type Area } from "./money.ts";
@@ -35,7 +35,7 @@ export function Calculator({
   keepsSum,
   isUnseen,
 }: CalculatorProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const status = isUnseen ? "up" : (nodeOf(handler)?.status ?? "up");
   const [left, top] = [-width / 2, -height / 2];
   const isLarge = width > 100;
@@ -153,7 +153,7 @@ export function Counter({
   const middle = isRace && isWide ? height / 2 + 2 : y;
   const wire = isRace && check ? middle - 14 : middle;
   // In a race, a second line in the bubble would cover the other client.
-  const latest = useSurroundings().nodeOf(client)?.outcomes?.latest;
+  const latest = useEnvironment().nodeOf(client)?.outcomes?.latest;
   const brief = isRace && latest?.note !== undefined ? latest.text : null;
   const bubble = {
     x: at.client,

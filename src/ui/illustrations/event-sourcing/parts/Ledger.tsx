@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfAmount, money, signed, type Area } from "./money.ts";
 
@@ -26,7 +26,7 @@ const RULES = 6;
 
 /** Draws the log from its top left corner, with one event on each line and a pen at the next free one. */
 export function Ledger({ facts: { store, lines }, width, height }: Props) {
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const status = nodeOf(store)?.status ?? "up";
   const isWide = width > 180;
   const head = isWide ? 32 : 22;

@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfAmount, money, signed, type Area } from "./money.ts";
 
@@ -95,7 +95,7 @@ export function Belt({
   height,
   isUnseen,
 }: PipelineProps & { readonly isUnseen: boolean }) {
-  const isDown = useSurroundings().nodeOf(queue)?.status === "crashed";
+  const isDown = useEnvironment().nodeOf(queue)?.status === "crashed";
   const slots = width > 180 ? 5 : 2;
   const [pitch, floor] = [(width - 12) / slots, height - 22];
   const isPile = backlog > 5;
@@ -172,7 +172,7 @@ export function Board({
   width,
   height,
 }: PipelineProps & { readonly sum: number }) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(view)?.status === "crashed";
   const isWide = width > 150;
   const hue = ({ right: "good", behind: "warning", wrong: "bad" } as const)[verdict];

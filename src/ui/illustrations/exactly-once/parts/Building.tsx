@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 interface RoomProps {
@@ -73,7 +73,7 @@ function Stacks({ bank, width, height }: RoomProps) {
 
 /** Draws the deduplication table: a bound book if it's on disk, and a loose note if it's only in memory. */
 function Ledger({ bank, width, height }: RoomProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { keepsIdsInMemory, ids } = bank;
   const isLarge = width > 180;
   const place = keepsIdsInMemory ? "IDs in memory" : "IDs on disk";
@@ -180,7 +180,7 @@ export function Building({
   height,
   isShut,
 }: RoomProps & { readonly isShut: boolean }) {
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const status = nodeOf(bank.id)?.status ?? "up";
   const [isTall, isLarge] = [height > 250, width > 200];
   const roof = isTall ? (isLarge ? 70 : 48) : 34;

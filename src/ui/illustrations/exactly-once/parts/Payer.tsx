@@ -15,7 +15,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -41,7 +41,7 @@ interface PhoneProps {
 
 /** Draws a phone that is 84 by 128 units. In the child's story, it's a notepad. */
 function Phone({ customer, time }: PhoneProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const { id, screen, payment } = customer;
   const { hue, mark } = SCREENS[screen];
   const timer = nodeOf(id)?.timers.reduce<{ set: number; due: number } | null>(
@@ -99,7 +99,7 @@ interface PayerProps extends PhoneProps {
 
 /** Draws a client in an area that starts at x = 0 and is centered on y = 0. A narrow one has no room for the phone. */
 export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { id, screen, isOverpaid } = customer;
   const known: Mood = isOverpaid ? "sad" : SCREENS[screen].mood;
   const mood = isHidden ? "neutral" : known;

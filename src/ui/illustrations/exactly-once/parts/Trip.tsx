@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Traveler,
 } from "../../kit/index.ts";
@@ -31,7 +31,7 @@ interface FlightProps {
 
 /** Draws a message in flight, or the trail that it left. */
 function Flight({ leg, from, to, y, hue, size, messages, isSecret }: FlightProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const line = { from: [from, y], to: [to, y], hue, width: size / 9 } as const;
   const xAt = (share: number): number => from + (to - from) * share;
   if (isSecret)
@@ -92,7 +92,7 @@ const RESULTS = {
 
 /** Draws a receipt if the bank moved coins, and otherwise a round stamp. It's 48 units wide. */
 function Result({ attempt: { result, amount } }: { readonly attempt: Attempt }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   if (!result) return null;
   if (result === "crashed") return <Emblem name={isForChild ? "zzz" : "collision"} size={42} />;
   const { hue, text } = RESULTS[result];
@@ -133,7 +133,7 @@ interface TripProps {
 
 /** Draws an attempt as a round trip, centered on y = 0. */
 export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: TripProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { id, amount, request, response, retransmissions } = attempt;
   const end = right - 52 * zoom;
   const [offset, size] = [6.5 * zoom, Math.max(13, 11.5 * zoom)];

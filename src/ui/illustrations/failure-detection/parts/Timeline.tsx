@@ -1,6 +1,6 @@
 /** Compares what Bo is really doing with what Amy hears and thinks. */
 import type { Mountain, Phase } from "../../../../protocols/failure-detection/mountain.ts";
-import { At, color, SCENERY, Text, tint, useSurroundings, type Hue } from "../../kit/index.ts";
+import { At, color, SCENERY, Text, tint, useEnvironment, type Hue } from "../../kit/index.ts";
 import { Heart, seconds } from "./Scenery.tsx";
 
 /** How much time the timeline shows, and how much of it stays ahead of the present, in µs. */
@@ -24,7 +24,7 @@ interface TimelineProps {
 }
 
 export function Timeline({ facts, width, height, time, isBlind }: TimelineProps) {
-  const { measure } = useSurroundings();
+  const { measure } = useEnvironment();
   const isNarrow = width < 500;
   const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - 8) / 3];
   const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;

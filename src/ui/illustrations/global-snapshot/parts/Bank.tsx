@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.8 };
@@ -22,7 +22,7 @@ const MARBLES_PER_ROW = 7;
 
 /** Draws stacks of coins that stand on their origin. Each disc is worth ten. */
 function Stacks({ amount }: { readonly amount: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const length = Math.min(MAX_DISCS, Math.round(amount / COINS_PER_DISC));
   const stacks = Math.ceil(length / DISCS_PER_STACK);
   return Array.from({ length }, (_, i) => {
@@ -59,7 +59,7 @@ interface BankProps {
 
 /** Draws a bank with its current balance. In the child's story, it's a friend with a bag of marbles. */
 export function Bank({ id, balance, scale }: BankProps) {
-  const { isForChild, nodeOf, you } = useSurroundings();
+  const { isForChild, nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const stone = { fill: isDown ? SCENERY.metal : SCENERY.wall };
   return (

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Point,
 } from "../../kit/index.ts";
 
@@ -18,7 +18,7 @@ export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly s
   const { balances, caught, total, money } = audit;
   const terms = [...balances.map((balance) => balance ?? "?"), ...(caught > 0 ? [caught] : [])];
   const text = `${terms.join(" + ")} = ${total ?? "?"}`;
-  const { measure } = useSurroundings();
+  const { measure } = useEnvironment();
   const extra = (total ?? money) - money;
   const hue = total === null ? "purple" : extra === 0 ? "good" : "bad";
   const error = extra < 0 ? `${-extra} coins are missing!` : `${extra} coins too many!`;
@@ -53,7 +53,7 @@ interface DiagramProps {
 /** Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded. */
 export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
   const { processes, events, messages, from } = diagram;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 16, 13] : [78, width - 30, 14];
   const to = Math.max(diagram.to, ...events.map(({ at }) => at));

@@ -11,7 +11,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -33,7 +33,7 @@ function Coin({ text, radius }: { readonly text: string; readonly radius: number
 
 /** Draws a marker as a purple camera, which tells its receiver to take a photo. For a child, it's a note. */
 function Marker({ radius }: { readonly radius: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   return (
     <At scale={radius / 16}>
       <path

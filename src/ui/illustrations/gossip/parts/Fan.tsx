@@ -13,7 +13,7 @@ import {
   SHADOW,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -39,7 +39,7 @@ interface FanProps {
 
 /** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
 export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { id, news } = fan;
   const state = isHidden ? "susceptible" : fan.state;
   const hue = news && !isHidden && state !== "down" ? hueOf(news.city) : "gray";

@@ -11,7 +11,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -92,7 +92,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
   const count = Number(rows["patients"]);
   const length = table === "ICU" ? 2 : Math.min(MAX_BEDS, Math.max(count, admitted));
   const step = Math.min(width < 500 ? 50 : 80, (width - 10) / length);
-  if (useSurroundings().isForChild) return <Dog facts={facts} step={step} />;
+  if (useEnvironment().isForChild) return <Dog facts={facts} step={step} />;
   const isAbandoned = table === "on call" && verdictOf(facts).isBad;
   return Array.from({ length }, (_, i) => {
     const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;

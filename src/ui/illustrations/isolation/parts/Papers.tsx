@@ -9,7 +9,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -40,7 +40,7 @@ export function Whiteboard({
   readonly width: number;
   readonly height: number;
 }) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { table, oldCount } = facts;
   const size = width < 130 ? 13 : 17;
   const heading = { count: "patients", "on call": "on call", ICU: "in the ICU" }[table];

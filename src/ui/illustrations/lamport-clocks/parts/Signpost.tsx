@@ -1,5 +1,5 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import { Chip, Link, Text, useSurroundings } from "../../kit/index.ts";
+import { Chip, Link, Text, useEnvironment } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
@@ -12,7 +12,7 @@ export const wordsOf = (send: number): string => (send === 0 ? "Deposit $50?" : 
 
 /** Sorts the messages by the time on their senders' clocks. */
 function SortedByClock(props: TrailProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { posts, stones, people } = props.facts;
   const { isLarge } = layOutTrails(props);
   const sorted = posts
@@ -69,7 +69,7 @@ function sentenceOf({ facts }: TrailProps, who: string | null, isForChild: boole
 }
 
 export function Signpost(props: TrailProps) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   if (props.facts.labels === "clocks") return <SortedByClock {...props} />;
   if (props.facts.labels === "secret") return <Links {...props} />;
   return <Text text={sentenceOf(props, you, isForChild)} size={props.width > 500 ? 23 : 16} />;

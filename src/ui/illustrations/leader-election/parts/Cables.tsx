@@ -8,7 +8,7 @@ import {
   Envelope,
   Link,
   Mark,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Point,
   type Traveler,
@@ -33,7 +33,7 @@ function styleOf({ label }: Traveler): { text: string; hue: Hue } {
 
 /** Draws a cable between every two towers, with its messages. A message gets a label if there's room for one. */
 export function Cables({ ids, messages, xOf, floor, depth, size, split }: CablesProps) {
-  const { measure, isForChild } = useSurroundings();
+  const { measure, isForChild } = useEnvironment();
   const cableOf = (a: string, b: string) => {
     const [i, j] = [ids.indexOf(a), ids.indexOf(b)];
     const inset = Math.sign(j - i) * (ids.length - Math.abs(j - i)) * 0.055 * (xOf(1) - xOf(0));

@@ -9,7 +9,7 @@ import {
   Mark,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfRank, mascotOf } from "./members.ts";
 
@@ -22,7 +22,7 @@ interface SeatProps {
 
 /** Draws a node of the ring at the origin. A large one has its mascot, and a tiny one is only a dot. */
 export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProps) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const isDown = state === "down";
   const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
   const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;

@@ -9,7 +9,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfRank } from "./members.ts";
 
@@ -26,7 +26,7 @@ const [BILL_WIDTH, BILL_HEIGHT] = [74, 26];
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
 export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const count = leaders.length;
   const verdict = isForChild
     ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)

@@ -12,7 +12,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfRank, mascotOf, statusOf } from "./members.ts";
 
@@ -30,7 +30,7 @@ const TIMEOUTS = ["answerTimeout", "coordinatorTimeout"];
 
 /** Draws a server that stands on the origin, with one shelf for each step of its rank and its mascot on top. */
 export function Tower({ member, width, height, time, isHidden }: TowerProps) {
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const { id, rank, state } = member;
   const isWide = width > 70;
   const isDown = state === "down" && !isHidden;

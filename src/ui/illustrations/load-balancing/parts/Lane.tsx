@@ -13,7 +13,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -36,7 +36,7 @@ interface ServerProps {
 
 /** Draws a server as a checkout machine with a face, or as a cook. */
 function Server({ id, size, isHidden, isSwamped }: ServerProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isUp = status === "up";
   const mouth = !isUp || isHidden ? "M-4 6 h8" : isSwamped ? "M-5 8 q5 -6 10 0" : "M-5 4 q5 6 10 0";
@@ -99,7 +99,7 @@ export function laneLayout(width: number, height: number) {
 }
 
 export function Lane({ counter, width, height, time, isHidden }: LaneProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const { id, speed, open } = counter;
   const { size, label, desk, deskX, front } = laneLayout(width, height);
   const node = nodeOf(id);

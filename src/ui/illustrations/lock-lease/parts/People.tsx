@@ -10,7 +10,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 import { Ice, Padlock, Watch } from "./Props.tsx";
@@ -27,7 +27,7 @@ interface BoothProps extends Scene {
 
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
 export function Booth({ facts: { service, hasTokens }, time, width, height }: BoothProps) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { isDown, holder, token, next, countdown } = service;
   const isTall = height > 150;
   const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
@@ -108,7 +108,7 @@ interface PassengerProps extends Scene {
 
 /** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
 export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
-  const { isForChild, nodeOf } = useSurroundings();
+  const { isForChild, nodeOf } = useEnvironment();
   const { id, status, token, countdown, seat } = rider;
   if (isHidden)
     return (

@@ -8,7 +8,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 interface Placed {
@@ -107,7 +107,7 @@ export function Square({
   readonly height: number;
   readonly ground: number;
 }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const block = width / SKYLINE.length;
   return (
     <>

@@ -12,7 +12,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Box, BOX_HEIGHT } from "./Box.tsx";
 
@@ -86,7 +86,7 @@ interface BeltProps {
 
 /** Draws the queue from its top left corner. Jobs beyond its capacity pile up on top of the others. */
 export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
-  const { isForChild, nodeOf } = useSurroundings();
+  const { isForChild, nodeOf } = useEnvironment();
   const { queue, capacity, dead, visibility, isOutOfMemory } = facts;
   const isWide = width > 500;
   const isDown = isOutOfMemory || nodeOf(facts.broker)?.status === "crashed";

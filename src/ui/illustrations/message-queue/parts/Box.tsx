@@ -8,7 +8,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 interface BoxProps {
@@ -25,7 +25,7 @@ export const BOX_HEIGHT = 0.72;
 
 /** Draws a job as a taped parcel, or as an order slip in the child's story. */
 export function Box({ parcel, width, isHidden = false, isDeciding = false }: BoxProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isPoison = parcel.isPoison && !isDeciding;
   const hue = hueOf(parcel.isPoison && isDeciding ? parcel.name : parcel.ink);
   const height = BOX_HEIGHT * width;

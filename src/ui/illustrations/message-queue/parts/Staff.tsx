@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Box } from "./Box.tsx";
 
@@ -52,7 +52,7 @@ interface WorkerProps {
 
 /** Draws a worker whose desk is centered on x = 0 and stands on y = 0. */
 export function Worker({ desk: { id, job, work }, time, isWide, isUnseen }: WorkerProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const node = nodeOf(id);
   const status = node?.status ?? "up";
   const [half, zoom, top] = isWide ? [100, 1, -24] : [57, 0.68, -19];
@@ -146,7 +146,7 @@ export function Worker({ desk: { id, job, work }, time, isWide, isUnseen }: Work
 
 /** Draws a producer as a browser window, or as a waiter in the child's story. */
 export function Website({ id, isWide }: { readonly id: string; readonly isWide: boolean }) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const [width, height] = isWide ? [112, 48] : [58, 30];
   const area = { x: -width / 2, y: -height / 2, width, height };

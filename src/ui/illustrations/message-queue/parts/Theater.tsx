@@ -9,7 +9,7 @@ import {
   Person,
   SCENERY,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
@@ -97,7 +97,7 @@ interface TheaterProps {
 export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   const { fans, admitted, queue, capacity, desks } = facts;
   const isStalled = queue.length > capacity || desks.every(({ work }) => work === "stuck");
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const door = width > 500 ? 64 : 40;
   const side = (width - door) / 2;
   const perRow = Math.floor((side - 8) / (width > 500 ? 1.5 * SEAT : SEAT));

@@ -1,6 +1,6 @@
 /** A service: a stall with its own database, and the calls that are queued in front of it. */
 import type { Stall as Facts } from "../../../../protocols/microservices/pictures.ts";
-import { At, Chip, Clickable, Emblem, Mark, Text, useSurroundings } from "../../kit/index.ts";
+import { At, Chip, Clickable, Emblem, Mark, Text, useEnvironment } from "../../kit/index.ts";
 import { Database, EMBLEMS, hueAt, Storefront, Waiting } from "./props.tsx";
 
 interface Props {
@@ -13,7 +13,7 @@ interface Props {
 
 /** Draws the stall from its top left corner, with its line below it. */
 export function Stall({ stall: { id, abandoned, length, speed }, width, height, isHidden }: Props) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const status = isHidden ? "up" : (nodeOf(id)?.status ?? "up");
   const isRoomy = width > 150;
   const notice = {

@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 import { Card, formatTime } from "./Card.tsx";
@@ -38,7 +38,7 @@ export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
 export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
   const { id, row, got } = site;
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const node = nodeOf(id);
   const clock = node?.clock;
   const cards = isHidden ? [] : row.slice(0, 2);
@@ -121,7 +121,7 @@ const STAMPS = {
 
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */
 export function Ticket({ flight: { value, fate } }: { readonly flight: Flight }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const hue = fate === "lost" ? "bad" : hueOf(value);
   const stamp = STAMPS[fate];
   return (

@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { commandHue } from "./hues.ts";
 
@@ -26,7 +26,7 @@ export function Suitcase({
   height,
   hasBallots,
 }: Size & { readonly bag: Bag; readonly hasBallots: boolean }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const hue = commandHue(bag.name);
   const fill = bag.isKnown ? SURFACE : "var(--ink)";
   const hasBallot = hasBallots && height >= 32 && !isForChild;
@@ -92,7 +92,7 @@ export function Belt({ width, applied }: { readonly width: number; readonly appl
 
 /** Draws a server's seating chart as a slice of the cabin, from its left edge and its vertical center. */
 export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const seat = Math.min(height - 23, width / 2 - 14);
   return (
     <>

@@ -8,7 +8,7 @@ import {
   Speech,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 function Plane() {
@@ -26,7 +26,7 @@ function Plane() {
 }
 
 export function Terminal({ width, height }: { readonly width: number; readonly height: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const size = height - 22;
   return (

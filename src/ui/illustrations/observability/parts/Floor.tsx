@@ -14,7 +14,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -38,7 +38,7 @@ interface DeskProps {
 
 /** Draws a service as a worker behind a desk, with the tag of its latest span. Its face never gives a bug away. */
 function Desk({ service: { id, emblem }, look, isWide, hasTag }: DeskProps) {
-  const view = useSurroundings().nodeOf(id)?.view;
+  const view = useEnvironment().nodeOf(id)?.view;
   const [half, size] = isWide ? [50, 58] : [35, 36];
   const tag = hasTag ? view?.rows?.[0] : undefined;
   return (
@@ -100,7 +100,7 @@ export function Floor({
   height,
   collector,
 }: FloorProps) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
   const followsOrder =

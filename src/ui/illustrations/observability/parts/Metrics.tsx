@@ -8,7 +8,7 @@ import {
   Mark,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
@@ -17,7 +17,7 @@ const DAYS = 30;
 
 /** Draws the recent orders, and how much of the month the error budget would last at their rate. */
 export function Budget({ evidence: { orders, bad, rate }, width, height }: SheetProps<"budget">) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const size = width > 450 ? 18 : 13;
   const count = Math.min(orders, MAX_PARCELS);
   const step = Math.min(44, (width - 16) / (count || 1));

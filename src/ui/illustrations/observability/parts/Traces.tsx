@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
@@ -153,7 +153,7 @@ export function Timelines({
   deciding,
   ...sheet
 }: SheetProps<"timelines"> & { readonly deciding: string | null }) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const { timelines } = evidence;
   const length = Math.max(
     100,

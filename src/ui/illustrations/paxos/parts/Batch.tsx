@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Fruit } from "./Fruit.tsx";
 
@@ -101,7 +101,7 @@ interface BatchProps {
 
 /** Draws the belt from the origin to the right, with the jars on top and the batch's fate at its end. */
 export function Batch({ batch, width, scale }: BatchProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { label, jam } = batch;
   const outcome = OUTCOMES[!label || !jam ? "waiting" : label === jam ? "shipped" : "recalled"];
   const [emblem, text] = isForChild ? outcome.child : [outcome.emblem, outcome.text];

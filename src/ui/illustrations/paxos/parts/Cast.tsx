@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Fruit } from "./Fruit.tsx";
 
@@ -189,7 +189,7 @@ export function Partner({
   isHidden,
   isDismayed,
 }: PartnerProps) {
-  const { you, nodeOf } = useSurroundings();
+  const { you, nodeOf } = useEnvironment();
   const { id, state, ballot, proposal, wants } = proposer;
   const isPaused = nodeOf(id)?.status === "paused";
   const fruit = state === "accepting" || state === "done" ? proposal : wants;

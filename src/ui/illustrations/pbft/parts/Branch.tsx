@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 import { Building, Truck } from "./Building.tsx";
@@ -37,7 +37,7 @@ function Seals({
   readonly hue: Hue;
   readonly layout: Layout;
 }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { width, seal } = layout;
   return (
     <g>
@@ -81,7 +81,7 @@ interface BranchProps {
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
 export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
   const { id, gold, request } = bank;
-  const { nodeOf, isForChild, you } = useSurroundings();
+  const { nodeOf, isForChild, you } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
   const { width, height, roof, seals, line, seal, road } = layout;
   const node = nodeOf(id);

@@ -7,7 +7,7 @@ import {
   SCENERY,
   SURFACE,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -25,7 +25,7 @@ interface BuildingProps {
 
 /** Draws a bank, or an animal's wooden hut. The origin is the middle of the roof's lower edge. */
 export function Building({ width, height, roof, hasHorns, columns = 2, children }: BuildingProps) {
-  const stone = useSurroundings().isForChild ? SCENERY.wood : SCENERY.stone;
+  const stone = useEnvironment().isForChild ? SCENERY.wood : SCENERY.stone;
   const half = width / 2;
   return (
     <g>

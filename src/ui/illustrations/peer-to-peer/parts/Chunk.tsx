@@ -1,4 +1,4 @@
-import { At, color, FAINT, hueOf, shade, Text, tint, useSurroundings } from "../../kit/index.ts";
+import { At, color, FAINT, hueOf, shade, Text, tint, useEnvironment } from "../../kit/index.ts";
 
 /** The shapes are about 30 units wide. */
 const JIGSAW =
@@ -17,7 +17,7 @@ interface ChunkProps {
 
 /** Draws a chunk as a jigsaw piece in its own color, or as a page for a child. */
 export function Chunk({ number, x = 0, y = 0, size, look = "held" }: ChunkProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const hue = hueOf(number);
   const paint = {
     held: { fill: tint(hue, 0.5), stroke: shade(hue) },

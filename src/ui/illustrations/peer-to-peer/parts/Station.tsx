@@ -10,7 +10,7 @@ import {
   Person,
   SCENERY,
   SURFACE,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
@@ -47,7 +47,7 @@ interface StationProps {
 
 /** Draws one node: a screen with its chunks (a book for a child), and whoever sits in front of it. */
 export function Station({ room, desk, x, layout, isLate }: StationProps) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { id, chunks, isDown, isServer, isRider } = desk;
   const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
   const isWhole = chunks.length === room.size;

@@ -14,7 +14,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Photo } from "./Photo.tsx";
 
@@ -39,7 +39,7 @@ function statusOf({ isDown, isSealed, isWaiting, erased }: Album) {
 
 /** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
 export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { id, epoch, photos } = album;
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;

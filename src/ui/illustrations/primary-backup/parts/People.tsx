@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 import { Photo } from "./Photo.tsx";
@@ -75,7 +75,7 @@ export function Client({ id, screen, isRobbed, size }: ClientProps) {
 
 /** Draws the operator at a desk, with the timer that runs out if the primary stays silent. */
 export function Operator({ size, time }: { readonly size: number; readonly time: number }) {
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const timer = nodeOf("op")?.timers.find(({ label }) => label === "suspicion");
   return (
     <At x={-0.3 * size}>

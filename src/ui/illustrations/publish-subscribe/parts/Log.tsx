@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 interface PennantProps {
@@ -27,7 +27,7 @@ interface PennantProps {
 
 function Pennant({ flag: { owner, generation }, showsGeneration, pole, size }: PennantProps) {
   const text = `${owner ?? "no owner"}${showsGeneration && owner ? `, generation ${generation}` : ""}`;
-  const length = useSurroundings().measure(text, size) + 12;
+  const length = useEnvironment().measure(text, size) + 12;
   const tall = size + 3;
   const top = pole > 0 ? -pole : -pole - tall;
   const ink = shade(owner ? (pole > 0 ? "ink" : "brown") : "gray");

@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 const COMMITS = { open: "gray", saved: "good", refused: "bad" } as const;
@@ -74,7 +74,7 @@ function Work({ facts: { focus, commitsFirst }, reader: { task }, width }: Stati
 export function Station(props: StationProps) {
   const { facts, reader, width, isUnseen } = props;
   const { id, kind, names, generation, isInSetup } = reader;
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const status = isUnseen ? "up" : (nodeOf(id)?.status ?? "up");
   const isWide = width > 150;
   const [half, top, zoom] = isWide ? [width / 2, -24, 1] : [width / 2, -19, 0.72];
@@ -163,7 +163,7 @@ export function Customer({
   width,
   now,
 }: CustomerProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 150;
   const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
   const mood = isSkipped ? "sad" : ((["neutral", "happy"] as const)[coupons] ?? "worried");

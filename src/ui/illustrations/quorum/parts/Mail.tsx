@@ -7,7 +7,7 @@ import {
   hueOf,
   Link,
   Mark,
-  useSurroundings,
+  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -35,7 +35,7 @@ function Token({ message: { value, label }, size }: { message: Traveler; size: n
 }
 
 export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
-  const { isCut, nodeOf } = useSurroundings();
+  const { isCut, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
   const flying = messages.filter(

@@ -1,16 +1,6 @@
 /** The quorums, as one tray per request under the replicas. A postcard in a tray is a response. */
 import type { Round } from "../../../../protocols/dynamo/pictures.ts";
-import {
-  At,
-  Chip,
-  color,
-  Head,
-  hueOf,
-  Mark,
-  Text,
-  tint,
-  useSurroundings,
-} from "../../kit/index.ts";
+import { At, Chip, color, Head, hueOf, Mark, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { Postcard } from "./City.tsx";
 import type { Layout } from "./layout.ts";
 
@@ -58,7 +48,7 @@ function runsOf(columns: readonly number[]): (readonly [number, number])[] {
 
 function Tray({ round, layout }: { readonly round: Round; readonly layout: Layout }) {
   const { left, right, step, row, body, isWide, xOf, columnOf } = layout;
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { client, isWrite, need, heard, stage, city } = round;
   const hue = isWrite ? "orange" : "blue";
   const members = Object.keys(heard).filter((id) => columnOf(id) >= 0);

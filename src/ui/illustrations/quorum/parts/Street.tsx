@@ -9,7 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Landmark } from "./City.tsx";
 
@@ -26,7 +26,7 @@ interface StreetProps {
 }
 
 export function Street({ facts: { rounds, home }, width, height, isDeciding }: StreetProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
   );

@@ -14,7 +14,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { cityOf, type Layout } from "./layout.ts";
 
@@ -35,7 +35,7 @@ export function runnersIn(servers: readonly Server[]): Server[] {
 
 /** Draws a glass box in front of each candidate, with a slot for each vote that it needs. */
 export function Ballots({ layout, known }: FrontProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { xOf, floor, height, step, needed, isWide } = layout;
   const runners = runnersIn(known);
   const width = Math.min(132, step - 2);
@@ -230,7 +230,7 @@ function majorityCity({ servers }: Hall): string | null {
 
 /** Draws the road. The band goes where Alice was told, and its gear goes where most of the servers say. */
 export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const stops = Object.entries(isForChild ? PLAYGROUNDS : CITIES);
   const size = isWide ? 56 : 32;
   const road = height - (isWide ? 30 : 24);

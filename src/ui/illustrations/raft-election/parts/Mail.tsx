@@ -11,7 +11,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Point,
   type Traveler,
@@ -77,7 +77,7 @@ interface MailProps {
 }
 
 export function Mail({ layout, messages, deciding }: MailProps) {
-  const { isCut, actionOn, you } = useSurroundings();
+  const { isCut, actionOn, you } = useEnvironment();
   const { seated, isWide, width, top, floor, xOf, step } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);

@@ -12,7 +12,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfList } from "./Clipboard.tsx";
 
@@ -27,7 +27,7 @@ interface BenchProps {
 
 /** Draws the seats behind a table. A voter that counts raises its hand. The origin is the middle of the table's top. */
 export function Bench({ council, down, width, isLarge, isCounted }: BenchProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
   const hue = hueOfList(voters);
   const pitch = Math.min(isLarge ? 66 : 44, (width - 16) / voters.length);

@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
@@ -41,7 +41,7 @@ function List({
   width: number;
   isCommitted: boolean;
 }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [hue, isWide] = [hueOfList(voters), width > 80];
   const pitch = Math.min(isWide ? 26 : 16, (width - 3) / voters.length);
   const height = isWide ? 25 : 19;
@@ -75,7 +75,7 @@ function List({
 }
 
 function Letters({ ids, size, gap }: { ids: readonly string[]; size: number; gap: string }) {
-  return <Text text={ids.map(useSurroundings().nameOf).join(gap)} size={size} />;
+  return <Text text={ids.map(useEnvironment().nameOf).join(gap)} size={size} />;
 }
 
 /** Draws the end of a log as small blocks, each with its term. */
@@ -111,7 +111,7 @@ interface ClipboardProps {
 
 /** Draws a server's name and term, its lists, the last city in its log, and the log. The origin is the top's middle. */
 export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { id, role, term, lists, log, commitIndex, isLearner, isListCommitted } = member;
   const [right, isWide] = [width / 2, width > 100];
   const header = isWide ? 25 : 21;

@@ -16,7 +16,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
 
@@ -32,7 +32,7 @@ interface BoardProps {
 
 /** Draws the end of a log as a row of tickets, each in its term's color. */
 function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "desk" | "width">) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const isWide = width > 150;
   const shown = log.slice(isWide ? -3 : -2);
   const pitch = (width - 6) / (isWide ? 3 : 2);
@@ -71,7 +71,7 @@ function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "de
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
 export function Board({ desk, width, height, isUnknown }: BoardProps) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { id, term, city } = desk;
   const role = isUnknown ? "follower" : desk.role;
   const hue = isUnknown ? "gray" : ROLE_HUES[role];
@@ -168,7 +168,7 @@ export function Checklist({
   ids: readonly string[];
   isWide: boolean;
 }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { readIndex, backers } = check;
   const hue = 2 * backers.length > ids.length ? "good" : "warning";
   const index = readIndex === null ? "no read index" : `read index #${readIndex}`;

@@ -8,7 +8,7 @@ import {
   Mark,
   SURFACE,
   Text,
-  useSurroundings,
+  useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
 import { Car, Engine, Track } from "./Stock.tsx";
@@ -44,7 +44,7 @@ interface RowProps {
 
 /** Draws the message on a track or, without one, the server's vote or the reason for its silence. */
 function Signal({ train, yard, layout, message, deciding }: RowProps) {
-  const { measure, isForChild } = useSurroundings();
+  const { measure, isForChild } = useEnvironment();
   const { isWide, trunk } = layout;
   const size = isWide ? 14 : 13;
   if (message && !train.isCutOff) {
@@ -101,7 +101,7 @@ function Signal({ train, yard, layout, message, deciding }: RowProps) {
 /** Draws a track. The origin is at its left end, level with the middle of the cars. */
 export function Row(props: RowProps) {
   const { train, yard, layout, counted, deciding } = props;
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { isWide, engine, pitch, car, first, trunk, xOf } = layout;
   const hub = yard.trains.find(({ id }) => id === yard.hub);
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;

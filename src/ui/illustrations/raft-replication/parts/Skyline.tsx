@@ -12,7 +12,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
 
@@ -42,7 +42,7 @@ const HUES = {
 
 /** Draws a city's landmark. */
 export function Landmark({ city, ...place }: { city: string; x: number; y: number; size: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   return <Emblem name={LANDMARKS[city]?.[isForChild ? 1 : 0] ?? "world-map"} {...place} />;
 }
 
@@ -56,7 +56,7 @@ interface VenueProps {
 
 /** Draws a stage with its fans and the clients who flew there. The origin is the middle of its base. */
 function Venue({ city, isShow, visitors, width, height }: VenueProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [half, top] = [width / 2, 12 - height];
   const isEmpty = !isShow && visitors.some(({ state }) => state === "misled");
   const fans = Math.floor(width / 19);
@@ -124,7 +124,7 @@ interface SkylineProps {
 
 /** Draws the sky, the city of the confirmed show, and another city if someone flew there. */
 export function Skyline({ tour: { show, clients }, width, height, from, isHidden }: SkylineProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const astray = clients.find(({ flewTo, state }) => flewTo !== show && state === "misled");
   const cities = isHidden ? [] : [astray?.flewTo, show].filter((city) => typeof city === "string");
   const slot = Math.min(170, (width - from) / 2);

@@ -15,7 +15,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 const ROLE_HUES = { leader: "orange", follower: "blue", asking: "purple", down: "gray" } as const;
@@ -44,7 +44,7 @@ export function Engine({
   width,
   height,
 }: Box & { server: TourServer }) {
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, ROLE_HUES[role]];
   const isWide = width > 80;
   const cab = isWide ? 34 : 22;
@@ -108,7 +108,7 @@ interface CarProps extends Box {
 
 /** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
 export function Car({ entry: { term, text }, isCommitted, conflicts, width, height }: CarProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
   const isWide = width > 50;
@@ -146,7 +146,7 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
 /** Draws a track from x = 0, or a page with a spiral binding. The origin is level with the middle of the cars. */
 export function Track({ width, height }: Box) {
   const low = height / 2;
-  if (useSurroundings().isForChild)
+  if (useEnvironment().isForChild)
     return (
       <g strokeWidth={1.5} style={{ stroke: EDGE }}>
         <rect

@@ -12,7 +12,7 @@ import {
   Speech,
   Text,
   Timer,
-  useSurroundings,
+  useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
@@ -22,7 +22,7 @@ type Props = PictureProps<Agency> & { readonly side: number };
 export function Traveler({ side, ...props }: Props) {
   const { clients, deskTop, person, isFull, isNarrow } = layoutOf(props);
   const id = props.facts.agents[side]!.client;
-  const isPaused = useSurroundings().nodeOf(id)?.status === "paused";
+  const isPaused = useEnvironment().nodeOf(id)?.status === "paused";
   const isKnown = props.deciding === null;
   const isCheated = side === 0 && props.facts.isOvercharged;
   const isRefunded = side === 0 && props.facts.agents[0]!.isCalledOff && props.facts.paid === 0;
@@ -54,7 +54,7 @@ export function Traveler({ side, ...props }: Props) {
 
 /** Draws an agent behind a desk, on which the saga log lies. */
 export function Desk({ side, ...props }: Props) {
-  const { nodeOf, you, isForChild } = useSurroundings();
+  const { nodeOf, you, isForChild } = useEnvironment();
   const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
   const { id, log } = props.facts.agents[side]!;
   const isHidden = (props.deciding ?? id) !== id;

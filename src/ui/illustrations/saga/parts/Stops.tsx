@@ -8,7 +8,7 @@ import {
   color,
   Mark,
   Text,
-  useSurroundings,
+  useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { Booking } from "./Bookings.tsx";
@@ -22,7 +22,7 @@ const PIVOT = "show";
 
 /** Draws a service with its name and its records. An agent who is deciding sees only what its log implies. */
 export function Service({ index, ...props }: Props) {
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const { facts, deciding } = props;
   const { xOf, ground, column, scale, isNarrow, isFull, isPair } = layoutOf(props);
   const { id, guests, records, isSoldOut, ignored } = facts.stops[index]!;
@@ -83,7 +83,7 @@ export function Service({ index, ...props }: Props) {
 
 /** Draws one step as an arrow to the right, and its compensation, if there was one, as an arrow back. */
 export function Step({ index, ...props }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { xOf, column } = layoutOf(props);
   const { id, charges, hasRefused, isCompensated } = props.facts.stops[index]!;
   const reach = column / 2 - 6;

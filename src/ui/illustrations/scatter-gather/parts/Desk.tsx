@@ -12,7 +12,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { seconds, shardHue } from "./props.tsx";
 
@@ -108,7 +108,7 @@ export function Screen({
   width,
   height,
 }: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const hasResults = waited !== null && ended !== null;
   const wait = waited ?? time - (asked ?? time);
   const cell = (width - 10) / 3;

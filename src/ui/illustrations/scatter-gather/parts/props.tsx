@@ -13,7 +13,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -46,7 +46,7 @@ const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
 
 /** Draws a leaf below the origin, with a shelf for each of its shards. */
 export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden }: BookcaseProps) {
-  const { nodeOf, isForChild } = useSurroundings();
+  const { nodeOf, isForChild } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const isAsleep = isSlow && !isHidden;
   const [left, shelf, spine] = [-width / 2, (height - 28) / 2, (width - 14) / SPINES.length];

@@ -10,7 +10,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Cake, Page } from "./Props.tsx";
 
@@ -27,7 +27,7 @@ interface BoothProps {
 }
 
 export function Booth({ counter: { id, copies, isBehind }, isHidden, children }: BoothProps) {
-  const { nodeOf, you } = useSurroundings();
+  const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
   const name = you === id ? `${id} (you)` : id;

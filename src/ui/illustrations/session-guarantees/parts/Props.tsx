@@ -9,7 +9,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -75,7 +75,7 @@ const VECTOR_WIDTH = 102;
 
 /** Draws a cell for each server, so that a token lines up under a version vector. A child sees the highest number. */
 export function Vector({ ids, vector, hues }: VectorProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const cells = isForChild
     ? [
         {

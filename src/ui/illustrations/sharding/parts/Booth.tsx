@@ -13,7 +13,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
@@ -79,7 +79,7 @@ interface BoothProps {
 
 /** Draws a shard as a counter with an awning in its color. */
 export function Booth({ id, x, y, width, height, name = id, mood, children }: BoothProps) {
-  const { you } = useSurroundings();
+  const { you } = useEnvironment();
   const hue = hueOfShard(id);
   const isRoomy = width > 120;
   return (

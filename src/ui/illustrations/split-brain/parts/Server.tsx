@@ -13,7 +13,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Epoch } from "./Photo.tsx";
 
@@ -35,7 +35,7 @@ export function Server({
   time,
   isHidden,
 }: ServerProps) {
-  const { isForChild, you, nodeOf } = useSurroundings();
+  const { isForChild, you, nodeOf } = useEnvironment();
   const [right, low] = isWide ? [48, 40] : [34, 27];
   const isDown = role === "down" && !isHidden;
   const isPrimary = role === "primary" && !isHidden;

@@ -10,7 +10,7 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Photo } from "./Photo.tsx";
 
@@ -65,7 +65,7 @@ export function Yard({
   size,
   isHidden,
 }: YardProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const font = isWide ? 16 : 13;
   const pitch = size + (isWide ? 28 : 18);

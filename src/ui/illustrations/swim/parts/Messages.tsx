@@ -6,7 +6,7 @@ import {
   At,
   Chip,
   Envelope,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type PictureProps,
   type Point,
@@ -56,7 +56,7 @@ type MessagesProps = PictureProps<Table> & { readonly pathOf: (from: string, to:
 
 /** Draws an arrow for each of the table's hops, and the messages in flight among the watched players. */
 export function Messages({ facts, messages, deciding, width, pathOf }: MessagesProps) {
-  const { you, isCut } = useSurroundings();
+  const { you, isCut } = useEnvironment();
   const touches = (id: string | null, { from, to }: Pick<Hop, "from" | "to">) =>
     id === null || from === id || to === id;
   const known = facts.hops.filter((hop) => hop.from !== hop.to && touches(deciding, hop));

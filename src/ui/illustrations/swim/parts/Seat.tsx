@@ -15,7 +15,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
@@ -63,7 +63,7 @@ interface SeatProps {
 
 /** Draws the list as two rows of initials, with a line of news under them. */
 function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
-  const { nameOf, isForChild } = useSurroundings();
+  const { nameOf, isForChild } = useEnvironment();
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
   const columns = Math.max(2, Math.ceil(player.list.length / 2));
@@ -124,7 +124,7 @@ function Screen({ player, isNarrow, isHidden, time, timeout }: SeatProps) {
 /** Draws a seat, centered on the origin. It's 176 × 112, or 90 × 100 if it's narrow. */
 export function Seat(props: SeatProps) {
   const { player, isNarrow, isHidden } = props;
-  const { isForChild, you } = useSurroundings();
+  const { isForChild, you } = useEnvironment();
   const { id, incarnation, rejoins } = player;
   const isFrozen = player.status === "paused" && !isHidden;
   const name = `${you === id ? "You" : id}${incarnation > 0 && !isHidden ? ` #${incarnation}` : ""}`;

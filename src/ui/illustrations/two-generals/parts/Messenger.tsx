@@ -7,7 +7,7 @@ import {
   Mark,
   SCENERY,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -20,7 +20,7 @@ interface MessengerProps {
 
 /** Draws a runner with a note, standing on the origin. In the child's story, it's a paper airplane. */
 export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const outline = { stroke: EDGE, strokeWidth: 2 };
   return (
     <>

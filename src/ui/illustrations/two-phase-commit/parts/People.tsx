@@ -12,7 +12,7 @@ import {
   SCENERY,
   Speech,
   Text,
-  useSurroundings,
+  useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { Good, hueOfWord } from "./Goods.tsx";
@@ -24,7 +24,7 @@ export const CLIENT = "c1";
 const SECOND_CLIENT = "c2";
 
 export function Desk({ facts, width, height, deciding, time }: PictureProps<Street>) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const { desk, deskWidth, person, isFull, isNarrow } = layoutOf(width, height);
   const isHidden = deciding !== null && deciding !== COORDINATOR;
   const isDown = facts.isDown && !isHidden;
@@ -138,7 +138,7 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
   const { client, person, isFull, isNarrow } = layoutOf(width, height);
   const isRuined = deciding === null && facts.shops.some(({ isMissing }) => isMissing);
   const isComplete = facts.shops.every(({ state }) => state === "committed");
-  const node = useSurroundings().nodeOf(CLIENT);
+  const node = useEnvironment().nodeOf(CLIENT);
   const isWaiting = node?.waitingSince !== undefined;
   const complaint = !isWaiting && node?.outcomes ? complaintOf(node.outcomes.latest) : null;
   const size = isFull && !isNarrow ? 14 : 13;
@@ -189,7 +189,7 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
 
 /** Draws the second client at the hall's door, once he has asked for something. */
 export function Visitor({ width, height }: PictureProps<Street>) {
-  const node = useSurroundings().nodeOf(SECOND_CLIENT);
+  const node = useEnvironment().nodeOf(SECOND_CLIENT);
   const { isNarrow } = layoutOf(width, height);
   if (!node?.outcomes && !node?.waitingSince) return null;
   return (

@@ -14,7 +14,7 @@ import {
   Text,
   Timer,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { Good, hueOfWord, Padlock } from "./Goods.tsx";
 
@@ -23,7 +23,7 @@ const STRIPES = 8;
 
 /** Draws the records on a node's disk, centered on the origin. */
 export function LogSlip({ text, width }: { readonly text: string; readonly width: number }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWide = width > 140;
   return (
     <>
@@ -50,7 +50,7 @@ interface CountdownProps {
 
 /** Draws the node's longest timer, if it has one. */
 export function Countdown({ id, time, size }: CountdownProps) {
-  const timers = useSurroundings().nodeOf(id)?.timers ?? [];
+  const timers = useEnvironment().nodeOf(id)?.timers ?? [];
   const [timer] = timers.toSorted((a, b) => b.due - b.set - (a.due - a.set));
   return timer && <Timer left={(timer.due - time) / (timer.due - timer.set || 1)} size={size} />;
 }
@@ -184,7 +184,7 @@ interface StorefrontProps extends WindowProps {
 /** Draws a shop with the origin at the top center of its roof. */
 export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
   const { shop, index, width, height } = props;
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const isLarge = height > 140;
   const roof = isLarge ? 32 : 24;
   const pane = height - roof - SLIP - 10;

@@ -5,7 +5,7 @@ import {
   Chip,
   FAINT,
   Link,
-  useSurroundings,
+  useEnvironment,
   type PictureProps,
   type Point,
   type Traveler,
@@ -78,7 +78,7 @@ function isShown(message: Traveler, newest: Traveler, deciding: string | null): 
 }
 
 export function Wires(props: PictureProps<Street>) {
-  const { isCut } = useSurroundings();
+  const { isCut } = useEnvironment();
   const { isNarrow } = layoutOf(props.width, props.height);
   // A cut wire's scissors already say that its messages are lost.
   const shown = props.messages

@@ -5,7 +5,7 @@ import {
   color,
   Panel,
   SCENERY,
-  useSurroundings,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../../kit/index.ts";
@@ -34,7 +34,7 @@ function Backdrop({ width, height }: PictureProps<Street>) {
 
 /** Draws a crack between any two neighboring shops that can't reach each other. */
 function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Street>) {
-  const { isCut } = useSurroundings();
+  const { isCut } = useEnvironment();
   const { columns, top, shopHeight, isNarrow, isFull } = layoutOf(width, height);
   const [swing, step] = [isFull && !isNarrow ? 16 : 5, shopHeight / 6];
   return shops

@@ -1,5 +1,5 @@
 import type { Choice } from "../../../../protocols/vector-clocks/store.ts";
-import { At, Panel, Text, useSurroundings } from "../../kit/index.ts";
+import { At, Panel, Text, useEnvironment } from "../../kit/index.ts";
 import { blockFor, signOf, Towers } from "./Vectors.tsx";
 
 /** What happens to an arriving list, by the sign between the stored version and it. */
@@ -19,7 +19,7 @@ interface ComparisonProps {
 
 /** Compares a stored list's version with an arriving one's. Once it has arrived, only the news stays solid. */
 export function Comparison({ choice, isDecided, width, height }: ComparisonProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { stored, arriving } = choice;
   const cell = width > 200 ? 27 : 18;
   const floor = height - 1.16 * cell - 27;

@@ -1,13 +1,13 @@
 /** A roommate, and their copies of the list. */
 import type { Roommate } from "../../../../protocols/vector-clocks/store.ts";
-import { At, Chip, Mark, Person, Text, useSurroundings } from "../../kit/index.ts";
+import { At, Chip, Mark, Person, Text, useEnvironment } from "../../kit/index.ts";
 import { List } from "./Groceries.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 import { hueFor, Stamp } from "./Vectors.tsx";
 
 /** Draws a person with their name and their clock. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
-  const { you, isForChild } = useSurroundings();
+  const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
   const { id, isDown, clock, isReset, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;

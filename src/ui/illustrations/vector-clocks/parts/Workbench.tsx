@@ -1,6 +1,6 @@
 /** The table under the timelines, on which vectors are merged, compared, and counted as towers of blocks. */
 import type { History, Moment } from "../../../../protocols/vector-clocks/history.ts";
-import { Arrow, At, Text, useSurroundings, type PictureProps } from "../../kit/index.ts";
+import { Arrow, At, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { blockFor, signOf, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
@@ -33,7 +33,7 @@ function mergeOf({ facts, deciding }: Props) {
 }
 
 function Merge(props: Props) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { width, cell, room } = props;
   const merge = mergeOf(props);
   if (!merge) return <Text text="No messages yet" hue="gray" />;

@@ -16,7 +16,7 @@ import {
   SURFACE,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
 
@@ -38,7 +38,7 @@ interface Size {
 
 /** Draws one sale, centered. A sale that never made it into the history hangs askew. */
 function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
   const isMissed = state === "lost" || state === "refused";
@@ -114,7 +114,7 @@ interface BoothProps extends Size {
 
 /** Draws a booth with the origin at the top center. */
 export function Booth({ booth, seats, width, height, isShuttered, isCompared }: BoothProps) {
-  const { isForChild, you, nameOf } = useSurroundings();
+  const { isForChild, you, nameOf } = useEnvironment();
   const { id, state, sales, gaps } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
   const isRising = ["election", "discovery", "synchronisation"].includes(state);

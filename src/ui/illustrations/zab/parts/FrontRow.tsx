@@ -10,12 +10,12 @@ import {
   SCENERY,
   Text,
   tint,
-  useSurroundings,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 /** Draws a theater seat, or a toy block for a child, with the origin at the middle of its cushion. */
 function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const isWrong = isSkipped || owners.length > 1;
   const paint = isWrong
     ? { fill: tint("bad", 0.3), stroke: color("bad") }
@@ -61,7 +61,7 @@ interface FrontRowProps {
 
 /** Draws the seats in front of the curtain, with the origin at the top center. */
 export function FrontRow({ seats, width, height }: FrontRowProps) {
-  const { isForChild } = useSurroundings();
+  const { isForChild } = useEnvironment();
   const scale = height / 124;
   const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
   const folds = Math.round(width / 30);

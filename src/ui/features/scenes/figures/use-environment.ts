@@ -5,7 +5,7 @@ import { namesAt } from "../../../../worker/messages/names.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
-import type { Subject, Surroundings } from "../../../illustrations/kit/drawing.ts";
+import type { Subject, Environment } from "../../../illustrations/kit/drawing.ts";
 import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
 import { isCut } from "../../../store/scripts.ts";
 import type { Run } from "../../../store/run.ts";
@@ -33,7 +33,7 @@ function useFontChanges(): void {
 }
 
 /** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
-export function usePageSurroundings(run: Run): [Surroundings, deciding: string | null] {
+export function usePageEnvironment(run: Run): [Environment, deciding: string | null] {
   useFontChanges();
   const rename = useContext(NamesContext);
   const manifest = usePage((page) => page.manifest);
@@ -52,7 +52,7 @@ export function usePageSurroundings(run: Run): [Surroundings, deciding: string |
     run.nodes,
     wrongAnswersIn(run, staged ? (staged.flags ?? []) : null),
   );
-  const actionOn = (subject: Subject): ReturnType<Surroundings["actionOn"]> => {
+  const actionOn = (subject: Subject): ReturnType<Environment["actionOn"]> => {
     const label = subject.type === "choice" ? subject.label : subject.type === "node" && subject.id;
     const choice = offered.findIndex(({ text }) => text === label);
     if (label && choice >= 0 && !role!.tried.at(-1)!.includes(choice))
@@ -73,7 +73,7 @@ export function usePageSurroundings(run: Run): [Surroundings, deciding: string |
       run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
     };
   };
-  const surroundings: Surroundings = {
+  const environment: Environment = {
     measure: (text, size, weight = 680) => measureText(rename(text), size, weight),
     nameOf: (id) => names?.nameOf(id) ?? id,
     faceOf: (id) => names?.faceOf?.(id),
@@ -86,5 +86,5 @@ export function usePageSurroundings(run: Run): [Surroundings, deciding: string |
     isCut: (from, to) => isCut(run, from, to),
     actionOn,
   };
-  return [surroundings, isAsking ? you : null];
+  return [environment, isAsking ? you : null];
 }
