@@ -72,7 +72,7 @@ test("the next lesson's text is painted first, and its picture lacks nothing", a
     return seen;
   });
   await page.getByRole("link", { name: /^Next lesson/ }).click();
-  await expect(page.locator("[data-board] figure")).toBeVisible();
+  await expect(page.locator("#stage figure")).toBeVisible();
   expect(await steps.evaluate((seen) => [...seen])).toEqual(["text", "run"]);
 });
 
