@@ -200,6 +200,7 @@ function sceneOf(lab: Lab, shown: CanvasSource, sceneFilter: SceneFilter): Scene
     playing,
     lagging: lab.playbackControls.lagging,
     scrubbing: page.scrubbing,
+    isHidden: !!staged?.shows,
     emblemFolder: siteUrl("emblems/"),
     dark: page.dark,
     reducedMotion: page.reducedMotion,

@@ -87,6 +87,7 @@ export class Painter {
       this.palette = readPalette(this.root, scene.dark);
     if (
       before?.manifest !== scene.manifest ||
+      before.isHidden !== scene.isHidden ||
       before.faceOf !== scene.faceOf ||
       before.trails !== scene.trails ||
       before.outlines.length !== scene.outlines.length ||

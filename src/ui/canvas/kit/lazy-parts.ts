@@ -40,6 +40,7 @@ export const lazyParts: { [N in Name]?: Awaited<ReturnType<(typeof PARTS)[N]["lo
 
 /** Starts to load the parts and emblems that a scene lacks. Returns a promise for each, which never rejects. */
 export function loadMissingParts(scene: Scene): Promise<void>[] {
+  if (scene.isHidden) return [];
   const parts = missingParts()
     .filter((name) => PARTS[name].isUsed(scene))
     .map(loadPart);

@@ -1,5 +1,6 @@
 import { createElement, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import type { Illustration } from "../../../../worker/messages/frame.ts";
+import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage } from "../../../components/lab-context.ts";
 import { lazy } from "../../../components/lazy.tsx";
 import { EnvironmentContext, type Drawing, type Size } from "../../../illustrations/kit/drawing.ts";
@@ -35,7 +36,7 @@ export async function preloadDrawings(lesson: string): Promise<void> {
 export function Illustrated(props: IllustratedProps): ReactNode {
   const component = components.get(props.figure.name);
   if (!component) throw new Error(`There is no illustration named “${props.figure.name}.”`);
-  return createElement(component, props);
+  return <ChildWords>{createElement(component, props)}</ChildWords>;
 }
 
 function Frame({

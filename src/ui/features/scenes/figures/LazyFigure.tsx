@@ -6,17 +6,26 @@ const NamedFigure = lazy(() =>
   import("./NamedFigure.tsx").then((file) => ({ default: file.NamedFigure })),
 );
 
+// A lesson that opens with an illustration shouldn't wait for the code of the other figures.
+const loadIllustrated = () => import("./Illustrated.tsx");
+const Illustrated = lazy(() => loadIllustrated().then((file) => ({ default: file.Illustrated })));
+
 /** Loads the code that draws a lesson's figures. Rejects if it's lost. */
 export async function preloadFigures(lesson: string): Promise<void> {
-  await NamedFigure.fetch();
-  await (await import("./NamedFigure.tsx")).preloadIllustrations(lesson);
+  await Promise.all([NamedFigure.fetch(), Illustrated.fetch()]);
+  await (await loadIllustrated()).preloadDrawings(lesson);
 }
 
 /** Shows a figure once the code that draws figures has loaded. */
 export function LazyFigure(props: NamedFigureProps) {
+  const figure = props.run.figures[props.name];
   return (
     <LazyBoundary fallback={<div hidden data-loading-figure />}>
-      <NamedFigure {...props} />
+      {figure?.type === "illustration" ? (
+        <Illustrated figure={figure} run={props.run} />
+      ) : (
+        <NamedFigure {...props} />
+      )}
     </LazyBoundary>
   );
 }

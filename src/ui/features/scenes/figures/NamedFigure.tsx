@@ -1,4 +1,3 @@
-import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage } from "../../../components/lab-context.ts";
 import { lazy } from "../../../components/lazy.tsx";
 import type { Run } from "../../../store/run.ts";
@@ -8,10 +7,6 @@ import type { FigureView } from "./selectors.ts";
 
 // Only a curve needs the chart library.
 const Curve = lazy(() => import("./Curve.tsx").then((file) => ({ default: file.Curve })));
-
-const Illustrated = lazy(() =>
-  import("./Illustrated.tsx").then((file) => ({ default: file.Illustrated })),
-);
 
 export interface NamedFigureProps {
   /** The ID of a plot or of a metric that draws a figure, or the name of a built-in figure. */
@@ -23,12 +18,6 @@ export interface NamedFigureProps {
   readonly canPlot?: boolean;
 }
 
-/** Loads a lesson's illustrations. Rejects if one is lost. */
-export async function preloadIllustrations(lesson: string): Promise<void> {
-  await Illustrated.fetch();
-  await (await import("./Illustrated.tsx")).preloadDrawings(lesson);
-}
-
 /** Draws a figure for the current state of a run. Use it through `LazyFigure`. */
 export function NamedFigure({ name, run, view, className, canPlot = true }: NamedFigureProps) {
   const manifest = usePage((page) => page.manifest);
@@ -37,12 +26,6 @@ export function NamedFigure({ name, run, view, className, canPlot = true }: Name
   // A lesson's table is a record of what happened, so it doesn't go stale when the run idles.
   if (isLesson && figure?.type === "table")
     return <Captioned figure={{ ...figure, stale: false }} className={className} />;
-  if (figure?.type === "illustration")
-    return (
-      <ChildWords>
-        <Illustrated figure={figure} run={run} />
-      </ChildWords>
-    );
   if (figure !== undefined) return <Captioned figure={figure} className={className} />;
   return canPlot && <Curve name={name} className={className} />;
 }

@@ -1,13 +1,12 @@
 /** Connects an illustration to the page: its display names, its run, and the open exercise or role-play. */
-import { useContext, useEffect, useReducer } from "react";
+import { useContext, useEffect, useReducer, useState } from "react";
 import { useStore } from "zustand";
+import { keepTrying } from "../../../../loading/download.ts";
 import { namesAt } from "../../../../worker/messages/names.ts";
 import { siteUrl } from "../../../components/address.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
 import { NamesContext } from "../../../components/names-context.ts";
 import type { Subject, Environment } from "../../../illustrations/kit/drawing.ts";
-import { describeMoves, makeOrOffer, movesFor } from "../../../store/exercise-moves.ts";
-import { isCut } from "../../../store/scripts.ts";
 import type { Run } from "../../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
@@ -32,6 +31,17 @@ function useFontChanges(): void {
   }, []);
 }
 
+const loadMoves = () => import("../../../store/exercise-moves.ts");
+
+/** Returns the code that lists an exercise's moves, once an exercise has needed it and it has loaded. */
+function useMoves(isNeeded: boolean) {
+  const [moves, setMoves] = useState<Awaited<ReturnType<typeof loadMoves>> | null>(null);
+  useEffect(() => {
+    if (isNeeded) void keepTrying(loadMoves).then(setMoves);
+  }, [isNeeded]);
+  return moves;
+}
+
 /** Returns what the kit needs, and the learner's node if it has yet to make the current choice. */
 export function usePageEnvironment(run: Run): [Environment, deciding: string | null] {
   useFontChanges();
@@ -41,7 +51,8 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
   const staged = usePage((page) => page.staged);
   const lab = useLab();
   const player = useLessonPlayer();
-  const { lesson, scene, role, settled } = useStore(player.state);
+  const { lesson, scene, role, settled, exercise } = useStore(player.state);
+  const code = useMoves(exercise !== null);
   const rolePlay = role ? lesson?.scenes[scene]?.rolePlay : undefined;
   const isAsking = player.role?.isAsking === true;
   const offered = isAsking && settled ? (rolePlay?.decisions[role!.decision]?.choices ?? []) : [];
@@ -59,8 +70,8 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
       return { label: `Choose ${label}`, run: () => void player.role!.choose(choice) };
     const { playing } = player.exercise;
     // Beside the canvas, a picture isn't the place for moves.
-    if (!playing || subject.type === "choice" || !staged?.shows) return null;
-    const moves = describeMoves(movesFor(subject, run, playing));
+    if (!playing || !code || subject.type === "choice" || !staged?.shows) return null;
+    const moves = code.describeMoves(code.movesFor(subject, run, playing));
     if (moves === null) return null;
     const name =
       subject.type === "link"
@@ -70,7 +81,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
           : `Message ${run.packets.get(subject.id)?.view.label}`;
     return {
       label: `${name}: ${moves}`,
-      run: (at) => makeOrOffer(lab, playing, { target: subject, at }, "click"),
+      run: (at) => code.makeOrOffer(lab, playing, { target: subject, at }, "click"),
     };
   };
   const environment: Environment = {
@@ -83,7 +94,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     isIntroduced: (id) => staged?.light?.introduces === true && staged.light.nodes.includes(id),
     isForChild,
     you,
-    isCut: (from, to) => isCut(run, from, to),
+    isCut: (from, to) => run.network.cut.some((link) => link.from === from && link.to === to),
     actionOn,
   };
   return [environment, isAsking ? you : null];
