@@ -11,6 +11,8 @@ const CANVAS = source("ui/app/scenes/SceneCanvas.tsx");
 /** The other lazy parts that a lab opens with. */
 const FIRST_SCREEN = ["LabLayout.tsx", "CanvasView.tsx"].map((path) => source(`ui/app/${path}`));
 const SIMULATOR = ["worker/host.ts", "worker/scenarios.ts"].map(source);
+/** Every worker needs this module, which is smaller than the headers of a file of its own. */
+const PINGS = source("worker/answer-pings.ts");
 /** What every lesson that is built from the Sandbox's components needs. */
 const COMPONENTS = ["sandbox/from-design.ts", "sandbox/components/users.ts"].map(source);
 /** The SDK's chunk gets the framework's modules that at least this many lessons use. */
@@ -51,7 +53,8 @@ function groups(): Rolldown.CodeSplittingGroup[] {
   const list: Rolldown.CodeSplittingGroup[] = [
     {
       debugName: "common",
-      name: (id, graph) => (!PAGE_ONLY.test(id) && inFirstScreen(id, graph) ? "common" : null),
+      name: (id, graph) =>
+        id === PINGS || (!PAGE_ONLY.test(id) && inFirstScreen(id, graph)) ? "common" : null,
     },
     { name: "simulator", test: (id) => SIMULATOR.includes(id) },
     { name: "sdk", test: FRAMEWORK, minShareCount: POPULAR },
