@@ -2,8 +2,7 @@
 import { expect, test } from "@playwright/test";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
-import { LESSONS } from "./pages/lessons.ts";
-import { Reader, scenesOf } from "./pages/reader.ts";
+import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
 const BOB = "./#/causal-broadcast?scene=4.exercise";
@@ -62,16 +61,12 @@ test("a role-play ends when the learner goes back or switches to the child's sto
 });
 
 test("a click on a node makes the choice that names it", async ({ page }) => {
-  const [first] = LESSONS.flatMap((id) =>
-    scenesOf(id).scenes.flatMap(({ rolePlay }, i) => {
-      const { text } = rolePlay?.decisions[0]!.choices.find(({ right }) => right) ?? {};
-      const node = rolePlay?.setting.stage?.find((position) => position.id === text);
-      return node ? { id, scene: i + 1, node: node.id } : [];
-    }),
-  );
+  const choices = page.getByRole("group", { name: "Choices" });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`./#/${first!.id}?scene=${first!.scene}.exercise`);
-  await expect(page.getByRole("group", { name: "Choices" }).locator("kbd").first()).toBeVisible();
-  await new Lab(page).node(first!.node).click();
+  await page.goto("./#/split-brain?scene=5.exercise");
+  for (const name of ["Ping it again", "Continue", "Unplug A", "Continue"])
+    await choices.getByRole("button", { name }).click();
+  await expect(new Reader(page).caption).toContainText("Who gets the crown?");
+  await new Lab(page).node("n3").click();
   await expect(new Reader(page).button("Continue")).toBeVisible();
 });
