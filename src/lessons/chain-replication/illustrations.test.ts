@@ -22,9 +22,9 @@ test("a write stays in a Sent list until the ack comes back", () => {
 });
 
 test("the lease ends while the master is still waiting", () => {
-  const { lease, patience } = airportAt("5-cut-off.txt", 3.6).boards[2]!;
+  const { lease, timeout } = airportAt("5-cut-off.txt", 3.6).boards[2]!;
   expect(lease!.left).toBeLessThanOrEqual(0);
-  expect(patience!.left).toBeGreaterThan(0);
+  expect(timeout!.left).toBeGreaterThan(0);
 });
 
 test("a server that rejoins moves to the end of the row", () => {

@@ -5,7 +5,7 @@ import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-slow", 15.1, "budget", "rate", 25],
-  ["2-slow", 15.1, "self-time", "timelines.0.lanes.2.selfMs", 852],
+  ["2-slow", 15.1, "self-time", "timelines.0.tracks.2.selfMs", 852],
   ["2-slow", 15.1, "order-times", "mean", 827],
   ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
   ["8-case", 15.1, "calls", "counts.2", 43],

@@ -41,7 +41,7 @@ export interface Phones {
     readonly vector: VersionVector;
     readonly duration: Micros;
   }[];
-  /** How the last member's phone judges some messages, if the picture is about that. */
+  /** How the last member's phone checks some messages, if the picture is about that. */
   readonly checks: readonly Check[] | null;
 }
 

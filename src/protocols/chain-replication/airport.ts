@@ -46,7 +46,7 @@ export interface Board {
   readonly sent: readonly Version[];
   readonly lease: Countdown | null;
   /** How much longer the master will wait for this server's heartbeat. */
-  readonly patience: Countdown | null;
+  readonly timeout: Countdown | null;
 }
 
 /** An answer that Bob got. It's right if that gate was the committed one when the server sent it. */
@@ -108,7 +108,7 @@ function boardOf(id: NodeId, world: World): Board {
       .slice(-MAX_SENT)
       .map(({ seq, value }) => ({ seq, gate: formatValue(value) })),
     lease: isLeased ? countdownOf(node, server.lease, LEASE, world) : null,
-    patience: heard === undefined ? null : countdownOf(master, heard + SILENCE, SILENCE, world),
+    timeout: heard === undefined ? null : countdownOf(master, heard + SILENCE, SILENCE, world),
   };
 }
 

@@ -111,7 +111,7 @@ export interface Party {
 interface Mail {
   readonly letters: readonly Letter<Payloads>[];
   /** Each client's latest acknowledged update. */
-  readonly wishes: Readonly<Record<NodeId, Operation>>;
+  readonly requests: Readonly<Record<NodeId, Operation>>;
 }
 
 /** Returns whether a replica has seen all of another's updates. */
@@ -121,8 +121,8 @@ function hasSeen(id: NodeId, origin: NodeId, world: World): boolean {
 }
 
 /** Adds a client's update. An add that it saw and removed on purpose isn't lost, so it's forgotten. */
-function withWish({ wishes }: Mail, client: NodeId, update: Operation, world: World) {
-  const kept = Object.entries(wishes).filter(
+function withRequest({ requests }: Mail, client: NodeId, update: Operation, world: World) {
+  const kept = Object.entries(requests).filter(
     ([other, { value }]) =>
       update.f !== "remove" ||
       value !== update.value ||
@@ -131,13 +131,20 @@ function withWish({ wishes }: Mail, client: NodeId, update: Operation, world: Wo
   return { ...Object.fromEntries(kept), [client]: update };
 }
 
-function lostBy(wish: Operation | undefined, home: NodeId, ids: readonly NodeId[], world: World) {
-  if (wish?.f !== "add" && wish?.f !== "assign") return null;
+function lostBy(
+  request: Operation | undefined,
+  home: NodeId,
+  ids: readonly NodeId[],
+  world: World,
+) {
+  if (request?.f !== "add" && request?.f !== "assign") return null;
   const holds = (id: NodeId) =>
-    [answerOf(schemaOf(world.node(id)), payloadsAt(world, id), wish.key!)]
+    [answerOf(schemaOf(world.node(id)), payloadsAt(world, id), request.key!)]
       .flat()
-      .includes(wish.value);
-  return ids.some((id) => hasSeen(id, home, world) && !holds(id)) ? formatValue(wish.value) : null;
+      .includes(request.value);
+  return ids.some((id) => hasSeen(id, home, world) && !holds(id))
+    ? formatValue(request.value)
+    : null;
 }
 
 const TITLES: Readonly<Record<ObjectType, string>> = {
@@ -152,11 +159,11 @@ const TITLES: Readonly<Record<ObjectType, string>> = {
 function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
   return defineMetric<Mail>({
     id,
-    start: () => ({ letters: [], wishes: {} }),
+    start: () => ({ letters: [], requests: {} }),
     on: {
       return: (mail, { node, data: { operation, outcome } }, world) =>
         outcome === "ok" && operation.f !== "read" && ids.includes(node.replace("c", "n"))
-          ? { ...mail, wishes: withWish(mail, node, operation, world) }
+          ? { ...mail, requests: withRequest(mail, node, operation, world) }
           : mail,
     },
     step(mail, step, world) {
@@ -177,7 +184,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
       return letters === mail.letters ? mail : { ...mail, letters };
     },
     read: () => [],
-    figure({ letters, wishes }, world): Illustration<Party> {
+    figure({ letters, requests }, world): Illustration<Party> {
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
@@ -187,7 +194,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
           client,
           copy,
           held: waiting.length,
-          lost: lostBy(wishes[client], home, ids, world),
+          lost: lostBy(requests[client], home, ids, world),
         };
       });
       const opened = letters.map(({ sent, merge, ...letter }): Letter => ({

@@ -10,7 +10,7 @@ import { formatId, isBad, SLO, traceInk } from "./telemetry.ts";
 type Interval = readonly [from: number, to: number];
 
 /** One service's spans in a trace. */
-export interface Lane {
+export interface Track {
   readonly service: NodeId;
   readonly spans: readonly Interval[];
   /** The parts of those spans that a child span covers. */
@@ -24,11 +24,11 @@ export interface Timeline {
   readonly kind: "good" | "bad";
   /** The trace's ID, or null if the collector has no such trace. */
   readonly id: string | null;
-  readonly lanes: readonly Lane[];
+  readonly tracks: readonly Track[];
 }
 
 export type Evidence = Readonly<
-  | { type: "notes"; lanes: readonly Lane[] }
+  | { type: "notes"; tracks: readonly Track[] }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
   | { type: "budget"; orders: number; bad: number; rate: number | null }
   | {
@@ -56,7 +56,7 @@ const toMs = (time: Micros) => Math.round(time / MILLISECOND);
 const lengthOf = (intervals: readonly Interval[]) =>
   intervals.reduce((sum, [from, to]) => sum + to - from, 0);
 
-function lanesOf(trace: Trace): Lane[] {
+function tracksOf(trace: Trace): Track[] {
   const origin = Math.min(...trace.map(({ start }) => start));
   return SERVICES.flatMap((service) => {
     const own = trace.filter((span) => span.service === service);
@@ -106,7 +106,7 @@ const timelinesOf =
     showsSelfTime,
     timelines: kinds.map((kind) => {
       const trace = latestTrace(ops, kind);
-      return { kind, id: trace ? formatId(trace[0]!.trace) : null, lanes: lanesOf(trace ?? []) };
+      return { kind, id: trace ? formatId(trace[0]!.trace) : null, tracks: tracksOf(trace ?? []) };
     }),
   });
 
@@ -146,7 +146,7 @@ const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) })
 export const pictures = [
   shopWith("notes", "Follow the order", ({ traces }) => ({
     type: "notes",
-    lanes: lanesOf(traces.slice(-SERVICES.length).flat()),
+    tracks: tracksOf(traces.slice(-SERVICES.length).flat()),
   })),
   shopWith("sli", "The last 10 seconds", budgetOf(false)),
   shopWith("budget", "The last 10 seconds", budgetOf(true)),

@@ -39,7 +39,7 @@ interface History {
 
 export interface Sequence extends History {
   /** The coordinator, and then the participants. */
-  readonly lanes: readonly NodeId[];
+  readonly tracks: readonly NodeId[];
   /** How much time the diagram covers. */
   readonly span: Micros;
 }
@@ -102,7 +102,7 @@ export function sequenceMetric(
       draw({
         ...history,
         span,
-        lanes: [
+        tracks: [
           nodeSelectors(COORDINATOR).one(world).spec.id,
           ...participantsOf(world).slice(0, MAX_PARTICIPANTS),
         ],

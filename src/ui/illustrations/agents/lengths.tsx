@@ -15,8 +15,8 @@ import {
 const COLUMNS = 5;
 
 function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
-  const lane = width / menus.length;
-  const step = (lane - 18) / COLUMNS - (width > 500 ? 2 : 0);
+  const track = width / menus.length;
+  const step = (track - 18) / COLUMNS - (width > 500 ? 2 : 0);
   const [table, radius] = [0.64 * height, 0.075 * height];
   return (
     <>
@@ -31,11 +31,11 @@ function Picture({ facts: { menus }, width, height }: PictureProps<Lengths>) {
       {menus.map(({ percent, emblems }, i) => {
         const top = table - 36 - step * Math.ceil(emblems.length / COLUMNS);
         return (
-          <At key={emblems.length} x={lane * (i + 0.5)}>
+          <At key={emblems.length} x={track * (i + 0.5)}>
             <rect
-              x={3 - lane / 2}
+              x={3 - track / 2}
               y={top}
-              width={lane - 6}
+              width={track - 6}
               height={table - top}
               rx={4}
               strokeWidth={2}

@@ -32,15 +32,15 @@ interface Fork {
 function forkAt(props: Props, level: number, index: number): Fork {
   const { view, levels, checks } = props.facts;
   const both = levels[level]![index]!;
-  const judge = ([a, b]: readonly string[]) => (a === b ? "good" : "bad");
+  const compare = ([a, b]: readonly string[]) => (a === b ? "good" : "bad");
   if (view === "one") return { hashes: [both[0]], verdict: null, isSkipped: false };
-  if (view === "both") return { hashes: both, verdict: judge(both), isSkipped: false };
+  if (view === "both") return { hashes: both, verdict: compare(both), isSkipped: false };
   const check = checks.find((one) => one.level === level && one.index === index);
   const isKnown = props.deciding === null ? check?.hasArrived : check?.from === "n2";
   if (check && isKnown)
     return {
       hashes: check.hashes,
-      verdict: check.hasArrived ? judge(check.hashes) : null,
+      verdict: check.hasArrived ? compare(check.hashes) : null,
       isSkipped: false,
     };
   const parent = level > 0 ? forkAt(props, level - 1, index >> 1) : null;

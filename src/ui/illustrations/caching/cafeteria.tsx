@@ -118,13 +118,13 @@ function Picture(props: Props) {
   const xOf = (i: number): number => (width * (i + 0.59)) / 3;
   const door = box.row - (isWide ? 52 : 38);
   const portOf = (id: string, other: string): Point => {
-    const lane = facts.kiosks.findIndex((one) => one.id === other);
+    const track = facts.kiosks.findIndex((one) => one.id === other);
     if (id !== "cache" && id !== "db")
       return [xOf(facts.kiosks.findIndex((one) => one.id === id)), door];
-    if (lane < 0) return [id === "db" ? kitchen.x : board.x + box.width, floor - box.height / 2];
+    if (track < 0) return [id === "db" ? kitchen.x : board.x + box.width, floor - box.height / 2];
     return id === "db"
-      ? [kitchen.x + box.width * (0.08 + 0.14 * lane), floor + 4]
-      : [board.x + box.width * (0.3 + 0.2 * lane), floor + 4];
+      ? [kitchen.x + box.width * (0.08 + 0.14 * track), floor + 4]
+      : [board.x + box.width * (0.3 + 0.2 * track), floor + 4];
   };
   const pairOf = ({ from, to }: (typeof messages)[number]) => [from, to].toSorted().join();
   const known = messages.filter(

@@ -1,4 +1,4 @@
-/** A timeline with a lane for each node. A bar spans the gap between a query and its set. */
+/** A timeline with a track for each node. A bar spans the gap between a query and its set. */
 import type { Step } from "../../../protocols/caching/story.ts";
 import { Arrow, At, Chip, Emblem, Text, tint, type Drawing } from "../kit/index.ts";
 import type { PictureProps } from "../kit/index.ts";
@@ -8,9 +8,9 @@ const NAMES = 54;
 const HUES = { stale: "bad", refused: "good", "cache only": "warning", "on disk": "good" } as const;
 
 function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>) {
-  const lanes = [...new Set(["w1", "w2", ...steps.map(({ by }) => by)])].toSorted();
-  const pitch = (height - 44) / lanes.length;
-  const yOf = (id: string): number => 22 + pitch * (lanes.indexOf(id) + 0.5);
+  const tracks = [...new Set(["w1", "w2", ...steps.map(({ by }) => by)])].toSorted();
+  const pitch = (height - 44) / tracks.length;
+  const yOf = (id: string): number => 22 + pitch * (tracks.indexOf(id) + 0.5);
   const xOf = (i: number): number => NAMES + ((width - NAMES - 6) * (i + 0.5)) / 4;
   const size = Math.min(56, 1.1 * pitch);
   const set = steps.findIndex(({ kind }) => kind === "Set");
@@ -24,7 +24,7 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
           style={{ stroke: tint("orange", 0.35) }}
         />
       )}
-      {lanes.map((id) => (
+      {tracks.map((id) => (
         <g key={id}>
           <Text x={2} y={yOf(id)} text={id} anchor="start" />
           <Arrow from={[NAMES, yOf(id)]} to={[width - 2, yOf(id)]} width={1.5} />

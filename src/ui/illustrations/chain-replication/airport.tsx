@@ -117,7 +117,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const recent = known.filter(({ fate }, i) => fate !== "arrived" || i > asked);
   const inReach = boards.filter(({ id }) => !isCut("c2", id)).map(({ id }) => id);
   const isSilent = ({ id, isDown }: Airport["boards"][number]) => isDown || isCut(id, MASTER);
-  const overdue = boards.find((one) => isSilent(one) && one.patience);
+  const overdue = boards.find((one) => isSilent(one) && one.timeout);
   const elapsed = time - facts.now;
   return (
     <>
@@ -203,10 +203,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <At x={master[0]} y={master[1]}>
             <Master chain={chain} width={isLarge ? 170 : 134} />
           </At>
-          {overdue?.patience && deciding === null && (
+          {overdue?.timeout && deciding === null && (
             <At x={master[0] + (isLarge ? 116 : 88)} y={26}>
               <Stopwatch
-                countdown={overdue.patience}
+                countdown={overdue.timeout}
                 elapsed={elapsed}
                 label={`removes ${overdue.id} in`}
                 over={`removes ${overdue.id}`}

@@ -3,10 +3,10 @@ import type { Airport } from "../../../protocols/chain-replication/airport.ts";
 import { At, Text, Timer, type Drawing, type PictureProps } from "../kit/index.ts";
 
 function dialsOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
-  const { id, lease, patience } = boards.at(-1)!;
+  const { id, lease, timeout } = boards.at(-1)!;
   const dials = [
     { name: `${id}’s lease`, countdown: lease, over: "expired" },
-    { name: "master’s timeout", countdown: patience, over: `${id} removed` },
+    { name: "master’s timeout", countdown: timeout, over: `${id} removed` },
   ];
   return dials.map(({ name, countdown, over }) => {
     const left = countdown ? countdown.left - (time - now) * countdown.rate : 0;

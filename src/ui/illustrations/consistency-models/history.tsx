@@ -70,12 +70,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   const [left, right] = [isLarge ? 100 : 54, width - 8];
   const top = isTall ? 30 : 2;
   const floor = isTall ? height * 0.7 : height - 24;
-  const lane = (floor - top) / Math.max(1, clients.length);
-  const bar = Math.min(lane - 4, isLarge ? 56 : isTall ? 40 : 28);
+  const track = (floor - top) / Math.max(1, clients.length);
+  const bar = Math.min(track - 4, isLarge ? 56 : isTall ? 40 : 28);
   const size = isLarge ? 18 : 13;
   const scale = scaleOf(shown);
   const xOf = (moment: number | null) => left + (right - left) * scale(moment);
-  const yOf = (client: string) => top + lane * (clients.indexOf(client) + 0.5);
+  const yOf = (client: string) => top + track * (clients.indexOf(client) + 0.5);
   const middleOf = (one: Request): Point => [(xOf(one.from) + xOf(one.to)) / 2, yOf(one.client)];
 
   // A linearization point comes after every earlier call, and before every later return.
@@ -103,7 +103,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
         <g key={id}>
           <path d={`M${left} ${yOf(id)} H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
           {isTall && <Head id={id} mood="neutral" x={left / 2} y={yOf(id) - 9} size={0.85 * bar} />}
-          {lane > 14 && (
+          {track > 14 && (
             <Text x={left / 2} y={yOf(id) + (isTall ? bar / 2 + 4 : 0)} text={id} size={size} />
           )}
         </g>
@@ -163,7 +163,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
                 stroke: color(hueFor(one)),
               }}
             />
-            {lane > 14 && <Text x={x} y={y - 1} text={text} size={size} />}
+            {track > 14 && <Text x={x} y={y - 1} text={text} size={size} />}
           </g>
         );
       })}
@@ -180,7 +180,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
         ))}
       {loop.map((step, i) => {
         const [[x1, y1], [x2, y2]] = [middleOf(step), middleOf(loop[(i + 1) % loop.length]!)];
-        // An arrow leaves a bar on the side that faces its target, and arcs over its own lane.
+        // An arrow leaves a bar on the side that faces its target, and arcs over its own track.
         const side = (Math.sign(y2 - y1) * bar) / 2;
         const outward = y1 <= (top + floor) / 2 ? -1 : 1;
         const edge = side === 0 ? (outward * bar) / 2 : 0;

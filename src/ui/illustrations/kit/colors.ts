@@ -45,7 +45,7 @@ export function shade(hue: Hue): string {
 /** The outline of every body and prop. */
 export const EDGE = "var(--edge)";
 export const SURFACE = "var(--surface)";
-/** The color of axes, lanes, and idle links. */
+/** The color of axes, tracks, and idle links. */
 export const FAINT = mixIn("var(--ink-3)", 0.4);
 export const SHADOW = "light-dark(rgb(0 0 0 / 0.09), rgb(0 0 0 / 0.35))";
 

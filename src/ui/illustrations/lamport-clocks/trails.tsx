@@ -37,7 +37,7 @@ function Park(props: TrailProps) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
-      {people.map(({ id }, lane) => (
+      {people.map(({ id }, track) => (
         <g key={id} transform={`translate(0 ${yOf(id)})`}>
           <path
             d={`M0 ${-half} H${width - 24} l18 ${half} l-18 ${half} H0 Z`}
@@ -46,7 +46,7 @@ function Park(props: TrailProps) {
           {TUFTS.map((share, i) => (
             <path
               key={share}
-              d={`M${share * width + 17 * lane} ${(i + lane) % 2 ? 2.3 * radius : -1.7 * radius} l-5 -8 m5 8 v-11 m0 11 l5 -8`}
+              d={`M${share * width + 17 * track} ${(i + track) % 2 ? 2.3 * radius : -1.7 * radius} l-5 -8 m5 8 v-11 m0 11 l5 -8`}
               strokeWidth={2.5}
               style={{ stroke: SCENERY.hill }}
             />

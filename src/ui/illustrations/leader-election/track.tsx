@@ -1,4 +1,4 @@
-/** The ring algorithm as a running track. Each ID has its own lane, and leaves a trail as far as it got. */
+/** The ring algorithm as a running track. Each ID has its own orbit, and leaves a trail as far as it got. */
 import type { Track } from "../../../protocols/leader-election/pictures.ts";
 import {
   Arrow,
@@ -19,12 +19,12 @@ import { describeMembers, hueOfRank, leadersOf, rankIn } from "./parts/members.t
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
-/** The ring's center and radii, its seats' radius, and the width of all its lanes together. */
+/** The ring's center and radii, its seats' radius, and the width of all its orbits together. */
 const PLANS = {
-  large: { cx: 456, cy: 232, rx: 216, ry: 172, seat: 34, lanes: 72 },
-  phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, lanes: 48 },
-  short: { cx: 456, cy: 101, rx: 236, ry: 70, seat: 15, lanes: 46 },
-  tiny: { cx: 180, cy: 100, rx: 160, ry: 54, seat: 12, lanes: 36 },
+  large: { cx: 456, cy: 232, rx: 216, ry: 172, seat: 34, orbits: 72 },
+  phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, orbits: 48 },
+  short: { cx: 456, cy: 101, rx: 236, ry: 70, seat: 15, orbits: 46 },
+  tiny: { cx: 180, cy: 100, rx: 160, ry: 54, seat: 12, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
 const FEW_SEATS = 12;
@@ -54,8 +54,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const count = members.length;
   const isCrowd = count > FEW_SEATS;
   const seat = isCrowd ? plan.seat / 7 : plan.seat;
-  const lanes = isCrowd ? 0.7 * ry : plan.lanes;
-  const lane = lanes / count;
+  const orbits = isCrowd ? 0.7 * ry : plan.orbits;
+  const orbit = orbits / count;
   /** Returns the point that is `position` seats clockwise from the first one, and `inset` inside the ring. */
   const placeOf = (position: number, inset = 0): Point => {
     const angle = (2 * Math.PI * (position + 0.5)) / count;
@@ -93,7 +93,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           ({ fate, label }) => fate === "flying" && label === `election ${id}`,
         );
         const reach = deciding === null ? trip.hops - (flight ? 1 - flight.progress : 0) : 1;
-        const inset = 1.25 * seat + (count - rank + 0.5) * lane - (isTall ? 0 : 4);
+        const inset = 1.25 * seat + (count - rank + 0.5) * orbit - (isTall ? 0 : 4);
         const steps = Math.ceil((72 * reach) / count) + 1;
         const points = Array.from({ length: steps + 1 }, (_, step) =>
           placeOf(i + (reach * step) / steps, inset),
@@ -104,15 +104,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
           <g key={id}>
             <polyline
               points={points.join(" ")}
-              strokeWidth={Math.max(1.4, 0.6 * lane)}
+              strokeWidth={Math.max(1.4, 0.6 * orbit)}
               style={{ fill: "none", stroke: paint }}
             />
             <circle
               cx={startX}
               cy={startY}
-              r={0.55 * lane}
+              r={0.55 * orbit}
               style={{ fill: SURFACE, stroke: paint }}
-              strokeWidth={lane / 4}
+              strokeWidth={orbit / 4}
             />
             {isTall && !isCrowd && deciding === null && trip.fate === "discarded" && (
               <Emblem name="wastebasket" x={x} y={y} size={0.7 * seat} />

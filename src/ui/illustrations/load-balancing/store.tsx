@@ -1,4 +1,4 @@
-/** The store: customers come in at the door, and the balancer sends each one down a lane to a server. */
+/** The store: customers come in at the door, and the balancer sends each one down a checkout to a server. */
 import type { Counter, Store } from "../../../protocols/load-balancing/pictures.ts";
 import {
   along,
@@ -22,7 +22,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Lane, laneLayout, Walker } from "./parts/Lane.tsx";
+import { Checkout, checkoutLayout, Walker } from "./parts/Checkout.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -124,16 +124,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { you, nodeOf } = useEnvironment();
   const { counters, picked, compared, algorithm, charges } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
-  const [lanesX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
+  const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
   const row = (height - 16) / counters.length;
   const yOf = (i: number) => 8 + (i + 0.5) * row;
-  const lane = { width: width - lanesX - 8, height: row };
-  const { size, front } = laneLayout(lane.width, row);
-  const post = 0.32 * lanesX;
+  const checkout = { width: width - checkoutsX - 8, height: row };
+  const { size, front } = checkoutLayout(checkout.width, row);
+  const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.42 * usher, 0.56 * height];
   const door = { y: 0.27 * height, half: 0.5 * usher };
-  const signOf = (i: number): Point => [lanesX - (isWide ? 14 : 8), yOf(i)];
-  /** Returns a message's place: between the door and the balancer, or on the way from there down a lane. */
+  const signOf = (i: number): Point => [checkoutsX - (isWide ? 14 : 8), yOf(i)];
+  /** Returns a message's place: between the door and the balancer, or on the way from there down a checkout. */
   const placeOf = ({ from, to, progress }: Traveler): Point => {
     const t = from === "lb" ? progress : 1 - progress;
     const i = counters.findIndex(({ id }) => id === from || id === to);
@@ -143,7 +143,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         [post + 0.5 * usher, door.y - 14],
         t,
       );
-    const tail = Math.max(lanesX + 30, lanesX + front - Math.min(3, counters[i]!.length) * 52);
+    const tail = Math.max(
+      checkoutsX + 30,
+      checkoutsX + front - Math.min(3, counters[i]!.length) * 52,
+    );
     return t < 0.3
       ? along(hub, signOf(i), t / 0.3)
       : along(signOf(i), [tail, yOf(i)], (t - 0.3) / 0.7);
@@ -163,7 +166,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <path
-        d={`M${lanesX - 30} 0 H12 q-12 0 -12 12 V${height - 12} q0 12 12 12 H${lanesX - 30} Z`}
+        d={`M${checkoutsX - 30} 0 H12 q-12 0 -12 12 V${height - 12} q0 12 12 12 H${checkoutsX - 30} Z`}
         style={{ fill: SCENERY.sand }}
       />
       <Clickable
@@ -192,9 +195,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {counters.map((counter, i) => (
         <g key={counter.id}>
           <rect
-            x={lanesX - 22}
+            x={checkoutsX - 22}
             y={yOf(i) - row / 2 + 3}
-            width={lane.width + 22}
+            width={checkout.width + 22}
             height={row - 6}
             rx={8}
             style={{ fill: counter.isOut ? SCENERY.stone : SCENERY.paper, stroke: FAINT }}
@@ -215,9 +218,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               style={{ stroke: color("gray") }}
             />
           )}
-          <Link a="lb" b={counter.id} from={signOf(i)} to={[lanesX + front, yOf(i)]} />
-          <At x={lanesX} y={yOf(i)}>
-            <Lane counter={counter} {...lane} time={time} isHidden={deciding !== null} />
+          <Link a="lb" b={counter.id} from={signOf(i)} to={[checkoutsX + front, yOf(i)]} />
+          <At x={checkoutsX} y={yOf(i)}>
+            <Checkout counter={counter} {...checkout} time={time} isHidden={deciding !== null} />
           </At>
         </g>
       ))}

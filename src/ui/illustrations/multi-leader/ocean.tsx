@@ -19,7 +19,7 @@ import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 
-/** Distances from the west edge are mirrored in the east. `lanes` are the postcards’ offsets from the cable. */
+/** Distances from the west edge are mirrored in the east. `tracks` are the postcards’ offsets from the cable. */
 const WIDE = {
   coast: 222,
   site: [110, 128],
@@ -30,7 +30,7 @@ const WIDE = {
   props: 1.3,
   seaY: 350,
   size: 15,
-  lanes: [-54, 54],
+  tracks: [-54, 54],
 } as const;
 const NARROW = {
   coast: 128,
@@ -42,7 +42,7 @@ const NARROW = {
   props: 1,
   seaY: 266,
   size: 13,
-  lanes: [-26, 52],
+  tracks: [-26, 52],
 } as const;
 
 const MOODS = { kept: undefined, contested: "worried", replaced: "worried", lost: "sad" } as const;
@@ -77,7 +77,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { nodeOf, isCut } = useEnvironment();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
-  const { coast, site, scale, person, tall, ticket, props, seaY, size, lanes } = isWide
+  const { coast, site, scale, person, tall, ticket, props, seaY, size, tracks } = isWide
     ? WIDE
     : NARROW;
   const mirror = (side: number, [x, y]: Point): Point => [side ? width - x : x, y];
@@ -225,7 +225,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const start = wall + 36 * props;
           const [x] = mirror(side, [start + (width - 2 * start) * progress, 0]);
           return (
-            <At key={id} x={x} y={cableY + lanes[side]} scale={props}>
+            <At key={id} x={x} y={cableY + tracks[side]} scale={props}>
               <path
                 d="M30 -9 l9 9 l-9 9 Z"
                 transform={side ? "scale(-1 1)" : undefined}

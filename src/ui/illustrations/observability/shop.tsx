@@ -119,12 +119,12 @@ function Picture(props: PictureProps<Shop>) {
 function summarize(evidence: Evidence, services: Shop["services"]): string {
   switch (evidence.type) {
     case "notes":
-      return `Reports so far: ${evidence.lanes.length}.`;
+      return `Reports so far: ${evidence.tracks.length}.`;
     case "timelines":
       return evidence.timelines
         .map(
-          ({ kind, lanes }) =>
-            `A ${kind} order: ${lanes.map(({ service, ms, failed }) => `${service} ${failed ? "failed" : `${ms} ms`}`).join(", ") || "no trace"}.`,
+          ({ kind, tracks }) =>
+            `A ${kind} order: ${tracks.map(({ service, ms, failed }) => `${service} ${failed ? "failed" : `${ms} ms`}`).join(", ") || "no trace"}.`,
         )
         .join(" ");
     case "budget":

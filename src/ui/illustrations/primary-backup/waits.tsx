@@ -16,7 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Photo } from "./parts/Photo.tsx";
 
-const LANES = ["c1", "n1", "n2", "n3"];
+const TRACKS = ["c1", "n1", "n2", "n3"];
 const MODES: Readonly<Record<string, string>> = {
   asynchronous: "Async",
   "semi-synchronous": "Semi-sync",
@@ -32,7 +32,7 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
   const { isForChild } = useEnvironment();
   const isTall = height > 200;
   const [top, bottom] = isTall ? [0.27 * height, 0.86 * height] : [32, height - 14];
-  const laneOf = (id: string) => top + (Math.max(0, LANES.indexOf(id)) * (bottom - top)) / 3;
+  const trackOf = (id: string) => top + (Math.max(0, TRACKS.indexOf(id)) * (bottom - top)) / 3;
   const panel = (width - MARGIN) / Math.max(1, writes.length);
   const isRoomy = isTall && width > 500;
   const photoSize = isRoomy ? 32 : 20;
@@ -43,8 +43,8 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
   const xOf = (at: number) => 6 + (Math.min(at, span) / span) * (panel - 24);
   return (
     <>
-      {LANES.map((id) => (
-        <At key={id} y={laneOf(id)}>
+      {TRACKS.map((id) => (
+        <At key={id} y={trackOf(id)}>
           <path d={`M${MARGIN} 0 H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
           {id === "c1" || isForChild ? (
             <Head id={id} x={22} size={isTall ? 34 : 22} mood="neutral" />
@@ -79,7 +79,7 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
                 />
                 <Text
                   x={xOf(waited) + (isTall ? 4 : 16)}
-                  y={(top + laneOf("n1")) / 2}
+                  y={(top + trackOf("n1")) / 2}
                   anchor="start"
                   hue="bad"
                   text={isTall ? "only\n1 copy" : `only 1 copy for ${seconds(safe - waited)}`}
@@ -101,20 +101,20 @@ function Picture({ facts: writes, width, height, time, messages }: PictureProps<
               size={isRoomy ? 18 : 14}
             />
             {hops.map(({ from, to, sent, arrived }, j) => {
-              const isPhoto = LANES.indexOf(from) < LANES.indexOf(to);
+              const isPhoto = TRACKS.indexOf(from) < TRACKS.indexOf(to);
               const flight = messages.find(
                 (one) => one.fate === "flying" && one.from === from && one.to === to,
               );
               const share = arrived === null ? (flight?.progress ?? 0) : 1;
               const end = [
                 xOf(arrived ?? now),
-                laneOf(from) + share * (laneOf(to) - laneOf(from)),
+                trackOf(from) + share * (trackOf(to) - trackOf(from)),
               ] as const;
               return (
                 share > 0.1 && (
                   <g key={j}>
                     <Arrow
-                      from={[xOf(sent), laneOf(from)]}
+                      from={[xOf(sent), trackOf(from)]}
                       to={end}
                       hue={isPhoto ? hueOf(photo) : to === client ? "good" : "gray"}
                       isDashed={!isPhoto && to !== client}

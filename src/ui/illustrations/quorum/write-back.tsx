@@ -28,9 +28,9 @@ interface TimelineProps {
 
 function Timeline({ ids, reads: [first, second], writesBack, width, height }: TimelineProps) {
   const isWide = width > 500;
-  const lane = (isWide ? 108 : 78) / ids.length;
+  const track = (isWide ? 108 : 78) / ids.length;
   const xOf = (when: number): number => 30 + when * (width - 42);
-  const yOf = (id: string): number => (isWide ? 42 : 32) + (ids.indexOf(id) + 0.5) * lane;
+  const yOf = (id: string): number => (isWide ? 42 : 32) + (ids.indexOf(id) + 0.5) * track;
   const stale = Object.keys(first.heard).filter((id) => first.heard[id] !== first.city);
   const repaired = writesBack ? WHEN.writeBack : WHEN.lateRepair;
   const result = writesBack ? first.city : second.city;
@@ -38,16 +38,16 @@ function Timeline({ ids, reads: [first, second], writesBack, width, height }: Ti
   const bar = (id: string, city: string, from: number) => (
     <rect
       x={xOf(from)}
-      y={yOf(id) - 0.38 * lane}
+      y={yOf(id) - 0.38 * track}
       width={xOf(1) - xOf(from)}
-      height={0.76 * lane}
+      height={0.76 * track}
       rx={6}
       style={{ fill: tint(hueOf(city), 0.4) }}
     />
   );
   const loop = ({ heard }: Round, when: number) => {
     const ys = Object.keys(heard).map(yOf);
-    const [top, bottom] = [Math.min(...ys) - lane / 2, Math.max(...ys) + lane / 2];
+    const [top, bottom] = [Math.min(...ys) - track / 2, Math.max(...ys) + track / 2];
     return (
       <g strokeWidth={3} style={{ fill: "none", stroke: color("blue") }}>
         <rect x={xOf(when) - 12} y={top} width={24} height={bottom - top} rx={12} />

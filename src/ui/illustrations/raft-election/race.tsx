@@ -82,8 +82,8 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
   const isWide = width > 500;
   const isFull = height > 250;
   const top = isFull ? (isWide ? 74 : 56) : 2;
-  const lane = (height - top - 2) / servers.length;
-  const size = Math.min(isWide ? 54 : 36, lane - 5);
+  const track = (height - top - 2) / servers.length;
+  const size = Math.min(isWide ? 54 : 36, track - 5);
   const [start, finish] = [size / 2 + 8, width - (isWide ? 250 : 116)];
   const alice = nodeOf("c1");
   return (
@@ -112,22 +112,22 @@ function Picture({ facts: { servers, longest }, width, height, time }: PicturePr
                 ? "blue"
                 : "purple";
         return (
-          <At key={id} y={top + (i + 0.5) * lane}>
+          <At key={id} y={top + (i + 0.5) * track}>
             <rect
               x={3}
-              y={1.5 - lane / 2}
+              y={1.5 - track / 2}
               width={finish - 3}
-              height={lane - 3}
+              height={track - 3}
               rx={8}
               style={{ fill: role === "down" ? SCENERY.stone : SCENERY.dawn }}
             />
             <path
-              d={`M${finish} ${-lane / 2} v${lane}`}
+              d={`M${finish} ${-track / 2} v${track}`}
               strokeWidth={8}
               style={{ stroke: SURFACE }}
             />
             <path
-              d={`M${finish - 2} ${-lane / 2} v${lane} M${finish + 2} ${6 - lane / 2} v${lane - 6}`}
+              d={`M${finish - 2} ${-track / 2} v${track} M${finish + 2} ${6 - track / 2} v${track - 6}`}
               strokeWidth={4}
               strokeLinecap="butt"
               strokeDasharray="6 6"

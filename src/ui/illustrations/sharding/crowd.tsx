@@ -113,7 +113,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const isWide = width > 500;
   const top = chart + 14;
   const floor = top + booth;
-  const lane = width / 4;
+  const track = width / 4;
   return (
     <>
       <Room width={width} height={height} floor={floor - 12} />
@@ -126,12 +126,12 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         const { id, percent, pandas } = counter;
         const isSwamped = percent >= SWAMPED;
         return (
-          <At key={id} x={lane * (i + 0.5)}>
+          <At key={id} x={track * (i + 0.5)}>
             <Booth
               id={id}
               x={0}
               y={top}
-              width={lane - (isWide ? 16 : 4)}
+              width={track - (isWide ? 16 : 4)}
               height={booth}
               mood={isSwamped ? "sad" : percent > 35 ? "worried" : "happy"}
             >

@@ -87,7 +87,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [wall, booth, size] = isWide ? [200, 104, 17] : [140, 64, 14];
-  const lane = (height - wall - 10) / 2;
+  const track = (height - wall - 10) / 2;
   const { busiest, typical } = facts;
   const hasPanda = facts.shards.some((shard) => shard.hasPanda && shard.id === busiest.id);
   const lines = [
@@ -107,18 +107,18 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
         <Counters shards={facts.shards} width={width - 20} height={wall - 40} />
       </At>
       {lines.map(({ id, name, percent, hot }, i) => (
-        <At key={name} y={wall + 10 + i * lane}>
-          <Booth id={id} name={name} x={8 + booth / 2} y={4} width={booth} height={lane - 16}>
+        <At key={name} y={wall + 10 + i * track}>
+          <Booth id={id} name={name} x={8 + booth / 2} y={4} width={booth} height={track - 16}>
             {!isForChild && (
               <Text
-                y={(lane - 54) / 2}
+                y={(track - 54) / 2}
                 text={`${percent.toFixed(facts.shards.length > 10 ? 1 : 0)}%`}
                 size={isWide ? 26 : 16}
               />
             )}
           </Booth>
           <At x={booth + 14}>
-            <Line percent={percent} hot={hot} width={width - booth - 22} height={lane - 8} />
+            <Line percent={percent} hot={hot} width={width - booth - 22} height={track - 8} />
           </At>
         </At>
       ))}

@@ -16,8 +16,8 @@ const askedIn = ({ city, counters }: Indexes) => counters.filter(({ list }) => l
 
 function Picture({ facts, width, height }: PictureProps<Indexes>) {
   const isWide = width > 500;
-  const [lane, booth] = [width / 4, 0.56 * height];
-  const [inner, step, size] = isWide ? [lane - 40, 36, 17] : [lane - 16, 24, 13];
+  const [track, booth] = [width / 4, 0.56 * height];
+  const [inner, step, size] = isWide ? [track - 40, 36, 17] : [track - 16, 24, 13];
   const asked = askedIn(facts);
   return (
     <>
@@ -29,9 +29,9 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
           <g key={id}>
             <Booth
               id={id}
-              x={lane * (i + 0.5)}
+              x={track * (i + 0.5)}
               y={12}
-              width={lane - (isWide ? 16 : 4)}
+              width={track - (isWide ? 16 : 4)}
               height={booth}
               mood={isAsked ? "happy" : "asleep"}
             >
@@ -63,7 +63,7 @@ function Picture({ facts, width, height }: PictureProps<Indexes>) {
             {isAsked && (
               <Arrow
                 from={[width / 2 + (i - 1.5) * 14, 0.8 * height]}
-                to={[lane * (i + 0.5), booth + 18]}
+                to={[track * (i + 0.5), booth + 18]}
                 hue={hueOfShard(id)}
                 width={3.5}
               />

@@ -9,7 +9,7 @@ const movedIn = ({ keys, before }: Modulo) =>
 function Picture({ facts, width, height }: PictureProps<Modulo>) {
   const { keys, before } = facts;
   const isWide = width > 500;
-  const [lane, half] = [width / (before + 1), height / 2];
+  const [track, half] = [width / (before + 1), height / 2];
   const [box, tall] = isWide ? [52, 38] : [29, 26];
   return [before, before + 1].map((count, row) => (
     <At key={count} y={row * half}>
@@ -29,9 +29,9 @@ function Picture({ facts, width, height }: PictureProps<Modulo>) {
           key={i}
           id={`s${i + 1}`}
           name={"ABCDE".charAt(i)}
-          x={lane * (i + 0.5)}
+          x={track * (i + 0.5)}
           y={34}
-          width={lane - 6}
+          width={track - 6}
           height={half - 42}
         >
           {keys

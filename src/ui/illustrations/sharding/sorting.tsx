@@ -17,7 +17,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
   const isWide = width > 500;
   const [belt, mixer, slots, top] = [0.17 * height, 0.29 * height, 0.41 * height, 0.66 * height];
   const [box, size] = isWide ? [70, 20] : [44, 14];
-  const lane = width / 4;
+  const track = width / 4;
   return (
     <>
       <Room width={width} height={height} floor={height - 40} />
@@ -40,7 +40,7 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
         const x = (width * (i + 1)) / (parcels.length + 1);
         const hue = hueOfShard(owner);
         const target =
-          lane * (counters.findIndex(({ id }) => id === owner) + 0.5) + (x - width / 2) / 7;
+          track * (counters.findIndex(({ id }) => id === owner) + 0.5) + (x - width / 2) / 7;
         return (
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
@@ -80,9 +80,9 @@ function Picture({ facts: { counters, parcels, isHashed }, width, height }: Pict
           <Booth
             key={counter.id}
             id={counter.id}
-            x={lane * (i + 0.5)}
+            x={track * (i + 0.5)}
             y={top}
-            width={lane - (isWide ? 16 : 4)}
+            width={track - (isWide ? 16 : 4)}
             height={height - top - 14}
             mood={count > 0 ? "happy" : "asleep"}
           >

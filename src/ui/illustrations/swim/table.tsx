@@ -12,7 +12,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Campfire, Dice } from "./parts/Centerpiece.tsx";
+import { Campfire, RandomPick } from "./parts/Centerpiece.tsx";
 import { Messages, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
 
@@ -84,7 +84,7 @@ function Picture(props: PictureProps<Table>) {
         />
       )}
       <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
-        {isForChild ? <Campfire /> : <Dice />}
+        {isForChild ? <Campfire /> : <RandomPick />}
       </At>
       {isSplit && (
         <g>

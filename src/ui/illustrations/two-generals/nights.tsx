@@ -27,11 +27,11 @@ function placesOf({ width, height, facts }: PictureProps<Proof>) {
   const isNarrow = width < 500;
   const left = isNarrow ? 38 : 70;
   const column = (width - left - 4) / Math.max(COLUMNS - 1, facts.nights.length);
-  return { isNarrow, left, column, lanes: [0.33 * height, 0.73 * height], reach: 0.15 * height };
+  return { isNarrow, left, column, tracks: [0.33 * height, 0.73 * height], reach: 0.15 * height };
 }
 
 function Night({ night, ...props }: PictureProps<Proof> & { readonly night: ProofNight }) {
-  const { isNarrow, column, lanes, reach } = placesOf(props);
+  const { isNarrow, column, tracks, reach } = placesOf(props);
   const { received, last, isLost, attacks } = night;
   const step = (column - 26) / (last + 1);
   const sent = night.night === null ? 0 : Math.min(last, received + 1) + 1;
@@ -48,11 +48,11 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
         opacity={night.night === null ? 1 : 0.4}
       />
       <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
-      {lanes.map((y) => (
+      {tracks.map((y) => (
         <path key={y} d={`M9 ${y} H${column - 9}`} strokeWidth={3} style={{ stroke: FAINT }} />
       ))}
       {Array.from({ length: sent }, (_, number) => {
-        const [from, to] = [lanes[number % 2]!, lanes[1 - (number % 2)]!];
+        const [from, to] = [tracks[number % 2]!, tracks[1 - (number % 2)]!];
         const [x, hasArrived] = [13 + number * step, number <= received];
         const hue = number === 0 ? "orange" : "blue";
         return (
@@ -83,7 +83,7 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
         <At
           key={side}
           x={column / 2}
-          y={lanes[side]! + (side === 0 ? -1 : 1) * reach - (side === 0 ? 0 : 8)}
+          y={tracks[side]! + (side === 0 ? -1 : 1) * reach - (side === 0 ? 0 : 8)}
         >
           <Emblem
             name={!isAttacking ? "tent" : attacks[0] ? "crossed-swords" : "skull"}
@@ -103,11 +103,11 @@ function Night({ night, ...props }: PictureProps<Proof> & { readonly night: Proo
 
 function Picture(props: PictureProps<Proof>) {
   const { generals, nights, proven } = props.facts;
-  const { isNarrow, left, column, lanes } = placesOf(props);
+  const { isNarrow, left, column, tracks } = placesOf(props);
   return (
     <>
       {generals.map((id, side) => (
-        <At key={id} x={left / 2 + 1} y={lanes[side]!}>
+        <At key={id} x={left / 2 + 1} y={tracks[side]!}>
           <Head id={id} mood="neutral" size={isNarrow ? 26 : 42} />
           <Text y={isNarrow ? 25 : 36} text={id} size={isNarrow ? 13 : 15} hue={HUES[side]} />
         </At>
@@ -125,7 +125,7 @@ function Picture(props: PictureProps<Proof>) {
               <Chip
                 key={night}
                 x={left + i * column}
-                y={lanes[sameFor]! + (sameFor === 0 ? -22 : 24)}
+                y={tracks[sameFor]! + (sameFor === 0 ? -22 : 24)}
                 text={isNarrow ? "=" : "looks\nthe same"}
                 hue={HUES[sameFor]}
                 look="solid"

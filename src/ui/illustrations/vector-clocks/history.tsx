@@ -39,8 +39,8 @@ function placesOf({ facts, width, height, time }: Props) {
   const [left, right] = isLarge ? [122, width - 50] : [84, width - 30];
   const span = Math.max(facts.until, time) - START;
   const xAt = (moment: number) => left + ((right - left) * Math.max(0, moment - START)) / span;
-  const lane = bottom / people.length;
-  const yOf = (id: string) => lane * (people.indexOf(id) + 0.5);
+  const track = bottom / people.length;
+  const yOf = (id: string) => track * (people.indexOf(id) + 0.5);
   /** Returns how far to the right of event `i` the later event `k` must be. */
   const distance = (i: number, k: number) =>
     moments[i]!.node === moments[k]!.node ? gap : moments[k]!.send === i ? 0.5 * cell : -width;
@@ -52,11 +52,11 @@ function placesOf({ facts, width, height, time }: Props) {
     for (let i = 0; i < k; i++) xs[i] = Math.min(xs[i]!, xs[k] - distance(i, k));
   }
   const pointOf = (i: number): Point => [xs[i]!, yOf(moments[i]!.node)];
-  return { isLarge, hasBench, bottom, cell, lane, xAt, yOf, pointOf };
+  return { isLarge, hasBench, bottom, cell, track, xAt, yOf, pointOf };
 }
 
 /** Draws a person and their timeline. */
-function Lane({ id, ...props }: Props & { readonly id: string }) {
+function Track({ id, ...props }: Props & { readonly id: string }) {
   const { you } = useEnvironment();
   const { isLarge, yOf } = placesOf(props);
   const [x, size] = isLarge ? [44, 64] : [28, 42];
@@ -91,18 +91,18 @@ function Lane({ id, ...props }: Props & { readonly id: string }) {
 
 /** Shades each timeline up to the last event that `focus` counts. */
 function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
-  const { lane, cell, pointOf, yOf, isLarge } = placesOf(props);
+  const { track, cell, pointOf, yOf, isLarge } = placesOf(props);
   const left = isLarge ? 86 : 56;
   const edge = props.facts.people.map((id) => {
     const last = props.facts.moments.findLastIndex(
       ({ node, vector }) => node === id && !hasNews(vector, focus.vector),
     );
     const x = last < 0 ? left : pointOf(last)[0] + 1.5 * cell + 8;
-    return `L${x} ${yOf(id) - 0.36 * lane} v${0.72 * lane}`;
+    return `L${x} ${yOf(id) - 0.36 * track} v${0.72 * track}`;
   });
   return (
     <path
-      d={`M${left} ${0.14 * lane} ${edge.join(" ")} H${left} Z`}
+      d={`M${left} ${0.14 * track} ${edge.join(" ")} H${left} Z`}
       style={{ fill: SCENERY.sun, opacity: 0.55 }}
     />
   );
@@ -182,7 +182,7 @@ function Picture(props: Props) {
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {focus && <Past focus={focus} {...props} />}
       {facts.people.map((id) => (
-        <Lane key={id} id={id} {...props} />
+        <Track key={id} id={id} {...props} />
       ))}
       {facts.flights.map((flight) => (
         <Message key={flight.id} flight={flight} {...props} />

@@ -204,19 +204,19 @@ export function Bill({ facts, width, height, deciding }: Props) {
   );
 }
 
-/** Draws the cancellation's flight and the saving of the work as two lanes of a race. */
+/** Draws the cancellation's flight and the saving of the work as two tracks of a race. */
 export function Race({ facts: { save, cancel, state }, width, height, time }: Props) {
   const scale = save ? (width - 70) / (save.to - save.from) : 0;
   const xOf = (moment: number) =>
     Math.max(14, Math.min(width - 30, 14 + (moment - (save?.from ?? 0)) * scale));
-  const lanes = [
+  const tracks = [
     { text: "The cancellation is in flight", span: cancel, end: "canceled" },
     { text: "b1 is saving the work", span: save, end: "completed" },
   ] as const;
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      {lanes.map(({ text, span, end }, i) => {
+      {tracks.map(({ text, span, end }, i) => {
         const to = Math.min(time, span?.to ?? time);
         return (
           <At key={end} y={height * (0.15 + 0.46 * i)}>

@@ -30,16 +30,16 @@ function arc(from: number, to: number, radius: number): string {
   return `M${polar(from, radius).join(" ")} A${radius} ${radius} 0 ${length > 0.5 ? 1 : 0} 1 ${polar(from + length, radius).join(" ")}`;
 }
 
-/** Gives each plate the outermost lane in which it doesn't cover another one. */
-function inLanes(keys: Kitchen["keys"], gap: number) {
-  const placed: { dish: Kitchen["keys"][number]; lane: number }[] = [];
+/** Gives each plate the outermost track in which it doesn't cover another one. */
+function inTracks(keys: Kitchen["keys"], gap: number) {
+  const placed: { dish: Kitchen["keys"][number]; track: number }[] = [];
   for (const dish of keys.toSorted((a, b) => a.at - b.at)) {
     const near = placed.filter(
       (other) => Math.min(span(other.dish.at, dish.at), span(dish.at, other.dish.at)) < gap,
     );
     placed.push({
       dish,
-      lane: [0, 1].find((lane) => near.every((other) => other.lane !== lane)) ?? 2,
+      track: [0, 1].find((track) => near.every((other) => other.track !== track)) ?? 2,
     });
   }
   return placed;
@@ -76,10 +76,10 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           style={{ fill: "none", stroke: color(hueIn(facts, node)) }}
         />
       ))}
-      {inLanes(keys, plate / (6 * outer)).map(({ dish, lane }, i) => (
+      {inTracks(keys, plate / (6 * outer)).map(({ dish, track }, i) => (
         <At
           key={dish.id}
-          {...placeAt(dish.at, dish.emblem ? outer - lane * plate : outer - (i % 4) * (plate / 4))}
+          {...placeAt(dish.at, dish.emblem ? outer - track * plate : outer - (i % 4) * (plate / 4))}
         >
           {dish.emblem ? (
             <Plate

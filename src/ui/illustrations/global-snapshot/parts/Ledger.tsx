@@ -58,8 +58,8 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
   const [left, right, size] = isNarrow ? [58, width - 16, 13] : [78, width - 30, 14];
   const to = Math.max(diagram.to, ...events.map(({ at }) => at));
   const xOf = (at: number) => left + (right - left) * Math.min(1, (at - from) / (to - from));
-  const laneOf = (id: string) => processes.findIndex((one) => one.id === id);
-  const yOf = (id: string) => 26 + (laneOf(id) * (height - 52)) / (processes.length - 1);
+  const trackOf = (id: string) => processes.findIndex((one) => one.id === id);
+  const yOf = (id: string) => 26 + (trackOf(id) * (height - 52)) / (processes.length - 1);
   // An event that follows a recording at the same instant is drawn a little later, to keep their order visible.
   const pointOf = (event: (typeof events)[number]): Point => {
     const follows =
@@ -138,8 +138,8 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
         })}
       {shown.map((event, i) => {
         const [x, y] = pointOf(event);
-        const isLast = laneOf(event.node) === processes.length - 1;
-        const isMiddle = !isLast && laneOf(event.node) > 0;
+        const isLast = trackOf(event.node) === processes.length - 1;
+        const isMiddle = !isLast && trackOf(event.node) > 0;
         return (
           event.mark && (
             <g key={i}>

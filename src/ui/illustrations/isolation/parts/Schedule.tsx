@@ -1,4 +1,4 @@
-/** The latest steps in the order that the database ran them, with a lane for each doctor. */
+/** The latest steps in the order that the database ran them, with a track for each doctor. */
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
 import { Arrow, Chip, Head, SCENERY, Text, tint, type Hue, type Point } from "../../kit/index.ts";
 

@@ -16,7 +16,7 @@ interface SortedQueueProps {
 export function SortedQueue({ queue, width, height }: SortedQueueProps) {
   const isLarge = width > 500;
   const [left, slot] = isLarge ? [130, 124] : [62, 74];
-  const [shelf, lane] = [0.44 * height, 0.27 * height];
+  const [shelf, track] = [0.44 * height, 0.27 * height];
   const safe = Math.min(...queue.peers.map(({ clears }) => clears));
   const edgeOf = (count: number) => left + count * slot;
   const labelX = left / 2;
@@ -55,18 +55,18 @@ export function SortedQueue({ queue, width, height }: SortedQueueProps) {
         </At>
       ))}
       {queue.peers.map(({ id, ts, clears }, i) => (
-        <At key={id} y={shelf + (i + 0.5) * lane}>
+        <At key={id} y={shelf + (i + 0.5) * track}>
           <Text x={labelX} text={isLarge ? `Latest from\n${id}` : id} size={13} hue={hueFor(id)} />
           <path
             d={`M${left} 0 H${edgeOf(clears) + 14}`}
             strokeWidth={14}
             style={{ stroke: color(hueFor(id)) }}
           />
-          <path d={`M${left} ${lane / 2} H${width - 10}`} style={{ stroke: FAINT }} />
+          <path d={`M${left} ${track / 2} H${width - 10}`} style={{ stroke: FAINT }} />
           <At x={edgeOf(clears) + 14}>
-            <Head id={id} mood="neutral" size={0.72 * lane} />
+            <Head id={id} mood="neutral" size={0.72 * track} />
             <Text
-              x={0.5 * lane}
+              x={0.5 * track}
               anchor="start"
               text={ts === 0 ? "nothing yet" : `${isLarge ? "stamp " : ""}${ts}`}
             />

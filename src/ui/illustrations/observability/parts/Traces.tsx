@@ -1,5 +1,5 @@
 /** The evidence from traces: loose reports, waterfalls, and the spans that each trace has. */
-import type { Lane, Timeline } from "../../../../protocols/observability/evidence.ts";
+import type { Track, Timeline } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
   Chip,
@@ -21,16 +21,16 @@ export function Notes({ evidence, services, width, height }: SheetProps<"notes">
   const step = width / services.length;
   const tall = Math.min(height - 16, 130);
   return services.map(({ id, emblem }, i) => {
-    const lane = evidence.lanes.find(({ service }) => service === id);
+    const track = evidence.tracks.find(({ service }) => service === id);
     return (
-      <At key={id} x={i * step + 2} y={(height - tall) / 2} opacity={lane ? 1 : 0.3}>
+      <At key={id} x={i * step + 2} y={(height - tall) / 2} opacity={track ? 1 : 0.3}>
         <Paper width={step - 5} height={tall} />
         <Emblem name={emblem} x={step / 2 - 2} y={0.32 * tall} size={0.36 * tall} />
-        {lane && (
+        {track && (
           <Text
             x={step / 2 - 2}
             y={0.75 * tall}
-            text={`took\n${lane.ms} ms`}
+            text={`took\n${track.ms} ms`}
             size={step > 80 ? 17 : 13}
           />
         )}
@@ -47,7 +47,7 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
 }
 
 function Waterfall({
-  timeline: { kind, id, lanes },
+  timeline: { kind, id, tracks },
   services,
   length,
   showsSelfTime,
@@ -59,19 +59,19 @@ function Waterfall({
   const top = height > 130 ? 32 : 22;
   const step = (height - top - 4) / services.length;
   const scale = (width - left - right) / length;
-  const most = Math.max(...lanes.map(({ selfMs }) => selfMs));
+  const most = Math.max(...tracks.map(({ selfMs }) => selfMs));
   const depthOf = (service: string): number => {
     const caller = services.find(({ calls }) => calls.includes(service));
     return caller ? 1 + depthOf(caller.id) : 0;
   };
-  const bar = ([from, to]: Lane["spans"][number]) => ({
+  const bar = ([from, to]: Track["spans"][number]) => ({
     x: left + from * scale,
     y: -0.36 * step,
     width: Math.max(2, (to - from) * scale),
     height: 0.72 * step,
     rx: 3,
   });
-  const hasFailed = lanes.some(({ failed }) => failed);
+  const hasFailed = tracks.some(({ failed }) => failed);
   return (
     <>
       <Paper width={width} height={height} />
@@ -94,7 +94,7 @@ function Waterfall({
           size={size + 2}
         />
       )}
-      {lanes.map(({ service, spans, waits, ms, selfMs, failed }, i) => {
+      {tracks.map(({ service, spans, waits, ms, selfMs, failed }, i) => {
         const splits = showsSelfTime && !hasFailed;
         const hue = failed || (splits && selfMs === most) ? "bad" : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
@@ -157,7 +157,7 @@ export function Timelines({
   const { timelines } = evidence;
   const length = Math.max(
     100,
-    ...timelines.flatMap(({ lanes }) => lanes.flatMap(({ spans }) => spans.flat())),
+    ...timelines.flatMap(({ tracks }) => tracks.flatMap(({ spans }) => spans.flat())),
   );
   const step = (sheet.height + 10) / timelines.length;
   return timelines.map((timeline, i) => (

@@ -45,7 +45,7 @@ interface StationProps {
   readonly isLate: boolean;
 }
 
-/** Draws one node: a screen with its chunks (a book for a child), and whoever sits in front of it. */
+/** Draws one node: a screen with its chunks (a book for a child), and the person in front of it. */
 export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const { isForChild, you } = useEnvironment();
   const { id, chunks, isDown, isServer, isRider } = desk;

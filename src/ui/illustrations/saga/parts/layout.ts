@@ -3,7 +3,7 @@ import type { Agency } from "../../../../protocols/saga/trip.ts";
 import type { PictureProps } from "../../kit/index.ts";
 
 export const DESK_HEIGHT = 50;
-/** The road has a lane for the steps and one for the compensations. */
+/** The road has a track for the steps and one for the compensations. */
 export const ROAD = 46;
 
 export function layoutOf({ facts: { agents, stops }, width, height }: PictureProps<Agency>) {

@@ -1,7 +1,7 @@
 /** What sits in the middle of the table, or of the campground. */
 import { color, EDGE, SCENERY } from "../../kit/index.ts";
 
-export function Dice() {
+export function RandomPick() {
   return (
     <g strokeWidth={2} style={{ fill: SCENERY.sand, stroke: SCENERY.wood }}>
       <circle r={62} strokeDasharray="2 8" strokeWidth={4} style={{ fill: "none" }} />

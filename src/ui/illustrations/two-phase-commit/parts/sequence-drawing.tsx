@@ -35,13 +35,13 @@ const OPENERS = ["VoteReq", "PreCommit", "Commit"];
 /** A diagram that covers more time than this, in µs, is about the locks and has no room to label messages. */
 const DETAILED = 1_000_000;
 
-function scalesOf({ facts: { hops, lanes, span }, width, height, time }: Props) {
+function scalesOf({ facts: { hops, tracks, span }, width, height, time }: Props) {
   const [isTall, isNarrow] = [height > 250, width < 500];
   const start = hops[0]?.sent ?? time;
   const left = isNarrow ? 44 : 132;
   const [top, bottom] = isTall ? [0.24 * height, height - 52] : [38, height - 20];
-  // The coordinator's lane gets extra room below it, where the arrows fan out.
-  const gap = (bottom - top) / (lanes.length - 0.6);
+  // The coordinator's track gets extra room below it, where the arrows fan out.
+  const gap = (bottom - top) / (tracks.length - 0.6);
   return {
     isTall,
     isNarrow,
@@ -49,7 +49,7 @@ function scalesOf({ facts: { hops, lanes, span }, width, height, time }: Props) 
     gap,
     isDetailed: span < DETAILED,
     xOf: (at: number) => left + (width - left - 16) * Math.max(0, Math.min(1, (at - start) / span)),
-    yOf: (id: string) => (id === lanes[0] ? top : top + gap * (lanes.indexOf(id) + 0.4)),
+    yOf: (id: string) => (id === tracks[0] ? top : top + gap * (tracks.indexOf(id) + 0.4)),
   };
 }
 
@@ -95,7 +95,7 @@ function Phases(props: Props) {
   });
 }
 
-/** Draws a lock or an outage on its node's lane. */
+/** Draws a lock or an outage on its node's track. */
 function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly period: Period }) {
   const { xOf, yOf, gap, isTall, isDetailed } = scalesOf(props);
   const end = to ?? props.time;
@@ -127,7 +127,7 @@ function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly 
 function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
   const { xOf, yOf, isTall, isDetailed } = scalesOf(props);
   const kind = KINDS[hop.type];
-  if (!kind || !props.facts.lanes.includes(hop.from) || !props.facts.lanes.includes(hop.to))
+  if (!kind || !props.facts.tracks.includes(hop.from) || !props.facts.tracks.includes(hop.to))
     return null;
   const share =
     hop.ended === null
@@ -135,7 +135,7 @@ function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
       : (hop.lostAt ?? 1);
   const [from, to] = [yOf(hop.from), yOf(hop.to)];
   const isLabeled =
-    isTall && isDetailed && share === 1 && [hop.from, hop.to].includes(props.facts.lanes[1]!);
+    isTall && isDetailed && share === 1 && [hop.from, hop.to].includes(props.facts.tracks[1]!);
   return (
     share > 0 && (
       <Arrow
@@ -159,13 +159,13 @@ const isEssential = (hop: Hop, hops: readonly Hop[]): boolean =>
 
 function Picture(props: Props) {
   const { facts, width } = props;
-  const { lanes, decision } = facts;
+  const { tracks, decision } = facts;
   const { xOf, yOf, left, gap, isTall, isNarrow, isDetailed } = scalesOf(props);
   const size = Math.min(isNarrow ? 32 : 36, gap - 5);
   return (
     <>
       {isDetailed && <Phases {...props} />}
-      {lanes.map((id, i) => (
+      {tracks.map((id, i) => (
         <At key={id} y={yOf(id)}>
           <path d={`M${left} 0 H${width - 8}`} strokeWidth={3} style={{ stroke: FAINT }} />
           {i === 0 && <Head id={id} look={3} mood="neutral" x={22} size={size} />}
@@ -179,10 +179,10 @@ function Picture(props: Props) {
           <Message key={hop.id} hop={hop} {...props} />
         ))}
       {facts.periods.map(
-        (period, i) => lanes.includes(period.node) && <Bar key={i} period={period} {...props} />,
+        (period, i) => tracks.includes(period.node) && <Bar key={i} period={period} {...props} />,
       )}
       {decision && (
-        <At x={xOf(decision.at)} y={yOf(lanes[0]!)}>
+        <At x={xOf(decision.at)} y={yOf(tracks[0]!)}>
           <circle
             r={isTall ? 10 : 6}
             strokeWidth={2}

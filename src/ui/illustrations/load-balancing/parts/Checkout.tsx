@@ -1,4 +1,4 @@
-/** One checkout lane: a line of customers, a counter with the work that is left, and the server. */
+/** One checkout: a line of customers, a counter with the work that is left, and the server. */
 import type { Counter } from "../../../../protocols/load-balancing/pictures.ts";
 import {
   At,
@@ -80,9 +80,9 @@ function Server({ id, size, isHidden, isSwamped }: ServerProps) {
   );
 }
 
-interface LaneProps {
+interface CheckoutProps {
   readonly counter: Counter;
-  /** The lane runs from the origin to `width`. */
+  /** The checkout runs from the origin to `width`. */
   readonly width: number;
   readonly height: number;
   readonly time: number;
@@ -90,18 +90,18 @@ interface LaneProps {
   readonly isHidden: boolean;
 }
 
-/** Returns the sizes of a lane's parts, and the position of the front of its line. */
-export function laneLayout(width: number, height: number) {
+/** Returns the sizes of a checkout's parts, and the position of the front of its line. */
+export function checkoutLayout(width: number, height: number) {
   const size = Math.min(height - 4, width > 350 ? 62 : 38);
   const [label, desk] = width > 350 ? [46, 74] : [30, 34];
   const deskX = width - label - size - desk;
   return { size, label, desk, deskX, front: deskX - 0.42 * size };
 }
 
-export function Lane({ counter, width, height, time, isHidden }: LaneProps) {
+export function Checkout({ counter, width, height, time, isHidden }: CheckoutProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const { id, speed, open } = counter;
-  const { size, label, desk, deskX, front } = laneLayout(width, height);
+  const { size, label, desk, deskX, front } = checkoutLayout(width, height);
   const node = nodeOf(id);
   const isLost = !isHidden && node?.status === "crashed";
   const line = isHidden || isLost ? open : counter.line;
