@@ -20,7 +20,7 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
     const surface = 44 - (76 * tokens) / limit;
     const size = isWide ? 18 : 13;
     return (
-      <At key={owner} x={width * (0.5 * i + 0.13)} y={height / 2 + 4}>
+      <At key={owner} x={width * (isWide ? 0.5 * i + 0.13 : 0.48 * i + 0.125)} y={height / 2 + 4}>
         <At scale={height / 125}>
           <g strokeWidth={2.5} style={{ stroke: EDGE }}>
             <path d="M-46 -34 Q0 -82 46 -34" fill="none" />
@@ -51,9 +51,9 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
           />
           {stored !== undefined && tokens < limit && (
             <At y={0.24 * height}>
-              <Timer x={11} size={22} left={1 - (level % 1)} />
+              <Timer x={isWide ? 11 : 9} size={isWide ? 22 : 18} left={1 - (level % 1)} />
               <Text
-                x={27}
+                x={isWide ? 27 : 21}
                 anchor="start"
                 size={13}
                 text={`+1 in ${Math.ceil(((1 - (level % 1)) * 60) / limit)} s`}
@@ -93,6 +93,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
     : to > 80
       ? [0, 60, 120]
       : [0, 1, 2, 3, 4].map((i) => (i * to) / 4);
+  const isEdgeInTheWay = width <= 500 && !isFixed && start > 0 && to === 80;
   const title = isFixed ? `Window ${start / 60 + 1}` : "Last 60 s";
   return (
     <>
@@ -134,7 +135,9 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
             <Text x={6} text={name} anchor="start" size={13} />
             {own.map(({ first, last, count }, i) => {
               const [a, b] = [xOf(first / SECOND), xOf(last / SECOND)];
-              const isCrowded = i > 0 && a - xOf(own[i - 1]!.last / SECOND) < 30;
+              // A label goes on the right if the previous bar or the window's edge is in its way.
+              const isAtEdge = isEdgeInTheWay && a >= xOf(start) && a - xOf(start) < 36;
+              const isCrowded = isAtEdge || (i > 0 && a - xOf(own[i - 1]!.last / SECOND) < 30);
               const hue = last / SECOND < start && !isFixed ? "gray" : hueOf(client);
               const text =
                 limit > FEW || count > 1 ? String(count) : `${Math.floor(first / SECOND)} s`;
