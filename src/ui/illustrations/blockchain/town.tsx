@@ -39,7 +39,7 @@ const NARROW = {
   rows: [50, 104, 158],
   block: 30,
   street: 200,
-  middle: 268,
+  middle: 261,
   mines: 236,
   rig: 38,
   shop: 272,
