@@ -187,6 +187,14 @@ function Picture(picture: PictureProps<Siege>) {
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
   const shown = outcome ? [] : featured(picture);
   const verdict = outcome && VERDICTS[outcome];
+  const nameOf = ({ id, isTraitor }: General) => (
+    <Chip
+      y={person / 2 + 6}
+      text={id === you ? "You" : id}
+      hue={isTraitor && deciding === null ? "bad" : "gray"}
+      size={13}
+    />
+  );
   return (
     <g>
       <Landscape {...picture} layout={layout} />
@@ -245,12 +253,7 @@ function Picture(picture: PictureProps<Siege>) {
               <Officer id={id} size={person} mood={mood} hasHorns={hasHorns} />
             </Clickable>
             {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
-            <Chip
-              y={person / 2 + 6}
-              text={id === you ? "You" : id}
-              hue={hasHorns ? "bad" : "gray"}
-              size={13}
-            />
+            {general !== commander && nameOf(general)}
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
                 <Votes votes={votes} room={2 * inset - 10} largest={layout.cell} />
@@ -280,6 +283,10 @@ function Picture(picture: PictureProps<Siege>) {
           />
         );
       })}
+      {/* The orders start beside the commander's name, so it's drawn over them. */}
+      <At x={width / 2} y={layout.top}>
+        {nameOf(commander)}
+      </At>
       {(["retreat", "attack"] as const).map((plan, i) => (
         <At key={plan} x={i === 0 ? 16 : width - 16} y={height - 14}>
           <Token plan={plan} size={18} />
