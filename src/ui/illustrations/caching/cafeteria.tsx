@@ -186,7 +186,11 @@ function Picture(props: Props) {
       ))}
       {labeled.map(({ id, from, to, fate, progress, label, value }) => {
         const t = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
-        const [x, y] = along(portOf(from, to), portOf(to, from), t);
+        const [start, end] = [portOf(from, to), portOf(to, from)];
+        // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
+        const isByAnswer =
+          !isWide && facts.answers.length > 0 && Math.min(start[0], end[0]) > kitchen.x;
+        const [x, y] = along(start, end, isByAnswer ? (from === "db" ? 0.65 : 0.35) : t);
         const lease = facts.kiosks.find((one) => one.id === from)?.lease;
         const size = isWide ? 48 : 30;
         return (
