@@ -132,7 +132,7 @@ export function Display({ board, width, height, isCraq, isHidden, children }: Di
         (isForChild ? (
           <Emblem name="zzz" x={-left} size={30} />
         ) : (
-          <Mark kind="cross" x={-left - 8} y={-2} size={26} />
+          <Mark kind="cross" x={-left - 8} y={isWide ? -2 : -7} size={isWide ? 26 : 22} />
         ))}
     </Clickable>
   );
