@@ -81,6 +81,8 @@ interface FlightProps {
   readonly to: Point;
   readonly size: number;
   readonly isNamed: boolean;
+  /** The farthest right that its label's text can reach. */
+  readonly limit: number;
 }
 
 /** Draws a request or a ticket on its way, or where it was lost. */
@@ -90,11 +92,14 @@ function Flight({
   to,
   size,
   isNamed,
+  limit,
 }: FlightProps) {
+  const { measure } = useEnvironment();
   const isTicket = sender === "s1";
   const isRetry = value === "retry";
   const isLost = fate === "lost";
   const [x, y] = along(from, to, 0.12 + 0.76 * (isTicket ? 1 - progress : progress));
+  const text = isLost ? "lost" : isTicket ? `‹ ${label}` : `${label} ›`;
   return (
     <At x={x} y={y + (isRetry ? -0.45 : isLost ? 0.7 : 0) * size}>
       <Clickable
@@ -111,8 +116,9 @@ function Flight({
       {isLost && <Mark kind="cross" x={size / 2} y={-size / 4} size={22} />}
       {isNamed && (
         <Chip
+          x={Math.min(0, limit - x - measure(text, 14) / 2)}
           y={(isLost && !isRetry ? 1 : -1) * (size / 2 + 13)}
-          text={isLost ? "lost" : isTicket ? `‹ ${label}` : `${label} ›`}
+          text={text}
           hue={isLost ? "bad" : "gray"}
         />
       )}
@@ -224,6 +230,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 to={to}
                 size={(isAlone ? 56 : 36) * (isWide && isTall ? 1 : 0.66)}
                 isNamed={isAlone && (message.fate === "lost" || message === own.at(-1))}
+                limit={isWide ? width : to[0] - 12}
               />
             ))}
           </g>
