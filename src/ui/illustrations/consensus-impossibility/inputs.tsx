@@ -19,6 +19,7 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
   const middle = ids.length >> 1;
   const row = Math.min((0.4 * height) / ids.length, 0.42 * room);
   const size = width > 500 ? 18 : 13;
+  const Sign = width > 500 ? Text : Chip;
   const [top, ground] = [0.08 * height, 0.76 * height];
   return (
     <g>
@@ -68,11 +69,12 @@ function Picture({ facts: { ids, isMasked }, width, height }: PictureProps<Input
           </At>
         );
       })}
-      <Text
+      {/* On a phone, the sign is wider than the gap between the panels, so it needs a plate. */}
+      <Sign
         x={(middle + 1) * room}
         y={top + (middle + 0.5) * row}
         text={isMasked ? "=" : "≠"}
-        size={1.6 * size}
+        size={width > 500 ? 1.6 * size : 16}
       />
       <Text
         x={(middle + 1) * room}
