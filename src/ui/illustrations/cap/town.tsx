@@ -44,6 +44,7 @@ function Friends({
   height,
   deciding,
 }: Omit<PictureProps<Town>, "time" | "messages">) {
+  const { isForChild, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const at = placesIn(facts, width, height);
   const size = isWide ? 76 : 46;
@@ -56,6 +57,9 @@ function Friends({
     const isHurt = isBroken(facts) && deciding === null && (i === 0 || storyOf(facts) !== "cart");
     // A replica that is deciding hears only from its own client.
     const isHeard = deciding === null || deciding === facts.copies.at(-i)!.id;
+    // A refusal quotes the request, which a child can't read.
+    const node = nodeOf(id);
+    const isToldNo = isForChild && !node?.waitingSince && node?.outcomes?.latest.text === "Refused";
     return (
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
         <Person
@@ -67,6 +71,8 @@ function Friends({
         {isHeard &&
           (hasSeat ? (
             <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
+          ) : isToldNo ? (
+            <Bubble {...bubble} text="Not now" hue="bad" />
           ) : (
             <Speech id={id} {...bubble} />
           ))}
