@@ -25,6 +25,7 @@ const LONGEST = 12_000_000;
 
 const environmentFor = (isForChild: boolean): Environment => ({
   measure: (text, size) => 0.55 * size * text.length,
+  measureAsWritten: (text, size) => 0.55 * size * text.length,
   nameOf: (id) => id,
   faceOf: () => (isForChild ? "owl" : undefined),
   nodeOf: () => undefined,

@@ -22,7 +22,7 @@ interface Words extends Place {
 
 /** Breaks text into lines, and returns them with their total size. */
 function useBlock({ text, size = SIZE, max = Infinity }: Words) {
-  const { measure } = useEnvironment();
+  const measure = useEnvironment().measureAsWritten;
   // A child's name for something can replace several words, so the text is renamed before it's broken up.
   const lines = useContext(NamesContext)(text)
     .split("\n")

@@ -51,6 +51,8 @@ export type Subject =
 export interface Environment {
   /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
   measure(this: void, text: string, size: number, weight?: number): number;
+  /** Returns the width of text that already has its display names. */
+  measureAsWritten(this: void, text: string, size: number): number;
   nameOf(this: void, id: string): string;
   /** Returns a node's face in the child's story. */
   faceOf(this: void, id: string): Face | undefined;

@@ -86,6 +86,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
   };
   const environment: Environment = {
     measure: (text, size, weight = 680) => measureText(rename(text), size, weight),
+    measureAsWritten: (text, size) => measureText(text, size, 680),
     nameOf: (id) => names?.nameOf(id) ?? id,
     faceOf: (id) => names?.faceOf?.(id),
     nodeOf: (id) => nodes.get(id),
