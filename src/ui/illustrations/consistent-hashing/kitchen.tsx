@@ -179,6 +179,29 @@ function Round({ facts, width, messages, deciding }: Props) {
           />
         </At>
       ))}
+      {transfers.map(({ id, from, to, progress }) => {
+        const dishes = facts.keys.filter(({ carrier, emblem }) => carrier === id && emblem);
+        const [x, y] = along(placeOf(from), placeOf(to), progress);
+        const size = radius / 6.5;
+        return (
+          dishes.length > 0 && (
+            <At key={id} x={x - (size * dishes.length) / 2} y={y}>
+              <rect
+                x={-5}
+                y={-0.65 * size}
+                width={size * dishes.length + 10}
+                height={1.3 * size}
+                rx={9}
+                strokeWidth={3}
+                style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
+              />
+              {dishes.map(({ emblem }, i) => (
+                <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
+              ))}
+            </At>
+          )
+        );
+      })}
       {talk.slice(-1).map((one) => (
         <Link
           key={one.id}
@@ -208,29 +231,6 @@ function Round({ facts, width, messages, deciding }: Props) {
           />
         </Clickable>
       ))}
-      {transfers.map(({ id, from, to, progress }) => {
-        const dishes = facts.keys.filter(({ carrier, emblem }) => carrier === id && emblem);
-        const [x, y] = along(placeOf(from), placeOf(to), progress);
-        const size = radius / 6.5;
-        return (
-          dishes.length > 0 && (
-            <At key={id} x={x - (size * dishes.length) / 2} y={y}>
-              <rect
-                x={-5}
-                y={-0.65 * size}
-                width={size * dishes.length + 10}
-                height={1.3 * size}
-                rx={9}
-                strokeWidth={3}
-                style={{ fill: SURFACE, stroke: isServer(to) ? color(hueIn(facts, to)) : EDGE }}
-              />
-              {dishes.map(({ emblem }, i) => (
-                <Emblem key={emblem} name={emblem!} x={size * (i + 0.5)} size={size} />
-              ))}
-            </At>
-          )
-        );
-      })}
     </>
   );
 }

@@ -45,6 +45,9 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
   return placed;
 }
 
+/** The room between the plates in the middle of a phone's table. */
+const CLEAR_WIDTH = 90;
+
 interface TableProps {
   readonly facts: Kitchen;
   readonly radius: number;
@@ -54,7 +57,7 @@ interface TableProps {
 }
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, measure } = useEnvironment();
   const { points, keys, servers, headline } = facts;
   const plate = radius / 4.8;
   const rim = radius / 11;
@@ -63,6 +66,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const asked = keys.find(({ id }) => id === lookup?.key);
   const stop = lookup?.stops.at(-1);
   const outer = radius - rim / 2 - plate / 2 - 3;
+  const isWrapped = !isWide && measure(headline.text, 13) > CLEAR_WIDTH;
   return (
     <>
       <circle r={radius} strokeWidth={2} style={{ fill: SCENERY.sand, stroke: EDGE }} />
@@ -154,7 +158,12 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             size={isWide ? 24 : 15}
             hue={headline.severity === "bad" ? "bad" : undefined}
           />
-          <Text y={isWide ? 18 : 10} text={headline.text} size={isWide ? 15 : 13} />
+          <Text
+            y={isWide || isWrapped ? 18 : 10}
+            text={headline.text}
+            size={isWide ? 15 : 13}
+            max={isWrapped ? CLEAR_WIDTH : Infinity}
+          />
         </>
       )}
     </>
