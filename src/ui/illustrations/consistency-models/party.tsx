@@ -152,7 +152,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       <Park width={width} height={height} horizon={signY + halfHeight - 6} />
       {replicas.map((id) => (
         <At key={id} x={xOf(id)} y={signY} scale={scale}>
-          <Sign id={id} isHidden={deciding !== null && deciding !== id} />
+          <Sign id={id} isHidden={deciding !== null && deciding !== id} isTight={height === 330} />
         </At>
       ))}
       {replicas.length === 2 && isCut("n1", "n3") && (
@@ -192,6 +192,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           190: { x, y: guestY - 40, side: "above" },
           170: { x: x - 20 * side, y: guestY, side: side < 0 ? "right" : "left" },
         } as const;
+        // The link starts below the board's warning, so that it doesn't cross the words.
+        const hasGap = arc > 0 || nodeOf(id)?.view.severity === "warning";
         const [from, to]: [Point, Point] =
           height === 190
             ? [
@@ -199,7 +201,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                 [x - side * 26, guestY - 10],
               ]
             : [
-                [x, signY + halfHeight + (arc > 0 ? 14 * scale : 0)],
+                [x, signY + halfHeight + (hasGap ? 14 * scale : 0)],
                 [x, guestY - guest / 2],
               ];
         return (

@@ -16,8 +16,15 @@ export const SIGN = { width: 112, height: 92 };
 
 const CLAIMANTS = { bob: "c2", carol: "c3" };
 
+interface SignProps {
+  readonly id: string;
+  readonly isHidden: boolean;
+  /** Raises the warning, to clear the button on a link just below the board. */
+  readonly isTight?: boolean;
+}
+
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden }: { readonly id: string; readonly isHidden: boolean }) {
+export function Sign({ id, isHidden, isTight = false }: SignProps) {
   const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
@@ -66,7 +73,7 @@ export function Sign({ id, isHidden }: { readonly id: string; readonly isHidden:
         </At>
       )}
       {severity === "warning" && caption && !isHidden && (
-        <Chip y={49} text={caption} hue="warning" size={13} />
+        <Chip y={isTight ? 39 : 49} text={caption} hue="warning" size={13} />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>
