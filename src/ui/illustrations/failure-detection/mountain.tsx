@@ -142,6 +142,8 @@ function Amy(props: Props) {
         ? "neutral"
         : "happy";
   const bill = isForChild ? "Oops!" : `−${dollars(facts.bill)}`;
+  // A phone's strip only has room for the bill between the helicopter and the stopwatch.
+  const isTight = isStrip && width < 500;
   return (
     <At x={width - margin} y={y}>
       <Character id={AMY} mood={mood} size={size} />
@@ -162,12 +164,12 @@ function Amy(props: Props) {
       )}
       {facts.bill > 0 && (
         <Chip
-          x={isStrip ? -2.5 * size : 0}
-          y={isStrip ? 0.2 * size : 24 - y}
+          x={isTight ? -2 * size : isStrip ? -2.5 * size : 0}
+          y={isTight ? -0.18 * size : isStrip ? 0.2 * size : 24 - y}
           text={bill}
           hue="bad"
           look="solid"
-          size={1.2 * font}
+          size={isTight ? font : 1.2 * font}
         />
       )}
     </At>
@@ -219,7 +221,7 @@ function Rescue(props: Props) {
   const isRight = status === "crashed";
   return (
     <At
-      x={isStrip ? margin + 1.6 * size : margin + 0.1 * size}
+      x={isStrip ? margin + 1.6 * size : margin + (props.width < 500 ? -0.12 : 0.1) * size}
       y={isStrip ? y - 14 : y - 1.5 * size}
     >
       {!isForChild && <Helicopter size={1.25 * size} />}

@@ -5,6 +5,8 @@ import { Heart, seconds } from "./Scenery.tsx";
 
 /** How much time the timeline shows, and how much of it stays ahead of the present, in µs. */
 const [SHOWN, AHEAD] = [11e6, 1e6];
+/** A phone keeps more time ahead, so that the timeout's length fits beside the present. */
+const NARROW_AHEAD = 2e6;
 
 const LOOKS: Readonly<Record<string, readonly [text: string, hue: Hue]>> = {
   up: ["running", "green"],
@@ -28,7 +30,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const isNarrow = width < 500;
   const [left, size, row] = [isNarrow ? 80 : 96, isNarrow ? 13 : 15, (height - 8) / 3];
   const last = facts.beats.findLast(({ isLost }) => !isLost)?.at ?? 0;
-  const from = Math.max(0, time + AHEAD - SHOWN);
+  const from = Math.max(0, time + (isNarrow ? NARROW_AHEAD : AHEAD) - SHOWN);
   const xOf = (at: number) =>
     left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / SHOWN));
   const yOf = (i: number) => 4 + (i + 0.5) * row;
