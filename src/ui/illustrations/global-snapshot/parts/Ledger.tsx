@@ -75,6 +75,8 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
     .map(([x, y], i) => `L${x} ${i === 0 ? 0 : y - 8} V${i === cut.length - 1 ? height : y + 8}`)
     .join(" ");
   const [nameX, nameY] = cut.length === 2 ? along(cut[0]!, cut[1]!, 0.25) : [0, 0];
+  // A cut that leans far to the left would run through its own name.
+  const hasName = cut.length === 2 && cut[0]![0] - cut[1]![0] < cut[1]![1] - cut[0]![1];
   // The arrows that cross the cut go on top, with their labels.
   const layered = [
     ...messages.filter(({ crosses }) => !crosses),
@@ -103,7 +105,7 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
             strokeWidth={2.5}
             style={{ fill: "none", stroke: color(hue) }}
           />
-          {cut.length === 2 && !isNarrow && !isForChild && (
+          {hasName && !isNarrow && !isForChild && (
             <Text x={nameX - 14} y={nameY + 12} anchor="end" text="the cut" hue={hue} size={size} />
           )}
         </>
