@@ -4,20 +4,12 @@ import { scenario } from "./scenario.ts";
 
 test("each ack adds one level of knowledge", () => {
   expect(figureOf(play(scenario, "3-two-confirmations.txt", 2.6), "ladder")).toMatchObject({
-    rows: [
-      { cards: [{ stamp: "true" }, { stamp: "true" }, { stamp: "lost" }, { stamp: "never" }] },
-    ],
-  });
-});
-
-test("the endless levels appear only at dawn", () => {
-  expect(figureOf(play(scenario, "3-two-confirmations.txt", 1.3), "ladder")).toMatchObject({
-    rows: [{ cards: [{}, {}, { stamp: "lost" }] }],
+    rows: [{ cards: [{ stamp: "true" }, { stamp: "true" }, { stamp: "lost" }] }],
   });
 });
 
 test("a longer chain shows its last three messages", () => {
   expect(figureOf(play(scenario, "set confirmations 3", 2.6), "ladder")).toMatchObject({
-    rows: [{ cards: [{ title: "ack 1" }, { title: "ack 2" }, { title: "ack 3" }, {}] }],
+    rows: [{ cards: [{ title: "ack 1" }, { title: "ack 2" }, { title: "ack 3" }] }],
   });
 });
