@@ -34,6 +34,7 @@ export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
       `Maya pays $${(rent * count).toLocaleString("en-US")}!`);
   const hue = count === 0 ? "warning" : count === 1 ? "good" : "bad";
   const mood = count === 0 ? "worried" : count === 1 ? "happy" : "sad";
+  const billWidth = BILL_WIDTH + (leaders.some(({ rank }) => rank >= 10) ? 16 : 0);
   if (isBrief)
     return (
       <>
@@ -65,9 +66,9 @@ export function Stakes({ leaders, rent, isBrief, isHigh }: StakesProps) {
           ) : (
             <>
               <rect
-                x={-BILL_WIDTH / 2}
+                x={-billWidth / 2}
                 y={-BILL_HEIGHT / 2}
-                width={BILL_WIDTH}
+                width={billWidth}
                 height={count > 3 ? 18 : BILL_HEIGHT}
                 rx={3}
                 strokeWidth={2}
