@@ -94,6 +94,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       (end === "storage" ? last?.label !== "Done" : last?.label.startsWith("Grant"));
     return own.filter((one) => one.fate === "flying" || (one === last && isKept));
   };
+  // On a phone, the third rider's messages to the booth pass through the verdict's place.
+  const isCrossed =
+    !isLarge &&
+    known.some(
+      ({ from, to, fate }) => fate === "flying" && from === riders[2]?.id && to === "lock",
+    );
+  const verdict = deciding === null && !isCrossed ? check : null;
   const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
   return (
     <>
@@ -131,13 +138,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Fence highest={facts.fence} height={(isLarge ? 0.9 : 0.75) * bus.height} />
         </At>
       )}
-      {facts.fence !== null && booth && check && check.newest > 0 && deciding === null && (
+      {facts.fence !== null && booth && verdict && verdict.newest > 0 && (
         <Chip
           x={width - 8}
           anchor="end"
           y={bus.y - (isLarge ? 34 : 18)}
-          text={`${check.client}: ${check.token} ${sign} ${check.newest}, ${check.isAccepted ? "accepted" : "rejected"}`}
-          hue={check.isAccepted ? "good" : "bad"}
+          text={`${verdict.client}: ${verdict.token} ${sign} ${verdict.newest}, ${verdict.isAccepted ? "accepted" : "rejected"}`}
+          hue={verdict.isAccepted ? "good" : "bad"}
           look="solid"
           size={isLarge ? 20 : 13}
         />
@@ -156,8 +163,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {riders.map(({ id }, i) => {
         const spread = i - (riders.length - 1) / 2;
         const right: Point = [x + person, rowOf(i)];
+        // On a phone, the top rider's request waits beside the fence's sign.
+        const gap = !isLarge && deciding === "storage" && i === 0 ? 64 : 22;
         const door: Point = [
-          facts.fence === null ? bus.x - 2 : fence - 22,
+          facts.fence === null ? bus.x - 2 : fence - gap,
           bus.y + (0.7 + 0.2 * spread) * bus.height,
         ];
         return (

@@ -188,8 +188,9 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           size={0.32 * size}
         />
       )}
+      {/* At a phone's size, the label leans left, away from the messages. */}
       <Chip
-        x={size > 70 ? 0 : 8}
+        x={size > 70 ? 0 : size === 56 ? -7 : 8}
         y={0.5 * size + 8}
         text={state === "" ? id : `${id}: ${state}`}
         hue={
