@@ -249,13 +249,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         look="solid"
         size={isWide ? 15 : 13}
       />
-      {isTall && (
+      {isTall && isWide && (
         <Text
           x={post + 6}
           y={hub[1] + usher / 2 + (charges ? 33 : 40)}
           text={ALGORITHMS[algorithm] ?? algorithm}
-          max={isWide ? 150 : 84}
-          size={isWide ? 15 : 13}
+          max={150}
+          size={15}
         />
       )}
       {charges && (
@@ -273,6 +273,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </At>
         );
       })}
+      {/* On a phone, customers pass behind the algorithm's name, and a receipt takes its place. */}
+      {isTall && !isWide && !charges && (
+        <Chip
+          x={post + 8}
+          y={hub[1] + usher / 2 + 42}
+          text={ALGORITHMS[algorithm] ?? algorithm}
+          max={84}
+          size={13}
+        />
+      )}
       {counters.map((counter, i) => (
         <At key={counter.id} x={signOf(i)[0]} y={yOf(i)}>
           <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />

@@ -95,7 +95,9 @@ export function checkoutLayout(width: number, height: number) {
   const size = Math.min(height - 4, width > 350 ? 62 : 38);
   const [label, desk] = width > 350 ? [46, 74] : [30, 34];
   const deskX = width - label - size - desk;
-  return { size, label, desk, deskX, front: deskX - 0.42 * size };
+  // On a phone, the first customer stands back, so that their name clears the counter.
+  const gap = width <= 350 && height > 52 ? 29 : 0.42 * size;
+  return { size, label, desk, deskX, front: deskX - gap };
 }
 
 export function Checkout({ counter, width, height, time, isHidden }: CheckoutProps) {
@@ -163,7 +165,7 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
           subject={{ type: "node", id }}
           x={-size / 2 - 3}
           y={-size / 2 - 2}
-          width={size + label}
+          width={size + label + (width > 350 ? 0 : 6)}
           height={size + 4}
         >
           <Server id={id} size={size} isHidden={isHidden} isSwamped={isSwamped} />
@@ -176,7 +178,7 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
           {speed < 1 && (
             <Text
               x={(size + label) / 2 - 1}
-              y={11}
+              y={width <= 350 && height < 50 ? 5 : 11}
               text={isForChild ? "slow" : `${Math.round(100 * speed)}%`}
               size={13}
               fill={color("warning")}
