@@ -182,6 +182,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 to={mirror(1 - side, [wall, base - 14])}
                 bend={isWide ? -42 : -38}
                 messages={news}
+                // On a phone, the label of a lost write would cover the leader's last two writes.
+                hasLabel={isWide || gap === 0 || !isCut(client, far)}
               />
             )}
             <Person
