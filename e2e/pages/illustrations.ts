@@ -41,32 +41,42 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
             const ink = new DOMRect(x + 1, y + 0.24 * height, width - 2, 0.56 * height);
             return { ...part, size, ink, name: `“${part.element.textContent}”` };
           });
-        const touch = ({ element, style, box }: (typeof parts)[number], point: DOMPoint) => {
-          if (!(element instanceof SVGGeometryElement))
-            return intersect(box, new DOMRect(point.x, point.y, 0.1, 0.1)) ? "fill" : null;
-          const local = point.matrixTransform(element.getScreenCTM()!.inverse());
-          // A wide stroke, such as a road, is a background.
-          if (style.stroke !== "none" && element.isPointInStroke(local))
-            return Number.parseFloat(style.strokeWidth) < 14 ? "line" : "fill";
-          return style.fill !== "none" &&
-            Number(style.fillOpacity) > 0.2 &&
-            element.isPointInFill(local)
-            ? "fill"
-            : null;
+        /** Returns a test for what a part paints at a point. It reads the style once, because that's the slow part. */
+        const probeOf = ({ element, style, box, order }: (typeof parts)[number]) => {
+          const inverse = element.getScreenCTM()!.inverse();
+          const width = style.stroke === "none" ? 0 : Number.parseFloat(style.strokeWidth);
+          const isFilled = style.fill !== "none" && Number(style.fillOpacity) > 0.2;
+          const shape = element instanceof SVGGeometryElement ? element : null;
+          const margin = shape ? width / Math.hypot(inverse.a, inverse.b) : 0;
+          const { left, top, right, bottom } = box;
+          const paintAt = (x: number, y: number): "line" | "fill" | null => {
+            if (x < left - margin || x > right + margin || y < top - margin || y > bottom + margin)
+              return null;
+            if (!shape) return "fill";
+            const { a, b, c, d, e, f } = inverse;
+            const local = { x: a * x + c * y + e, y: b * x + d * y + f };
+            // A wide stroke, such as a road, is a background.
+            if (width > 0 && shape.isPointInStroke(local)) return width < 14 ? "line" : "fill";
+            return isFilled && shape.isPointInFill(local) ? "fill" : null;
+          };
+          return { order, paintAt };
         };
         const found = texts.flatMap(({ ink, size, name, order }) => {
           const padded = new DOMRect(ink.x - 8, ink.y - 8, ink.width + 16, ink.height + 16);
-          const near = parts.filter(
-            (part) => part.element.tagName !== "text" && intersect(padded, part.box),
-          );
+          const topFirst = parts
+            .filter((part) => intersect(padded, part.box) && part.element.tagName !== "text")
+            .map(probeOf)
+            .toReversed();
           const culprits: string[] = [];
           for (let x = ink.left; x < ink.right; x += 3)
-            for (const y of [ink.top + 1, ink.top + ink.height / 2, ink.bottom - 1]) {
-              const point = new DOMPoint(x, y);
-              const top = near.findLast((part) => touch(part, point));
-              if (top && top.order > order) culprits.push("covered");
-              else if (top && touch(top, point) === "line") culprits.push("crossed by a line");
-            }
+            for (const y of [ink.top + 1, ink.top + ink.height / 2, ink.bottom - 1])
+              for (const part of topFirst) {
+                const paint = part.paintAt(x, y);
+                if (paint === null) continue;
+                if (part.order > order) culprits.push("covered");
+                else if (paint === "line") culprits.push("crossed by a line");
+                break;
+              }
           const isInside =
             ink.left >= frame.left &&
             ink.right <= frame.right &&
