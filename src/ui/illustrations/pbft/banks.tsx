@@ -194,17 +194,7 @@ function Picture(picture: PictureProps<Banks>) {
         <At key={id} x={width / 2} y={seat(i)}>
           <Person id={id} size={layout.person} />
           <Text x={-0.42 * layout.person} text={id} anchor="end" size={13} />
-          {isWide ? (
-            <Speech id={id} x={26} side="right" max={104} size={13} />
-          ) : (
-            <Speech
-              id={id}
-              y={i === 0 ? 18 : -18}
-              side={i === 0 ? "below" : "above"}
-              max={90}
-              size={13}
-            />
-          )}
+          {isWide && <Speech id={id} x={26} side="right" max={104} size={13} />}
         </At>
       ))}
       {letters
@@ -219,8 +209,24 @@ function Picture(picture: PictureProps<Banks>) {
             hasLabel={isWide && isNamed(message)}
           />
         ))}
-      {!isWide && headline && kindOf(headline) !== "other" && (
-        <Chip x={width / 2} y={layout.doors[0]! - 22} text={kindOf(headline)} size={13} />
+      {!isWide && (
+        // On a phone, the letters pass under these words, and can still be tapped there.
+        <g pointerEvents="none">
+          {clients.map((id, i) => (
+            <Speech
+              key={id}
+              id={id}
+              x={width / 2}
+              y={seat(i) + (i === 0 ? 18 : -18)}
+              side={i === 0 ? "below" : "above"}
+              max={90}
+              size={13}
+            />
+          ))}
+          {headline && kindOf(headline) !== "other" && (
+            <Chip x={width / 2} y={layout.doors[0]! + 22} text={kindOf(headline)} size={13} />
+          )}
+        </g>
       )}
     </g>
   );
