@@ -100,7 +100,9 @@ function Picture(props: PictureProps<Factory>) {
   const { acceptors, proposers, learners, batch, chosen, hasBallots } = facts;
   const { isWide, isShort, hasBelt, floor, top, pitch, station, side, person, middle } =
     layoutOf(props);
-  const yOf = (row: number) => top + (row + 0.5) * pitch;
+  // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
+  const lastRaised = isWide || isShort ? -1 : acceptors.findIndex(({ id }) => id === you);
+  const yOf = (row: number) => top + (row + 0.5) * pitch - (row <= lastRaised ? 16 : 0);
   const ends = [
     ...proposers.map(({ id }, i) => ({
       id,
