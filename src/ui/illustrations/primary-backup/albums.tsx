@@ -68,10 +68,11 @@ interface WireProps {
   readonly bend?: number;
   readonly messages: readonly Traveler[];
   readonly size: number;
+  readonly hasLabel?: boolean;
 }
 
 /** Draws a link on which photos travel as themselves. Of the messages that have ended, only a lost one is labeled. */
-function Wire({ messages, size, ...link }: WireProps) {
+function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
   const { isForChild } = useEnvironment();
   const { a, b, from, to, bend } = link;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
@@ -89,7 +90,7 @@ function Wire({ messages, size, ...link }: WireProps) {
       <Link
         {...link}
         messages={words.map(shorten)}
-        hasLabel={!isForChild && last !== undefined && !photoIn(last)}
+        hasLabel={hasLabel && !isForChild && last !== undefined && !photoIn(last)}
       />
       {photos.map((one) => {
         const [x, y] = along(
@@ -200,6 +201,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 bend={skipped > 0 ? bulge : 0.3 * bulge}
                 messages={isTall ? known : known.filter(({ fate }) => fate === "flying")}
                 size={size}
+                // On a phone, the outer cable is too close to the edge for a label.
+                hasLabel={width > 500 || skipped === 0}
               />
             );
           })

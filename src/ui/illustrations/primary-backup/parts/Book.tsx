@@ -30,10 +30,11 @@ interface BookProps {
   readonly cover: string | null;
 }
 
-function statusOf({ isDown, isSealed, isWaiting, erased }: Album) {
+function statusOf({ isDown, isSealed, isWaiting, erased }: Album, isWide: boolean) {
   if (isDown) return { text: "crashed", hue: "bad" } as const;
   if (isSealed) return { text: "sealed", hue: "purple" } as const;
-  if (isWaiting) return { text: "holding its reply", hue: "warning" } as const;
+  if (isWaiting)
+    return { text: isWide ? "holding its reply" : "reply held", hue: "warning" } as const;
   return erased > 0 ? ({ text: `erased ${erased}`, hue: "bad" } as const) : null;
 }
 
@@ -47,7 +48,7 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
   const pitch = (width - spine - 8) / SLOTS.length;
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
-  const status = isOpen && isRoomy ? statusOf(album) : null;
+  const status = isOpen && isRoomy ? statusOf(album, width > 200) : null;
   const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
   return (
     <Clickable
@@ -100,7 +101,13 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
           )}
         </At>
       )}
-      {!isOpen && <Text x={(width + spine) / 2} text={cover} size={width > 200 ? 20 : 14} />}
+      {!isOpen && (
+        <Text
+          x={(width + spine) / 2}
+          text={width > 200 ? cover : cover.replace("from ", "from\n")}
+          size={width > 200 ? 20 : 14}
+        />
+      )}
       {isOpen &&
         SLOTS.map((i) => (
           <At key={i} x={spine + 2 + (i + 0.5) * pitch} opacity={isDown ? 0.55 : 1}>
