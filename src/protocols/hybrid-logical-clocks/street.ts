@@ -75,7 +75,9 @@ const describeMemory = ({ l, c }: HLC): string =>
 /** Notes which of two versions a replica threw away. */
 function afterComparing(seen: Seen, mine: Compared, { node }: { readonly node: NodeId }): Seen {
   const { other } = mine;
-  const order = other ? compare(mine.stamp, other.stamp) || mine.by.localeCompare(other.by) : 0;
+  const order = other
+    ? compare(mine.stamp, other.stamp) || Number(mine.by > other.by) - Number(mine.by < other.by)
+    : 0;
   if (!other || order === 0) return seen;
   const [winner, loser] = order > 0 ? [mine, other] : [other, mine];
   const [won, lost] = [winner, loser].map(({ value, stamp }) =>

@@ -75,7 +75,7 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
         );
       })}
       {shown.map((block) => {
-        const { id, height, epoch, state, mark, followers = [] } = block;
+        const { id, height, epoch, state, mark, followers } = block;
         const isSecret = state === "open";
         const after = isSecret
           ? "secret"
