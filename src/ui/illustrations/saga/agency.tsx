@@ -52,6 +52,13 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
   const messages = own.filter((message) => message.fate === "flying" || message === latest);
   const inward = side === 0 ? 1 : -1;
   const [desk, level] = [desks[side]!, deskTop + 10];
+  const wires = facts.stops.slice(0, side === 0 ? undefined : 1).map((stop, i) => {
+    const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
+    const from: Point = [desk + spread, deskTop + DESK_HEIGHT + 2];
+    const to: Point = [xOf(i) + 0.3 * side * deskWidth, roof];
+    const lost = latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
+    return { stop: stop.id, from, to, lost };
+  });
   return (
     <>
       <Link
@@ -62,25 +69,14 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
         messages={messages}
         hasLabel={false}
       />
-      {facts.stops.slice(0, side === 0 ? undefined : 1).map((stop, i) => {
-        const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
-        const from: Point = [desk + spread, deskTop + DESK_HEIGHT + 2];
-        const to: Point = [xOf(i) + 0.3 * side * deskWidth, roof];
-        const lost =
-          latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
-        const [x, y] = along(
-          from,
-          to,
-          lost && lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2,
-        );
-        return (
-          <g key={stop.id}>
-            <Link a={id} b={stop.id} from={from} to={to} messages={messages} hasLabel={!lost} />
-            {lost && (
-              <Chip x={x} y={y} text={`Lost: ${lost.label}`} hue="bad" size={isNarrow ? 13 : 14} />
-            )}
-          </g>
-        );
+      {wires.map(({ stop, from, to, lost }) => (
+        <Link key={stop} a={id} b={stop} from={from} to={to} messages={messages} hasLabel={!lost} />
+      ))}
+      {wires.map(({ stop, from, to, lost }) => {
+        if (!lost) return null;
+        const [x, y] = along(from, to, lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2);
+        const text = `Lost: ${lost.label}`;
+        return <Chip key={stop} x={x} y={y} text={text} hue="bad" size={isNarrow ? 13 : 14} />;
       })}
     </>
   );
