@@ -168,6 +168,11 @@ function Links({
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;
+  // On a phone, the props leave no room for a label on the links to the bottom board.
+  const isCrowded =
+    plan === NARROW &&
+    deciding === null &&
+    (facts.usesLeases || facts.desks.some(({ check }) => check));
   // The clients' links come first, so that those between the servers are on top.
   return Object.entries(plan.links)
     .toSorted(([x], [y]) => x.localeCompare(y))
@@ -203,7 +208,7 @@ function Links({
           from={from}
           to={to}
           messages={isMove && isCut(a, b) ? [] : shown}
-          hasLabel={!isClient(a) && !isMove && !isCut(a, b)}
+          hasLabel={!isClient(a) && !isMove && !isCut(a, b) && !(isCrowded && b === "n3")}
         />
       );
     });
