@@ -157,7 +157,12 @@ export function Row(props: RowProps) {
                   drawn
                 )}
                 {counted.includes(index) && (train === leader || train.matchIndex >= index) && (
-                  <Mark kind="check" x={width / 2 - 2} y={-car / 2} size={isWide ? 19 : 13} />
+                  <Mark
+                    kind="check"
+                    x={width / 2 - 2}
+                    y={-car / 2 - (isWide ? 0 : 5)}
+                    size={isWide ? 19 : 13}
+                  />
                 )}
               </At>
             );
