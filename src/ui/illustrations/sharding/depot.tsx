@@ -129,6 +129,8 @@ function Picture(props: PictureProps<Depot>) {
       : (width * (i + 0.5)) / 4;
   const floor = booth + 12;
   const [dirX, aliceX] = [directory / 2 + 8, width / 2 - 4];
+  // On a phone, the directory's links keep far enough from the edge for their labels.
+  const wireX = isWide ? dirX : 74;
   const flying = messages.filter(({ fate }) => fate === "flying");
   // A confirmation that is still far away would tell the learner that the handover arrived.
   const known = messages.filter(
@@ -143,7 +145,16 @@ function Picture(props: PictureProps<Depot>) {
     shown.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
   const link = (a: string, b: string, from: Point, to: Point, isKept = false) =>
     (isKept || hasMessage(a, b)) && (
-      <Link key={a + b} a={a} b={b} from={from} to={to} messages={shown} />
+      <Link
+        key={a + b}
+        a={a}
+        b={b}
+        from={from}
+        to={to}
+        messages={shown}
+        // On a phone, the client stands too close to the directory for a label.
+        hasLabel={isWide || b !== "c1"}
+      />
     );
   return (
     <>
@@ -194,7 +205,7 @@ function Picture(props: PictureProps<Depot>) {
           [xOf(i), floor + 2],
           isPair,
         ),
-        link("dir", id, [dirX, height - 143], [xOf(i) - 20, floor + 2]),
+        link("dir", id, [wireX, height - 143], [Math.max(wireX, xOf(i) - 20), floor + 2]),
       ])}
       {link("dir", "c1", [directory + 10, aliceY + 10], [aliceX - alice / 2, aliceY + 10], true)}
       {isPair &&
