@@ -110,7 +110,7 @@ export function Booth({ id, x, y, width, height, name = id, mood, children }: Bo
         size={isRoomy ? 17 : 14}
         width={28}
       />
-      {mood && (isRoomy || you !== id) && (
+      {mood && (width >= 150 || you !== id) && (
         <Head
           id={id}
           look={Number(id.slice(1))}
