@@ -79,6 +79,8 @@ function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk 
   const isWide = width > 500;
   const [lot, tall] = [(width - 8) / leaves.length, isWide ? 128 : 92];
   const top = height - tall - 14;
+  // On a phone, books stop farther from the desk, where their paths are far enough apart.
+  const near = isWide ? 0.2 : 0.6;
   return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
@@ -113,7 +115,8 @@ function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk 
         {flying.map((message) => {
           const [left, y] = along(
             ...ends,
-            0.2 + 0.66 * (message.to === leaf.id ? message.progress : 1 - message.progress),
+            near +
+              (0.86 - near) * (message.to === leaf.id ? message.progress : 1 - message.progress),
           );
           return (
             <At key={message.id} x={left} y={y}>
