@@ -211,7 +211,16 @@ function Road(props: PictureProps<Valley>) {
       ))}
       {runner ? (
         <Chip
-          x={xOf(sideOf(runner.from), runner.progress, (messages.length - 1) / 2, messages.length)}
+          x={
+            width < 500
+              ? width / 2
+              : xOf(
+                  sideOf(runner.from),
+                  runner.progress,
+                  (messages.length - 1) / 2,
+                  messages.length,
+                )
+          }
           y={road + 24}
           text={runner.label}
           hue={hueOfNote(runner.label)}

@@ -62,7 +62,7 @@ function Phases(props: Props) {
     const [label, hue] = KINDS[type]!;
     const own = facts.hops.filter((hop) => KINDS[hop.type]?.[1] === hue);
     const [from, to] = [xOf(sent), xOf(Math.max(...own.map(({ ended }) => ended ?? time)))];
-    const count = isTall ? `${own.length} messages` : `${label}: ${own.length}`;
+    const count = isTall && !isNarrow ? `${own.length} messages` : `${label}: ${own.length}`;
     return (
       <g key={type}>
         <rect
@@ -144,8 +144,7 @@ function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
         hue={kind[1]}
         width={isTall ? 2.5 : 1.5}
         isLost={hop.lostAt !== null}
-        label={isLabeled ? kind[0] : undefined}
-        labelAt={props.width < 500 ? 0.33 : 0.5}
+        label={isLabeled && props.width >= 500 ? kind[0] : undefined}
       />
     )
   );
