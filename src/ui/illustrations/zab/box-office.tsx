@@ -30,7 +30,7 @@ const WIRES = [
 ] as const;
 
 const WIDE = { row: [400, 124], top: 178, booth: [170, 174], sag: [34, 74], person: 76 } as const;
-const NARROW = { row: [204, 84], top: 134, booth: [108, 130], sag: [20, 51], person: 48 } as const;
+const NARROW = { row: [204, 84], top: 134, booth: [108, 130], sag: [20, 51], person: 42 } as const;
 
 /** Two runs together leave room only for the booths, which then hold four sales. */
 function layoutOf(width: number, height: number) {
@@ -150,7 +150,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             <FrontRow seats={facts.seats.slice(0, seats)} width={row[0]} height={row[1]} />
           </At>
           {CLIENTS.map((id, i) => (
-            <At key={id} x={clientX(i)} y={isWide ? 90 : 77}>
+            <At key={id} x={clientX(i)} y={isWide ? 90 : 83}>
               <Customer
                 id={id}
                 size={person}
