@@ -176,7 +176,6 @@ function Picture(props: Props) {
       <At y={top}>
         <Shop {...props} />
       </At>
-      <Mail {...props} />
       {PAIRS.map(([a, b]) => {
         const [from, to] = routeOf(props, a, b);
         return (
@@ -190,6 +189,10 @@ function Picture(props: Props) {
           />
         );
       })}
+      {/* The lists cover the links' outlines, but let clicks through. */}
+      <g pointerEvents="none">
+        <Mail {...props} />
+      </g>
     </>
   );
 }
