@@ -82,7 +82,7 @@ describe("the exercises' solutions show what their tasks ask for", () => {
   test("a slow link to the database gives Cart the most self time", () => {
     const run = oneOrderWith("at 1.05s latency cart>db 1s");
     expect(figureOf(run, "self-time")).toHaveProperty(
-      "facts.evidence.timelines.0.lanes.1",
+      "facts.evidence.timelines.0.tracks.1",
       expect.objectContaining({
         service: "cart",
         selfMs: expect.toSatisfy((ms: number) => ms > 1_000),
