@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Two generals must attack together at dawn or not at all. Each night, Alice sends a plan over a link that can lose messages. This is the [two generals problem](term:two-generals-problem).",
   },
+  picture: "valley",
   mainSetting: { parameter: "confirmations" },
   window: 4 * SECOND,
   metrics: [

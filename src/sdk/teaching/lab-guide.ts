@@ -19,6 +19,11 @@ export interface LabGuide {
   /** A sentence or two that describe the simulated system. They must be true for every combination of settings. */
   readonly about: LeveledText;
   readonly mainSetting: MainSetting;
+  /**
+   * The ID of a metric whose illustration can take the canvas's place. It must be true of any run in the lab, and the
+   * learner must be able to click its nodes.
+   */
+  readonly picture?: string;
   /** The setting that the traffic slider controls. Every lesson with clients has one. */
   readonly traffic?: Traffic;
   /**

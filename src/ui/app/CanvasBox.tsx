@@ -2,6 +2,7 @@ import { LazyBoundary } from "../components/LazyBoundary.tsx";
 import { GestureHint } from "../features/lab/GestureHint.tsx";
 import { MainSetting } from "../features/lab/MainSetting.tsx";
 import { MetricCards } from "../features/lab/MetricCards.tsx";
+import { PictureSwitch } from "../features/lab/PictureSwitch.tsx";
 import { useInPhase, usePage, useRecording } from "../components/lab-context.ts";
 import { BreakBanner } from "../features/overlays/BreakBanner.tsx";
 import { Cover } from "../features/overlays/Cover.tsx";
@@ -12,6 +13,7 @@ import { RecordingTag } from "../features/recording/RecordingTag.tsx";
 import { CutToolBar } from "../features/controls/CutToolBar.tsx";
 import { MANY_LINKS } from "../canvas/link-paths.ts";
 import boardStyles from "../features/scenes/figures/Board.module.css";
+import type { Page } from "../store/page.ts";
 import { isWorkshop } from "../store/routes.ts";
 import styles from "./App.module.css";
 import { designInsets } from "./design-insets.ts";
@@ -33,6 +35,10 @@ const LabBoard = lazy(() =>
   import("../features/lab/LabBoard.tsx").then((file) => ({ default: file.LabBoard })),
 );
 
+const LabPicture = lazy(() =>
+  import("../features/lab/LabPicture.tsx").then((file) => ({ default: file.LabPicture })),
+);
+
 /** The height that the controls in {@link LabOverlay} cover at the top and bottom of the canvas, in CSS pixels. */
 const INSETS = {
   roomy: { top: 72, bottom: 68 },
@@ -51,6 +57,10 @@ const ABOVE_BOARD = {
 const PHONE_HEIGHT = 520;
 /** The height of the header and the controls, which have to stay on a phone's first screen, in CSS pixels. */
 const PHONE_CONTROLS = 195;
+
+/** Returns whether the lab has an illustration. A metric returns none for a system that its drawing can't show. */
+const hasPicture = ({ manifest, shown }: Page): boolean =>
+  shown.figures[manifest?.lab?.picture ?? ""]?.type === "illustration";
 
 /** The canvas and its overlays. */
 export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
@@ -80,6 +90,10 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
     if (!board || type === "outlines" || type === "arrows") return undefined;
     return phone ? "below" : board.side;
   });
+  // The tools that cut links and draw partitions work on the canvas.
+  const showsPicture = usePage(
+    (page) => isLab && page.prefersPicture && page.tool === "point" && hasPicture(page),
+  );
   const wanted = usePage((page) => page.manifest?.lab?.phoneHeight);
   const isTallEnough = useMedia(`(min-height: ${(wanted ?? 0) + PHONE_CONTROLS}px)`);
   const phoneHeight = phone && isLab && isTallEnough ? wanted : undefined;
@@ -106,7 +120,13 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
       >
         {!isLab && !isDesign && !(presenter && compared) && <Metrics />}
         {recording && <RecordingTag recording={recording} />}
-        {isLab && !isDesign && <LabOverlay legend={roomy && !inWorkshop} top={!inWorkshop} />}
+        {isLab && !isDesign && (
+          <LabOverlay
+            legend={roomy && !inWorkshop && !showsPicture}
+            top={!inWorkshop}
+            showsPicture={showsPicture}
+          />
+        )}
         {isDesign && (
           <div className={styles.overlay}>
             <LazyBoundary>
@@ -114,7 +134,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
             </LazyBoundary>
           </div>
         )}
-        <div className={boardStyles.split} data-side={side} data-lab>
+        <div className={boardStyles.split} data-side={side} data-lab inert={showsPicture}>
           <LazyBoundary fallback={<div className={styles.canvas} />}>
             <CanvasView insets={side === "below" ? aboveBoard : insets} />
           </LazyBoundary>
@@ -124,6 +144,11 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
             </LazyBoundary>
           )}
         </div>
+        {showsPicture && (
+          <LazyBoundary>
+            <LabPicture />
+          </LazyBoundary>
+        )}
         <CutToolBar />
         {!isLab && legend && <Legend />}
         <Cover />
@@ -138,7 +163,12 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
  * The controls drawn over the canvas. The lesson's main setting and key metrics are at the top, and the gesture hint
  * and the legend are at the bottom.
  */
-function LabOverlay({ legend, top }: { readonly legend: boolean; readonly top: boolean }) {
+function LabOverlay({
+  legend,
+  top,
+  showsPicture,
+}: Readonly<Record<"legend" | "top" | "showsPicture", boolean>>) {
+  const canSwitch = usePage(hasPicture);
   const phone = useMedia(PHONE);
   const touch = useMedia("(pointer: coarse)");
   const links = usePage((page) => page.manifest?.links);
@@ -151,8 +181,13 @@ function LabOverlay({ legend, top }: { readonly legend: boolean; readonly top: b
       </div>
       <div className={styles.overlayBottom}>
         {/* Double the limit, because `links` lists each link once per direction. */}
-        <GestureHint touch={touch} showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS} />
+        <GestureHint
+          touch={touch}
+          showsPicture={showsPicture}
+          showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS}
+        />
         {legend && <Legend />}
+        {canSwitch && <PictureSwitch showsPicture={showsPicture} />}
       </div>
     </div>
   );

@@ -7,16 +7,25 @@ interface GestureHintProps {
   readonly touch: boolean;
   /** Whether the canvas draws the links between nodes. It doesn't when there are too many. */
   readonly showsLinks: boolean;
+  /** Whether an illustration has taken the canvas's place. */
+  readonly showsPicture: boolean;
 }
 
 /**
  * A one-line hint that explains the mouse or touch gestures for the canvas. It fades once the user has tried them all.
  */
-export function GestureHint({ touch, showsLinks }: GestureHintProps) {
+export function GestureHint({ touch, showsLinks, showsPicture }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);
   const child = usePage((page) => page.level === "five");
   const click = touch ? "Tap" : "Click";
+  if (showsPicture)
+    return (
+      <p className={styles.hint} data-gesture-hint>
+        <span>{click} anything with a dashed outline </span>
+        <span>To {child ? "draw a wall" : "split the network"}, switch views</span>
+      </p>
+    );
   const words = child
     ? {
         crash: `${click} someone for a nap`,

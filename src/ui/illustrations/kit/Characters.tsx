@@ -121,7 +121,6 @@ export function Machine(props: MachineProps) {
         width={width + 12}
         height={height + 12}
       >
-        {" "}
         <ellipse cy={low} rx={right + 2} ry={4} style={{ fill: SHADOW }} />
         <g strokeWidth={2} style={{ stroke: isDown ? color("gray") : EDGE, fill: tint(hue, 0.3) }}>
           {kind === "database" && !hasFace ? (
@@ -153,7 +152,7 @@ export function Machine(props: MachineProps) {
         <At y={HEADER / 2} opacity={isDown ? 0.55 : 1}>
           {children}
         </At>
-      </Clickable>{" "}
+      </Clickable>
       {props.isLeader && !isDown && <Crown y={top - 8} size={26} />}
       {isDown && <Mark kind="cross" x={right} y={top} />}
       {environment.you === id && <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />}

@@ -1,5 +1,5 @@
-/** The parts of a picture that the learner can click, in an exercise or a role-play. */
-import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
+/** The parts of a picture that the learner can click, in an exercise, a role-play, or the lab. */
+import type { KeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
 import { useEnvironment, type Subject } from "./drawing.ts";
 import styles from "./kit.module.css";
 
@@ -13,14 +13,18 @@ interface ClickableProps {
   readonly children?: ReactNode;
 }
 
-/** Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. The area also glows while the opening card points out its node. */
+function centerOf({ currentTarget }: SyntheticEvent) {
+  const { left, top, width, height } = currentTarget.getBoundingClientRect();
+  return { x: left + width / 2, y: top + height / 2 };
+}
+
+/**
+ * Makes an area a button, with a dashed outline, for as long as the learner can do something with its subject. The area
+ * also glows while the opening card points out its node.
+ */
 export function Clickable({ subject, children, ...area }: ClickableProps) {
   const { actionOn, isIntroduced } = useEnvironment();
   const action = actionOn(subject);
-  const act = ({ currentTarget }: MouseEvent<Element> | KeyboardEvent<Element>): void => {
-    const { left, top, width, height } = currentTarget.getBoundingClientRect();
-    action!.run({ x: left + width / 2, y: top + height / 2 });
-  };
   const button = action && {
     role: "button",
     tabIndex: 0,
@@ -29,13 +33,19 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
     onClick(event: MouseEvent<Element>): void {
       // A message can be inside its link's area.
       event.stopPropagation();
-      act(event);
+      action.run(centerOf(event));
+    },
+    onContextMenu(event: MouseEvent<Element>): void {
+      if (!action.openMenu) return;
+      event.preventDefault();
+      event.stopPropagation();
+      action.openMenu(centerOf(event));
     },
     onKeyDown(event: KeyboardEvent<Element>): void {
       if (event.key !== "Enter" && event.key !== " ") return;
       event.preventDefault();
       event.stopPropagation();
-      act(event);
+      action.run(centerOf(event));
     },
   };
   return (

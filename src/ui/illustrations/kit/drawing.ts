@@ -47,6 +47,14 @@ export type Subject =
   | { readonly type: "message"; readonly id: number }
   | { readonly type: "choice"; readonly label: string };
 
+/** What the learner can do with a subject. `at` is where a menu may open, in the window. */
+interface Action {
+  readonly label: string;
+  run(at: { x: number; y: number }): void;
+  /** Handles a right-click. */
+  openMenu?(at: { x: number; y: number }): void;
+}
+
 /** What the kit's parts need to know about the page. */
 export interface Environment {
   /** Returns the width of text as it will be shown, with display names, in the drawing's units. */
@@ -67,11 +75,8 @@ export interface Environment {
   readonly you: string | null;
   /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */
   isCut(this: void, from: string, to: string): boolean;
-  /** Returns what a click on the subject does right now, if anything. `at` is where a menu may open, in the window. */
-  actionOn(
-    this: void,
-    subject: Subject,
-  ): { readonly label: string; run(at: { x: number; y: number }): void } | null;
+  /** Returns what a click on the subject does right now, if anything. */
+  actionOn(this: void, subject: Subject): Action | null;
 }
 
 export const EnvironmentContext = createContext<Environment | null>(null);

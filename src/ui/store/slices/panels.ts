@@ -29,6 +29,8 @@ export interface PanelsSlice {
   readonly drawer: DrawerTab;
   readonly drawerOpen: boolean;
   readonly sheet: Sheet | null;
+  /** Whether a lab that has an illustration shows it in place of the canvas. */
+  readonly prefersPicture: boolean;
 }
 
 export function initialPanels(): PanelsSlice {
@@ -38,6 +40,7 @@ export function initialPanels(): PanelsSlice {
     drawer: "dashboard",
     drawerOpen: remembered("drawer", ["open", "closed"], "closed") === "open",
     sheet: null,
+    prefersPicture: false,
   };
 }
 

@@ -3,7 +3,12 @@ import type { Illustration } from "../../../../worker/messages/frame.ts";
 import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage } from "../../../components/lab-context.ts";
 import { lazy } from "../../../components/lazy.tsx";
-import { EnvironmentContext, type Drawing, type Size } from "../../../illustrations/kit/drawing.ts";
+import {
+  EnvironmentContext,
+  type Drawing,
+  type Environment,
+  type Size,
+} from "../../../illustrations/kit/drawing.ts";
 import type { Run } from "../../../store/run.ts";
 import { drawingLoaders } from "./drawings.ts";
 import styles from "./Illustrated.module.css";
@@ -14,6 +19,10 @@ import { usePageEnvironment } from "./use-environment.ts";
 interface IllustratedProps {
   readonly figure: Illustration;
   readonly run: Run;
+  /** The picture also gets the messages that ended after this time, in simulated µs. Defaults to the step's start. */
+  readonly since?: number;
+  /** Overrides what a click does. By default, it makes a move in the open exercise or role-play. */
+  readonly actionOn?: Environment["actionOn"];
 }
 
 const components = new Map(
@@ -43,10 +52,12 @@ function Frame({
   drawing,
   figure,
   run,
+  since,
+  actionOn,
 }: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
   const [environment, deciding] = usePageEnvironment(run);
-  const since = usePage((page) => page.staged?.since) ?? run.time;
+  const stepStart = usePage((page) => page.staged?.since);
   const { size, scale } = fitSize(drawing.sizes, room);
   const [width, height] = size;
   const { facts } = figure;
@@ -55,7 +66,7 @@ function Frame({
     width,
     height,
     time: run.time,
-    messages: travelersOf(run, since),
+    messages: travelersOf(run, since ?? stepStart ?? run.time),
     deciding,
   };
   return (
@@ -71,7 +82,7 @@ function Frame({
         width={Math.floor(width * scale)}
         height={Math.floor(height * scale)}
       >
-        <EnvironmentContext value={environment}>
+        <EnvironmentContext value={actionOn ? { ...environment, actionOn } : environment}>
           <drawing.Picture {...props} />
         </EnvironmentContext>
       </svg>

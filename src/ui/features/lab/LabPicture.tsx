@@ -1,0 +1,41 @@
+import { useLab, usePage } from "../../components/lab-context.ts";
+import type { Environment } from "../../illustrations/kit/drawing.ts";
+import { clickAction } from "../../store/clicks.ts";
+import { recordGesture } from "../../store/gestures-used.ts";
+import { Illustrated } from "../scenes/figures/Illustrated.tsx";
+import styles from "./LabPicture.module.css";
+
+/** How long a message stays in the picture after it has arrived or been lost, in real µs at the lab's initial speed. */
+const LINGER = 1_000_000;
+
+/** Shows the lab's run in the lesson's illustration. A click on a node or a link does what it does on the canvas. */
+export function LabPicture() {
+  const lab = useLab();
+  const manifest = usePage((page) => page.manifest);
+  const overTcp = usePage((page) => page.overTcp);
+  const run = usePage((page) => page.shown);
+  const figure = run.figures[manifest?.lab?.picture ?? ""];
+  if (!manifest || figure?.type !== "illustration") return null;
+  const actionOn: Environment["actionOn"] = (subject) => {
+    if (subject.type !== "node" && subject.type !== "link") return null;
+    const action = clickAction(subject, run, manifest, overTcp);
+    if (!action) return null;
+    const { description, line } = action;
+    return {
+      label: description.charAt(0).toUpperCase() + description.slice(1),
+      run: () =>
+        void lab.interventions.tryIntervene(line).then((done) => done && recordGesture(line)),
+      openMenu: (at) => lab.selection.openMenu(subject, at),
+    };
+  };
+  return (
+    <div className={styles.picture} data-key-figure>
+      <Illustrated
+        figure={figure}
+        run={run}
+        since={run.time - LINGER * manifest.pace}
+        actionOn={actionOn}
+      />
+    </div>
+  );
+}
