@@ -31,3 +31,10 @@ test("the count doubles at first, and the last fan hears in round 8", () => {
     facts: { informed: [1, 2, 4, 8, 13, expect.any(Number), 19, 19, 20] },
   });
 });
+
+test("the lab's picture counts only the running fans that have the newest update", () => {
+  const script = "at 0s fire n1 news; at 8s crash n2; at 8s fire n3 news; at 8s cut n4-n5";
+  expect(figureOf(play(scenario, script, 8.001), "field")).toMatchObject({
+    facts: { informed: 1, spreading: 1, cuts: [["n4", "n5"]] },
+  });
+});

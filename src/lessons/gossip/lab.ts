@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Nodes spread an update by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },
+  picture: "field",
   mainSetting: { parameter: "mode" },
   start: ["fire n1 news"],
   window: 3 * SECOND,

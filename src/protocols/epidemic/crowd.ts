@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the fans: what each one knows, who told whom, and how fast the news spread. */
 import {
   defineChecks,
+  figureMetric,
   ruleOn,
   type Illustration,
   type Micros,
@@ -8,15 +9,15 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
-import { RUMOR, type EpidemicMessage } from "./messages.ts";
+import { isNewer, isSame, RUMOR, type EpidemicMessage, type News } from "./messages.ts";
 import { configIn, isInfective, newsOf, newsOnDisk } from "./selectors.ts";
 import { ANTI_ENTROPY, limitIn, type EpidemicContext } from "./state.ts";
 import { valueOf, type logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
 
-/** The most fans that a picture has room for. */
-const MAX_FANS = 20;
+/** The most fans that fit around the square, and the most that fit in rows on the field. */
+const [MAX_FANS, MAX_ON_FIELD] = [20, 120];
 /** The most calls and rounds that are remembered. */
 const MAX_CALLS = 200;
 const MAX_ROUNDS = 19;
@@ -207,7 +208,49 @@ const rounds = defineMetric<readonly number[]>({
   }),
 });
 
+export interface Field extends Audience {
+  /** The value of the newest update that any fan has, or null if there is none. */
+  readonly city: string | null;
+  /** How many running fans have that update, and how many of those are spreading it. */
+  readonly informed: number;
+  readonly spreading: number;
+  /** Each fan's side of the partition, or -1 if the fan isn't on one. */
+  readonly sides: readonly number[];
+  /** The links that were cut individually, in either direction. */
+  readonly cuts: readonly (readonly [NodeId, NodeId])[];
+}
+
+/** Shows the lab's whole cluster. */
+const field = figureMetric("field", (world): Illustration<Field> | null => {
+  const { nodes, network } = world;
+  if (nodes.length > MAX_ON_FIELD) return null;
+  const newest = nodes
+    .map((node) => newsOf(node.state) ?? newsOnDisk(node))
+    .reduce<News | null>((best, news) => (isNewer(news, best) ? news : best), null);
+  const running = nodes.filter(({ status }) => status === "up");
+  const informed = running.filter(({ state }) => newest && isSame(newsOf(state), newest));
+  const isCut = (from: number, to: number) => network.link(from, to)?.cut === true;
+  return {
+    type: "illustration",
+    name: "gossip/field",
+    title: "Who has heard the latest news?",
+    facts: {
+      ...audienceIn(world),
+      city: newest && valueOf(newest),
+      informed: informed.length,
+      spreading: informed.filter(({ state }) => isInfective(state)).length,
+      sides: nodes.map(
+        ({ spec }) => network.partition?.findIndex((side) => side.includes(spec.id)) ?? -1,
+      ),
+      cuts: [...network.touched()]
+        .filter(([from, to]) => isCut(from, to) && (from < to || !isCut(to, from)))
+        .map(([from, to]) => [nodes[from]!.spec.id, nodes[to]!.spec.id]),
+    },
+  };
+});
+
 export const illustrations = [
+  field,
   crowdMetric("crowd", "round"),
   crowdMetric("trail", "trail"),
   crowdMetric("ava", "focus", "n1"),

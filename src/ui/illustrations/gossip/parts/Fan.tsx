@@ -20,7 +20,7 @@ import {
 /** Picks a look for each fan. Even looks are women, and odd ones are men. */
 const LOOKS = [0, 1, 2, 3, 4, 5, 6, 7, 4, 3, 0, 5, 6, 2, 4, 3, 2, 7, 0, 1];
 
-export const lookFor = (id: string): number => LOOKS[Number(id.slice(1)) - 1] ?? 0;
+export const lookFor = (id: string): number => LOOKS[(Number(id.slice(1)) - 1) % LOOKS.length] ?? 0;
 
 export function moodFor({ news, state }: Fan, { newest, isOver }: Audience): Mood {
   if (state === "down") return "asleep";
@@ -34,11 +34,12 @@ interface FanProps {
   readonly audience: Audience;
   readonly size: number;
   /** Hides the fan's state, which the learner's node can't know. */
-  readonly isHidden: boolean;
+  readonly isHidden?: boolean;
+  readonly hasName?: boolean;
 }
 
 /** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
-export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
+export function FanWithPhone({ fan, audience, size, isHidden = false, hasName = true }: FanProps) {
   const { you } = useEnvironment();
   const { id, news } = fan;
   const state = isHidden ? "susceptible" : fan.state;
@@ -52,7 +53,7 @@ export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
       x={-0.62 * size}
       y={-0.6 * size}
       width={1.24 * size}
-      height={1.1 * size + 18}
+      height={1.1 * size + (hasName ? 18 : 2)}
     >
       <ellipse cy={size / 2} rx={size / 2} ry={size / 9} style={{ fill: SHADOW }} />
       <At scale={isTelling ? 1 : 0}>
@@ -82,13 +83,15 @@ export function FanWithPhone({ fan, audience, size, isHidden }: FanProps) {
       </At>
       {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
       {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
-      <Chip
-        y={size / 2 + 6}
-        text={you === id ? "You" : id}
-        hue={mood === "sad" ? "bad" : hue}
-        look={look}
-        size={13}
-      />
+      {hasName && (
+        <Chip
+          y={size / 2 + 6}
+          text={you === id ? "You" : id}
+          hue={mood === "sad" ? "bad" : hue}
+          look={look}
+          size={13}
+        />
+      )}
     </Clickable>
   );
 }
