@@ -29,3 +29,10 @@ test("a freeze that outlasts the timeout gets Bo kicked out", () => {
     facts: { outages: [{ member: "n2", kind: "paused", verdict: { isOut: true } }] },
   });
 });
+
+test("the lab's picture shows news only while it spreads", () => {
+  const hopsAt = (seconds: number) =>
+    (figureOf(play(scenario, "3-crash.txt", seconds), "group") as Illustration<Table>).facts.hops;
+  expect(hopsAt(6.1)).not.toEqual([]);
+  expect(hopsAt(8.3)).toEqual([]);
+});

@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "The players’ computers run SWIM. Each pings one other member per [protocol period](term:protocol-period), and news about failures rides along. A player who’s declared failed pays $20 to rejoin.",
   },
+  picture: "group",
   mainSetting: { rule: "indirect-probe" },
   window: 5 * SECOND,
   metrics: [

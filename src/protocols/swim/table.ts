@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   readMonotonic,
+  SECOND,
   type Illustration,
   type Micros,
   type NodeId,
@@ -42,6 +43,8 @@ export interface Hop {
   readonly fate: "flying" | "arrived" | "lost";
   /** The update that the message brought, if that's what the step is about. */
   readonly news?: string;
+  /** When that update arrived. */
+  readonly at?: Micros;
 }
 
 export interface Table {
@@ -50,6 +53,8 @@ export interface Table {
   /** The members whose messages to each other are drawn while in flight, besides `hops`. */
   readonly watched: readonly NodeId[];
   readonly timeout: Micros;
+  /** Whether this is the lab's picture, which shows all recent messages. */
+  readonly isLab: boolean;
 }
 
 function playersIn({ nodes, time }: World): Player[] {
@@ -76,6 +81,7 @@ function tableOf(
   world: World,
   hops: readonly Hop[],
   watched: readonly NodeId[] = [],
+  isLab = false,
 ): Illustration<Table> | null {
   if (world.nodes.length > MAX_PLAYERS) return null;
   const timeout = suspicionTimeout(world.settings, world.nodes.length);
@@ -83,7 +89,7 @@ function tableOf(
     type: "illustration",
     name: "swim/table",
     title: "Who’s still in the game?",
-    facts: { players: playersIn(world), hops, watched, timeout },
+    facts: { players: playersIn(world), hops, watched, timeout, isLab },
   };
 }
 
@@ -125,33 +131,45 @@ function probeMetric(id: string, prober: NodeId, watched: readonly NodeId[] = []
 }
 
 /** Adds the message that changed a member's mind. A new piece of news clears the older ones. */
-function tell(hops: readonly Hop[], from: NodeId, to: NodeId, kind: Status, news: string) {
-  const hop: Hop = { from, to, kind, fate: "arrived", news };
+function tell(
+  hops: readonly Hop[],
+  from: NodeId,
+  { node, time }: { readonly node: NodeId; readonly time: Micros },
+  kind: Status,
+  news: string,
+) {
+  const hop: Hop = { from, to: node, kind, fate: "arrived", news, at: time };
   return [...hops.filter((one) => one.news === news), hop].slice(-MAX_PLAYERS);
 }
 
+/** How long the lab keeps showing who told whom. */
+const NEWS_LINGERS = 2 * SECOND;
+
 /** Follows who told whom the latest piece of news. */
-const rumorMetric = (id: string, watched: readonly NodeId[] = []) =>
+const rumorMetric = (id: string, watched: readonly NodeId[] = [], isLab = false) =>
   defineMetric<readonly Hop[]>({
     id,
     current: true,
     start: () => [],
     on: {
       log: {
-        "hears-suspicion": (hops, { member, from, incarnation }, { node }) =>
-          tell(hops, from, node, "suspect", `${member} suspected #${incarnation}`),
-        "hears-failure": (hops, { member, from }, { node }) =>
-          tell(hops, from, node, "confirm", `${member} out`),
-        "hears-refutation": (hops, { member, from, incarnation }, { node }) =>
-          tell(hops, from, node, "alive", `${member} alive #${incarnation}`),
-        refutes: (_, { from, incarnation }, { node }) =>
-          tell([], from, node, "suspect", `${node} suspected #${incarnation - 1}`),
-        "takes-back": (hops, { member, from }, { node }) =>
-          tell(hops, from, node, "alive", `${member} is back`),
+        "hears-suspicion": (hops, { member, from, incarnation }, event) =>
+          tell(hops, from, event, "suspect", `${member} suspected #${incarnation}`),
+        "hears-failure": (hops, { member, from }, event) =>
+          tell(hops, from, event, "confirm", `${member} out`),
+        "hears-refutation": (hops, { member, from, incarnation }, event) =>
+          tell(hops, from, event, "alive", `${member} alive #${incarnation}`),
+        refutes: (_, { from, incarnation }, event) =>
+          tell([], from, event, "suspect", `${event.node} suspected #${incarnation - 1}`),
+        "takes-back": (hops, { member, from }, event) =>
+          tell(hops, from, event, "alive", `${member} is back`),
       },
     },
     read: () => [],
-    figure: (hops, world) => tableOf(world, hops, watched),
+    figure(hops, world) {
+      const shown = isLab ? hops.filter(({ at = 0 }) => world.time - at < NEWS_LINGERS) : hops;
+      return tableOf(world, shown, watched, isLab);
+    },
   });
 
 /** Creates a picture that needs no history. */
@@ -166,6 +184,7 @@ export const tables = [
   probeMetric("amy-probes", "n1"),
   probeMetric("cleo-probes", "n3", ["n1", "n2", "n3", "n4"]),
   rumorMetric("rumor"),
+  rumorMetric("group", [], true),
   snapshot("lists", () => []),
   rumorMetric("late-ack", ["n1", "n2"]),
   snapshot("finn-hears", () => [], ["n2", "n5", "n6"]),

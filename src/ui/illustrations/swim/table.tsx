@@ -13,11 +13,14 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Campfire, RandomPick } from "./parts/Centerpiece.tsx";
-import { Messages, type Path } from "./parts/Messages.tsx";
+import { HUES } from "./parts/hues.ts";
+import { Messages, Traffic, type Path } from "./parts/Messages.tsx";
 import { Seat } from "./parts/Seat.tsx";
 
 /** The seats along the far side, and then along the near side. Amy and Bo are far apart, so their link is easy to see. */
 const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
+
+const LEGEND = ["ping", "ack", "ping-req"] as const;
 
 function placesOf({ facts, width, height }: PictureProps<Table>) {
   const isNarrow = width < 500;
@@ -49,7 +52,10 @@ function Picture(props: PictureProps<Table>) {
   const { isCut, isForChild } = useEnvironment();
   const { isNarrow, seats, depth, isFar, xOf, pathOf } = placesOf(props);
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
-  const cuts = deciding === null ? pairs.filter(([a, b]) => isCut(a, b)) : [];
+  const isBroken = (a: string, b: string) => isCut(a, b) || (facts.isLab && isCut(b, a));
+  const cuts = deciding === null ? pairs.filter(([a, b]) => isBroken(a, b)) : [];
+  // There's no room for every link, so the lab offers the ones that go straight across the table.
+  const links = facts.isLab ? pairs.filter(([a, b]) => isBroken(a, b) || xOf(a) === xOf(b)) : cuts;
   const isSplit =
     cuts.length > 0 && pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
   const crack = Array.from({ length: 25 }, (_, i) => [
@@ -86,6 +92,23 @@ function Picture(props: PictureProps<Table>) {
       <At x={width / 2} y={height / 2} scale={isNarrow ? 0.6 : 1} opacity={0.4}>
         {isForChild ? <Campfire /> : <RandomPick />}
       </At>
+      {facts.isLab && (
+        <g pointerEvents="none">
+          <Traffic {...props} pathOf={pathOf} />
+          {!isNarrow &&
+            LEGEND.map((kind, i) => (
+              <Chip
+                key={kind}
+                x={width - 56}
+                y={depth + 26 + 25 * i}
+                width={68}
+                text={kind}
+                hue={HUES[kind]}
+                size={13}
+              />
+            ))}
+        </g>
+      )}
       {isSplit && (
         <g>
           <polyline
@@ -97,7 +120,7 @@ function Picture(props: PictureProps<Table>) {
         </g>
       )}
       {!isSplit &&
-        cuts.map(([a, b]) => (
+        links.map(([a, b]) => (
           <Link key={`${a} ${b}`} a={a} b={b} {...pathOf(a, b, isFar(a) === isFar(b) ? 0 : 1)} />
         ))}
       <g pointerEvents="none">
@@ -117,6 +140,7 @@ function Picture(props: PictureProps<Table>) {
               isHidden={isHidden}
               isHost={facts.hops.some(({ kind, to }) => kind === "host" && to === id)}
               isAccused={isAccused && deciding === null}
+              isUpset={player.rejoins > 0 && !facts.isLab}
               time={time}
               timeout={facts.timeout}
             />

@@ -80,6 +80,11 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
     hop.kind !== "ack" &&
     hops.some(({ from, to, kind }) => kind === "ack" && from === hop.to && to === hop.from);
   const last = flying.length === 0 ? ended.at(-1) : undefined;
+  // A forwarded ack is labeled on both of its legs.
+  const firstLeg =
+    last?.kind === "ack" && deciding === null
+      ? ended.find(({ kind, to }) => kind === "ack" && to === last.from)
+      : undefined;
   const named = flying.findLast(({ label }) => label.includes(" + ")) ?? flying.at(-1);
   return (
     <g>
@@ -107,7 +112,16 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
         (last.news !== undefined || last.kind === "ack" || ended.length <= 2) &&
         last.fate !== "lost" &&
         (deciding === null || last.kind === "ack") && (
-          <Label hop={last} path={pathOf(last.from, last.to)} width={width} />
+          <>
+            {firstLeg && (
+              <Label hop={firstLeg} path={pathOf(firstLeg.from, firstLeg.to)} width={width} />
+            )}
+            <Label
+              hop={firstLeg ? { ...last, news: `ack from ${firstLeg.from}` } : last}
+              path={pathOf(last.from, last.to)}
+              width={width}
+            />
+          </>
         )}
       {flying.map((message) => (
         <Flight
@@ -120,6 +134,21 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
       ))}
     </g>
   );
+}
+
+/** Draws a thin arrow for the latest message in each direction, for the lab. */
+export function Traffic({ messages, pathOf }: MessagesProps) {
+  const latest = new Map(messages.map((one) => [`${one.from} ${one.to}`, one]));
+  return [...latest].map(([key, { from, to, label, fate, progress }]) => (
+    <Arrow
+      key={key}
+      {...pathOf(from, to)}
+      hue={hueOfMessage(label)}
+      width={1.5}
+      isLost={fate === "lost"}
+      progress={fate === "lost" ? Math.max(0.3, 0.85 * progress) : progress}
+    />
+  ));
 }
 
 function Label({ hop, path, width }: Omit<FlightProps, "isNamed"> & { readonly hop: Hop }) {

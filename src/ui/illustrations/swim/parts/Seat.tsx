@@ -42,9 +42,9 @@ function headlineOf({ list, awaits, incarnation: own }: Player): { text: string;
   return awaits === null ? null : { text: "no ack", hue: "warning" };
 }
 
-function moodOf({ status, rejoins, awaits }: Player, isAccused: boolean): Mood {
+function moodOf({ player: { status, awaits }, isAccused, isUpset }: SeatProps): Mood {
   if (status === "crashed") return "asleep";
-  if (rejoins > 0) return "sad";
+  if (isUpset) return "sad";
   return status === "paused" || awaits !== null || isAccused ? "worried" : "happy";
 }
 
@@ -57,6 +57,8 @@ interface SeatProps {
   readonly isHost: boolean;
   /** Whether anyone suspects the player, or has declared them failed. */
   readonly isAccused: boolean;
+  /** Whether the player just had to pay to rejoin. */
+  readonly isUpset: boolean;
   readonly time: number;
   readonly timeout: number;
 }
@@ -154,7 +156,7 @@ export function Seat(props: SeatProps) {
         ) : (
           <rect x={-27} y={-22} width={54} height={58} rx={14} style={{ fill: SCENERY.metal }} />
         )}
-        <Person id={id} size={70} mood={isHidden ? "neutral" : moodOf(player, props.isAccused)} />
+        <Person id={id} size={70} mood={isHidden ? "neutral" : moodOf(props)} />
         {isFrozen && !isForChild && (
           <g strokeWidth={2.5} style={{ stroke: color("cyan") }}>
             <rect
