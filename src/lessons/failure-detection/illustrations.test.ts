@@ -31,3 +31,10 @@ test("phi accrual waits longer for the uneven link, and calls fewer helicopters"
     facts: { detectors: [{ count: 1 }, { count: 6 }, {}] },
   });
 });
+
+test("in the lab's picture, a crashed node has no opinions, and both of its peers suspect it", () => {
+  const peer = { opinions: [{ peer: "n1", isSuspected: true, due: null }, { isSuspected: false }] };
+  expect(figureOf(play(scenario, "at 2s crash n1", 7), "climbers")).toMatchObject({
+    facts: { climbers: [{ status: "crashed", opinions: [] }, peer, peer] },
+  });
+});

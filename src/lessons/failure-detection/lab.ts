@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Every node sends a [heartbeat](term:heartbeat) to the others once per second and suspects any peer that stays silent too long. A shorter timeout detects crashes sooner but raises more false alarms.",
   },
+  picture: "climbers",
   mainSetting: { parameter: "detector" },
   window: 5 * SECOND,
   metrics: [

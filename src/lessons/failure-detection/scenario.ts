@@ -1,6 +1,7 @@
 /** A cluster in which every node monitors all the others with heartbeats. */
 import { circleLayout, lesson, MILLISECOND, SECOND, numberOf } from "#sdk";
 import { alarms } from "../../protocols/failure-detection/alarms.ts";
+import { climbers } from "../../protocols/failure-detection/climbers.ts";
 import { club, gaps, mesh, odds, suspicion } from "../../protocols/failure-detection/club.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
@@ -34,6 +35,8 @@ const FRIENDS =
 const CHILD_WORDS = {
   "Rescue!": "Asleep?",
   "Is he all right?": "Is he still awake?",
+  "Is everyone all right?": "Is everyone still awake?",
+  "But I’m fine!": "I’m awake!",
   "He fell!": "He’s asleep!",
   "He’s fine": "He’s awake",
   "he fell": "“Asleep!”",
@@ -86,7 +89,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [completeness, mistakesEnd, accuracy],
-  metrics: [alarms, timeline, mountain, mesh, forecast, odds, gaps, suspicion, club],
+  metrics: [alarms, timeline, mountain, mesh, forecast, odds, gaps, suspicion, club, climbers],
   presets,
   board: { figure: "timeline", side: "below" },
   legend,

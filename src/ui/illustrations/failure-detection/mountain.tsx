@@ -9,20 +9,17 @@ import {
   Emblem,
   Link,
   Mark,
-  Person,
   SURFACE,
   Text,
   Timer,
   useEnvironment,
   type Drawing,
-  type Mood,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import {
-  Bed,
   Bedrooms,
-  Climber,
+  Character,
   dollars,
   Heart,
   Helicopter,
@@ -55,25 +52,6 @@ function placesOf({ width, height }: Props) {
     y: ground - size / 2 - (isStrip ? 14 : 30),
     font: size > 100 ? 17 : 13,
   };
-}
-
-/** Draws someone on the mountain or, in the child's story, in bed. */
-function Character({
-  id,
-  mood,
-  size,
-}: {
-  readonly id: string;
-  readonly mood: Mood;
-  readonly size: number;
-}) {
-  if (!useEnvironment().isForChild) return <Climber id={id} mood={mood} size={size} />;
-  return (
-    <At scale={size / 80}>
-      <Person id={id} mood={mood} size={80} />
-      <Bed />
-    </At>
-  );
 }
 
 /** Draws Bo, who is behind a cloud while the learner decides. */

@@ -1,5 +1,15 @@
 /** The mountain, the child's bedrooms, and the props that all of the lesson's pictures share. */
-import { At, color, EDGE, Person, SCENERY, SURFACE, tint, type Mood } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Person,
+  SCENERY,
+  SURFACE,
+  tint,
+  useEnvironment,
+  type Mood,
+} from "../../kit/index.ts";
 
 interface Area {
   readonly width: number;
@@ -44,7 +54,7 @@ export function Bedrooms({ width, height }: Area) {
 }
 
 /** Draws a bed's blanket and frame, in front of someone who is 80 units tall. */
-export function Bed() {
+function Bed() {
   return (
     <g stroke={EDGE} strokeWidth={2}>
       <path d="M-52 -6 h8 v58 h-8 Z M44 10 h8 v42 h-8 Z" style={{ fill: SCENERY.wood }} />
@@ -53,16 +63,14 @@ export function Bed() {
   );
 }
 
-/** Draws a climber with a backpack and a phone. */
-export function Climber({
-  id,
-  mood,
-  size,
-}: {
+interface ClimberProps {
   readonly id: string;
   readonly mood: Mood;
   readonly size: number;
-}) {
+}
+
+/** Draws a climber with a backpack and a phone. */
+export function Climber({ id, mood, size }: ClimberProps) {
   return (
     <At scale={size / 80}>
       <rect
@@ -128,5 +136,16 @@ export function Helicopter({ size }: { readonly size: number }) {
       <path d="M-37 2 Q-34 -13 -17 -14 V2 Z" style={{ fill: SCENERY.sky }} />
       <path d="M-8 1 H4 M-2 -5 V7" strokeWidth={3.5} style={{ stroke: SURFACE }} />
     </g>
+  );
+}
+
+/** Draws someone on the mountain or, in the child's story, in bed. */
+export function Character({ id, mood, size }: ClimberProps) {
+  if (!useEnvironment().isForChild) return <Climber id={id} mood={mood} size={size} />;
+  return (
+    <At scale={size / 80}>
+      <Person id={id} mood={mood} size={80} />
+      <Bed />
+    </At>
   );
 }
