@@ -37,3 +37,12 @@ test.each([
   const own = treesAt("3-you-search.txt", seconds).levels.flatMap((level) => level.map(([a]) => a));
   expect(own).toEqual(expect.arrayContaining(quoted));
 });
+
+test("the lab's picture shows a third replica that misses a write, until a repair", () => {
+  const script = "set workload off; crash n3; at 1s client c1 write f Oslo; at 3s restart n3";
+  const factsAt = (seconds: number) =>
+    (figureOf(play(scenario, script, seconds), "branches") as Illustration).facts;
+  const branches = ["Oslo", "Oslo", "Rome"].map((value) => ({ fay: { value } }));
+  expect(factsAt(2)).toMatchObject({ branches, differing: 1 });
+  expect(factsAt(10)).toMatchObject({ differing: 0 });
+});

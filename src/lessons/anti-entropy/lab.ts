@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Replicas use last write wins and forward each write once. Periodic pairwise repair over [Merkle trees](term:merkle-tree) makes them converge, and tombstones carry deletes until they’re purged.",
   },
+  picture: "branches",
   mainSetting: { parameter: "repair" },
   traffic: workloadTraffic,
   start: ["client c1 read f"],

@@ -1,17 +1,19 @@
 /** Collects the facts for the picture of the shop: Fay's row at each replica, where her laptop went, and when repairs ran. */
 import {
   defineChecks,
+  figureMetric,
   ruleOn,
   type Illustration,
   type Micros,
+  type NodeId,
   type Settings,
   type World,
 } from "#sdk";
-import { rowsAt } from "./invariants.ts";
+import { replicas, rowsAt } from "./invariants.ts";
 import type { ReplicaMessage } from "./machine.ts";
 import { shortHash } from "./merkle.ts";
 import { CHECKSUM, GRACE, isIntact, rowOf, type Row, type Rows } from "./rows.ts";
-import { SMALL } from "./table.ts";
+import { LETTERS, shapeOf, SMALL } from "./table.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
@@ -142,7 +144,49 @@ const shopMetric = (id: string, extra?: "grace" | "checksums") =>
     },
   });
 
+export interface Branches {
+  /** Fay's and Max's rows at each replica, or null where there is none. */
+  readonly branches: readonly {
+    readonly id: NodeId;
+    readonly fay: Copy | null;
+    readonly max: Copy | null;
+  }[];
+  /** How many rows the table has, and how many of them aren't the same on every replica's disk. */
+  readonly total: number;
+  readonly differing: number;
+}
+
+const MAX_BRANCHES = 3;
+
+/** Shows every replica's copy of the two rows that the lab's clients use. */
+const branches = figureMetric("branches", (world): Illustration<Branches> | null => {
+  const { settings } = world;
+  const ids = replicas.names(world);
+  if (ids.length > MAX_BRANCHES || shapeOf(settings).large) return null;
+  const copyAt = (id: NodeId, key: string) => {
+    const row = rowsAt(world, id)[key];
+    const copy = copyOf(row, settings);
+    // Checksums are only worth showing when they catch something.
+    return copy && row && isIntact(row) ? { ...copy, checksums: null } : copy;
+  };
+  const differs = (key: string) => {
+    const [first, ...others] = ids.map((id) => rowsAt(world, id)[key]);
+    return others.some((row) => row?.value !== first?.value || row?.at !== first?.at);
+  };
+  return {
+    type: "illustration",
+    name: "anti-entropy/branches",
+    title: "Where do Fay and Max live?",
+    facts: {
+      branches: ids.map((id) => ({ id, fay: copyAt(id, "f"), max: copyAt(id, "m") })),
+      total: LETTERS.length,
+      differing: LETTERS.filter(differs).length,
+    },
+  };
+});
+
 export const shops = [
+  branches,
   shopMetric("shop"),
   shopMetric("grace", "grace"),
   shopMetric("checksums", "checksums"),
