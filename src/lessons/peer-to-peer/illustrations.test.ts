@@ -34,3 +34,7 @@ test("a flood's three hops reach 97 peers and miss 2", () => {
 test("the example lookup takes the route in the Chord paper", () => {
   expect(factsAt<Lookup>("5-hundred", 0, "lookup").route).toEqual([8, 42, 51, 56]);
 });
+
+test("the lab's room has no deadline", () => {
+  expect(factsAt<Room>("1-server-alone", 16, "free-play").kickoff).toBeNull();
+});

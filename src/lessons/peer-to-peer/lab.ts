@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "A BitTorrent-like [swarm](term:peer-to-peer) on a fixed overlay, with one upload slot per node and unlimited downlinks. Each peer chooses which chunk to request and which neighbor to unchoke.",
   },
+  picture: "free-play",
   mainSetting: { parameter: "sharing" },
   window: 3 * SECOND,
   metrics: [

@@ -59,7 +59,8 @@ export interface Room {
   /** What the picture counts under the desks. */
   readonly focus: "uplinks" | "copies" | "favors";
   readonly size: number;
-  readonly kickoff: Micros;
+  /** When the tournament starts. It's null in the lab, which has no deadline and can restart any node. */
+  readonly kickoff: Micros | null;
   readonly desks: readonly Desk[];
   readonly uploads: readonly Upload[];
   readonly ledger: Ledger | null;
@@ -95,8 +96,19 @@ function uploadsIn({ nodes, packets }: World): Upload[] {
   return [...arriving, ...sending];
 }
 
-/** Creates a picture of the room. With an `owner`, it follows that peer's offers. */
-function roomMetric(id: string, focus: Room["focus"], title: string, owner?: NodeId) {
+interface RoomOptions {
+  /** The peer whose offers the picture follows. */
+  readonly owner?: NodeId;
+  readonly kickoff?: Room["kickoff"];
+}
+
+/** Creates a picture of the room. */
+function roomMetric(
+  id: string,
+  focus: Room["focus"],
+  title: string,
+  { owner, kickoff = KICKOFF }: RoomOptions = {},
+) {
   return defineMetric<Tally>({
     id,
     current: true,
@@ -133,7 +145,7 @@ function roomMetric(id: string, focus: Room["focus"], title: string, owner?: Nod
         type: "illustration",
         name: "peer-to-peer/room",
         title,
-        facts: { focus, size, kickoff: KICKOFF, desks, uploads: uploadsIn(world), ledger },
+        facts: { focus, size, kickoff, desks, uploads: uploadsIn(world), ledger },
       };
     },
   });
@@ -142,8 +154,9 @@ function roomMetric(id: string, focus: Room["focus"], title: string, owner?: Nod
 export const rooms = [
   roomMetric("room", "uplinks", "Who’s uploading?"),
   roomMetric("copies", "copies", "Who has which chunk?"),
-  roomMetric("favors", "favors", "Who gets the next turn?", "p3"),
-  roomMetric("own-favors", "favors", "Who gets the next turn?", "p1"),
+  roomMetric("free-play", "copies", "Who has which chunk?", { kickoff: null }),
+  roomMetric("favors", "favors", "Who gets the next turn?", { owner: "p3" }),
+  roomMetric("own-favors", "favors", "Who gets the next turn?", { owner: "p1" }),
 ];
 
 export interface Crowd {

@@ -88,7 +88,9 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
     ({ from, to, chunk }) =>
       !isCut(from, to) && (followed ? [from, to].includes(followed) : chunk !== null),
   );
-  const left = Math.ceil((kickoff - time) / 1e6);
+  // On a phone, the buttons of all the lab's links would overlap, so it offers only those between adjacent desks.
+  const maxSpan = kickoff === null && !isWide ? 1 : desks.length;
+  const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -115,12 +117,15 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
       />
       {desks.flatMap(({ id: a }, i) =>
         desks.map(({ id: b }, j) =>
-          i < j && (isCut(a, b) || actionOn({ type: "link", from: a, to: b })) ? (
+          i < j &&
+          (isCut(a, b) ||
+            isCut(b, a) ||
+            (j - i <= maxSpan && actionOn({ type: "link", from: a, to: b }))) ? (
             <Link key={a + b} a={a} b={b} {...arcOf(layout, i, j)} />
           ) : null,
         ),
       )}
-      {focus === "uplinks" && !isShort && (
+      {focus === "uplinks" && !isShort && kickoff !== null && (
         <At x={width - (isWide ? 52 : 36)} y={isWide ? 34 : 22}>
           <Timer left={1 - time / kickoff} size={isWide ? 42 : 24} />
           <Chip

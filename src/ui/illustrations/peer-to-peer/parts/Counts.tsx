@@ -44,6 +44,8 @@ export function Copies({ room, layout }: CountProps) {
   const { width, height, floor, isWide } = layout;
   const [left, size, rise] = isWide ? [110, 38, 8] : [0, 24, 4];
   const pitch = (width - left) / room.size;
+  // In the lab, a restart brings a chunk back.
+  const lost = room.kickoff === null ? "offline" : "lost";
   return (
     <>
       <Text
@@ -69,7 +71,7 @@ export function Copies({ room, layout }: CountProps) {
                 <Chunk number={n} y={base} size={size} look={isLost ? "lost" : "missing"} />
               )}
               {copies === 0 && !isLost && (
-                <Text y={base} text={String(n)} hue="gray" size={size / 2} />
+                <Text y={base} text={String(n)} hue="gray" size={Math.max(13, size / 2)} />
               )}
               {numbersTo(copies).map((copy) => (
                 <Chunk
@@ -81,7 +83,7 @@ export function Copies({ room, layout }: CountProps) {
                 />
               ))}
               <Text
-                text={isLost ? "lost" : `× ${copies}`}
+                text={isLost ? lost : `× ${copies}`}
                 hue={isLost ? "bad" : undefined}
                 size={isWide ? 16 : 13}
               />

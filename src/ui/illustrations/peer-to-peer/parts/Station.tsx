@@ -47,7 +47,7 @@ interface StationProps {
 
 /** Draws one node: a screen with its chunks (a book for a child), and the person in front of it. */
 export function Station({ room, desk, x, layout, isLate }: StationProps) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, nodeOf, you } = useEnvironment();
   const { id, chunks, isDown, isServer, isRider } = desk;
   const { screen, tile, columns, top, person, pitch, isShort, isWide } = layout;
   const isWhole = chunks.length === room.size;
@@ -56,6 +56,7 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
   const mood: Mood = isDown ? "asleep" : isWhole ? "happy" : waiting;
   const nameY = isShort ? layout.desk + 27 : layout.desk + person + (isWide ? 20 : 12);
   const isReady = isWhole && !isServer && !isDown;
+  const isPaused = nodeOf(id)?.status === "paused";
   const frame = isReady ? color("good") : isForChild ? color("brown") : EDGE;
   const hasHead = isShort && isWide && (!isServer || isForChild);
   return (
@@ -111,9 +112,9 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
           hue={you === id ? "blue" : isRider ? "purple" : isReady ? "good" : "gray"}
           look={you === id ? "solid" : "soft"}
         />
-        {(isDown || isReady) && (
+        {(isDown || isPaused || isReady) && (
           <Mark
-            kind={isDown ? "cross" : "check"}
+            kind={isDown ? "cross" : isPaused ? "waiting" : "check"}
             x={screen.width / 2 - 7}
             y={top - 3}
             size={isWide ? 24 : 17}
