@@ -19,3 +19,10 @@ test("with one position each, the shelves are uneven", () => {
 test("the pizza’s other replicas would be on the next two servers", () => {
   expect(factsAt("9-a-crash", 2, "replicas").replicas).toEqual(["s1", "s3"]);
 });
+
+test("the lab’s counter has no plate for a lost key", () => {
+  expect(factsAt("8-a-deletes-early", 1.85, "counter")).toMatchObject({
+    keys: { length: 14 },
+    headline: { title: "2 of 16", text: "keys lost" },
+  });
+});

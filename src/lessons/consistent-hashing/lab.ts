@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Clients compute each key’s owner from a numbered [membership view](term:membership-view). Keys aren’t replicated, and the Registry allows one membership change at a time.",
   },
+  picture: "counter",
   mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
   requests: {

@@ -2,6 +2,7 @@
 import {
   clockwiseFrom,
   defineChecks,
+  figureMetric,
   fingerprint,
   numeral,
   virtualNodes,
@@ -11,9 +12,10 @@ import {
   type World,
 } from "#sdk";
 import { awaited, ringOf } from "./figure.ts";
+import { PLACEMENT_NAMES } from "./placement.ts";
 import { changeIn, keysIn, nodesIn, storeOf } from "./selectors.ts";
 import type { NodeContext } from "./state.ts";
-import { emblemOf, isMenu } from "./values.ts";
+import { emblemOf, emblemOfValue, firstValue, isMenu } from "./values.ts";
 import { colorOf } from "./view.ts";
 
 /** The key of the story's pizza recipe. */
@@ -73,6 +75,15 @@ function serversIn(world: World, ring: Ring, hasSpares: boolean): Server[] {
   });
 }
 
+/** Returns the keys that are on some disk or in flight, and a headline that puts any lost keys first. */
+function stockIn(world: World, { keys, headline }: Ring) {
+  const stored = new Set(nodesIn(world).flatMap((node) => Object.keys(storeOf(node))));
+  const kept = keys.filter(({ id, carrier }) => stored.has(id) || carrier !== undefined);
+  const title = `${keys.length - kept.length} of ${keys.length}`;
+  const loss = { title, text: "keys lost", severity: "bad" } as const;
+  return { kept, headline: kept.length < keys.length ? loss : headline! };
+}
+
 interface Requests {
   readonly asked: string | null;
   readonly cooks: readonly NodeId[];
@@ -98,8 +109,6 @@ const kitchenOf = (id: string, title: string, { hasSpares = false, copies = 1 } 
       const ring = ringOf(world, copies > 1 ? PIZZA : (awaited(world) ?? asked), copies);
       const { points, keys, lookup } = ring;
       const hash = fingerprint(PIZZA) >>> 0;
-      const stored = new Set(nodesIn(world).flatMap((node) => Object.keys(storeOf(node))));
-      const lost = keys.filter((key) => !stored.has(key.id) && key.carrier === undefined).length;
       const by = view.members.length;
       return {
         type: "illustration",
@@ -108,10 +117,7 @@ const kitchenOf = (id: string, title: string, { hasSpares = false, copies = 1 } 
         facts: {
           points,
           keys,
-          headline:
-            lost > 0
-              ? { title: `${lost} of ${keys.length}`, text: "keys lost", severity: "bad" }
-              : ring.headline!,
+          headline: stockIn(world, ring).headline,
           ...(lookup && { lookup }),
           cooks,
           servers: serversIn(world, ring, hasSpares),
@@ -127,6 +133,38 @@ const kitchenOf = (id: string, title: string, { hasSpares = false, copies = 1 } 
       };
     },
   });
+
+export interface Counter extends Pick<Kitchen, "servers" | "keys" | "headline"> {
+  readonly placement: string;
+}
+
+/** The most servers, including spares, and the most keys that fit on the lab's counter. */
+const [MAX_SERVERS, MAX_KEYS] = [8, 128];
+
+/** Shows which server has each key, under any placement. */
+export const counter = figureMetric("counter", (world): Illustration<Counter> | null => {
+  const view = changeIn(world)?.now;
+  if (!view || nodesIn(world).length > MAX_SERVERS || keysIn(world) > MAX_KEYS) return null;
+  const ring = ringOf(world, null, 1);
+  const { kept, headline } = stockIn(world, ring);
+  const stores = nodesIn(world).map(storeOf);
+  /** Returns a key's value at its owner, or at the server that is still handing it off. */
+  const valueOf = (key: string, owner: NodeId): string => {
+    const stored = storeOf(world.node(owner))[key] ?? stores.find((store) => key in store)?.[key];
+    return stored?.value ?? firstValue(key);
+  };
+  return {
+    type: "illustration",
+    name: "consistent-hashing/counter",
+    title: "Who has which recipe?",
+    facts: {
+      placement: PLACEMENT_NAMES[view.placement],
+      headline,
+      servers: serversIn(world, ring, true),
+      keys: kept.map((key) => ({ ...key, emblem: emblemOfValue(valueOf(key.id, key.node)) })),
+    },
+  };
+});
 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
 export const spares = kitchenOf("spares", "Who has which recipe?", { hasSpares: true });

@@ -39,7 +39,8 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 export const isMenu = (keys: number): boolean => keys <= FOODS.length;
 
 /** Returns the picture of the food that a key starts with. */
-export function emblemOf(key: string): string {
-  const food = firstValue(key);
-  return EMBLEMS[food] ?? food;
-}
+export const emblemOf = (key: string): string => emblemOfValue(firstValue(key));
+
+/** Returns the picture of a value. One that isn't a food is a written note. */
+export const emblemOfValue = (value: string): string =>
+  FOODS.includes(value) ? (EMBLEMS[value] ?? value) : "memo";

@@ -180,7 +180,12 @@ function Round({ facts, width, messages, deciding }: Props) {
         </At>
       ))}
       {transfers.map(({ id, from, to, progress }) => {
-        const dishes = facts.keys.filter(({ carrier, emblem }) => carrier === id && emblem);
+        // A repeated transfer isn't drawn once its recipes are on the receiver's shelf.
+        const received = servers.find((one) => one.id === to)?.shelf ?? [];
+        const dishes = facts.keys.filter(
+          ({ carrier, emblem }) =>
+            carrier === id && emblem && !received.some((one) => one.emblem === emblem),
+        );
         const [x, y] = along(placeOf(from), placeOf(to), progress);
         const size = radius / 6.5;
         return (

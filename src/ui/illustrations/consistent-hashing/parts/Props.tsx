@@ -17,15 +17,17 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
+type Stock = Pick<Kitchen, "keys" | "servers">;
+
 const TILE = 18;
 /** A server is overloaded if it has more than this many times its fair share of the keys. */
 const OVERLOAD = 1.25;
 
-export const fairShare = ({ keys, servers }: Kitchen) =>
+export const fairShare = ({ keys, servers }: Stock) =>
   keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
-export const isOverloaded = ({ count }: Server, facts: Kitchen) =>
+export const isOverloaded = ({ count }: Server, facts: Stock) =>
   count > Math.ceil(OVERLOAD * fairShare(facts));
-export const hueIn = ({ servers }: Kitchen, id: string): Hue => {
+export const hueIn = ({ servers }: Stock, id: string): Hue => {
   const server = servers.find((one) => one.id === id);
   return server ? hueOf(server.epoch) : "gray";
 };
@@ -81,7 +83,7 @@ export function Chef({
   tag,
 }: {
   readonly server: Server;
-  readonly facts: Kitchen;
+  readonly facts: Stock;
   readonly size: number;
   readonly tag: string;
 }) {
