@@ -44,3 +44,10 @@ test("salting puts the panda on ten different shards", () => {
     factsAt<Hall>("8-one-key", 8.5, "hall").shards.filter(({ hasPanda }) => hasPanda),
   ).toHaveLength(10);
 });
+
+test("the lab's picture has no crowds once the website stops sending reads", () => {
+  const lobbyAt = (seconds: number) =>
+    figureOf(play(scenario, "at 1.5s crash web", seconds), "lobby");
+  expect(lobbyAt(1.4)).toMatchObject({ facts: { counters: [{ isHot: true }, {}, {}, {}] } });
+  expect(lobbyAt(5)).toMatchObject({ facts: { counters: [{ percent: 0 }, {}, {}, {}] } });
+});

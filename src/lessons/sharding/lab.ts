@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. Its balancer can move ranges away from a [hot spot](term:hot-spot).",
   },
+  picture: "lobby",
   mainSetting: { parameter: "placement" },
   traffic: workloadTraffic,
   requests: {

@@ -14,7 +14,7 @@ import {
   type NodeSpec,
 } from "#sdk";
 import { clientConfig, clientNode, keys } from "../../protocols/sharding/client.ts";
-import { crowd, hall, hashing, modulo, scan } from "../../protocols/sharding/crowds.ts";
+import { crowd, hall, hashing, lobby, modulo, scan } from "../../protocols/sharding/crowds.ts";
 import { depot, globalIndex, handover, localIndexes } from "../../protocols/sharding/depot.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { directoryNode } from "../../protocols/sharding/directory.ts";
@@ -124,6 +124,7 @@ export const scenario = lesson({
     depot,
     handover,
     crowd,
+    lobby,
     hall,
     hashing,
     modulo,

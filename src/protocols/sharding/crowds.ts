@@ -1,5 +1,5 @@
 /** Collects the facts for the pictures of the visitors' reads, and of how keys find their shards. */
-import { figureMetric, numberOf, type Illustration, type NodeId, type World } from "#sdk";
+import { figureMetric, numberOf, SECOND, type Illustration, type NodeId, type World } from "#sdk";
 import { sum } from "./balancer.ts";
 import { countersIn, MAX_COUNTERS, type Counter } from "./depot.ts";
 import { capacity, capacityOf, type Loads } from "./metrics.ts";
@@ -32,19 +32,24 @@ export interface Crowd {
   readonly move: string | null;
 }
 
-function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
+function barsOf(keys: readonly number[], world: World): Crowd["bars"] {
   const map = mapIn(world);
-  const slots = loads.latest.keys
-    .map((key) => slotOf(key, world.settings))
-    .toSorted((a, b) => a - b);
-  const bars = Array.from({ length: SLOTS / BAR }, (_, i) => {
+  const slots = keys.map((key) => slotOf(key, world.settings)).toSorted((a, b) => a - b);
+  return Array.from({ length: SLOTS / BAR }, (_, i) => {
     const reads = slots.filter((slot) => Math.floor(slot / BAR) === i);
     // A bar that spans two ranges belongs to the one that gets most of its reads.
     const owner = rangeAt(map, reads[Math.floor(reads.length / 2)] ?? i * BAR)?.owner ?? "";
     return { percent: (100 * reads.length) / (slots.length || 1), owner };
   });
-  const holders = pandaOwners(world);
+}
+
+function moveIn(world: World): string | null {
   const { move } = directoryIn(world);
+  return move ? `${formatRange(move.range)} to ${move.range.owner}` : null;
+}
+
+function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
+  const holders = pandaOwners(world);
   return {
     type: "illustration",
     name: "sharding/crowd",
@@ -55,9 +60,45 @@ function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
         percent: Math.round(percentOf(loads, counter.id)),
         pandas: holders.filter((id) => id === counter.id).length,
       })),
-      map: map.slice(0, MAX_RANGES),
-      bars,
-      move: move ? `${formatRange(move.range)} to ${move.range.owner}` : null,
+      map: mapIn(world).slice(0, MAX_RANGES),
+      bars: barsOf(loads.latest.keys, world),
+      move: moveIn(world),
+    },
+  };
+}
+
+export interface Lobby extends Omit<Crowd, "counters"> {
+  /** Each shard's percentage of the latest batch. A hot one got more than twice its fair share. */
+  readonly counters: readonly (Counter & { readonly percent: number; readonly isHot: boolean })[];
+  readonly isHashed: boolean;
+  /** Whether any of the reads that ended most recently failed. */
+  readonly isFailing: boolean;
+}
+
+/** Batches are sent once per second, so an older one means that the reads have stopped. */
+const MAX_BATCH_AGE = 1.5 * SECOND;
+
+/** Shows the lab's whole cluster with the latest batch of reads. */
+function lobbyIn({ latest, tallies }: Loads, world: World): Illustration<Lobby> | null {
+  if (shards.all(world).length > MAX_COUNTERS) return null;
+  const { parameters } = world.settings;
+  const keys = world.time - latest.at > MAX_BATCH_AGE ? [] : latest.keys;
+  const owners = keys.map((key) => ownerOf(key, world));
+  return {
+    type: "illustration",
+    name: "sharding/lobby",
+    title: "Where did the last second’s reads go?",
+    facts: {
+      counters: countersIn(world).map((counter) => {
+        const reads = owners.filter((id) => id === counter.id).length;
+        const percent = Math.round((100 * reads) / (keys.length || 1));
+        return { ...counter, percent, isHot: reads > 2 * numberOf(parameters["reads"]) };
+      }),
+      map: mapIn(world),
+      bars: barsOf(keys, world),
+      move: moveIn(world),
+      isHashed: parameters["placement"] === "hash",
+      isFailing: tallies.slice(-2).some(({ failed }) => failed > 0),
     },
   };
 }
@@ -93,6 +134,7 @@ function hallIn(loads: Loads, world: World): Illustration<Hall> {
 
 export const crowd = { ...capacity, id: "crowd", read: () => [], plots: () => [], figure: crowdIn };
 export const hall = { ...crowd, id: "hall", figure: hallIn };
+export const lobby = { ...crowd, id: "lobby", figure: lobbyIn };
 
 export interface Sorting {
   readonly counters: readonly Counter[];

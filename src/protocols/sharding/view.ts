@@ -208,7 +208,7 @@ export const renderers = {
       const jobs = [...(shard.service ? [shard.service.job] : []), ...shard.queue];
       const queued = jobs.reduce((n, job) => n + (job.type === "Read" ? job.keys.length : 1), 0);
       const fields = [...stored, ...inMemory({ "queued requests": queued })];
-      // The lane holds twice the reads that each shard would get in a batch if they were spread evenly.
+      // The drawn queue holds twice the reads that each shard would get in a batch if they were spread evenly.
       const capacity = 2 * numberOf(shard.parameters["reads"]);
       const overloaded = queued > capacity;
       if (numberOf(shard.parameters["shards"]) > MAX_LABELED_SHARDS) return { fields, overloaded };

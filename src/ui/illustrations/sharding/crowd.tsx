@@ -1,104 +1,11 @@
 /** The counters with their crowds, under a chart of the keys that the visitors ask about. */
 import type { Crowd } from "../../../protocols/sharding/crowds.ts";
-import {
-  At,
-  Chip,
-  color,
-  Emblem,
-  Head,
-  SURFACE,
-  Text,
-  tint,
-  useEnvironment,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, Chip, Emblem, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Booth, hueOfShard, Ranges, Room } from "./parts/Booth.tsx";
+import { Chart, Visitors } from "./parts/Reads.tsx";
 
-const SLOTS = 1_000;
-const TICKS = [0, 100, 250, 500, 750, 999];
-/** The percentage of the reads that one visitor stands for, and the one from which a shard is swamped. */
+/** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
 const [PER_VISITOR, SWAMPED] = [2, 50];
-
-/** Draws the reads over the key space, and the directory's map under them. */
-function Chart({
-  facts,
-  width,
-  height,
-}: {
-  readonly facts: Crowd;
-  readonly width: number;
-  readonly height: number;
-}) {
-  const { isForChild } = useEnvironment();
-  const step = width / facts.bars.length;
-  const most = Math.max(18, ...facts.bars.map(({ percent }) => percent));
-  const base = height - 28;
-  return (
-    <>
-      {facts.bars.map(({ percent, owner }, i) => (
-        <rect
-          key={i}
-          x={i * step + 1}
-          y={base - ((base - 4) * percent) / most}
-          width={step - 2}
-          height={((base - 4) * percent) / most}
-          rx={2}
-          style={{ fill: color(hueOfShard(owner)) }}
-        />
-      ))}
-      {facts.map.map(({ low, high, owner }) => (
-        <rect
-          key={low}
-          x={(width * low) / SLOTS}
-          y={base + 1}
-          width={(width * (high + 1 - low)) / SLOTS}
-          height={11}
-          style={{ fill: tint(hueOfShard(owner), 0.6), stroke: SURFACE }}
-        />
-      ))}
-      {TICKS.map((slot) => (
-        <Text key={slot} x={(width * slot) / SLOTS} y={base + 21} text={String(slot)} size={13} />
-      ))}
-      <Text
-        x={0.14 * width}
-        y={8}
-        anchor="start"
-        text={isForChild ? "Popular cards" : "Reads per 25 keys"}
-        size={13}
-        hue="gray"
-      />
-      {facts.move && (
-        <Chip x={width} y={32} anchor="end" text={`Moving ${facts.move}`} look="solid" size={13} />
-      )}
-    </>
-  );
-}
-
-/** Draws a crowd that fills the floor in front of a counter, row by row. */
-function Visitors({
-  percent,
-  columns,
-  step,
-}: {
-  readonly percent: number;
-  readonly columns: number;
-  readonly step: number;
-}) {
-  return Array.from({ length: Math.round(percent / PER_VISITOR) }, (_, i) => {
-    const row = Math.floor(i / columns);
-    return (
-      <Head
-        key={i}
-        look={i * 5 + row}
-        mood={percent >= SWAMPED ? "sad" : "happy"}
-        x={step * ((i % columns) - (columns - 1) / 2 + (row % 2 ? 0.2 : -0.2))}
-        y={0.8 * step * row}
-        size={1.05 * step}
-      />
-    );
-  });
-}
 
 /** The chart's and the counters' heights, and the crowd's grid, for each height of the picture. */
 const LAYOUTS = {
@@ -150,7 +57,12 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               )}
             </Booth>
             <At y={floor + (isWide ? 28 : 22)}>
-              <Visitors percent={percent} columns={columns} step={step} />
+              <Visitors
+                count={percent / PER_VISITOR}
+                mood={isSwamped ? "sad" : "happy"}
+                columns={columns}
+                step={step}
+              />
             </At>
             <Chip
               y={floor}

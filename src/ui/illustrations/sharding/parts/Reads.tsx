@@ -1,0 +1,97 @@
+/** The visitors' reads, as a chart and as a crowd. */
+import type { Crowd } from "../../../../protocols/sharding/crowds.ts";
+import {
+  Chip,
+  color,
+  Head,
+  SURFACE,
+  Text,
+  tint,
+  useEnvironment,
+  type Mood,
+} from "../../kit/index.ts";
+import { hueOfShard } from "./Booth.tsx";
+
+const SLOTS = 1_000;
+const TICKS = [0, 100, 250, 500, 750, 999];
+
+interface ChartProps {
+  readonly facts: Omit<Crowd, "counters">;
+  readonly width: number;
+  readonly height: number;
+  /** What the horizontal axis counts. */
+  readonly unit?: string;
+  /** The space above the tallest bar. */
+  readonly headroom?: number;
+}
+
+/** Draws the reads over the key space, and the directory's map under them. */
+export function Chart({ facts, width, height, unit = "keys", headroom = 4 }: ChartProps) {
+  const { isForChild } = useEnvironment();
+  const step = width / facts.bars.length;
+  const most = Math.max(18, ...facts.bars.map(({ percent }) => percent));
+  const base = height - 28;
+  return (
+    <>
+      {facts.bars.map(({ percent, owner }, i) => (
+        <rect
+          key={i}
+          x={i * step + 1}
+          y={base - ((base - headroom) * percent) / most}
+          width={step - 2}
+          height={((base - headroom) * percent) / most}
+          rx={2}
+          style={{ fill: color(hueOfShard(owner)) }}
+        />
+      ))}
+      {facts.map.map(({ low, high, owner }) => (
+        <rect
+          key={low}
+          x={(width * low) / SLOTS}
+          y={base + 1}
+          width={(width * (high + 1 - low)) / SLOTS}
+          height={11}
+          style={{ fill: tint(hueOfShard(owner), 0.6), stroke: SURFACE }}
+        />
+      ))}
+      {TICKS.map((slot) => (
+        <Text key={slot} x={(width * slot) / SLOTS} y={base + 21} text={String(slot)} size={13} />
+      ))}
+      <Text
+        x={0.14 * width}
+        y={8}
+        anchor="start"
+        text={isForChild ? "Popular cards" : `Reads per 25 ${unit}`}
+        size={13}
+        hue="gray"
+      />
+      {facts.move && (
+        <Chip x={width} y={32} anchor="end" text={`Moving ${facts.move}`} look="solid" size={13} />
+      )}
+    </>
+  );
+}
+
+interface VisitorsProps {
+  readonly count: number;
+  readonly mood: Mood;
+  readonly columns: number;
+  readonly step: number;
+}
+
+/** Draws a crowd that fills the floor in front of a counter, row by row. */
+export function Visitors({ count, mood, columns, step }: VisitorsProps) {
+  return Array.from({ length: Math.round(count) }, (_, i) => {
+    const row = Math.floor(i / columns);
+    return (
+      <Head
+        key={i}
+        look={i * 5 + row}
+        mood={mood}
+        x={step * ((i % columns) - (columns - 1) / 2 + (row % 2 ? 0.2 : -0.2))}
+        y={0.8 * step * row}
+        size={1.05 * step}
+      />
+    );
+  });
+}
