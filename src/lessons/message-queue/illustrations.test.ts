@@ -27,3 +27,18 @@ test("the first ack arrives 0.1 s after a timeout of 1 s", () => {
     acked: expect.closeTo(2_200_000, -3),
   });
 });
+
+const labAt = (script: string, seconds: number) =>
+  figureOf(play(scenario, script, seconds), "free-play") as Illustration<Mailroom> | null;
+
+test("the lab shows both websites without traffic, and no picture with six workers", () => {
+  expect(labAt("set workload off", 1)?.facts.producers).toEqual(["p1", "p2"]);
+  expect(labAt("set workers 6", 1)).toBeNull();
+});
+
+test("a worker that crashes while it's idle doesn't drop an old job again", () => {
+  const script =
+    "set workers 1; set workload off; at 1s client p1 send job; at 1.6s crash w1; at 2s restart w1; at 3s crash w1";
+  expect(labAt(script, 1.8)?.facts.desks).toMatchObject([{ work: "dropped" }]);
+  expect(labAt(script, 3.2)?.facts.desks).toMatchObject([{ work: "idle" }]);
+});

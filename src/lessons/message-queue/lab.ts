@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "A single durable [broker](term:message-broker) serves competing consumers by long polling. Like SQS, it hides each delivered message for a visibility timeout and deletes it on an ack.",
   },
+  picture: "free-play",
   mainSetting: { rule: "ack-after-work" },
   traffic: { parameter: "workload", values: ["off", "on", "rush"] },
   requests: { "*": ["send job"] },

@@ -140,6 +140,7 @@ export const scenario = lesson({
     jobs,
     mailroom("mailroom"),
     mailroom("with-dlq", { hasBin: true }),
+    mailroom("free-play", { hasBin: true, isLab: true }),
     timeline("race", 1_400 * MILLISECOND),
     timeline("silence", 3_600 * MILLISECOND),
     timeline("deliveries", 5_500 * MILLISECOND),

@@ -56,6 +56,7 @@ export interface Mailroom {
   /** The latest fans. Those who are inside come in the order of their tickets. */
   readonly fans: readonly Fan[];
   readonly admitted: number;
+  readonly isLab: boolean;
 }
 
 interface History {
@@ -66,6 +67,10 @@ interface History {
 }
 
 const [MAX_FANS, MAX_DESKS, MAX_DEAD] = [60, 3, 2];
+/** The lab shows this many of the fans who got in, and of the fans whose jobs were lost or set aside. */
+const LAB_FANS = 3;
+/** In the lab, a fan whose job was lost or set aside leaves after about this many newer orders. */
+const LAB_ORDERS = 24;
 
 const { defineMetric } = defineChecks<typeof logEvents, QueueMessage>();
 const workers = nodeSelectors<WorkerContext>(WORKER);
@@ -88,9 +93,20 @@ function stateOf(job: string, world: World): Fan["state"] {
   return isStillLive(job, world) ? "waiting" : "lost";
 }
 
+/** Remembers each worker's current job, so that its desk can show the job after a crash. */
+function lastAfter(last: History["last"], world: World): History["last"] {
+  return Object.fromEntries(
+    workers.all(world).map((node) => {
+      const old = last[node.spec.id] ?? null;
+      const job = workers.getContext(node)?.tasks[0]?.body;
+      const isKept = node.status === "crashed" || old?.isSent;
+      return [node.spec.id, job ? { job, isSent: false } : isKept ? old : null];
+    }),
+  );
+}
+
 function desksIn(world: World, last: History["last"]): Desk[] {
-  const nodes = world.nodes.filter(({ spec }) => spec.kind === WORKER).slice(0, MAX_DESKS);
-  return nodes.map((node): Desk => {
+  return workers.all(world).map((node): Desk => {
     const { id } = node.spec;
     const task = workers.getContext(node)?.tasks[0]?.body;
     if (task) return { id, job: parcelOf(task), work: task.poison ? "stuck" : "busy" };
@@ -102,14 +118,30 @@ function desksIn(world: World, last: History["last"]): Desk[] {
   });
 }
 
-function factsOf(history: History, hasBin: boolean, world: World): Mailroom {
+/** Keeps everyone who is still waiting, and only the latest few of the others. */
+function recentOf(fans: readonly Fan[]): Fan[] {
+  const inside = fans.filter(({ state }) => state === "inside");
+  const failed = fans
+    .slice(-LAB_ORDERS)
+    .filter(({ state }) => state === "lost" || state === "dead");
+  const waiting = fans.filter(({ state }) => state === "waiting" || state === "rejected");
+  return [...failed.slice(-LAB_FANS), ...waiting, ...inside.slice(-LAB_FANS)];
+}
+
+function factsOf(history: History, hasBin: boolean, isLab: boolean, world: World): Mailroom {
   const { orders, last, admitted, isOutOfMemory } = history;
-  const isBusy = world.settings.parameters["workload"] !== "off";
+  const hasBothSites = isLab || world.settings.parameters["workload"] !== "off";
+  const fans = orders.map(({ job, tickets }): Fan => ({
+    job,
+    name: jobName(job),
+    tickets,
+    state: tickets > 0 ? "inside" : stateOf(job, world),
+  }));
   return {
     broker: brokerIn(world),
     producers: world.nodes
       .filter(({ spec }) => spec.kind === PRODUCER)
-      .slice(0, isBusy ? 2 : 1)
+      .slice(0, hasBothSites ? 2 : 1)
       .map(({ spec }) => spec.id),
     queue: queueOf(world).map(({ id, body, receiveCount, visibleAt }) => ({
       ...parcelOf(body),
@@ -126,18 +158,14 @@ function factsOf(history: History, hasBin: boolean, world: World): Mailroom {
           .map(({ body }) => parcelOf(body))
       : null,
     desks: desksIn(world, last),
-    fans: orders.map(({ job, tickets }) => ({
-      job,
-      name: jobName(job),
-      tickets,
-      state: tickets > 0 ? "inside" : stateOf(job, world),
-    })),
+    fans: isLab ? recentOf(fans) : fans,
+    isLab,
     admitted,
   };
 }
 
-/** Creates the picture, with or without the dead-letter queue's bin. */
-export const mailroom = (id: string, { hasBin = false } = {}) =>
+/** Creates the picture, with or without the dead-letter queue's bin. It's null if the workers don't fit. */
+export const mailroom = (id: string, { hasBin = false, isLab = false } = {}) =>
   defineMetric<History>({
     id,
     current: true,
@@ -152,12 +180,6 @@ export const mailroom = (id: string, { hasBin = false } = {}) =>
                 orders: [...state.orders, { job: body.id, tickets: 0 }].slice(-MAX_FANS),
               },
       },
-      deliver: {
-        ReceiveMessageResult: (state, { messages }, { node }) => ({
-          ...state,
-          last: { ...state.last, [node]: { job: messages[0]!.body, isSent: false } },
-        }),
-      },
       log: {
         done(state, { job }, { node }) {
           const tickets = (state.orders.find((one) => one.job === job)?.tickets ?? 0) + 1;
@@ -169,18 +191,21 @@ export const mailroom = (id: string, { hasBin = false } = {}) =>
             admitted: state.admitted + Number(tickets === 1),
           };
         },
-        failed: (state, _, { node }) => ({ ...state, last: { ...state.last, [node]: null } }),
         "out-of-memory": (state) => ({ ...state, isOutOfMemory: true }),
         woke: (state) => ({ ...state, isOutOfMemory: false }),
       },
     },
     // Any event can change the picture, and a new state makes the page redraw it.
-    step: (state, { events }) => (events.length > 0 ? { ...state } : state),
+    step: (state, { events }, world) =>
+      events.length > 0 ? { ...state, last: lastAfter(state.last, world) } : state,
     read: () => [],
-    figure: (history, world): Illustration<Mailroom> => ({
-      type: "illustration",
-      name: "message-queue/mailroom",
-      title: "Who gets a ticket?",
-      facts: factsOf(history, hasBin, world),
-    }),
+    figure: (history, world): Illustration<Mailroom> | null =>
+      workers.all(world).length > MAX_DESKS
+        ? null
+        : {
+            type: "illustration",
+            name: "message-queue/mailroom",
+            title: "Who gets a ticket?",
+            facts: factsOf(history, hasBin, isLab, world),
+          },
   });

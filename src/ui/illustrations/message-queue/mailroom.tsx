@@ -38,17 +38,20 @@ interface ChuteProps {
   readonly messages: readonly Traveler[];
   readonly parcel: number;
   readonly isDeciding: boolean;
+  /** The messages that get a label. In the lab, more labels would cover the belt. */
+  readonly labels: "replies and losses" | "replies" | "none";
 }
 
 /** Draws a link on which jobs travel as parcels, from `a` to `b`. */
-function Chute({ messages, parcel, isDeciding, ...ends }: ChuteProps) {
+function Chute({ messages, parcel, isDeciding, labels, ...ends }: ChuteProps) {
   const { a, b, from, to } = ends;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
   const jobs = own.filter(isJob);
   const rest = own.filter((one) => !isJob(one) && (jobs.length === 0 || one.fate === "flying"));
   // A job that has arrived needs no label, because its parcel is in plain sight.
-  const hasLabel =
-    jobs.length === 0 && rest.slice(-1).some((one) => isReply(one) || one.fate === "lost");
+  const isLabeled = (one: Traveler): boolean =>
+    one.fate === "lost" ? labels === "replies and losses" : isReply(one) && labels !== "none";
+  const hasLabel = jobs.length === 0 && rest.slice(-1).some(isLabeled);
   return (
     <>
       <path
@@ -60,7 +63,8 @@ function Chute({ messages, parcel, isDeciding, ...ends }: ChuteProps) {
       <Link {...ends} messages={rest} hasLabel={hasLabel} />
       {jobs.map(({ id, label, value = "", progress }) => {
         const [x, y] = along(from, to, 0.28 + 0.44 * progress);
-        const name = label.replace(/^job |!$/g, "");
+        const names = label.replace(/^job |!/g, "").split(" ");
+        const name = names.length > 1 ? `× ${names.length}` : names[0]!;
         return (
           <At key={id} x={x} y={y}>
             <Clickable
@@ -71,7 +75,7 @@ function Chute({ messages, parcel, isDeciding, ...ends }: ChuteProps) {
               height={0.92 * parcel}
             >
               <Box
-                parcel={{ name, ink: value, isPoison: label.endsWith("!") }}
+                parcel={{ name, ink: value, isPoison: names.length === 1 && label.endsWith("!") }}
                 width={parcel}
                 isDeciding={isDeciding}
               />
@@ -109,7 +113,8 @@ function Picture(props: PictureProps<Mailroom>) {
   const messages = props.messages.filter(
     (one) => isShown(one) && !(isDeciding && one.fate === "lost"),
   );
-  const chute = { messages, parcel, isDeciding };
+  const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
+  const chute = { messages, parcel, isDeciding, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
   const hasFace = isForChild && isWide;
   return (

@@ -93,7 +93,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
   const bin = dead ? (isWide ? 76 : 46) : 0;
   const length = width - 16 - (bin && bin + 6);
   const slot = length / capacity;
-  const box = Math.min(66, slot - (isWide ? 10 : 2));
+  const box = Math.min(isWide ? 66 : 43, slot - (isWide ? 10 : 2));
   const top = height - 22;
   const tall = BOX_HEIGHT * box;
   const fullness = `${queue.length} of ${capacity}${queue.length === capacity ? ": full" : ""}`;
@@ -132,9 +132,10 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
               style={{ fill: "none", stroke: FAINT }}
             />
           )}
-          {!isForChild && i > 1 && i < capacity - 2 && (
-            <circle cy={9} r={5} style={{ fill: EDGE }} />
-          )}
+          {!isForChild &&
+            Math.min(i + 0.5, capacity - i - 0.5) * slot > 88 &&
+            i > 1 &&
+            i < capacity - 2 && <circle cy={9} r={5} style={{ fill: EDGE }} />}
         </At>
       ))}
       <Text x={16} y={top + 9} text="‹ front" size={13} anchor="start" />
@@ -160,7 +161,7 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
             />
             {!isOnTop && !isCovered && (
               <At y={-tall / 2 - (isWide ? 14 : 12)}>
-                <Countdown {...{ job, visibility, time, isWide }} />
+                <Countdown {...{ job, visibility, time }} isWide={isWide && slot > 60} />
               </At>
             )}
           </At>
@@ -173,7 +174,12 @@ export function Belt({ facts, width, height, time, isDeciding }: BeltProps) {
       )}
       {isDown && (
         <At x={width / 2} y={height - 12}>
-          <Emblem name={isForChild ? "zzz" : "fire"} x={-74} y={-2} size={26} />
+          <Emblem
+            name={isForChild ? "zzz" : "fire"}
+            x={-74}
+            y={box < 30 ? 2 : -2}
+            size={box < 30 ? 20 : 26}
+          />
           <Chip text={isForChild ? "Everything stops" : fault} hue="bad" look="solid" size={14} />
         </At>
       )}

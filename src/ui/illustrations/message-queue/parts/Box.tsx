@@ -22,6 +22,8 @@ interface BoxProps {
 
 /** A parcel's height, as a fraction of its width. */
 export const BOX_HEIGHT = 0.72;
+/** A narrower parcel has room for only an initial. */
+const NAME_WIDTH = 32;
 
 /** Draws a job as a taped parcel, or as an order slip in the child's story. */
 export function Box({ parcel, width, isHidden = false, isDeciding = false }: BoxProps) {
@@ -57,7 +59,7 @@ export function Box({ parcel, width, isHidden = false, isDeciding = false }: Box
       )}
       <Text
         y={0.12 * height}
-        text={`${parcel.name}${isPoison ? "!" : ""}`}
+        text={`${width < NAME_WIDTH ? parcel.name[0] : parcel.name}${isPoison ? "!" : ""}`}
         size={Math.max(13, 0.3 * width)}
         weight={800}
       />

@@ -32,9 +32,11 @@ interface GuestProps {
   readonly height: number;
   /** Whether the queue has stopped moving, which worries those who wait. */
   readonly isStalled: boolean;
+  /** Whether a small fan's name also says how many tickets they got, if that's too many. */
+  readonly showsCount: boolean;
 }
 
-function Guest({ fan: { name, state, tickets }, room, height, isStalled }: GuestProps) {
+function Guest({ fan: { name, state, tickets }, room, height, isStalled, showsCount }: GuestProps) {
   const look =
     tickets > 1
       ? ({ mood: "worried", text: `${tickets} tickets`, hue: "bad" } as const)
@@ -46,7 +48,12 @@ function Guest({ fan: { name, state, tickets }, room, height, isStalled }: Guest
     return (
       <>
         <Head {...who} y={-0.45 * height - 10} size={Math.min(0.5 * height, room - 4)} />
-        <Text y={-12} text={name} size={13} hue={state === "waiting" ? undefined : look.hue} />
+        <Text
+          y={-12}
+          text={showsCount && tickets > 1 ? `${name} ×${tickets}` : name}
+          size={13}
+          hue={state === "waiting" ? undefined : look.hue}
+        />
       </>
     );
   const size = Math.min(80, height - 8);
@@ -85,6 +92,8 @@ function Guest({ fan: { name, state, tickets }, room, height, isStalled }: Guest
 const MAX_OUTSIDE = 16;
 /** The room that a head needs in the crowd. */
 const SEAT = 16;
+/** The height of the captions in the lab. */
+const CAPTION = 16;
 
 interface TheaterProps {
   readonly facts: Mailroom;
@@ -95,7 +104,13 @@ interface TheaterProps {
 
 /** Draws the strip from its top left corner. A fan glides through the door on getting a ticket. */
 export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
-  const { fans, admitted, queue, capacity, desks } = facts;
+  const { fans, admitted, queue, capacity, desks, isLab } = facts;
+  const tall = isLab ? height - CAPTION : height;
+  const waiting = fans.filter(({ state }) => state === "waiting" || state === "rejected").length;
+  const hasLost = fans.some(({ state }) => state === "lost");
+  const caption = [waiting > 0 && `${waiting} waiting`, hasLost && "some lost"]
+    .filter(Boolean)
+    .join(", ");
   const isStalled = queue.length > capacity || desks.every(({ work }) => work === "stuck");
   const { isForChild } = useEnvironment();
   const door = width > 500 ? 64 : 40;
@@ -110,10 +125,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
       fan,
       room,
       x: width / 2 + direction * (door / 2 + 4 + room * ((i % perRow) + 0.5)),
-      y:
-        height -
-        2 +
-        ((height - 14) / Math.max(3, rows)) * (Math.floor(i / perRow) - (rows - 1) / 2),
+      y: height - 2 + ((tall - 14) / Math.max(3, rows)) * (Math.floor(i / perRow) - (rows - 1) / 2),
     }));
   };
   const guests = isUnseen ? [] : [...places(outside, -1), ...places(inside, 1)];
@@ -157,11 +169,20 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
         hint(side / 2, isUnseen ? "?" : isForChild ? "Hungry" : "Outside")}
       {(isUnseen || inside.length === 0) &&
         hint(width - side / 2, isUnseen ? "?" : isForChild ? "Eating" : "At the show")}
+      {isLab && <Text x={side / 2} y={9} text={caption} size={13} />}
+      {isLab && admitted > inside.length && (
+        <Text
+          x={width - side / 2}
+          y={9}
+          text={`Latest ${inside.length} of ${admitted}`}
+          size={13}
+        />
+      )}
       {guests
         .toSorted((a, b) => (a.fan.job < b.fan.job ? -1 : 1))
         .map(({ fan, room, x, y }) => (
           <At key={fan.job} x={x} y={y}>
-            <Guest fan={fan} room={room} height={height} isStalled={isStalled} />
+            <Guest fan={fan} room={room} height={tall} isStalled={isStalled} showsCount={isLab} />
           </At>
         ))}
     </>
