@@ -30,3 +30,18 @@ test.each([
     facts: { orders: [{ item: "Book" }, { item: "Bike", isLost }] },
   });
 });
+
+const labAt = (script: string, seconds: number) =>
+  figureOf(play(scenario, script, seconds), "free-play");
+
+test("the lab shows the screen, and no picture if a mailer doesn't fit", () => {
+  expect(labAt("seed 1", 1)).toHaveProperty("facts.readers.0.kind", "screen");
+  expect(labAt("set consumers 10", 1)).toBeNull();
+});
+
+test("in the lab, a restarted mailer has forgotten its event", () => {
+  expect(labAt("at 4s crash c1; at 5s restart c1", 5.1)).toHaveProperty(
+    "facts.readers.1.task",
+    null,
+  );
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "A single broker stores a partitioned log and coordinates a [consumer group](term:consumer-group), as in Kafka’s classic protocol. Consumers long-poll for batches and commit their offsets synchronously.",
   },
+  picture: "free-play",
   mainSetting: {
     parameter: "rebalancing",
     captions: { eager: "everyone stops", cooperative: "most keep reading" },

@@ -104,6 +104,7 @@ export const scenario = lesson({
     topic("generations", "Which generation owns P0?", "generations"),
     topic("backlog", "Orders that are waiting", "lag"),
     topic("owners", "Are the coupons going out?", "stalls"),
+    topic("free-play", "Who gets a coupon? (a few recent orders)", "lab"),
   ],
   operations: [{ f: "publish", label: "publish", arguments: ["key"] }],
   keys,

@@ -63,8 +63,8 @@ export interface Topic {
   readonly orders: readonly (Order & { readonly isSkipped: boolean })[];
   readonly batch: number;
   readonly commitsFirst: boolean;
-  /** The extra detail that the scene is about. */
-  readonly focus: "steps" | "generations" | "lag" | "stalls" | null;
+  /** The extra detail that the scene is about. The lab shows both lag and stalls. */
+  readonly focus: "steps" | "generations" | "lag" | "stalls" | "lab" | null;
 }
 
 interface History {
@@ -74,6 +74,8 @@ interface History {
 }
 
 const [MAX_SHELVES, MAX_READERS, MAX_ORDERS, MAX_ENTRIES] = [3, 3, 4, 6];
+/** The lab has room for more subscribers, and it remembers more orders, because a second coupon comes much later. */
+const [LAB_READERS, LAB_ORDERS] = [5, 24];
 
 const consumers = nodeSelectors<Consumer>("consumer");
 const screens = nodeSelectors<Subscriber>("subscriber");
@@ -102,10 +104,16 @@ function shelvesIn(world: World): Shelf[] {
   });
 }
 
-function readersIn(world: World, { tasks, counted }: History): Reader[] {
-  const members = consumers.all(world).slice(0, MAX_READERS);
+/** Returns the event that a mailer is working on, or else the last one that it finished since it started. */
+function currentTask(mailer: Consumer | null | undefined): Task | null {
+  const entry = mailer?.batch[0] ?? mailer?.recent.at(-1);
+  return entry ? { name: entry.key, isSent: mailer!.batch.length === 0, commit: "open" } : null;
+}
+
+function readersIn(world: World, { tasks, counted }: History, isLab: boolean): Reader[] {
+  const most = isLab ? Infinity : MAX_READERS;
   // The screen gets a place only if the consumers leave one free.
-  const nodes = [...screens.all(world), ...members].slice(-MAX_READERS);
+  const nodes = [...screens.all(world), ...consumers.all(world).slice(0, most)].slice(-most);
   return nodes.map((node): Reader => {
     const { id, kind, config } = node.spec;
     const claims = consumers.getContext(node)?.claims ?? [];
@@ -113,7 +121,7 @@ function readersIn(world: World, { tasks, counted }: History): Reader[] {
     return {
       id,
       kind: kind === "subscriber" ? "screen" : config === MAIL ? "mailer" : "stock",
-      task: tasks[id] ?? null,
+      task: isLab ? currentTask(consumers.getContext(node)) : (tasks[id] ?? null),
       names: kind === "subscriber" ? shown : counted,
       generation: claims[0]?.since ?? null,
       isInSetup: claims.length > 0 && claims.every(({ ready }) => !ready),
@@ -129,7 +137,15 @@ function isSkipped({ coupons, partition, offset, op }: Order, world: World): boo
     .some((node) => consumers.getContext(node)?.batch.some((one) => one.op === op));
 }
 
-/** Creates a picture of the topic. */
+/** Returns the latest orders, but keeps up to two older ones that went wrong. */
+function ordersIn(world: World, { orders }: History): Topic["orders"] {
+  const all = orders.map((order) => ({ ...order, isSkipped: isSkipped(order, world) }));
+  const wrong = all.filter((order) => order.isSkipped || order.coupons > 1).slice(-2);
+  const others = all.filter((order) => !wrong.includes(order)).slice(wrong.length - MAX_ORDERS);
+  return all.filter((order) => wrong.includes(order) || others.includes(order));
+}
+
+/** Creates a picture of the topic. The lab's picture is null if it would have to leave out a partition or a subscriber. */
 export const topic = (id: string, title: string, focus: Topic["focus"] = null) =>
   defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
     id,
@@ -149,7 +165,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
         appended: (state, entry, { time }) => ({
           ...state,
           orders: [
-            ...state.orders.slice(1 - MAX_ORDERS),
+            ...state.orders.slice(1 - (focus === "lab" ? LAB_ORDERS : MAX_ORDERS)),
             { ...entry, coupons: 0, placed: time, served: null },
           ],
         }),
@@ -168,18 +184,23 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
     // Any event can change the picture, and a new state makes the page redraw it.
     step: (state, { events }) => (events.length > 0 ? { ...state } : state),
     read: () => [],
-    figure: (history, world): Illustration<Topic> => ({
-      type: "illustration",
-      name: "publish-subscribe/topic",
-      title,
-      facts: {
-        broker: BROKER,
-        shelves: shelvesIn(world),
-        readers: readersIn(world, history),
-        orders: history.orders.map((order) => ({ ...order, isSkipped: isSkipped(order, world) })),
-        batch: numberOf(world.settings.parameters["batch"]),
-        commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
-        focus,
-      },
-    }),
+    figure(history, world): Illustration<Topic> | null {
+      const readers = readersIn(world, history, focus === "lab");
+      const fits = readers.length <= LAB_READERS && topicIn(world).logs.length <= MAX_SHELVES;
+      if (focus === "lab" && !fits) return null;
+      return {
+        type: "illustration",
+        name: "publish-subscribe/topic",
+        title,
+        facts: {
+          broker: BROKER,
+          shelves: shelvesIn(world),
+          readers,
+          orders: ordersIn(world, history),
+          batch: numberOf(world.settings.parameters["batch"]),
+          commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
+          focus,
+        },
+      };
+    },
   });

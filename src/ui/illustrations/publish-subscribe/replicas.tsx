@@ -149,9 +149,13 @@ function Producer({
 }
 
 /** Draws the controller's list of in-sync replicas on a clipboard, from its top left corner. */
-function Clipboard({ facts: { logs, isr }, width }: Pick<PictureProps<Copies>, "facts" | "width">) {
+function Clipboard({
+  facts: { logs, isr },
+  width,
+  isTall,
+}: Pick<PictureProps<Copies>, "facts" | "width"> & { readonly isTall: boolean }) {
   const { you } = useEnvironment();
-  const size = width > 100 ? 18 : 13;
+  const size = width > 100 && isTall ? 18 : 13;
   const line = 2.1 * size;
   return (
     <>
@@ -277,8 +281,8 @@ function Picture({ facts, width, height, messages: all, deciding }: PictureProps
           hasLabel={false}
         />
       )}
-      <At x={width - panel - 4} y={(isTall ? 0.28 : 0.13) * height}>
-        {isr && <Clipboard facts={facts} width={panel} />}
+      <At x={width - panel - 4} y={isTall ? 0.28 * height : isr ? 34 : 0.13 * height}>
+        {isr && <Clipboard facts={facts} width={panel} isTall={isTall} />}
         {watermark !== null && (
           <At x={panel / 2}>
             <Text

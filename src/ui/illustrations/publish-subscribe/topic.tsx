@@ -80,7 +80,7 @@ function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "wid
           <Log facts={facts} shelf={shelf} partition={p} width={width} height={row} />
         </At>
       ))}
-      {isDown && <Mark kind="cross" x={width - 10} y={4} size={26} />}
+      {isDown && <Mark kind="cross" x={width - 10} y={facts.focus === "lab" ? -8 : 4} size={26} />}
     </>
   );
 }
@@ -121,6 +121,11 @@ function Picture(props: PictureProps<Topic>) {
   const [left, street] = [width - sign - 20, 0.6 * roof];
   const name = you === broker ? "You" : broker;
   const room = width / Math.max(3, orders.length);
+  const counter = Math.min(station, width / readers.length - 6);
+  // In the lab's steady traffic, the label of a lost message would cover the logs.
+  const hasLabel = (id: string): boolean =>
+    facts.focus !== "lab" ||
+    (isWide && !messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id)));
   return (
     <>
       <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
@@ -170,13 +175,14 @@ function Picture(props: PictureProps<Topic>) {
         from={[shop + 10, street]}
         to={[left - 2, street]}
         messages={messages}
+        hasLabel={hasLabel(SHOP)}
       />
       {readers.map((reader, i) => {
         const x = (width * (i + 0.5)) / readers.length;
         return (
           <g key={reader.id}>
             <At x={x} y={floor + 2}>
-              <Station facts={facts} reader={reader} width={station} isUnseen={isUnseen} />
+              <Station facts={facts} reader={reader} width={counter} isUnseen={isUnseen} />
             </At>
             <Link
               a={broker}
@@ -184,6 +190,7 @@ function Picture(props: PictureProps<Topic>) {
               from={[x, base + 2]}
               to={[x, heads]}
               messages={reader.isInSetup ? [] : messages}
+              hasLabel={hasLabel(reader.id)}
             />
           </g>
         );

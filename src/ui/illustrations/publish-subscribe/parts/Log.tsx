@@ -56,7 +56,8 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
   const { entries, flags, length, isStalled } = shelf;
   const isWide = width > 500;
   const left = isWide ? 66 : 36;
-  const end = focus === "lag" || focus === "stalls" ? (isWide ? 130 : 66) : 8;
+  const showsStalls = focus === "stalls" || focus === "lab";
+  const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
   const pitch = (width - left - end) / SLOTS;
   const size = height > 100 && isWide ? 16 : 13;
   const floor = height - (height > 100 ? 30 : 4);
@@ -66,7 +67,7 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
     left + pitch * Math.max(0, Math.min(SLOTS, offset - first));
   const committed = flags[0]!.offset;
   const lag = length - committed;
-  const isRed = focus === "stalls" && isStalled;
+  const isRed = showsStalls && isStalled;
   const parcel = end / 5.5;
   return (
     <>
@@ -180,6 +181,15 @@ export function Log({ facts: { batch, focus }, shelf, partition, width, height }
           hue={isStalled ? "bad" : "good"}
           look={isStalled ? "solid" : "soft"}
           size={13}
+        />
+      )}
+      {focus === "lab" && (
+        <Text
+          x={width - end / 2 - 2}
+          y={floor - (isWide ? 14 : 17)}
+          text={`${isStalled ? "stalled" : "reading"}${isWide ? ", " : "\n"}lag ${lag}`}
+          hue={isStalled ? "bad" : "good"}
+          size={isWide ? 15 : 13}
         />
       )}
       {focus === "lag" && (

@@ -50,7 +50,7 @@ function Work({ facts: { focus, commitsFirst }, reader: { task }, width }: Stati
         text={`${task.name}${task.isSent ? " ✓" : "…"}`}
         hue={hueOf(task.name)}
         look={task.isSent ? "soft" : "open"}
-        size={size + 1}
+        size={width > 100 ? size + 1 : size}
       />
     );
   const steps = [
@@ -84,6 +84,9 @@ export function Station(props: StationProps) {
     status === "up" ? role : [status, status === "paused" && role].filter(Boolean).join(", ");
   // A mailer discards any event that arrives after it has lost its partition.
   const hasDiscarded = status === "up" && generation === null && !reader.task?.isSent;
+  // The lab's counters are narrower, so the screen and the stock count show only the latest name.
+  const isLab = facts.focus === "lab";
+  const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -115,11 +118,12 @@ export function Station(props: StationProps) {
           size={26 * zoom}
         />
       )}
-      <At x={0.18 * width} y={top}>
+      <At x={width > 80 ? 0.18 * width : 4} y={top}>
         {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
         {!isUnseen && kind === "mailer" && !isInSetup && !hasDiscarded && <Work {...props} />}
         {!isUnseen && isInSetup && <Emblem name="hourglass-not-done" y={-26} size={44 * zoom} />}
-        {!isUnseen && kind !== "mailer" && (
+        {latest && <Chip y={-26} text={latest} hue={hueOf(latest)} size={isWide ? 17 : 13} />}
+        {!isUnseen && !isLab && kind !== "mailer" && (
           <Text
             y={-24}
             text={names.join(", ") || "nothing"}
