@@ -1,5 +1,7 @@
 /** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Street } from "../../protocols/exactly-once/street.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -44,4 +46,25 @@ test("sending once fails Alice, and retrying fails Bob", () => {
   expect(figureAt("3-ask-again", 2.62, "dilemma")).toMatchObject({
     facts: { once: [{ charges: 0 }, { charges: 1 }], retried: [{ charges: 1 }, { charges: 2 }] },
   });
+});
+
+const alice = (script: string, seconds: number) => {
+  const start = "set workload off; set mode at-least-once; latency all 200ms";
+  const run = play(scenario, `${start}; ${script}`, seconds);
+  return (figureOf(run, "free-play") as Illustration<Street>).facts.customers[0]!;
+};
+const PAY = "client alice transfer bob 5";
+
+test("a retry after a long cut is still a second charge, until the next payment starts", () => {
+  const script = `at 1s ${PAY}; at 1.4s cut alice-bank; at 30s heal; at 35s ${PAY}`;
+  expect(alice(script, 34).isOverpaid).toBe(true);
+  expect(alice(script, 36).isOverpaid).toBe(false);
+});
+
+test("a request that the network duplicates is charged twice", () => {
+  expect(alice(`duplication all 100%; at 1s ${PAY}`, 3).isOverpaid).toBe(true);
+});
+
+test("in the lab, two quick clicks are two payments", () => {
+  expect(alice(`at 1s ${PAY}; at 1.1s ${PAY}`, 4).isOverpaid).toBe(false);
 });

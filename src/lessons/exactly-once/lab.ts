@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Alice, Bob, and Carol pay each other through a bank. A client that gets no response can’t tell whether its payment went through. Retrying is only safe if the bank recognizes the [request ID](term:request-id).",
   },
+  picture: "free-play",
   mainSetting: { parameter: "mode" },
   traffic: workloadTraffic,
   requests: { alice: ["transfer bob 5"], bob: ["transfer carol 5"], carol: ["transfer alice 5"] },

@@ -99,6 +99,7 @@ export const scenario = lesson({
     street("alice-pays", ["alice"]),
     street("bob-pays", ["bob"]),
     street("writes", ["bob"], { showsWrites: true }),
+    street("free-play", ACCOUNTS, { isLab: true }),
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.3, duplication: 0.3 },
   operations: [{ f: "transfer", label: "pay", arguments: ["key", "value"] }],

@@ -27,6 +27,7 @@ export interface Attempt extends Request {
 export type Attempts = readonly Attempt[];
 type Payment = Pick<Request, "client" | "op">;
 
+/** The number of attempts that are remembered for each client. */
 const REMEMBERED = 12;
 
 const isCopy = (a: Payment, b: Payment): boolean => a.client === b.client && a.op === b.op;
@@ -35,6 +36,26 @@ const isCopy = (a: Payment, b: Payment): boolean => a.client === b.client && a.o
 export function isCharged({ result }: Attempt): boolean {
   return result === "paid" || result === "late" || result === "twice";
 }
+
+/** Adds an attempt. It never forgets that this payment was already charged, however long the client retries. */
+function withAttempt(all: Attempts, attempt: Attempt): Attempts {
+  const own = all.filter(({ client }) => client === attempt.client);
+  const charged = own.find((one) => isCopy(one, attempt) && isCharged(one));
+  const oldest = own.length < REMEMBERED ? null : own.find((one) => one !== charged);
+  return [...all.filter((one) => one !== oldest), attempt];
+}
+
+const attemptOf = ({ client, op, id, to, amount }: Request, message: number): Attempt => ({
+  client,
+  op,
+  id,
+  to,
+  amount,
+  request: { message, fate: "flying" },
+  result: null,
+  response: null,
+  retransmissions: 0,
+});
 
 function withLeg(all: Attempts, message: number, change: Omit<Leg, "message">): Attempts {
   return all.map((one) => {
@@ -72,22 +93,14 @@ export const attemptsAfter = defineChecks<
   BankMessage
 >().defineReducer<Attempts>({
   send: {
-    Transfer: (all, { op, id, to, amount }, { node, message }) => [
-      ...all.slice(1 - REMEMBERED),
-      {
-        client: node,
-        op,
-        id,
-        to,
-        amount,
-        request: { message, fate: "flying" },
-        result: null,
-        response: null,
-        retransmissions: 0,
-      },
-    ],
+    Transfer: (all, transfer, { node, message }) =>
+      withAttempt(all, attemptOf({ ...transfer, client: node }, message)),
     Done: respond,
     Refused: respond,
+  },
+  duplicate(all, { message, data }) {
+    const original = all.find(({ request }) => request.message === data.of);
+    return original ? withAttempt(all, attemptOf(original, message)) : all;
   },
   deliver: (all, { message }) => withLeg(all, message, { fate: "arrived" }),
   drop: (all, { message, data }) => withLeg(all, message, { fate: "lost", lostAt: data.at }),

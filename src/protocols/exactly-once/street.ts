@@ -53,6 +53,7 @@ export interface Bank {
 export interface Street {
   readonly customers: readonly Customer[];
   readonly bank: Bank;
+  readonly isLab: boolean;
 }
 
 type Writing = { readonly job: Job; readonly phase: "writing" | "done" | "crashed" } | null;
@@ -63,6 +64,9 @@ interface History {
   /** Each client's latest payment for which “Pay” was tapped again while it was still waiting. */
   readonly retapped: Readonly<Record<NodeId, number>>;
 }
+
+/** The lab shows this many of each client's attempts. */
+const LAB_ATTEMPTS = 2;
 
 const clients = nodeSelectors<PayerContext>("client");
 
@@ -104,11 +108,13 @@ function withSecondTap(attempts: Attempts, op: number | undefined): Attempts {
   );
 }
 
-function customerOf(id: NodeId, history: History, world: World): Customer {
+function customerOf(id: NodeId, history: History, isLab: boolean, world: World): Customer {
   const node = world.node(id);
   const app = clients.getContext(node);
   const own = history.attempts.filter(({ client }) => client === id);
-  const attempts = withSecondTap(own, history.retapped[id]);
+  // In the lab, every click is meant as a new payment, and only the latest payment affects a client's mood.
+  const attempts = isLab ? own.slice(-LAB_ATTEMPTS) : withSecondTap(own, history.retapped[id]);
+  const recent = isLab ? own.filter(({ op }) => op === own.at(-1)!.op) : attempts;
   const settled = app ? (app.last ?? "idle") : "off";
   return {
     id,
@@ -117,7 +123,7 @@ function customerOf(id: NodeId, history: History, world: World): Customer {
     tries: app?.attempts ?? 0,
     taps: app?.queue.length ?? 0,
     attempts,
-    isOverpaid: attempts.some(({ result }) => result === "twice"),
+    isOverpaid: recent.some(({ result }) => result === "twice"),
   };
 }
 
@@ -149,7 +155,11 @@ function bankAfter(writing: Writing, showsWrites: boolean, world: World): Bank {
 const { defineMetric } = defineChecks();
 
 /** Creates a picture of these clients and the bank. */
-export const street = (id: string, cast: readonly NodeId[], { showsWrites = false } = {}) =>
+export const street = (
+  id: string,
+  cast: readonly NodeId[],
+  { showsWrites = false, isLab = false } = {},
+) =>
   defineMetric<History>({
     id,
     current: true,
@@ -163,9 +173,10 @@ export const street = (id: string, cast: readonly NodeId[], { showsWrites = fals
     figure: (history, world): Illustration<Street> => ({
       type: "illustration",
       name: "exactly-once/street",
-      title: "Did the payment go through?",
+      title: `Did the payment go through?${isLab ? " (latest tries)" : ""}`,
       facts: {
-        customers: cast.map((client) => customerOf(client, history, world)),
+        customers: cast.map((client) => customerOf(client, history, isLab, world)),
+        isLab,
         bank: bankAfter(history.writing, showsWrites, world),
       },
     }),

@@ -8,6 +8,7 @@ import {
   FAINT,
   SCENERY,
   SURFACE,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -43,7 +44,15 @@ interface RowProps extends PictureProps<Street> {
 }
 
 /** Draws one client and their link, centered on y = 0. */
-function Row({ customer, band, facts: { bank }, width, time, messages, deciding }: RowProps) {
+function Row({
+  customer,
+  band,
+  facts: { bank, isLab },
+  width,
+  time,
+  messages,
+  deciding,
+}: RowProps) {
   const { isCut } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const [left, right] = [layout.payer + 4, width - layout.bank - 10];
@@ -56,14 +65,21 @@ function Row({ customer, band, facts: { bank }, width, time, messages, deciding 
   const isNear = ({ request }: Attempt): boolean =>
     request.fate === "arrived" || request.message === newest;
   const known = viewer === "bank" ? customer.attempts.filter(isNear) : customer.attempts;
-  const shown = latest(known, Math.max(1, Math.min(5, Math.floor((band - 4) / TRIP))));
+  const room = Math.max(1, Math.min(5, Math.floor((band - 4) / TRIP)));
+  const shown = isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
   const area = { x: left - 4, y: 4 - band / 2, width: right - left + 8, height: band - 8 };
-  const isBroken = isCut(customer.id, bank.id) && !viewer;
+  const isBroken =
+    (isCut(customer.id, bank.id) || (isLab && isCut(bank.id, customer.id))) && !viewer;
   return (
     <>
-      <rect {...area} rx={12} opacity={0.7} style={{ fill: SURFACE }} />
+      <rect
+        {...area}
+        rx={12}
+        opacity={0.7}
+        style={{ fill: isLab && isBroken ? tint("bad") : SURFACE }}
+      />
       <Clickable subject={{ type: "link", from: customer.id, to: bank.id }} {...area} />
       <g pointerEvents="none">
         {shown.length === 0 && (
@@ -78,12 +94,23 @@ function Row({ customer, band, facts: { bank }, width, time, messages, deciding 
           <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
-              isGhost={width > 500 && !viewer && isOvertaken(attempt, customer.attempts)}
+              isGhost={width > 500 && !viewer && !isLab && isOvertaken(attempt, customer.attempts)}
             />
           </At>
         ))}
       </g>
-      {isBroken && (
+      {isBroken && isLab && (
+        <Chip
+          x={left}
+          y={13 - band / 2}
+          anchor="start"
+          text="cut"
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
+      {isBroken && !isLab && (
         <Chip
           x={(left + right) / 2}
           y={Math.max(18 - band / 2, -90)}

@@ -77,7 +77,9 @@ function Ledger({ bank, width, height }: RoomProps) {
   const { keepsIdsInMemory, ids } = bank;
   const isLarge = width > 180;
   const place = keepsIdsInMemory ? "IDs in memory" : "IDs on disk";
-  const step = isLarge ? 25 : 19;
+  // A third row or a long ID needs smaller text, and leaves no room for the response in a narrow book.
+  const isCrowded = ids?.some(({ id }, i) => i > 1 || id > 9) === true;
+  const step = isCrowded ? (height - 24) / 3 : isLarge ? 25 : 19;
   return (
     <>
       {keepsIdsInMemory ? (
@@ -110,13 +112,13 @@ function Ledger({ bank, width, height }: RoomProps) {
       {ids?.length === 0 && (
         <Text x={width / 2 + 3} y={height / 2 + 9} text="empty" hue="gray" weight={500} />
       )}
-      {ids?.slice(0, 2).map(({ client, id, answer }, i) => (
+      {ids?.map(({ client, id, answer }, i) => (
         <Text
           key={client}
           x={width / 2 + 3}
           y={14 + step * (i + (ids.length === 1 ? 1.3 : 1))}
-          text={`${client} #${id}: ${answer}`}
-          size={isLarge ? 19 : 13}
+          text={`${client} #${id}${isCrowded && !isLarge ? "" : `: ${answer}`}`}
+          size={!isLarge ? 13 : isCrowded ? 15 : 19}
           weight={800}
         />
       ))}
