@@ -25,3 +25,23 @@ test("a lost acknowledgment puts two copies in the queue", () => {
   const letters = [{}, {}, {}, { version: 4 }, { version: 4, state: "repeat" }];
   expect(figureAt("5-outbox", 2.15, "outbox")).toMatchObject({ facts: { pipeline: { letters } } });
 });
+
+const labAt = (script: string, seconds: number) =>
+  figureOf(play(scenario, `set workload off; ${script}`, seconds), "free-play");
+
+test("an overtaken event is late, and neither missing nor repeated", () => {
+  const script =
+    "rule outbox off; latency app1>queue 2s; at 1s client c1 deposit 20; at 2s client c2 deposit 60";
+  const letters = [{}, {}, { version: 3 }, { version: 5 }, { version: 4, state: "late" }];
+  expect(labAt(script, 5)).toMatchObject({ facts: { pipeline: { letters } } });
+});
+
+test("the outbox stays in the picture until it's empty", () => {
+  const script = "crash queue; at 1s client c1 deposit 20; at 3s rule outbox off";
+  expect(labAt(script, 4)).toHaveProperty("facts.pipeline.outbox.length", 1);
+});
+
+test("a new request clears the last version check", () => {
+  const script = "at 1s client c1 deposit 20; at 3s client c1 read";
+  expect(labAt(script, 3.5)).toHaveProperty("facts.tellers.0.check", null);
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "One aggregate is stored with [event sourcing](term:event-sourcing) and read through CQRS. Handlers fold the log and append to it, and a durable queue feeds an asynchronous [projection](term:projection).",
   },
+  picture: "free-play",
   mainSetting: { rule: "outbox" },
   traffic: workloadTraffic,
   requests: { "*": ["deposit 60", "withdraw 20", "read"] },

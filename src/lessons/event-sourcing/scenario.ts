@@ -173,6 +173,12 @@ export const scenario = lesson({
       showsOutbox: true,
     }),
     branch("busy-day", "Has the log changed?", { tellers: 2, showsQueue: true, showsOutbox: true }),
+    branch("free-play", "Do the two sums agree? (latest events)", {
+      tellers: 2,
+      showsQueue: true,
+      showsOutbox: true,
+      isLab: true,
+    }),
   ],
   dashboard: ["sums", "lag"],
   operations: [

@@ -33,7 +33,7 @@ export interface Teller {
 }
 
 export interface Letter extends Entry {
-  readonly state: "unread" | "read" | "repeat" | "missing";
+  readonly state: "unread" | "read" | "repeat" | "late" | "missing";
 }
 
 export interface Pipeline {
@@ -41,6 +41,8 @@ export interface Pipeline {
   readonly view: NodeId;
   /** The events in the outbox, or null if the picture has none. */
   readonly outbox: readonly Entry[] | null;
+  /** The number of events in the outbox, including those that the picture leaves out. */
+  readonly unsent: number;
   readonly isDualWrite: boolean;
   readonly letters: readonly Letter[];
   /** The number of queue entries that the projection has yet to apply. */
@@ -59,6 +61,7 @@ export interface Branch {
   readonly snapshot: number;
   readonly hasFolded: boolean;
   readonly pipeline: Pipeline | null;
+  readonly isLab: boolean;
 }
 
 interface History {
@@ -72,9 +75,12 @@ interface Cast {
   readonly tellers: number;
   readonly showsQueue?: boolean;
   readonly showsOutbox?: boolean;
+  readonly isLab?: boolean;
 }
 
 const [MAX_LINES, MAX_LETTERS] = [6, 5];
+/** How many queue entries are searched for an earlier copy of an event. */
+const LOOKBACK = 50;
 
 const handlers = nodeSelectors<Handler>(HANDLER);
 
@@ -99,13 +105,17 @@ function tellersIn(world: World, checks: History["checks"]): Teller[] {
 /** Returns the end of the queue, with a placeholder wherever it skips a version. */
 function lettersOf(queued: readonly Entry[], offset: number): Letter[] {
   const first = Math.max(0, queued.length - MAX_LETTERS);
-  const recent = queued.slice(first);
-  return recent
+  const start = Math.max(0, queued.length - LOOKBACK);
+  const versions = queued.slice(start).map(({ version }) => version);
+  return queued
+    .slice(first)
     .flatMap(({ version, amount }, i): Letter[] => {
-      const newest = Math.max(0, ...recent.slice(0, i).map((one) => one.version));
-      const state = version <= newest ? "repeat" : first + i < offset ? "read" : "unread";
+      const earlier = versions.slice(0, first + i - start);
+      const progress = first + i < offset ? "read" : "unread";
+      const isLate = earlier.some((other) => other > version);
+      const state = earlier.includes(version) ? "repeat" : isLate ? "late" : progress;
       const letter: Letter = { version, amount, state };
-      const isAfterGap = i > 0 && version > newest + 1;
+      const isAfterGap = i > 0 && state === progress && !versions.includes(version - 1);
       return isAfterGap
         ? [{ version: version - 1, amount: 0, state: "missing" }, letter]
         : [letter];
@@ -122,7 +132,10 @@ function pipelineIn(world: World, showsOutbox: boolean): Pipeline {
   return {
     queue: QUEUE,
     view: VIEW,
-    outbox: showsOutbox && !isDualWrite ? outbox.slice(0, MAX_LETTERS) : null,
+    // After the outbox is turned off, the relay still sends what's left in it.
+    outbox:
+      showsOutbox && (!isDualWrite || outbox.length > 0) ? outbox.slice(0, MAX_LETTERS) : null,
+    unsent: outbox.length,
     isDualWrite,
     letters: lettersOf(queued, offset),
     backlog: Math.max(0, queued.length - offset),
@@ -151,6 +164,8 @@ export const branch = (id: string, title: string, cast: Cast) =>
     current: true,
     start: () => ({ client: "", checks: {}, hasFolded: false }),
     on: {
+      // In the lab, an old check would seem to be about the new request.
+      call: (state, { node }) => (cast.isLab ? withCheck(state, node, null) : state),
       send: { Append: (state, { event }) => withCheck(state, event.client, null) },
       deliver: { Append: (state, { event }) => ({ ...state, client: event.client }) },
       log: {
@@ -174,6 +189,7 @@ export const branch = (id: string, title: string, cast: Cast) =>
         lines: linesOf(logOf(world)),
         snapshot: (world.node(STORE).disk as Partial<Stored>).snapshot?.version ?? 0,
         hasFolded,
+        isLab: cast.isLab === true,
         pipeline: cast.showsQueue ? pipelineIn(world, cast.showsOutbox === true) : null,
       },
     }),

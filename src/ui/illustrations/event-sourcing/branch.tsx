@@ -10,7 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Calculator, Counter, COUNTER } from "./parts/Counter.tsx";
+import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
 import { Belt, Board, Tray } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
@@ -41,6 +41,13 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
   const isAlone = facts.tellers.length === 1;
   const [tall, middle] = [height - lower - 6, (lower + height) / 2];
   const isUnseen = deciding !== null;
+  const hasLabel = (a: string, b: string): boolean =>
+    !facts.isLab || (isWide && hasRoomForLabel(messages, a, b));
+  // With two tellers, these links would cross the counter, so each one starts at its node's name instead.
+  const shortcuts = (facts.isLab && !isAlone ? facts.tellers : []).flatMap((teller, i) => [
+    { a: teller.client, b: view, x: board * (0.27 + 0.48 * i) },
+    ...(isDualWrite ? [{ a: teller.handler, b: queue, x: belt + board * (0.27 + 0.48 * i) }] : []),
+  ]);
   return (
     <>
       <At x={belt} y={lower}>
@@ -56,6 +63,7 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
             b={view}
             from={[belt - 2, middle]}
             to={[board + 2, middle]}
+            hasLabel={hasLabel(queue, view)}
             messages={messages}
           />
         </>
@@ -63,19 +71,25 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
       {outbox && (
         <>
           <At x={ledger} y={page + 3}>
-            <Tray events={outbox} width={width - ledger - 6} height={floor - page - 5} />
+            <Tray
+              events={outbox}
+              count={facts.isLab ? pipeline.unsent : undefined}
+              width={width - ledger - 6}
+              height={floor - page - 5}
+            />
           </At>
           {isWide && (
             <Text x={relay - 70} y={(floor + lower) / 2} text="Relay" anchor="end" size={16} />
           )}
         </>
       )}
-      {!isDualWrite && (
+      {(!isDualWrite || outbox) && (
         <Link
           a={facts.store}
           b={queue}
           from={[relay, outbox ? floor : page + 2]}
           to={[relay, lower - 1]}
+          hasLabel={hasLabel(facts.store, queue)}
           messages={messages.filter(({ label }) => outbox !== null || label !== "ack")}
         />
       )}
@@ -88,6 +102,19 @@ function Publishing({ facts, pipeline, width, height, messages, deciding }: Prop
           messages={messages.filter(({ label }) => label !== "ack")}
         />
       )}
+      {shortcuts.map(({ a, b, x }) => (
+        <g key={a}>
+          <Text x={x} y={floor + 11} text={isWide && b === view ? `${a} reads` : a} size={13} />
+          <Link
+            a={a}
+            b={b}
+            from={[x, floor + 20]}
+            to={[x, lower - 2]}
+            messages={messages}
+            hasLabel={false}
+          />
+        </g>
+      ))}
       {isAlone && first && (
         <Link
           a={first.client}
@@ -205,6 +232,7 @@ function Picture(all: PictureProps<Branch>) {
             right={layout.ledger}
             height={row}
             isRace={tellers.length > 1}
+            isLab={facts.isLab}
             isUnseen={deciding !== null}
           />
         </At>

@@ -117,6 +117,7 @@ interface CounterProps {
   readonly right: number;
   readonly height: number;
   readonly isRace: boolean;
+  readonly isLab: boolean;
   readonly isUnseen: boolean;
   readonly messages: readonly Traveler[];
 }
@@ -126,6 +127,12 @@ const withClearLoss = (message: Traveler): Traveler =>
   message.fate === "lost" && message.label.startsWith("saved")
     ? { ...message, label: "reply" }
     : message;
+
+/** Whether a link has lost no message lately. In the lab, the label of a lost message would cover its neighbors. */
+export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]): boolean =>
+  !messages.some(
+    ({ from, to, fate }) => fate === "lost" && ends.includes(from) && ends.includes(to),
+  );
 
 /** The centers of the client and the handler, and the handler's width. */
 export const COUNTER = {
@@ -140,11 +147,12 @@ export function Counter({
   right,
   height,
   isRace,
+  isLab,
   isUnseen,
   messages,
 }: CounterProps) {
   const { client, handler, check, phase } = teller;
-  const isWaiting = isRace && (phase === "loading" || phase === "appending");
+  const isWaiting = isRace && !isLab && (phase === "loading" || phase === "appending");
   const isWide = right > 400;
   const at = isWide ? COUNTER.wide : COUNTER.narrow;
   const size = isRace ? Math.min(84, height - 48) : isWide ? 120 : 68;
@@ -205,15 +213,18 @@ export function Counter({
         from={[at.handler + at.width / 2 + 2, wire]}
         to={[right - 3, wire]}
         messages={messages.map(withClearLoss)}
+        hasLabel={!isLab || (isWide && hasRoomForLabel(messages, handler, store))}
       />
       {isRace && check && (
         <Chip
           x={(at.handler + at.width / 2 + right) / 2}
           y={middle + (isWide ? 24 : 14)}
           text={
-            isWide
-              ? `expects v${check.expected}, finds v${check.found}\n${verdict}`
-              : `v${check.expected} ${sign} v${check.found}`
+            !isWide
+              ? `v${check.expected} ${sign} v${check.found}`
+              : isLab
+                ? `expects v${check.expected}\nfinds v${check.found}: ${verdict}`
+                : `expects v${check.expected}, finds v${check.found}\n${verdict}`
           }
           hue={sign === "=" ? "good" : check.isAppended ? "bad" : "warning"}
           look="solid"

@@ -88,7 +88,7 @@ export function Ledger({ facts: { store, lines }, width, height }: Props) {
             <Text x={spine + 7} text={`v${version}`} anchor="start" size={isWide ? 15 : 13} />
             {isWide && (
               <Text
-                x={spine + 42}
+                x={spine + (version > 99 ? 52 : 42)}
                 text={hue === "bad" ? "overdrawn" : verbs[amount < 0 ? 1 : 0]!}
                 anchor="start"
                 weight={500}
@@ -114,7 +114,12 @@ export function Ledger({ facts: { store, lines }, width, height }: Props) {
         />
       )}
       {status !== "up" && (
-        <Mark kind={status === "paused" ? "waiting" : "cross"} x={width - 10} y={11} size={22} />
+        <Mark
+          kind={status === "paused" ? "waiting" : "cross"}
+          x={width - (isWide ? 10 : 3)}
+          y={isWide ? 11 : 6}
+          size={isWide ? 22 : 16}
+        />
       )}
     </Clickable>
   );

@@ -19,8 +19,14 @@ import {
 } from "../../kit/index.ts";
 import { hueOfAmount, money, signed, type Area } from "./money.ts";
 
+interface TrayProps extends Area {
+  readonly events: readonly Entry[];
+  /** The number of events, to show instead of the first one. */
+  readonly count?: number | undefined;
+}
+
 /** Draws the outbox as a tray, from its top left corner. */
-export function Tray({ events, width, height }: Area & { readonly events: readonly Entry[] }) {
+export function Tray({ events, count, width, height }: TrayProps) {
   const [first] = events;
   const isWide = width > 180;
   const more = events.length > 1 ? "…" : "";
@@ -46,7 +52,11 @@ export function Tray({ events, width, height }: Area & { readonly events: readon
           look="solid"
           hue={hueOfAmount(first.amount)}
           size={isWide ? 16 : 13}
-          text={`v${first.version}${isWide ? `: ${signed(first.amount)}` : ""}${more}`}
+          text={
+            count
+              ? `${count}${isWide ? " waiting" : ""}`
+              : `v${first.version}${isWide ? `: ${signed(first.amount)}` : ""}${more}`
+          }
         />
       )}
       {!first && isWide && (
@@ -61,9 +71,14 @@ function Slip({
   width,
   height,
 }: Area & { readonly letter: Letter }) {
-  const hue = state === "missing" ? "bad" : state === "repeat" ? "warning" : hueOfAmount(amount);
+  const hue =
+    state === "missing"
+      ? "bad"
+      : state === "repeat" || state === "late"
+        ? "warning"
+        : hueOfAmount(amount);
   const size = width > 50 ? 17 : 13;
-  const note = { missing: "gap", repeat: "again", read: null, unread: null }[state];
+  const note = { missing: "gap", repeat: "again", late: "late", read: null, unread: null }[state];
   return (
     <>
       <path
@@ -176,7 +191,9 @@ export function Board({
   const isDown = nodeOf(view)?.status === "crashed";
   const isWide = width > 150;
   const hue = ({ right: "good", behind: "warning", wrong: "bad" } as const)[verdict];
-  const truth = verdict === "right" ? `up to v${version}` : `log says ${money(sum)}`;
+  // A projection that is behind or wrong can have the right balance by chance.
+  const truth =
+    verdict === "right" || balance === sum ? `up to v${version}` : `log says ${money(sum)}`;
   return (
     <Clickable
       subject={{ type: "node", id: view }}
