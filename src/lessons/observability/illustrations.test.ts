@@ -17,3 +17,15 @@ test.each([
     value,
   );
 });
+
+test.each([
+  ["set fault none", "timelines.0.kind", "good"],
+  ["seed 1", "timelines.0.kind", "bad"],
+  ["at 8s crash ops", "type", "none"],
+  ["at 8s crash web", "type", "none"],
+])("after “%s,” the lab's evidence has the %s “%s”", (script, path, value) => {
+  expect(figureOf(play(scenario, script, 20), "free-play")).toHaveProperty(
+    `facts.evidence.${path}`,
+    value,
+  );
+});

@@ -16,6 +16,7 @@ export const lab: LabGuide = {
     expert:
       "Five instrumented services export counters, logs, and sampled spans once per second. The collector assembles [traces](term:distributed-trace) and alerts on the [burn rate](term:burn-rate) of a 99% SLO.",
   },
+  picture: "free-play",
   mainSetting: { parameter: "culprit" },
   traffic: workloadTraffic,
   requests: { "*": ["order"] },

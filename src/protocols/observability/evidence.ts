@@ -1,5 +1,13 @@
 /** Collects the facts for the picture of the shop. The evidence on its board is only what the collector has received. */
-import { MILLISECOND, type Illustration, type Micros, type NodeId, type World } from "#sdk";
+import {
+  figureMetric,
+  MILLISECOND,
+  nodeSelectors,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { finishedTraces } from "./close-ups.ts";
 import { burnRate, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
@@ -28,6 +36,7 @@ export interface Timeline {
 }
 
 export type Evidence = Readonly<
+  | { type: "none"; reason: string }
   | { type: "notes"; tracks: readonly Track[] }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
   | { type: "budget"; orders: number; bad: number; rate: number | null }
@@ -49,6 +58,7 @@ export interface Shop {
     readonly calls: readonly NodeId[];
   }[];
   readonly evidence: Evidence;
+  readonly isLab: boolean;
 }
 
 const MAX_ORDERS = 24;
@@ -96,7 +106,7 @@ const shopWith = (
     type: "illustration",
     name: "observability/shop",
     title,
-    facts: { services, evidence: evidenceOf(ops, world) },
+    facts: { services, evidence: evidenceOf(ops, world), isLab: false },
   }));
 
 const timelinesOf =
@@ -143,7 +153,24 @@ function timesOf(ops: Collector): Evidence {
 
 const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) });
 
+const collectors = nodeSelectors<Collector>("collector");
+
+/** Returns the latest bad trace while orders are going wrong, and otherwise the latest good one. */
+function currentEvidence(world: World): Evidence {
+  const ops = collectors.getContext(collectors.one(world));
+  if (!ops) return { type: "none", reason: "No one is reading the reports." };
+  if (total(ops, FRONT, "calls") === 0)
+    return { type: "none", reason: `No orders reported by ${FRONT} in the last 10 seconds.` };
+  return timelinesOf([total(ops, FRONT, "bad") > 0 ? "bad" : "good"])(ops);
+}
+
 export const pictures = [
+  figureMetric("free-play", (world): Illustration<Shop> => ({
+    type: "illustration",
+    name: "observability/shop",
+    title: "What do the reports say?",
+    facts: { services, evidence: currentEvidence(world), isLab: true },
+  })),
   shopWith("notes", "Follow the order", ({ traces }) => ({
     type: "notes",
     tracks: tracksOf(traces.slice(-SERVICES.length).flat()),

@@ -2,9 +2,11 @@
 import type { Evidence, Shop } from "../../../protocols/observability/evidence.ts";
 import {
   At,
+  Clickable,
   color,
   EDGE,
   Emblem,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -15,12 +17,18 @@ import {
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
 import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
+import { Paper } from "./parts/Paper.tsx";
 import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
 
 /** Draws the cork board with the evidence. */
-function Board({ facts: { evidence, services }, width, height, deciding }: PictureProps<Shop>) {
+function Board({
+  facts: { evidence, services, isLab },
+  width,
+  height,
+  deciding,
+}: PictureProps<Shop>) {
   const sheet = { services, width: width - 2 * MARGIN, height: height - 2 * MARGIN };
   return (
     <>
@@ -34,9 +42,22 @@ function Board({ facts: { evidence, services }, width, height, deciding }: Pictu
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
       <At x={MARGIN} y={MARGIN}>
+        {evidence.type === "none" && (
+          <>
+            <Paper {...sheet} />
+            <Text
+              x={sheet.width / 2}
+              y={sheet.height / 2}
+              text={evidence.reason}
+              max={sheet.width - 40}
+              hue="gray"
+              size={17}
+            />
+          </>
+        )}
         {evidence.type === "notes" && <Notes {...sheet} evidence={evidence} />}
         {evidence.type === "timelines" && (
-          <Timelines {...sheet} evidence={evidence} deciding={deciding} />
+          <Timelines {...sheet} evidence={evidence} deciding={deciding} isClickable={!isLab} />
         )}
         {evidence.type === "pieces" && <Pieces {...sheet} evidence={evidence} />}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
@@ -67,9 +88,59 @@ function Siren({ isOn }: { readonly isOn: boolean }) {
   );
 }
 
+interface OfficeProps {
+  /** The top of the office. */
+  readonly floor: number;
+  readonly isWide: boolean;
+  readonly isAlerting: boolean;
+  readonly isLab: boolean;
+}
+
+/** Draws the collector and its alarm light. A narrow picture has room for only the light. */
+function Office({ floor, isWide, isAlerting, isLab }: OfficeProps) {
+  const { nodeOf, you } = useEnvironment();
+  const isDown = nodeOf("ops")?.status === "crashed";
+  // In the lab, the lack of an alert doesn't mean that all is well.
+  const calm = isLab ? "neutral" : "happy";
+  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 100, y: floor - 8 };
+  const area = isWide
+    ? { x: 5, y: floor + 6, width: 103, height: 204 }
+    : { x: 66, y: floor - 30, width: 104, height: 32 };
+  const parts = (
+    <>
+      <At {...siren} scale={isWide ? 1 : 0.7}>
+        <Siren isOn={isAlerting} />
+      </At>
+      {isWide && (
+        <At x={54} y={floor + 132}>
+          <Text y={-62} text={isAlerting ? "Alert!" : ""} hue="bad" />
+          <Person
+            id="ops"
+            look={7}
+            shirt={isDown ? "gray" : "indigo"}
+            mood={isDown ? "asleep" : isAlerting ? "worried" : calm}
+            size={84}
+          />
+          <Emblem name="magnifying-glass-tilted-left" x={36} y={22} size={36} />
+          <Text y={58} text={you === "ops" ? "You" : "ops"} size={15} />
+        </At>
+      )}
+      {!isWide && isLab && <Text x={108} y={floor - 9} text="ops" anchor="start" size={13} />}
+      {isDown && <Mark kind="cross" x={86} y={isWide ? floor + 96 : floor - 12} />}
+    </>
+  );
+  return isLab ? (
+    <Clickable subject={{ type: "node", id: "ops" }} {...area}>
+      {parts}
+    </Clickable>
+  ) : (
+    parts
+  );
+}
+
 function Picture(props: PictureProps<Shop>) {
   const { facts, messages, width, height } = props;
-  const { nodeOf, you } = useEnvironment();
+  const { nodeOf } = useEnvironment();
   if (height < 250 || (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1))
     return <Board {...props} />;
   const isWide = width > 500;
@@ -88,23 +159,7 @@ function Picture(props: PictureProps<Shop>) {
       <At x={office} y={floor + 4}>
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
       </At>
-      <At x={isWide ? 56 : 100} y={isWide ? floor + 42 : floor - 8} scale={isWide ? 1 : 0.7}>
-        <Siren isOn={isAlerting} />
-      </At>
-      {isWide && (
-        <At x={54} y={floor + 132}>
-          <Text y={-62} text={isAlerting ? "Alert!" : ""} hue="bad" />
-          <Person
-            id="ops"
-            look={7}
-            shirt="indigo"
-            mood={isAlerting ? "worried" : "happy"}
-            size={84}
-          />
-          <Emblem name="magnifying-glass-tilted-left" x={36} y={22} size={36} />
-          <Text y={58} text={you === "ops" ? "You" : "ops"} size={15} />
-        </At>
-      )}
+      <Office floor={floor} isWide={isWide} isAlerting={isAlerting} isLab={facts.isLab} />
       <Floor
         facts={facts}
         messages={messages}
@@ -118,6 +173,8 @@ function Picture(props: PictureProps<Shop>) {
 
 function summarize(evidence: Evidence, services: Shop["services"]): string {
   switch (evidence.type) {
+    case "none":
+      return evidence.reason;
     case "notes":
       return `Reports so far: ${evidence.tracks.length}.`;
     case "timelines":

@@ -10,6 +10,7 @@ import {
   Envelope,
   hueOf,
   Link,
+  Mark,
   Person,
   SCENERY,
   Speech,
@@ -29,16 +30,62 @@ const SPOTS: Readonly<Record<string, Point>> = {
   bank: [0.88, 0.79],
 };
 
+/** In the lab, both customers share the left edge. */
+const LAB_SPOTS: typeof SPOTS = { ...SPOTS, c1: [0.07, 0.31], c2: [0.07, 0.79] };
+
+interface CustomerProps {
+  readonly id: string;
+  readonly isWide: boolean;
+  readonly isLab: boolean;
+}
+
+/** Draws a customer, centered on the origin. A narrow picture has no room for two speech bubbles. */
+function Customer({ id, isWide, isLab }: CustomerProps) {
+  const size = !isWide ? 42 : isLab ? 56 : 76;
+  const [name, bubble] = isLab ? [size / 2 + 8, size / 2 + 2] : isWide ? [50, 42] : [31, 24];
+  const person = (
+    <>
+      <Person id={id} size={size} />
+      <Text y={name} text={id} />
+    </>
+  );
+  return (
+    <>
+      {isLab ? (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-25}
+          y={-size / 2 - 2}
+          width={50}
+          height={size + 20}
+        >
+          {person}
+        </Clickable>
+      ) : (
+        person
+      )}
+      {(isWide || !isLab) && (
+        <Speech id={id} y={-bubble} shift={isWide ? 8 : 10} max={isWide ? 100 : 56} size={13} />
+      )}
+    </>
+  );
+}
+
 interface DeskProps {
   readonly service: Shop["services"][number];
   readonly look: number;
   readonly isWide: boolean;
   readonly hasTag: boolean;
+  readonly isLab: boolean;
 }
 
 /** Draws a service as a worker behind a desk, with the tag of its latest span. Its face never gives a bug away. */
-function Desk({ service: { id, emblem }, look, isWide, hasTag }: DeskProps) {
-  const view = useEnvironment().nodeOf(id)?.view;
+function Desk({ service: { id, emblem }, look, isWide, hasTag, isLab }: DeskProps) {
+  const { nodeOf, isCut } = useEnvironment();
+  const view = nodeOf(id)?.view;
+  // The lesson makes the learner find faults in the evidence, but in the lab, they're the learner's own doing.
+  const isDown = isLab && nodeOf(id)?.status === "crashed";
+  const isMuted = isLab && isCut(id, "ops");
   const [half, size] = isWide ? [50, 58] : [35, 36];
   const tag = hasTag ? view?.rows?.[0] : undefined;
   return (
@@ -52,8 +99,8 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag }: DeskProps) {
       <Person
         id={id}
         look={look}
-        mood="happy"
-        shirt="blue"
+        mood={isDown ? "asleep" : "happy"}
+        shirt={isDown ? "gray" : "blue"}
         x={-half / 3}
         y={4 - size / 2}
         size={size}
@@ -65,7 +112,7 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag }: DeskProps) {
         height={21}
         rx={4}
         strokeWidth={1.6}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
+        style={{ fill: isDown ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
       />
       <Text y={11} text={id} size={isWide ? 15 : 13} />
       {tag && (
@@ -77,7 +124,24 @@ function Desk({ service: { id, emblem }, look, isWide, hasTag }: DeskProps) {
           size={13}
         />
       )}
-      {!tag && view?.caption && (
+      {isDown && <Mark kind="cross" x={half - 4} y={12 - size} />}
+      {isMuted && (
+        <Clickable
+          subject={{ type: "link", from: id, to: "ops" }}
+          x={-44}
+          y={isWide ? 20 : -22}
+          width={88}
+          height={26}
+        >
+          <Chip
+            y={isWide ? 33 : -9}
+            text={isWide ? "can’t report" : "cut off"}
+            hue="bad"
+            size={13}
+          />
+        </Clickable>
+      )}
+      {!tag && !isMuted && !isDown && view?.caption && (
         <Chip y={isWide ? 33 : -9} text={view.caption} hue="warning" size={13} />
       )}
     </Clickable>
@@ -94,7 +158,7 @@ interface FloorProps {
 }
 
 export function Floor({
-  facts: { services, evidence },
+  facts: { services, evidence, isLab },
   messages,
   width,
   height,
@@ -105,42 +169,46 @@ export function Floor({
   const half = isWide ? 52 : 36;
   const followsOrder =
     evidence.type === "notes" || evidence.type === "pieces" || evidence.type === "logs";
+  const spots = isLab ? LAB_SPOTS : SPOTS;
+  const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
-    SPOTS[id]![0] * width,
-    SPOTS[id]![1] * height - (isWide ? 6 : 0),
+    spots[id]![0] * width,
+    spots[id]![1] * height - (isWide ? 6 : 0),
   ];
+  const lift = isLab && !isWide ? 10 : 0;
   const flying = you ? [] : messages.filter(({ fate }) => fate !== "arrived");
   const pairs = [
-    ["c1", "web"] as const,
+    ...customers.map((id) => [id, "web"] as const),
     ...services.flatMap(({ id, calls }) => calls.map((callee) => [id, callee] as const)),
   ];
-  const [aliceX, aliceY] = at("c1");
+  const startOf = (a: string, b: string): Point =>
+    customers.includes(a)
+      ? [at(a)[0] + (isLab ? 28 : half / 2), isLab ? at(a)[1] - lift : at(b)[1] + 10]
+      : [at(a)[0] + half, at(a)[1] + 10];
   return (
     <>
-      <Person id="c1" x={aliceX} y={aliceY} size={isWide ? 76 : 42} />
-      <Text x={aliceX} y={aliceY + (isWide ? 50 : 31)} text="c1" />
-      <Speech
-        id="c1"
-        x={aliceX}
-        y={aliceY - (isWide ? 42 : 24)}
-        shift={isWide ? 8 : 10}
-        max={isWide ? 100 : 56}
-        size={13}
-      />
+      {customers.map((id) => (
+        <At key={id} x={at(id)[0]} y={at(id)[1] - lift}>
+          <Customer id={id} isWide={isWide} isLab={isLab} />
+        </At>
+      ))}
       {services.map((service, i) => (
         <At key={service.id} x={at(service.id)[0]} y={at(service.id)[1]}>
-          <Desk service={service} look={i + 2} isWide={isWide} hasTag={followsOrder} />
+          <Desk
+            service={service}
+            look={i + 2}
+            isWide={isWide}
+            hasTag={followsOrder}
+            isLab={isLab}
+          />
         </At>
       ))}
       {pairs.map(([a, b]) => (
         <Link
-          key={b}
+          key={`${a} ${b}`}
           a={a}
           b={b}
-          from={[
-            at(a)[0] + (a === "c1" ? half / 2 : half),
-            a === "c1" ? at(b)[1] + 10 : at(a)[1] + 10,
-          ]}
+          from={startOf(a, b)}
           to={[at(b)[0] - half, at(b)[1] + 10]}
           messages={flying}
           hasLabel={followsOrder && isWide}

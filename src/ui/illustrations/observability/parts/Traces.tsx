@@ -44,6 +44,8 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   /** The milliseconds that the full width stands for. */
   readonly length: number;
   readonly showsSelfTime: boolean;
+  /** In the lab, a click on a row would crash the service instead of naming it. */
+  readonly isClickable: boolean;
 }
 
 function Waterfall({
@@ -51,6 +53,7 @@ function Waterfall({
   services,
   length,
   showsSelfTime,
+  isClickable,
   width,
   height,
 }: WaterfallProps) {
@@ -98,48 +101,57 @@ function Waterfall({
         const splits = showsSelfTime && !hasFailed;
         const hue = failed || (splits && selfMs === most) ? "bad" : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
+        const row = (
+          <>
+            {isWide && (
+              <Emblem
+                name={services.find((one) => one.id === service)!.emblem}
+                x={indent + 10}
+                size={Math.min(22, step - 2)}
+              />
+            )}
+            <Text x={indent + (isWide ? 25 : 0)} anchor="start" text={service} size={size} />
+            {spans.map((span, n) => (
+              <rect key={n} {...bar(span)} style={{ fill: color(hue) }} />
+            ))}
+            {splits &&
+              waits.map((wait, n) => (
+                <g key={n}>
+                  <rect {...bar(wait)} style={{ fill: tint("gray", 0.12), stroke: FAINT }} />
+                  {bar(wait).width > 70 && (
+                    <Text
+                      x={bar(wait).x + bar(wait).width / 2}
+                      text="waiting"
+                      size={13}
+                      hue="gray"
+                    />
+                  )}
+                </g>
+              ))}
+            <Text
+              x={width - 6}
+              anchor="end"
+              text={failed ? "failed" : `${splits ? selfMs : ms} ms`}
+              size={size}
+              hue={hue === "bad" ? hue : undefined}
+            />
+          </>
+        );
         return (
           <At key={service} y={top + step * (i + 0.5)}>
-            <Clickable
-              subject={{ type: "node", id: service }}
-              x={3}
-              y={1 - step / 2}
-              width={width - 6}
-              height={step - 2}
-            >
-              {isWide && (
-                <Emblem
-                  name={services.find((one) => one.id === service)!.emblem}
-                  x={indent + 10}
-                  size={Math.min(22, step - 2)}
-                />
-              )}
-              <Text x={indent + (isWide ? 25 : 0)} anchor="start" text={service} size={size} />
-              {spans.map((span, n) => (
-                <rect key={n} {...bar(span)} style={{ fill: color(hue) }} />
-              ))}
-              {splits &&
-                waits.map((wait, n) => (
-                  <g key={n}>
-                    <rect {...bar(wait)} style={{ fill: tint("gray", 0.12), stroke: FAINT }} />
-                    {bar(wait).width > 70 && (
-                      <Text
-                        x={bar(wait).x + bar(wait).width / 2}
-                        text="waiting"
-                        size={13}
-                        hue="gray"
-                      />
-                    )}
-                  </g>
-                ))}
-              <Text
-                x={width - 6}
-                anchor="end"
-                text={failed ? "failed" : `${splits ? selfMs : ms} ms`}
-                size={size}
-                hue={hue === "bad" ? hue : undefined}
-              />
-            </Clickable>
+            {isClickable ? (
+              <Clickable
+                subject={{ type: "node", id: service }}
+                x={3}
+                y={1 - step / 2}
+                width={width - 6}
+                height={step - 2}
+              >
+                {row}
+              </Clickable>
+            ) : (
+              row
+            )}
           </At>
         );
       })}
@@ -152,7 +164,7 @@ export function Timelines({
   evidence,
   deciding,
   ...sheet
-}: SheetProps<"timelines"> & { readonly deciding: string | null }) {
+}: SheetProps<"timelines"> & { readonly deciding: string | null; readonly isClickable: boolean }) {
   const { you } = useEnvironment();
   const { timelines } = evidence;
   const length = Math.max(
