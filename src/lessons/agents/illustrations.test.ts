@@ -1,5 +1,7 @@
 /** Tests the pictures' facts at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Restaurant } from "../../protocols/agents/restaurant.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -12,4 +14,22 @@ test.each([
   ["6-one-mistake", 4, "menu", "dishes.12.result", "wrong"],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
+});
+
+const labAt = (script: string, seconds: number) =>
+  (figureOf(play(scenario, script, seconds), "free-play") as Illustration<Restaurant>).facts;
+
+test("a long menu is open at the page with the latest step", () => {
+  const script = "set workload off; set steps 50; set accuracy 100%; at 1s client c1 delegate";
+  expect(labAt(script, 8)).toMatchObject({ page: { first: 40 }, dishes: { length: 10 } });
+});
+
+test("the lab shows no finished tasks from earlier jobs", () => {
+  const { contractors, job } = labAt("seed 1", 20);
+  const old = contractors.flatMap(({ tickets }) => tickets).filter((one) => one.job !== job);
+  expect(old).toEqual([]);
+});
+
+test("the lab counts a job that was done twice", () => {
+  expect(labAt("3-twice.txt", 8).repeats).toBe(1);
 });

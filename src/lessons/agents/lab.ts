@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "The manager allocates each job with a [contract net](term:contract-net) auction, and then tracks it as an A2A task until it reaches a [terminal state](term:terminal-state). Each step of the work can go wrong independently.",
   },
+  picture: "free-play",
   mainSetting: { rule: "one-award" },
   traffic: workloadTraffic,
   requests: { "*": ["delegate"] },

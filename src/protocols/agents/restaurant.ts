@@ -8,7 +8,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { AGENT, DELAYS, type Agent } from "./agent.ts";
+import { AGENT, DELAYS, isOpen, type Agent } from "./agent.ts";
 import { MANAGER, type Manager } from "./manager.ts";
 import { dishAt, type Dish } from "./menu.ts";
 import type { AgentMessage, TaskState } from "./messages.ts";
@@ -19,6 +19,8 @@ import type { logEvents } from "./text.ts";
 const agents = nodeSelectors<Agent>(AGENT);
 const managers = nodeSelectors<Manager>(MANAGER);
 const MAX_DISHES = 20;
+/** The number of completed jobs that are remembered, to notice one that is done twice. */
+const MAX_COMPLETED = 20;
 
 export interface Ticket {
   readonly number: string;
@@ -48,9 +50,12 @@ interface History {
   }[];
   readonly save: { readonly from: Micros; readonly to: Micros } | null;
   readonly cancel: { readonly from: Micros; readonly to: Micros | null } | null;
+  /** The latest jobs that were completed, and how many times a job has been completed again. */
+  readonly completed: readonly number[];
+  readonly repeats: number;
 }
 
-export interface Restaurant extends Omit<History, "prices"> {
+export interface Restaurant extends Omit<History, "prices" | "completed"> {
   /** What the lower part of the picture shows. */
   readonly detail: "none" | "states" | "menu" | "bill" | "race";
   readonly contractors: readonly Contractor[];
@@ -58,39 +63,66 @@ export interface Restaurant extends Omit<History, "prices"> {
   /** The latest task's stored state and steps. */
   readonly state: TaskState | null;
   readonly dishes: readonly (Dish & { readonly result: StepResult | null })[];
+  /** The latest task's job and length, and the number of steps before the first of `dishes`. */
+  readonly page: { readonly job: number | null; readonly steps: number; readonly first: number };
+  readonly isLab: boolean;
 }
 
-const NEW_JOB: History = { job: 0, heard: null, prices: {}, charges: [], save: null, cancel: null };
+const NEW_JOB = { job: 0, heard: null, prices: {}, charges: [], save: null, cancel: null };
 
 function factsOf(
-  { prices: _, ...history }: History,
+  { prices: _, completed: __, ...history }: History,
   world: World,
   cast: readonly NodeId[],
+  isLab: boolean,
 ): Omit<Restaurant, "detail"> {
   const manager = managers.getContext(managers.one(world));
   const tasksOf = (id: NodeId) => agents.contextOrDisk(world.node(id)).tasks ?? [];
-  const task = cast
+  // If two agents have the same job, the one that the manager is waiting for counts.
+  const task = (
+    isLab
+      ? cast.toSorted((a, b) => +(a === manager?.contractor) - +(b === manager?.contractor))
+      : cast
+  )
     .flatMap(tasksOf)
     .toSorted((a, b) => a.job - b.job)
     .at(-1);
-  const length = Math.min(MAX_DISHES, (task?.work ?? workOf(world.settings.parameters)).steps);
+  const { steps } = task?.work ?? workOf(world.settings.parameters);
+  const results = task?.results ?? [];
+  // A long menu is open at its first mistake, or else at its latest step.
+  const mistake = results.findIndex((result) => result === "wrong" || result === "failed");
+  const step = mistake >= 0 ? mistake : Math.max(0, results.length - 1);
+  const first = step - (step % MAX_DISHES);
   return {
     ...history,
     reported: manager?.reported ?? [],
     state: task?.state ?? null,
-    dishes: Array.from({ length }, (_none, i) => ({
-      ...dishAt(i),
-      result: task?.results[i] ?? null,
+    dishes: Array.from({ length: Math.min(MAX_DISHES, steps - first) }, (_none, i) => ({
+      ...dishAt(first + i),
+      result: results[first + i] ?? null,
     })),
+    page: { job: task?.job ?? null, steps, first },
+    isLab,
     contractors: cast.map((id) => ({
       id,
       skill: manager?.skills[id] ?? null,
       bid: manager?.bids[id] ?? null,
       isHired: manager?.contractor === id,
       tickets: tasksOf(id)
+        .filter((one) => !isLab || one.job === history.job || isOpen(one))
         .slice(-2)
         .map(({ taskId, job, state }) => ({ number: taskId.slice(1), job, state })),
     })),
+  };
+}
+
+function withCompletion(before: History, job: number, agent: NodeId, taskId: string): History {
+  const charge = { agent, number: taskId.slice(1), price: before.prices[agent] ?? 0 };
+  return {
+    ...before,
+    charges: job === before.job ? [...before.charges, charge] : before.charges,
+    completed: [...before.completed, job].slice(-MAX_COMPLETED),
+    repeats: before.repeats + Number(before.completed.includes(job)),
   };
 }
 
@@ -99,21 +131,23 @@ const restaurantOf = (
   title: string,
   detail: Restaurant["detail"],
   cast: readonly NodeId[] = ["b1"],
+  { isLab = false } = {},
 ) =>
   defineChecks<typeof logEvents, AgentMessage>().defineMetric<History>({
     id,
     current: true,
-    start: () => NEW_JOB,
+    start: () => ({ ...NEW_JOB, completed: [], repeats: 0 }),
     on: {
       call: (before, { data }) =>
-        data.operation.f === "delegate" ? { ...NEW_JOB, job: data.op } : before,
+        data.operation.f === "delegate" ? { ...before, ...NEW_JOB, job: data.op } : before,
       send: {
         Bid: (before, { job, price }, { node }) =>
           job === before.job ? { ...before, prices: { [node]: price, ...before.prices } } : before,
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
       deliver: {
-        TaskStatus: (before, { state }) => ({ ...before, heard: state }),
+        TaskStatus: (before, { job, state }) =>
+          job === before.job ? { ...before, heard: state } : before,
         CancelTask: (before, _, { time }) => ({
           ...before,
           cancel: before.cancel && { ...before.cancel, to: before.cancel.to ?? time },
@@ -124,16 +158,8 @@ const restaurantOf = (
           ...before,
           save: { from: time, to: time + DELAYS.save },
         }),
-        stored: (before, { job, taskId, state }, { node: agent }) =>
-          job === before.job && state === "completed"
-            ? {
-                ...before,
-                charges: [
-                  ...before.charges,
-                  { agent, number: taskId.slice(1), price: before.prices[agent] ?? 0 },
-                ],
-              }
-            : before,
+        stored: (before, { job, taskId, state }, { node }) =>
+          state === "completed" ? withCompletion(before, job, node, taskId) : before,
       },
     },
     read: () => [],
@@ -141,7 +167,7 @@ const restaurantOf = (
       type: "illustration",
       name: "agents/restaurant",
       title,
-      facts: { ...factsOf(history, world, cast), detail },
+      facts: { ...factsOf(history, world, cast, isLab), detail },
     }),
   });
 
@@ -190,6 +216,7 @@ export const pictures = [
   restaurantOf("bill", "Who knows what?", "bill"),
   restaurantOf("bills", "Who knows what?", "bill", ["a1", "a2", "b1"]),
   restaurantOf("race", "Which ending gets recorded first?", "race"),
+  restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),
   diners,
   lengths,
 ];

@@ -3,9 +3,11 @@ import type { Restaurant } from "../../../protocols/agents/restaurant.ts";
 import {
   At,
   Chip,
+  Clickable,
   color,
   EDGE,
   Link,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -25,15 +27,17 @@ const DETAILS = { none: null, states: States, menu: Menu, bill: Bill, race: Race
 const STRIPES = 7;
 
 /** Draws the restaurant's front, and Alice with her timer and the last thing that she heard. */
-function Front({ facts: { heard, reported, charges }, width, height, time, deciding }: Props) {
-  const { nodeOf, you } = useEnvironment();
+function Front({ facts, width, height, time, deciding }: Props) {
+  const { heard, reported, charges, repeats, isLab } = facts;
+  const { nodeOf, you, isForChild } = useEnvironment();
+  const isDown = nodeOf("c1")?.status === "crashed";
   const size = Math.min(0.62 * width, 0.36 * height);
   const stripe = width / STRIPES;
   const isHidden = deciding !== null && deciding !== "c1";
   const timer = isHidden
     ? undefined
     : nodeOf("c1")?.timers.find(({ label }) => /deadline|timeout/i.test(label));
-  const told = isHidden ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
+  const told = isHidden || isDown ? [] : reported.length > 1 ? reported : heard ? [heard] : [];
   const isBilledTwice = deciding === null && charges.length > 1;
   const mood =
     isBilledTwice || told.length > 1 || told[0] === "failed"
@@ -59,7 +63,18 @@ function Front({ facts: { heard, reported, charges }, width, height, time, decid
           style={{ fill: tint("green", i % 2 ? 0.12 : 0.7), stroke: color("green") }}
         />
       ))}
-      <Person id="c1" x={width / 2} y={y} size={size} mood={mood} />
+      <Person id="c1" x={width / 2} y={y} size={size} mood={isDown ? "asleep" : mood} />
+      {isDown && <Mark kind="cross" x={width - 18} y={y - size / 2} />}
+      {isLab && repeats > 0 && (
+        <Chip
+          x={width / 2}
+          y={width > 120 ? 36 : 24}
+          text={`${isForChild ? "Two cakes" : "Done twice"}: ${repeats}`}
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
       {timer && (
         <Timer
           x={width - 18}
@@ -103,6 +118,10 @@ function Picture(props: Props) {
   const known = messages.filter(
     (one) => !isStale(one) && (!deciding || (one.to === deciding && one.fate !== "lost")),
   );
+  // With four links, the label of a lost message would cover the next link's label.
+  const hasLoss = (id: string): boolean =>
+    facts.isLab && known.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
+  const restaurant = <Front {...props} width={front} height={scene - 18} />;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -114,7 +133,19 @@ function Picture(props: Props) {
         style={{ fill: SCENERY.wood }}
       />
       <At x={6} y={8}>
-        <Front {...props} width={front} height={scene - 18} />
+        {facts.isLab ? (
+          <Clickable
+            subject={{ type: "node", id: "c1" }}
+            x={-3}
+            y={-4}
+            width={front + 6}
+            height={scene - 12}
+          >
+            {restaurant}
+          </Clickable>
+        ) : (
+          restaurant
+        )}
       </At>
       {facts.contractors.map((agent, i) => {
         const y = row * (i + 0.5) + 2;
@@ -126,17 +157,18 @@ function Picture(props: Props) {
                 size={size}
                 row={row}
                 room={room}
-                isBidding={facts.detail === "none"}
+                isBidding={facts.detail === "none" || (facts.isLab && agent.tickets.length === 0)}
+                showsInterruption={facts.isLab}
                 isHidden={deciding === "c1"}
               />
             </At>
             <Link
               a="c1"
               b={agent.id}
-              from={[front + 6, (scene / 2 + 2 * y) / 3]}
+              from={[front + 6, facts.isLab ? y : (scene / 2 + 2 * y) / 3]}
               to={[x - size / 2 - 2, y]}
               messages={known}
-              hasLabel={isWide}
+              hasLabel={isWide && !hasLoss(agent.id)}
             />
           </g>
         );

@@ -45,23 +45,26 @@ function Robot({ hue, isDown }: { readonly hue: Hue; readonly isDown: boolean })
   );
 }
 
-/** Draws a task's record, from the middle of its left edge. */
-function Stub({
-  ticket: { number, job, state },
-  width,
-  size,
-}: {
+interface StubProps {
   readonly ticket: Ticket;
   readonly width: number;
   readonly size: number;
-}) {
+  /** Whether a crash has stopped the work, although the record still says that it's in progress. */
+  readonly isInterrupted: boolean;
+}
+
+const OPEN_STATES: readonly TaskState[] = ["submitted", "working", "input-required"];
+
+/** Draws a task's record, from the middle of its left edge. */
+function Stub({ ticket: { number, job, state }, width, size, isInterrupted }: StubProps) {
+  const hue = isInterrupted ? "gray" : STATE_HUES[state];
   const half = 1.35 * size;
   return (
     <>
       <path
         d={`M0 ${-half} H${width} V-5 a5 5 0 0 0 0 10 V${half} H0 V5 a5 5 0 0 0 0 -10 Z`}
         strokeWidth={2}
-        style={{ fill: tint(STATE_HUES[state]), stroke: color(STATE_HUES[state]) }}
+        style={{ fill: tint(hue), stroke: color(hue) }}
       />
       <Text
         x={width / 2}
@@ -70,7 +73,13 @@ function Stub({
         size={Math.max(13, size - 2)}
         weight={500}
       />
-      <Text x={width / 2} y={0.55 * size} text={state} size={size} hue={STATE_HUES[state]} />
+      <Text
+        x={width / 2}
+        y={0.55 * size}
+        text={isInterrupted ? "stopped" : state}
+        size={size}
+        hue={hue}
+      />
     </>
   );
 }
@@ -85,6 +94,8 @@ interface AgentProps {
   readonly isBidding: boolean;
   /** Whether the learner can't know its state. */
   readonly isHidden: boolean;
+  /** Whether a crash shows on its open tickets too. */
+  readonly showsInterruption: boolean;
 }
 
 export function Agent({
@@ -94,6 +105,7 @@ export function Agent({
   room,
   isBidding,
   isHidden,
+  showsInterruption,
 }: AgentProps) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
@@ -128,7 +140,12 @@ export function Agent({
       </Clickable>
       {shown.map((ticket, i) => (
         <At key={ticket.number} x={left} y={step * (i - (shown.length - 1) / 2)}>
-          <Stub ticket={ticket} width={room} size={text} />
+          <Stub
+            ticket={ticket}
+            width={room}
+            size={text}
+            isInterrupted={showsInterruption && isDown && OPEN_STATES.includes(ticket.state)}
+          />
         </At>
       ))}
       {(isBidding || isHidden) && (

@@ -68,7 +68,16 @@ export function States({ facts, width, height }: Props) {
 const RESULT_HUES = { right: "good", corrected: "warning", wrong: "bad", failed: "bad" } as const;
 
 /** Draws an open menu: every dish on the left, and the worst or the latest line on the right, with its diner. */
-export function Menu({ facts: { dishes, state }, width, height }: Props) {
+export function Menu({
+  facts: {
+    dishes,
+    state,
+    page: { job, steps, first },
+    isLab,
+  },
+  width,
+  height,
+}: Props) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const page = 0.42 * width;
@@ -110,7 +119,7 @@ export function Menu({ facts: { dishes, state }, width, height }: Props) {
       <Text
         x={x}
         y={0.15 * height}
-        text={`Step ${dishes.indexOf(dish) + 1}`}
+        text={`Step ${first + dishes.indexOf(dish) + 1}${isLab && job !== null ? ` of ${steps}, job ${job}` : ""}`}
         size={13}
         hue="gray"
       />
