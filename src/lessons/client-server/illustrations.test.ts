@@ -16,3 +16,8 @@ test("every call that timed out was sold a ticket anyway", () => {
   const facts = expect.not.arrayContaining(["timed out"]);
   expect(figureOf(play(scenario, "5-late.txt", 161), "late-sales")).toMatchObject({ facts });
 });
+
+test("a crash doesn’t undo the tickets that were sold", () => {
+  const run = play(scenario, "set load none; at 1s client c1 request; at 9s crash s1", 10);
+  expect(figureOf(run, "rush")).toHaveProperty("facts.sold", 1);
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Three clients make remote procedure calls to one [M/M/1 queue](term:m-m-1-queue). The server neither filters duplicates nor learns about a client’s [timeout](term:timeout), so every [retry](term:retry) that arrives is executed.",
   },
+  picture: "rush",
   mainSetting: { rule: "retry" },
   traffic: { parameter: "load", unit: "load", values: ["none", "30%", "50%", "60%", "90%"] },
   start: ["client c1 request"],

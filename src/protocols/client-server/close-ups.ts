@@ -32,6 +32,8 @@ interface Journeys {
   readonly latest: Readonly<Record<NodeId, Journey>>;
   /** When the server last finished a sale, which is when it starts on the next one in its queue. */
   readonly freed: Micros;
+  /** All the tickets sold, including those from before a crash. */
+  readonly sales: number;
 }
 
 function update(all: Journeys, id: string, change: (old: Journey) => Partial<Journey>): Journeys {
@@ -48,7 +50,7 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
     figure,
     current: true,
     read: () => [],
-    start: () => ({ latest: {}, freed: 0 }),
+    start: () => ({ latest: {}, freed: 0, sales: 0 }),
     on: {
       call(all, { node, time, data }) {
         const journey = { id: idOf(node, data.op), began: time, sent: time, sold: 0 };
@@ -57,7 +59,7 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
       send: {
         Request: (all, { id }, { time }) => update(all, id, () => ({ sent: time })),
         Response: (all, { id }, { time }) =>
-          update({ ...all, freed: time }, id, ({ sold, arrived = time }) => ({
+          update({ ...all, freed: time, sales: all.sales + 1 }, id, ({ sold, arrived = time }) => ({
             sold: sold + 1,
             started: Math.max(arrived, all.freed),
             finished: time,

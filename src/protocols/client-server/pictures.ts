@@ -56,9 +56,9 @@ const serverIn = (world: World) => contextOf<QueueContext>(world.node("s1"));
 
 /** Creates the box office's metric. Unless `showsAll` is set, Bob and Carol appear only once they have ordered. */
 const officeMetric = (id: string, showsAll: boolean) =>
-  following(id, ({ latest }, world): Illustration<Office> => {
+  following(id, ({ latest, sales }, world): Illustration<Office> => {
     const { settings, nodes } = world;
-    const { queue = [], served = [], finished } = serverIn(world) ?? {};
+    const { queue = [], served = [] } = serverIn(world) ?? {};
     const customers = nodes
       .filter(({ spec }, i) => spec.kind === CLIENT && (showsAll || i === 0 || latest[spec.id]))
       .map((node): Customer => {
@@ -76,7 +76,7 @@ const officeMetric = (id: string, showsAll: boolean) =>
         serving: served[0] ? orderOf(served[0]) : null,
         queue: queue.slice(0, MAX_SHOWN).map(orderOf),
         waiting: queue.length,
-        sold: finished?.count ?? 0,
+        sold: sales,
         load: Math.round(100 * loadIn(settings.parameters)),
       },
     };

@@ -74,8 +74,8 @@ const clientRenderer = createRenderer<Client, Pick<Client, "op">>({
   down: ({ op = 0 }) => ({ fields: requestCountField(op) }),
 });
 
-/** The number of waiting requests that fills the lane. Serving them takes about 6 s, more than the default timeout. */
-const LANE = 12;
+/** The number of waiting requests that fills the queue's picture. Serving them takes about 6 s, more than the default timeout. */
+const FULL_QUEUE = 12;
 /** The number of requests that the state table lists. */
 const LISTED = 5;
 
@@ -98,15 +98,15 @@ function salesOf({
 
 const serverRenderer = createRenderer<QueueContext, Pick<QueueContext, "start">>({
   body: "server",
-  room: { threads: 1, queue: LANE, tickets: true },
+  room: { threads: 1, queue: FULL_QUEUE, tickets: true },
   stateStyles: serverStyles,
   logEvents,
   message,
   view: (server) => ({
     ...salesOf(server),
     threads: [{ size: 1, busy: server.served.flatMap((job) => (job ? [kindOf(job)] : [])) }],
-    queue: { length: server.queue.length, items: server.queue.slice(0, LANE).map(kindOf) },
-    overloaded: server.queue.length > LANE,
+    queue: { length: server.queue.length, items: server.queue.slice(0, FULL_QUEUE).map(kindOf) },
+    overloaded: server.queue.length > FULL_QUEUE,
     cells: [...server.served, ...server.queue]
       .slice(0, LISTED)
       .flatMap((job, index) => (job ? [cellOf(job, index === 0)] : [])),

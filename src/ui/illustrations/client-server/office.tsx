@@ -132,7 +132,7 @@ function moodOf({ open, last, sold }: Customer): Mood {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Office>) {
-  const { you } = useEnvironment();
+  const { you, nodeOf } = useEnvironment();
   const { customers, timeout, load } = facts;
   const [isWide, isTall, isAlone] = [width > 500, height > 250, customers.length === 1];
   const isBlind = deciding !== null && deciding !== "s1";
@@ -161,6 +161,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <Street width={width} height={height} />
       {customers.map((customer, i) => {
         const { id, sent, sold } = customer;
+        const status = nodeOf(id)?.status ?? "up";
         const y = isAlone
           ? ground - size / 2 - (isTall ? 22 : 14)
           : (i + 0.5) * row - (isTall ? 4 : -4);
@@ -195,8 +196,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 x={12 + 0.4 * size}
                 y={y}
                 size={size}
-                mood={moodOf(isBlind ? { ...customer, sold: 0 } : customer)}
+                mood={
+                  status === "up" ? moodOf(isBlind ? { ...customer, sold: 0 } : customer) : "asleep"
+                }
               />
+              {status === "crashed" && <Mark kind="cross" x={20} y={y - 0.35 * size} />}
             </Clickable>
             {hasNames && (
               <Chip x={14 + 0.4 * size} y={y + size / 2 + 8} text={id} size={isWide ? 15 : 13} />
@@ -211,7 +215,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 <Chip y={-phone / 2 - 4} text="You" hue="blue" look="solid" size={13} />
               )}
             </At>
-            {sold > 1 && !isBlind && load === 0 && (
+            {sold > 1 && !isBlind && (
               <Chip
                 x={from[0] + 4}
                 y={phoneY + 0.3 * phone + 6}
