@@ -11,3 +11,7 @@ test.each([
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
 });
+
+test("there is no picture if it would leave out servers", () => {
+  expect(figureOf(play(scenario, "set servers 10", 1), "store")).toBeNull();
+});

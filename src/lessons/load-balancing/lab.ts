@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "A [load balancer](term:load-balancer) sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
   },
+  picture: "store",
   mainSetting: { parameter: "algorithm" },
   traffic: {
     parameter: "load",

@@ -46,26 +46,25 @@ export interface Store {
 const namesOf = (jobs: readonly { readonly id: string }[]): string[] =>
   jobs.slice(0, MAX_LINE).map(({ id }) => customerOf(id));
 
-function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> {
+function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | null {
+  if (serversIn(world).length > MAX_SERVERS) return null;
   const balancer = balancerOf(world);
-  const counters = serversIn(world)
-    .slice(0, MAX_SERVERS)
-    .map((node, i): Counter => {
-      const { id } = node.spec;
-      const server = queueOf(node);
-      const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
-      const health = balancer?.servers[i];
-      return {
-        id,
-        line: namesOf(jobs),
-        length: jobs.length,
-        speed: server ? speedOf(server) : 1,
-        open: namesOf(balancer?.requests.filter((request) => request.server === id) ?? []),
-        count: balancer?.active[i] ?? 0,
-        fails: health?.fails ?? 0,
-        isOut: !!health && !isUp(balancer, health),
-      };
-    });
+  const counters = serversIn(world).map((node, i): Counter => {
+    const { id } = node.spec;
+    const server = queueOf(node);
+    const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
+    const health = balancer?.servers[i];
+    return {
+      id,
+      line: namesOf(jobs),
+      length: jobs.length,
+      speed: server ? speedOf(server) : 1,
+      open: namesOf(balancer?.requests.filter((request) => request.server === id) ?? []),
+      count: balancer?.active[i] ?? 0,
+      fails: health?.fails ?? 0,
+      isOut: !!health && !isUp(balancer, health),
+    };
+  });
   const { index: picked = -1, compared = [] } = balancer?.latestChoice ?? {};
   const algorithm = world.settings.parameters["algorithm"]!;
   return {

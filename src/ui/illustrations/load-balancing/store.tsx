@@ -16,13 +16,14 @@ import {
   SCENERY,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Checkout, checkoutLayout, Walker } from "./parts/Checkout.tsx";
+import { Checkout, checkoutLayout, LONG_LINE, Walker } from "./parts/Checkout.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -107,7 +108,9 @@ function Message({
       ) : (
         <Mark kind="unknown" size={0.55 * size} />
       )}
-      {fate === "lost" && <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />}
+      {(fate === "lost" || kind === "Refused") && (
+        <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />
+      )}
       {name && isNamed && (
         <Chip
           y={-0.72 * size - 10}
@@ -161,6 +164,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           isCustomer(one) &&
           nodeOf(one.to)?.status === "up")),
   );
+  const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= 2 && isWide;
   return (
     <>
@@ -191,7 +195,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             mood="neutral"
           />
         ))}
+        {isDown("c1") && <Mark kind="cross" x={post} y={30} size={26} />}
       </Clickable>
+      <Link a="c1" b="lb" from={[post, door.y]} to={[post, hub[1] - usher / 2]} />
       {counters.map((counter, i) => (
         <g key={counter.id}>
           <rect
@@ -200,7 +206,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             width={checkout.width + 22}
             height={row - 6}
             rx={8}
-            style={{ fill: counter.isOut ? SCENERY.stone : SCENERY.paper, stroke: FAINT }}
+            style={{
+              fill:
+                counter.length > LONG_LINE && !deciding
+                  ? tint("bad", 0.18)
+                  : counter.isOut
+                    ? SCENERY.stone
+                    : SCENERY.paper,
+              stroke: FAINT,
+            }}
           />
           {i === picked ? (
             <Arrow
@@ -238,8 +252,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           x={post}
           y={hub[1]}
           size={usher}
-          mood={nodeOf("lb")?.status === "crashed" ? "asleep" : "happy"}
+          mood={nodeOf("lb")?.status === "up" ? "happy" : "asleep"}
         />
+        {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}
       </Clickable>
       <Chip
         x={post}
@@ -285,7 +300,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {counters.map((counter, i) => (
         <At key={counter.id} x={signOf(i)[0]} y={yOf(i)}>
-          <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
+          {!isDown("lb") && (
+            <Sign counter={counter} facts={facts} size={Math.max(24, 0.55 * size)} />
+          )}
           {algorithm === "two-choices" && isTall && deciding === null && compared.includes(i) && (
             <Emblem name="eyes" x={0.5 * size} size={0.45 * size} />
           )}

@@ -20,7 +20,7 @@ import {
 /** The work that one parcel stands for, in simulated µs, and the most parcels that fit on a counter. */
 const [PARCEL, MAX_PARCELS] = [200_000, 12];
 /** A line that is longer than this is marked as overloaded. */
-const LONG_LINE = 7;
+export const LONG_LINE = 7;
 
 const MEN = "Gus Ivan Kofi Liam Omar Sam Vic Wes Felix Hugo Jamal Luis Nico".split(" ");
 
@@ -122,15 +122,6 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
   const moodAt = (i: number): Mood => (isLost || i > 4 ? "sad" : i > 0 ? "worried" : "happy");
   return (
     <g>
-      {isSwamped && (
-        <rect
-          y={-height / 2 + 3}
-          width={width}
-          height={height - 6}
-          rx={8}
-          style={{ fill: tint("bad", 0.18) }}
-        />
-      )}
       <rect
         x={deskX}
         y={0.24 * size}
@@ -186,31 +177,39 @@ export function Checkout({ counter, width, height, time, isHidden }: CheckoutPro
           )}
         </Clickable>
       </At>
-      {line
-        .map((name, i) => (
-          <At key={name} x={front - i * step} opacity={isHidden || isLost ? 0.65 : 1}>
-            <Person
-              id={name}
-              look={lookFor(name)}
-              y={hasNames ? -7 : 0}
-              size={(hasNames ? 0.8 : 0.88) * size}
-              mood={isHidden ? "neutral" : moodAt(i)}
-            />
-            {hasNames && <Text y={0.4 * size + 2} text={name} size={13} />}
-          </At>
-        ))
-        .toReversed()}
-      {isLost && open.length > 0 && (
-        <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
-      )}
-      {!isHidden && !isLost && line.length > 3 && (
-        <Chip
-          x={front - (line.length - 1) * step - 0.35 * size - 4}
-          anchor="end"
-          text={String(counter.length)}
-          hue={isSwamped ? "bad" : "gray"}
-        />
-      )}
+      {/* Clicks pass through the customers to the link behind them. */}
+      <g pointerEvents="none">
+        {line
+          .map((name, i) => (
+            // Names repeat, so a long line can have the same one twice.
+            <At
+              key={line.indexOf(name) < i ? i : name}
+              x={front - i * step}
+              opacity={isHidden || isLost ? 0.65 : 1}
+            >
+              <Person
+                id={name}
+                look={lookFor(name)}
+                y={hasNames ? -7 : 0}
+                size={(hasNames ? 0.8 : 0.88) * size}
+                mood={isHidden ? "neutral" : moodAt(i)}
+              />
+              {hasNames && <Text y={0.4 * size + 2} text={name} size={13} />}
+            </At>
+          ))
+          .toReversed()}
+        {isLost && open.length > 0 && (
+          <Chip x={deskX + desk / 2} y={-4} text="lost" hue="bad" look="solid" size={13} />
+        )}
+        {!isHidden && !isLost && line.length > 3 && (
+          <Chip
+            x={front - (line.length - 1) * step - 0.35 * size - 4}
+            anchor="end"
+            text={String(counter.length)}
+            hue={isSwamped ? "bad" : "gray"}
+          />
+        )}
+      </g>
     </g>
   );
 }
