@@ -14,3 +14,11 @@ test.each([
   const figure = figureOf(play(scenario, `${run}.txt`, time), "store");
   expect(figure).toHaveProperty(`facts.${path}`, value);
 });
+
+test("the queue’s chart follows a long run, and an old restart doesn’t replace it", () => {
+  const script =
+    "set load 30%; rule breaker off; at 2s crash s1; at 3s restart s1; at 38s set workload off";
+  expect(figureOf(play(scenario, script, 40.9), "store")).toMatchObject({
+    facts: { since: 8, herd: null, isBusy: true },
+  });
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Three open-loop clients share a server with four workers and an unbounded queue. Each client can use its own [circuit breaker](term:circuit-breaker), retry budget, and jittered backoff to prevent a [retry storm](term:retry-storm).",
   },
+  picture: "store",
   mainSetting: { rule: "breaker" },
   phoneHeight: 590,
   traffic: {

@@ -49,17 +49,21 @@ interface Notes {
   readonly tries: readonly { readonly sent: Micros; readonly answered?: Micros }[];
   /** When the first caller's breaker last opened, and how many failures had tripped it. */
   readonly trip: { readonly at: Micros; readonly failures: number };
-  /** The queue's length at the start of each second, and whether the server was slow then. */
+  /** Whether shoppers have ever arrived by themselves. */
+  readonly wasBusy: boolean;
+  /** The second at which `past` begins. */
+  readonly since: number;
+  /** The queue's length at the start of each recent second, and whether the server was slow then. */
   readonly past: readonly { readonly length: number; readonly isSlow: boolean }[];
   /** When the server last reset its connections, and the tenth of a second in which each retry then arrived. */
   readonly herd: { readonly since: Micros; readonly slots: readonly number[] } | null;
   readonly flows: Readonly<Record<Flow, SlidingWindow>>;
 }
 
-export interface Store extends Pick<Notes, "tries" | "trip" | "past" | "herd"> {
+export interface Store extends Pick<Notes, "tries" | "trip" | "since" | "past" | "herd"> {
   readonly config: CallerConfig;
   readonly clients: readonly Client[];
-  /** Whether shoppers arrive by themselves. */
+  /** Whether shoppers arrive by themselves, or did earlier in the run. */
   readonly isBusy: boolean;
   readonly queued: number;
   /** Whether each of the first queued attempts is a retry. */
@@ -76,21 +80,23 @@ const MOST = { endings: 3, seconds: 33, queued: 400, slots: 7, retries: 20 };
 const SLOT = 100 * MILLISECOND;
 
 const serverOf = (world: World) => contextOf<QueueContext>(serverIn(world));
+const hasTraffic = ({ settings }: World) => settings.parameters["workload"] !== "off";
 const counted = ({ flows }: Notes, flow: Flow, time: Micros) => ({
   ...flows,
   [flow]: withSample(flows[flow], time),
 });
 
-function factsOf({ endings, tries, trip, past, herd, flows }: Notes, world: World): Store {
+function factsOf(notes: Notes, world: World): Store {
+  const { endings, tries, trip, since, past, herd, flows } = notes;
   const { settings } = world;
   const server = serverOf(world);
-  const isBusy = settings.parameters["workload"] !== "off";
+  const isBusy = notes.wasBusy || hasTraffic(world);
   const config = callersIn(world)[0]!.spec.config as CallerConfig;
   const clients = callersIn(world).map((node): Client => {
     const caller = contextOf<CallerContext>(node);
     return {
       id: node.spec.id,
-      endings: endings[node.spec.id] ?? [],
+      endings: (caller && endings[node.spec.id]) ?? [],
       waiting: caller?.calls.length ?? 0,
       breaker: caller && ruleOn(settings, BREAKER) ? node.stateName : null,
       outcomes: caller?.outcomes ?? [],
@@ -101,8 +107,9 @@ function factsOf({ endings, tries, trip, past, herd, flows }: Notes, world: Worl
   return {
     tries,
     trip,
+    since,
     past,
-    herd,
+    herd: isBusy ? null : herd,
     config,
     isBusy,
     clients: clients.filter((one, i) => isBusy || i === 0 || one.waiting + one.endings.length > 0),
@@ -127,6 +134,8 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
       request: "",
       tries: [],
       trip: { at: 0, failures: 0 },
+      wasBusy: false,
+      since: 0,
       past: [],
       herd: null,
       flows: { first: empty, retries: empty, served: empty },
@@ -177,11 +186,13 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
     },
   },
   step(notes, _, world) {
-    const { past } = notes;
-    if (past.length >= MOST.seconds || world.time < past.length * SECOND) return notes;
+    const second = Math.floor(world.time / SECOND);
+    if (second < notes.since + notes.past.length) return notes;
     const now = { length: serverOf(world)?.queue.length ?? 0, isSlow: speedOf(world.settings) < 1 };
-    const length = Math.min(MOST.seconds, Math.floor(world.time / SECOND) + 1);
-    return { ...notes, past: Array.from({ length }, (__, i) => past[i] ?? now) };
+    const since = Math.max(0, second + 1 - MOST.seconds);
+    const kept = notes.past.slice(since - notes.since);
+    const past = Array.from({ length: second + 1 - since }, (__, i) => kept[i] ?? now);
+    return { ...notes, since, past, wasBusy: notes.wasBusy || (second > 0 && hasTraffic(world)) };
   },
   read: () => [],
   figure: (notes, world): Illustration<Store> => ({

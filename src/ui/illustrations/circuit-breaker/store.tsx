@@ -4,16 +4,17 @@ import { At, Chip, Emblem, Link, Machine, Panel, SCENERY, Text } from "../kit/in
 import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
 import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
-import { STATES, States } from "./parts/States.tsx";
+import { STATES, States, Tally } from "./parts/States.tsx";
 
 const WIDE = { shoppers: 3, client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 20 };
 const NARROW = { shoppers: 2, client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
 
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
-  const { clients, herd, isBusy, queued } = props.facts;
+  const { clients, herd, isBusy, queued, trip } = props.facts;
   const { breaker, endings, waiting } = clients[0]!;
-  if (breaker !== null) return <States {...props} />;
+  // The other two states don't matter until the breaker has opened.
+  if (breaker !== null) return trip.failures > 0 ? <States {...props} /> : <Tally {...props} />;
   if (herd || (!isBusy && clients.length > 1))
     return (
       <>

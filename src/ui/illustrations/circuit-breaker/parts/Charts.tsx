@@ -75,18 +75,22 @@ export function Attempts({ facts: { tries, config }, width, height, time }: Prop
 
 /** Charts the queue over time, next to the attempts per second and the server's capacity. */
 export function Load({ facts, width, height, time }: Props) {
-  const { past, queued, rates, config } = facts;
+  const { since, past, queued, rates, config } = facts;
   const { isForChild } = useEnvironment();
   const [left, right, top, base] = [12, 0.54 * width, 26, height - 22];
-  const span = Math.max(24, time / SECOND);
+  /** The seconds since the left edge of the chart. */
+  const now = time / SECOND - since;
+  const span = Math.max(24, now);
   const peak = Math.max(80, queued, ...past.map(({ length }) => length));
   const xOf = (t: number): number => left + ((right - left) * t) / span;
   const yOf = (length: number): number => base - ((base - top) * length) / peak;
   const line = [
     ...past.map(({ length }, t) => `${xOf(t)} ${yOf(length)}`),
-    `${xOf(time / SECOND)} ${yOf(queued)}`,
+    `${xOf(now)} ${yOf(queued)}`,
   ];
   const slow = past.flatMap(({ isSlow }, t) => (isSlow ? t : []));
+  const firstSlowdown = slow.filter((t, i) => t === slow[0]! + i);
+  const ticks = [1, 2, 3, 4].map((i) => 8 * i - (since % 8)).filter((t) => t > 2 && t <= span);
   const capacity = (config.workers * SECOND) / config.service;
   const start = 0.6 * width;
   const unit = (width - start - 10) / Math.max(3 * capacity, rates.first + rates.retries);
@@ -105,14 +109,16 @@ export function Load({ facts, width, height, time }: Props) {
       <Text x={left} y={13} text="s1’s queue over time" anchor="start" size={13} />
       {slow.length > 0 && (
         <>
-          <rect
-            x={xOf(slow[0]!)}
-            y={top}
-            width={xOf(slow.length) - left}
-            height={base - top}
+          <path
+            d={slow.map((t) => `M${xOf(t)} ${top} H${xOf(t + 1)} V${base} H${xOf(t)} Z`).join(" ")}
             style={{ fill: SCENERY.dawn }}
           />
-          <Text x={xOf(slow[0]! + slow.length / 2)} y={top + 9} text="slow" size={13} />
+          <Text
+            x={Math.max(left + 14, xOf(slow[0]! + firstSlowdown.length / 2))}
+            y={top + 9}
+            text="slow"
+            size={13}
+          />
         </>
       )}
       <path
@@ -122,8 +128,8 @@ export function Load({ facts, width, height, time }: Props) {
       />
       <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />
       {!isForChild &&
-        [8, 16, 24].map((t) => (
-          <Text key={t} x={xOf(t)} y={base + 12} text={`${t} s`} size={13} hue="gray" />
+        ticks.map((t) => (
+          <Text key={t} x={xOf(t)} y={base + 12} text={`${since + t} s`} size={13} hue="gray" />
         ))}
       <Text
         x={start}
@@ -143,7 +149,9 @@ export function Load({ facts, width, height, time }: Props) {
         x={start + unit * capacity}
         y={0.48 * height}
         size={13}
-        text={isForChild ? "his limit" : `capacity: ${capacity}`}
+        text={
+          isForChild ? "his limit" : `${facts.speed === 1 ? "capacity" : "full speed"}: ${capacity}`
+        }
       />
       <Text
         x={start}

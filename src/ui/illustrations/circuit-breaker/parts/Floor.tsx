@@ -63,6 +63,24 @@ export function Switch({ state, length }: { state: string; length: number }) {
   );
 }
 
+/** Draws a worker as a gear, or as a child's pan. It has the color of its attempt, or it's gray while it's idle. */
+function Worker({ job }: { job: Store["workers"][number] }) {
+  const paint = job === null ? SCENERY.stone : color(hueFor(job));
+  return useEnvironment().isForChild ? (
+    <>
+      <circle r={23} style={{ fill: job === null ? paint : tint(hueFor(job), 0.5) }} />
+      <At opacity={job === null ? 0.4 : 1}>
+        <Emblem name="cooking" size={35} />
+      </At>
+    </>
+  ) : (
+    <g strokeWidth={10} style={{ fill: "none", stroke: paint }}>
+      <circle r={11} />
+      <circle r={17} pathLength={16} strokeDasharray="1 1" strokeLinecap="butt" />
+    </g>
+  );
+}
+
 /** How many queued attempts fit inside the warehouse, in a sale and on a quiet day. The rest spill out. */
 const ROOM = { busy: 190, quiet: 24 };
 
@@ -78,8 +96,11 @@ export function Warehouse({
 }) {
   const { queue, queued, workers, speed, config, isBusy } = facts;
   const { nodeOf, isForChild } = useEnvironment();
-  const isPaused = nodeOf(config.server)?.status === "paused";
+  const status = nodeOf(config.server)?.status;
+  /** The height of the workers' heading, if there's room for one. */
+  const heading = width > 200 && height > 200 ? 22 : 0;
   const bench = Math.min(0.22 * width, (height - 34) / workers.length);
+  const benchX = width / 2 - bench / 2 - 4;
   const [across, tall] = [width - bench - 14, height - 58];
   const columns = Math.round(
     across / Math.sqrt((across * tall) / (isBusy ? ROOM.busy : ROOM.quiet)),
@@ -108,31 +129,34 @@ export function Warehouse({
           style={{ fill: tint(hueFor(isRetry), 0.55), stroke: color(hueFor(isRetry)) }}
         />
       ))}
+      {heading > 0 && <Text x={benchX} y={26 - height / 2} text="workers" size={13} />}
       {workers.map((job, i) => (
-        <At key={i} x={width / 2 - bench / 2 - 4} y={((height - 30) * (i - 1.5)) / workers.length}>
-          <circle
-            r={0.46 * bench}
-            strokeWidth={2}
-            style={
-              job === null
-                ? { fill: SCENERY.stone }
-                : { fill: tint(hueFor(job), 0.5), stroke: color(hueFor(job)) }
-            }
-          />
-          <At opacity={job === null ? 0.4 : 1}>
-            <Emblem name={isForChild ? "cooking" : "gear"} size={0.7 * bench} />
-          </At>
+        <At
+          key={i}
+          x={benchX}
+          y={heading / 2 + ((height - 30 - heading) * (i - 1.5)) / workers.length}
+          scale={bench / 50}
+        >
+          <Worker job={job} />
         </At>
       ))}
       <At x={left + across / 2} y={29 - height / 2}>
-        {isPaused ? (
+        {status === "paused" ? (
           <>
             <Text text={isForChild ? "asleep" : "paused"} size={size} />
             <Emblem name="sleeping-face" y={0.3 * tall} size={0.4 * Math.min(across, tall)} />
           </>
         ) : (
           <Chip
-            text={queued === 0 ? "no queue" : `queue: ${queued}`}
+            text={
+              status === "crashed"
+                ? isForChild
+                  ? "asleep"
+                  : "down"
+                : queued === 0
+                  ? "no queue"
+                  : `queue: ${queued}`
+            }
             hue={isOverloaded ? "bad" : "gray"}
             look={isOverloaded ? "solid" : "soft"}
             size={size}

@@ -1,6 +1,7 @@
+/** The first client's breaker: its latest attempts, and its state machine. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import { Arrow, At, color, FAINT, SURFACE, Text, Timer, tint } from "../../kit/index.ts";
-import { Envelope, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Envelope, Mark, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { SECOND } from "./Charts.tsx";
 
 export const STATES = {
@@ -8,6 +9,43 @@ export const STATES = {
   open: { name: "Open", hue: "bad" },
   halfOpen: { name: "Half-open", hue: "warning" },
 } as const;
+
+/** Draws the attempts that the first client's breaker remembers, oldest first, and how close it is to opening. */
+export function Tally({ facts: { clients, config }, width, height }: PictureProps<Store>) {
+  const { isForChild } = useEnvironment();
+  const { outcomes } = clients[0]!;
+  const failed = outcomes.filter((isOk) => !isOk).length;
+  const [pitch, size] = width > 500 ? [52, 17] : [33, 13];
+  const limit = config.threshold * config.window;
+  return (
+    <At x={width / 2}>
+      <Text
+        y={0.17 * height}
+        text={`c1’s last ${config.window} ${isForChild ? "airplanes" : "attempts"}`}
+        size={size}
+      />
+      {Array.from({ length: config.window }, (_, i) => (
+        <At key={i} x={pitch * (i + 0.5 - config.window / 2)} y={0.5 * height}>
+          {i < outcomes.length ? (
+            <Mark kind={outcomes[i] ? "check" : "cross"} size={0.8 * pitch} />
+          ) : (
+            <circle r={0.36 * pitch} strokeWidth={2} style={{ fill: "none", stroke: FAINT }} />
+          )}
+        </At>
+      ))}
+      <Text
+        y={0.83 * height}
+        text={
+          isForChild
+            ? `${failed} didn’t work. She stops at ${limit} out of ${config.window}.`
+            : `${failed} failed. The breaker opens at ${limit} of ${config.window}.`
+        }
+        size={size}
+        hue={failed > 0 ? "bad" : undefined}
+      />
+    </At>
+  );
+}
 
 /** Draws the first client's breaker as a state machine, with all four of its transitions. */
 export function States({ facts, width, height, time, deciding }: PictureProps<Store>) {
@@ -37,7 +75,13 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
         y={12}
         anchor="start"
         size={13}
-        text={isForChild ? "c1’s switch" : `c1’s last ${config.window} attempts`}
+        text={
+          isForChild
+            ? "c1’s switch"
+            : breaker === "closed"
+              ? `c1’s last ${config.window} attempts`
+              : "c1’s breaker"
+        }
       />
       {Object.entries(STATES).map(([state, { name, hue }], i) => (
         <At key={state} x={[closed, open, halfOpen][i]!} y={top}>
