@@ -14,3 +14,16 @@ test.each([
   const figure = figureOf(play(scenario, `${run}.txt`, time), "theater");
   expect(figure).toHaveProperty(`facts.${path}`, value);
 });
+
+test.each([
+  ["seed 1", 20, "booths.2.id", "films2"],
+  ["set limit 3", 5, "visits.bot.status", "429"],
+  ["set limit 3; at 5s set bot 0", 15, "throttled", 0],
+  ["set canary 10%; at 1s crash g1", 2, "canary", null],
+])("the lab’s picture of “%s” at %d s has the right %s", (script, time, path, value) => {
+  expect(figureOf(play(scenario, script, time), "lobby")).toHaveProperty(`facts.${path}`, value);
+});
+
+test("the lab has no picture with two gateways", () => {
+  expect(figureOf(play(scenario, "set gateways 2", 1), "lobby")).toBeNull();
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "The [API gateway](term:api-gateway) is a reverse proxy that authenticates, routes, and applies a per-key [rate limit](term:rate-limit). It keeps all of its state in memory and never retries.",
   },
+  picture: "lobby",
   mainSetting: { rule: "rate-limit" },
   traffic: workloadTraffic,
   start: ["client alice request films"],

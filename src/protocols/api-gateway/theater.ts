@@ -6,10 +6,12 @@ import {
   numberOf,
   ruleOn,
   SECOND,
+  type ClientReply,
   type Illustration,
   type Micros,
   type NodeId,
   type QueueContext,
+  type VisualMetric,
   type World,
 } from "#sdk";
 import { API_KEYS, CANARY, STABLE, type ApiRequest } from "./api.ts";
@@ -37,6 +39,8 @@ interface Visit {
 interface Notes {
   readonly bursts: readonly Burst[];
   readonly visits: Readonly<Record<NodeId, Visit>>;
+  /** The latest response that reached the bot. */
+  readonly botReply: { readonly status: string; readonly at: Micros } | null;
   /** How many requests got a 429. */
   readonly throttled: number;
   /** Whether each gateway turned its latest request away. */
@@ -60,7 +64,9 @@ export interface Booth {
   readonly failed: number;
 }
 
-export interface Theater extends Omit<Notes, "shut"> {
+export interface Theater extends Omit<Notes, "shut" | "botReply"> {
+  /** Whether to show every node, and only the present. */
+  readonly isLab: boolean;
   readonly at: Micros;
   readonly gates: readonly Gate[];
   readonly booths: readonly Booth[];
@@ -69,12 +75,15 @@ export interface Theater extends Omit<Notes, "shut"> {
   /** `window`, `bucket`, or `log`, or null without a rate limit. */
   readonly limiter: string | null;
   readonly limit: number;
-  /** The percentage of requests that go to the canary, or null without a release. */
+  /** The percentage of requests that go to the canary, or null without a release or a gateway that is up. */
   readonly canary: number | null;
 }
 
 const MOST_BURSTS = 12;
 const MOST_GATES = 2;
+/** How long the lab shows the bot's latest response. */
+const BOT_REPLY_SHOWN = 2 * SECOND;
+const statusIn = (text: unknown): string => /^\d{3}/.exec(String(text))?.[0] ?? "silence";
 const minuteAt = (time: Micros): number => Math.floor(time / MINUTE);
 
 function withRequest(all: readonly Burst[], gateway: NodeId, client: NodeId, time: Micros) {
@@ -105,9 +114,46 @@ function gatesIn(world: World, shut: Notes["shut"]): Gate[] {
     });
 }
 
-export const theater = defineChecks<typeof logEvents, ApiRequest>().defineMetric<Notes>({
+function drawTheater(notes: Notes, world: World, isLab: boolean): Illustration<Theater> {
+  const { bursts, visits, throttled, shut } = notes;
+  const { settings } = world;
+  const gateway = gateways.getContext(gateways.one(world));
+  const hasCanary = settings.parameters["canary"] !== "0%";
+  const booths = ["tickets", STABLE, ...(hasCanary || isLab ? [CANARY] : [])].map((id): Booth => {
+    const queue = contextOf<QueueContext>(world.node(id))?.queue ?? [];
+    return {
+      id,
+      waiting: queue.length,
+      alice: queue.findIndex((job) => job.id.includes(".alice.")),
+      ...(gateway ? resultsOf(gateway, id) : { ok: 0, failed: 0 }),
+    };
+  });
+  return {
+    type: "illustration",
+    name: "api-gateway/theater",
+    title: isLab ? "Who gets in?" : "Premiere night",
+    facts: {
+      isLab,
+      bursts,
+      visits,
+      throttled,
+      at: world.time,
+      gates: gatesIn(world, shut),
+      booths,
+      keys: ruleOn(settings, AUTHENTICATE) ? API_KEYS : null,
+      limiter: ruleOn(settings, RATE_LIMIT) ? settings.parameters["limiter"]! : null,
+      limit: numberOf(settings.parameters["limit"]),
+      canary: hasCanary && gateway ? gateway.weight : null,
+    },
+  };
+}
+
+export const theater = defineChecks<
+  typeof logEvents,
+  ApiRequest | ClientReply
+>().defineMetric<Notes>({
   id: "theater",
-  start: () => ({ bursts: [], visits: {}, throttled: 0, shut: {} }),
+  start: () => ({ bursts: [], visits: {}, botReply: null, throttled: 0, shut: {} }),
   on: {
     send: {
       ClientRequest(notes, { apiKey, operation }, { node }) {
@@ -116,9 +162,13 @@ export const theater = defineChecks<typeof logEvents, ApiRequest>().defineMetric
         return { ...notes, visits: { ...notes.visits, [node]: visit } };
       },
     },
+    deliver: {
+      ClientReply: (notes, { value }, { node, time: at }) =>
+        node === "bot" ? { ...notes, botReply: { status: statusIn(value), at } } : notes,
+    },
     return(notes, { node, data: { value, data } }) {
       const visit = notes.visits[node];
-      const status = /^\d{3}/.exec(String(value ?? data?.["reason"]))?.[0] ?? "silence";
+      const status = statusIn(value ?? data?.["reason"]);
       return visit
         ? { ...notes, visits: { ...notes.visits, [node]: { ...visit, status } } }
         : notes;
@@ -139,33 +189,21 @@ export const theater = defineChecks<typeof logEvents, ApiRequest>().defineMetric
     restart: (notes, { node }) => ({ ...notes, shut: withBarrier(notes, node, false) }),
   },
   read: () => [],
-  figure({ shut, ...notes }, world): Illustration<Theater> {
-    const { settings } = world;
-    const gateway = gateways.getContext(gateways.one(world));
-    const hasCanary = settings.parameters["canary"] !== "0%";
-    const booths = ["tickets", STABLE, ...(hasCanary ? [CANARY] : [])].map((id): Booth => {
-      const queue = contextOf<QueueContext>(world.node(id))?.queue ?? [];
-      return {
-        id,
-        waiting: queue.length,
-        alice: queue.findIndex((job) => job.id.includes(".alice.")),
-        ...(gateway ? resultsOf(gateway, id) : { ok: 0, failed: 0 }),
-      };
-    });
-    return {
-      type: "illustration",
-      name: "api-gateway/theater",
-      title: "Premiere night",
-      facts: {
-        ...notes,
-        at: world.time,
-        gates: gatesIn(world, shut),
-        booths,
-        keys: ruleOn(settings, AUTHENTICATE) ? API_KEYS : null,
-        limiter: ruleOn(settings, RATE_LIMIT) ? settings.parameters["limiter"]! : null,
-        limit: numberOf(settings.parameters["limit"]),
-        canary: hasCanary ? (gateway?.weight ?? 0) : null,
-      },
-    };
-  },
+  figure: (notes, world) => drawTheater(notes, world, false),
 });
+
+/** The lab's theater. It has room for all the callers and services, but only with one gateway. */
+export const lobby: VisualMetric<Notes> = {
+  ...theater,
+  id: "lobby",
+  figure(notes, world) {
+    if (gateways.all(world).length > 1) return null;
+    const { visits, botReply } = notes;
+    const isRecent = botReply !== null && world.time - botReply.at < BOT_REPLY_SHOWN;
+    const bot = isRecent && {
+      bot: { status: botReply.status, path: STABLE, apiKey: API_KEYS.bot },
+    };
+    const present = { ...notes, visits: { ...visits, ...bot }, bursts: [], throttled: 0 };
+    return drawTheater(present, world, true);
+  },
+};

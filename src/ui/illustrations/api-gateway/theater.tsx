@@ -62,9 +62,9 @@ interface PathProps {
 function Path({ messages, ...link }: PathProps) {
   const { a, b, from, to } = link;
   const own = messages.filter((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
-  const isBots = (one: Traveler): boolean => a === "bot" || one.value === "bot";
+  const isFromBot = (one: Traveler): boolean => a === "bot" || one.value === "bot";
   const flying = own.filter(({ fate }) => fate === "flying");
-  const isCrowded = own.some(isBots) || flying.length > 1;
+  const isCrowded = own.some(isFromBot) || flying.length > 1;
   return (
     <>
       <Link {...link} messages={isCrowded ? [] : own} />
@@ -93,8 +93,8 @@ function Picture(props: PictureProps<Theater>) {
   const box = width > 500 ? WIDE : NARROW;
   const hasDesk = props.height > 300;
   const height = hasDesk ? props.height - box.desk - 8 : props.height;
-  const callers = "eve" in facts.visits ? ["alice", "eve", "bot"] : ["alice", "bot"];
-  const booths = hasDesk ? facts.booths : facts.booths.slice(1, 2);
+  const callers = facts.isLab || "eve" in facts.visits ? ["alice", "eve", "bot"] : ["alice", "bot"];
+  const booths = hasDesk || facts.isLab ? facts.booths : facts.booths.slice(1, 2);
   const rowOf = (i: number, count: number): number => (height * (i + 0.5)) / count;
   const gateHeight = Math.min(1.35 * box.gate, height / facts.gates.length - 22);
   const counter = width - box.booth - 8;

@@ -1,11 +1,31 @@
 /** The theater's callers, entrances, and booths. Each is centered on the origin. */
 import type { Booth, Gate, Theater } from "../../../../protocols/api-gateway/theater.ts";
-import { At, Chip, color, EDGE, Emblem, Head, hueOf, Machine, Person } from "../../kit/index.ts";
-import { SCENERY, SURFACE, Text, useEnvironment, type Hue, type Mood } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  hueOf,
+  Machine,
+  Person,
+} from "../../kit/index.ts";
+import {
+  Mark,
+  SCENERY,
+  SURFACE,
+  Text,
+  useEnvironment,
+  type Hue,
+  type Mood,
+} from "../../kit/index.ts";
 
 const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
   "200": ["200 OK", "Yay!", "good", "happy"],
   "401": ["401", "Stop!", "bad", "sad"],
+  "404": ["404", "Not here!", "bad", "sad"],
   "429": ["429", "Wait!", "warning", "worried"],
   "504": ["504", "Too slow", "bad", "sad"],
   silence: ["no reply", "no reply", "bad", "sad"],
@@ -13,17 +33,21 @@ const NEWS: Readonly<Record<string, readonly [string, string, Hue, Mood]>> = {
 
 /** Draws a caller with the answer to its latest request. */
 export function Caller({ id, facts, size }: { id: string; facts: Theater; size: number }) {
-  const { isForChild } = useEnvironment();
-  const visit = facts.visits[id];
+  const { isForChild, nodeOf } = useEnvironment();
+  const status = nodeOf(id)?.status ?? "up";
+  const visit = status === "up" ? facts.visits[id] : undefined;
   const [text, simple, hue, mood = "neutral"] = NEWS[visit?.status ?? ""] ?? [];
   const top = -0.25 * size;
   return (
     <>
-      {id === "bot" ? (
-        <Emblem name="robot" size={size} y={top} />
-      ) : (
-        <Person id={id} size={size} y={top} mood={mood} />
-      )}
+      <At y={top} opacity={status === "up" ? 1 : 0.45}>
+        {id === "bot" ? (
+          <Emblem name="robot" size={size} />
+        ) : (
+          <Person id={id} size={size} mood={status === "up" ? mood : "asleep"} />
+        )}
+      </At>
+      {status === "crashed" && <Mark kind="cross" x={0.5 * size} y={top} />}
       {visit?.status === "200" && (
         <Emblem
           name={visit.path === "tickets" ? "admission-tickets" : "clapper-board"}
@@ -42,6 +66,15 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
           size={13}
         />
       )}
+      {facts.isLab && (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-size / 2 - 6}
+          y={top - size / 2}
+          width={size + 12}
+          height={size}
+        />
+      )}
     </>
   );
 }
@@ -56,7 +89,8 @@ interface EntranceProps {
 
 /** Draws a gateway as a doorway whose barrier drops when it turns a request away. */
 export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
+  const isUp = (nodeOf(gate.id)?.status ?? "up") === "up";
   const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 34];
   const arm = `M0 0 H${Math.min(2 * half, gate.isShut ? Infinity : 0.75 * (low - top))}`;
   return (
@@ -66,7 +100,9 @@ export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
         strokeWidth={2}
         style={{ fill: gate.isShut ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
       />
-      {isForChild && height > 110 && <Person id={gate.id} mood="happy" y={low - 24} size={46} />}
+      {isForChild && height > 110 && (
+        <Person id={gate.id} mood={isUp ? "happy" : "asleep"} y={low - 24} size={46} />
+      )}
       <At x={-half} y={low - 0.25 * (low - top)} rotate={gate.isShut ? 0 : -78}>
         <path d={arm} strokeWidth={10} style={{ stroke: EDGE }} />
         <path d={arm} strokeWidth={7} style={{ stroke: SURFACE }} />
@@ -81,7 +117,7 @@ export function Entrance({ gate, width, height, isHidden }: EntranceProps) {
       </At>
       <Text
         y={low + 11}
-        text={`${isHidden ? "?" : gate.forwarded} let in`}
+        text={isUp ? `${isHidden ? "?" : gate.forwarded} let in` : "closed"}
         size={width > 90 ? 16 : 13}
       />
     </Machine>

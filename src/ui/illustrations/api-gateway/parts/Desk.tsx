@@ -1,12 +1,13 @@
 /** What the gateway consults. The origin is the panel's top left corner. */
 import type { Theater } from "../../../../protocols/api-gateway/theater.ts";
 import { Arrow, At, Chip, color, Emblem, Mark, Text, type PictureProps } from "../../kit/index.ts";
-import { Buckets, Windows } from "./Limiters.tsx";
+import { Buckets, Meters, Windows } from "./Limiters.tsx";
 
 type Props = PictureProps<Theater>;
 
 const PATHS = ["tickets", "films"];
 const PER_ROW = 20;
+const MOST_DOTS = 3 * PER_ROW;
 
 /** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
 function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
@@ -62,26 +63,27 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
   );
 }
 
-/** Draws a dot for each request that each version answered or failed. */
+/** Draws a dot for each request that each version answered or failed, or a smaller number in the same proportion. */
 function Versions({ facts: { booths, canary }, width, height }: Props) {
   const pitch = (0.44 * width) / PER_ROW;
   return booths.slice(1).map(({ id, ok, failed }, i) => {
     const share = i === 0 ? 100 - canary! : canary!;
     const size = width > 500 ? 17 : 13;
+    const dots = Math.min(ok + failed, MOST_DOTS);
     return (
       <At key={id} x={width * (0.25 + 0.5 * i)}>
         <Text
           y={0.15 * height}
-          text={`${id}: ${share > 0 ? `gets ${share}%` : "rolled back"}`}
+          text={`${id}: ${i === 0 || share > 0 ? `gets ${share}%` : "rolled back"}`}
           size={size}
         />
-        {Array.from({ length: Math.min(ok + failed, 3 * PER_ROW) }, (_, n) => (
+        {Array.from({ length: dots }, (_, n) => (
           <circle
             key={n}
             cx={pitch * ((n % PER_ROW) - 9.5)}
             cy={0.37 * height + 1.15 * pitch * Math.floor(n / PER_ROW)}
             r={0.44 * pitch}
-            style={{ fill: color(n < failed ? "bad" : "good") }}
+            style={{ fill: color(n * (ok + failed) < failed * dots ? "bad" : "good") }}
           />
         ))}
         <Chip
@@ -97,9 +99,12 @@ function Versions({ facts: { booths, canary }, width, height }: Props) {
 
 /** Draws the part of the gateway's state that matters under the run's settings. */
 export function Desk(props: Props) {
-  const { canary, limiter, visits } = props.facts;
-  const isAboutKeys = ["waiting", "200"].includes(visits["eve"]?.status ?? "");
+  const { canary, limiter, visits, keys, isLab } = props.facts;
+  const isAboutKeys = isLab
+    ? keys === null
+    : ["waiting", "200"].includes(visits["eve"]?.status ?? "");
   if (canary !== null) return <Versions {...props} />;
   if (limiter === null || isAboutKeys) return <Lists {...props} />;
-  return limiter === "bucket" ? <Buckets {...props} /> : <Windows {...props} />;
+  if (limiter === "bucket") return <Buckets {...props} />;
+  return isLab ? <Meters {...props} /> : <Windows {...props} />;
 }

@@ -66,6 +66,41 @@ export function Buckets({ facts: { gates, limit, at }, width, height, time }: Pr
   });
 }
 
+/** Draws how much of its limit each key has used in the current fixed or sliding window. */
+export function Meters({ facts: { gates, limit, limiter }, width, height }: Props) {
+  const size = width > 500 ? 17 : 13;
+  const [left, length] = [4.5 * size, width - 12 * size];
+  const bar = { x: left, y: -0.8 * size, height: 1.6 * size, rx: 5 };
+  return (
+    <>
+      <Text
+        x={width / 2}
+        y={0.17 * height}
+        text={limiter === "window" ? "Let in this minute" : "Let in over the last minute"}
+        size={size}
+      />
+      {OWNERS.map((owner, i) => {
+        const stored = gates[0]!.left[owner];
+        const used = limit - (stored ?? limit);
+        return (
+          <At key={owner} y={(0.46 + 0.31 * i) * height}>
+            <Text x={left - 8} anchor="end" text={owner} size={size} />
+            <rect {...bar} width={length} style={{ fill: SCENERY.stone }} />
+            <rect {...bar} width={(length * used) / limit} style={{ fill: color(hueOf(owner)) }} />
+            <Chip
+              x={left + length + 8}
+              anchor="start"
+              text={stored === undefined ? "forgotten" : `${used} of ${limit}`}
+              hue={stored ? "good" : "warning"}
+              size={size}
+            />
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
 /** Draws the admitted requests on a time axis, inside the fixed or sliding window that counts them. */
 export function Windows({ facts, width, height, time, deciding }: Props) {
   const { gates, bursts, limit, limiter } = facts;
