@@ -11,3 +11,15 @@ test.each([
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toMatchObject({ facts });
 });
+
+test("the lab’s picture forgets failures once orders succeed again", () => {
+  const run = play(scenario, "set timeout 1s; at 1s crash stock; at 5s restart stock", 15);
+  expect(figureOf(run, "store-now")).toHaveProperty("facts.failedOrders", 0);
+});
+
+test.each(["set threads unlimited", "set wiring bus"])(
+  "the lab has no picture after “%s”",
+  (line) => {
+    expect(figureOf(play(scenario, line, 1), "store-now")).toBeNull();
+  },
+);

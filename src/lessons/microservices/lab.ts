@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "A thread-per-request front end makes blocking calls to three single-worker [microservices](term:microservices). Arrivals are Poisson and open loop, and nothing is retried.",
   },
+  picture: "store-now",
   mainSetting: { rule: "bulkhead" },
   traffic: { parameter: "orders", unit: "orders/s", values: ["0", "3", "9", "11", "20"] },
   requests: { "*": ["order", "page"] },

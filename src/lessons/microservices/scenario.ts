@@ -14,6 +14,7 @@ import {
   monolith,
   paymentLine,
   store,
+  storeNow,
 } from "../../protocols/microservices/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
@@ -87,7 +88,7 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
-  metrics: [outcomes, goodput, store, availability, littlesLaw, paymentLine, monolith],
+  metrics: [outcomes, goodput, store, availability, littlesLaw, paymentLine, monolith, storeNow],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),

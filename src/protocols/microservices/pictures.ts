@@ -53,12 +53,14 @@ export interface Store extends Omit<Visits, "pool"> {
   readonly bulkhead: number | null;
   readonly stalls: readonly Stall[];
   readonly hasBus: boolean;
+  /** Whether to show the links and the bulkhead's use. In the lab, `orders` counts only the recent ones. */
+  readonly isLab: boolean;
 }
 
 const serverAt = (world: World, id: NodeId) => contextOf<QueueContext>(world.node(id));
 
 /** Follows the Shop's threads and how its requests end. */
-const following = (id: string, figure: (visits: Visits, world: World) => Illustration) =>
+const following = (id: string, figure: (visits: Visits, world: World) => Illustration | null) =>
   defineMetric<Visits>({
     id,
     figure,
@@ -83,16 +85,24 @@ const following = (id: string, figure: (visits: Visits, world: World) => Illustr
           failedOrders: all.failedOrders + Number(isOrder && result === "failed"),
         };
       },
-      crash: (all, { node }) => (node === "shop" ? { ...all, pool: [] } : all),
+      crash: (all, { node }) => (node === "shop" ? { ...all, pool: [], recent: [] } : all),
     },
   });
 
-export const store = following("store", ({ pool, ...visits }, world): Illustration<Store> => {
-  const { settings, nodes } = world;
+const hasBus = ({ settings }: World): boolean => settings.parameters["wiring"] === "bus";
+
+function drawStore({ pool, ...visits }: Visits, world: World, isLab: boolean): Illustration<Store> {
+  const { settings } = world;
   const tasks = contextOf<Shop>(world.node("shop"))?.tasks ?? [];
-  const threads = Array.from({ length: Math.min(MAX_THREADS, threadsOf(settings)) }, (_, i) => {
-    const task = pool[i] && tasks.find(({ op }) => op === pool[i]!.op);
-    return task ? { service: task.service, began: pool[i]!.began } : null;
+  const count = Math.min(MAX_THREADS, threadsOf(settings));
+  const entryOf = (op: number) => pool.find((entry) => entry?.op === op);
+  // After the pool shrinks, the tasks whose threads are gone move to free ones.
+  const displaced = tasks.filter(
+    ({ op }) => !pool.slice(0, count).some((entry) => entry?.op === op),
+  );
+  const threads = Array.from({ length: count }, (_, i) => {
+    const task = tasks.find(({ op }) => op === pool[i]?.op) ?? displaced.shift();
+    return task ? { service: task.service, began: entryOf(task.op)?.began ?? world.time } : null;
   });
   const stalls = SERVICES.map((id): Stall => {
     const server = serverAt(world, id);
@@ -114,9 +124,20 @@ export const store = following("store", ({ pool, ...visits }, world): Illustrati
       stalls,
       timeout: timeoutOf(settings),
       bulkhead: settings.rules[BULKHEAD] ? bulkheadOf(settings) : null,
-      hasBus: nodes.some(({ spec }) => spec.id === "bus"),
+      hasBus: hasBus(world),
+      isLab,
     },
   };
+}
+
+export const store = following("store", (visits, world) => drawStore(visits, world, false));
+
+/** The lab's store. It counts only the latest customers, and it has no room for a large pool or the bus's links. */
+export const storeNow = following("store-now", (visits, world) => {
+  if (threadsOf(world.settings) > MAX_THREADS || hasBus(world)) return null;
+  const orders = visits.recent.filter(({ isOrder }) => isOrder);
+  const failedOrders = orders.filter(({ result }) => result !== "served").length;
+  return drawStore({ ...visits, orders: orders.length, failedOrders }, world, true);
 });
 
 export interface Line {

@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Link,
   Mark,
   Person,
   SCENERY,
@@ -74,7 +75,7 @@ function Clerk({ thread, look, size, time, timeout }: ClerkProps) {
 
 /** Draws the latest customers below the origin. The only visitor so far gets a whole phone, if it's a page view. */
 function Customers({
-  facts: { recent, threads, orders, failedOrders },
+  facts: { recent, threads, orders, failedOrders, isLab },
   width,
   height,
 }: {
@@ -82,6 +83,7 @@ function Customers({
   readonly width: number;
   readonly height: number;
 }) {
+  const { isForChild } = useEnvironment();
   const isRoomy = width > 100;
   const busy = threads.filter((thread) => thread !== null);
   const isOnePage =
@@ -113,7 +115,11 @@ function Customers({
   }
   return (
     <>
-      <Text y={26} text="Customers" size={isRoomy ? 16 : 13} />
+      <Text
+        y={26}
+        text={isLab ? `Latest\n${isForChild ? "kids" : "customers"}` : "Customers"}
+        size={isRoomy ? 16 : 13}
+      />
       {busy.length > 0 && recent.length === 0 && (
         <Person look={2} y={0.45 * height} size={2.2 * size} mood="neutral" />
       )}
@@ -140,8 +146,8 @@ function Customers({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you } = useEnvironment();
-  const { threads, stalls, hasBus, bulkhead, timeout } = facts;
+  const { nodeOf, you, isCut } = useEnvironment();
+  const { threads, stalls, hasBus, bulkhead, timeout, isLab } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
   const stall = { width: isWide ? 188 : 124, height: isWide ? 96 : 66 };
@@ -152,7 +158,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
   ];
   const columns = threads.length > 8 ? 3 : 2;
-  const row = (shop.height - 84) / Math.max(4, Math.ceil(threads.length / columns));
+  const row = (shop.height - (isLab ? 110 : 84)) / Math.max(4, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
     shop.x + (((i % columns) + 0.46) * shop.width) / columns,
@@ -163,7 +169,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const endOf = (id: string): Point => (id === "bus" ? bus : portOf(id));
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
-  const flying = messages.filter(({ fate }) => fate === "flying");
+  const halted = { up: null, paused: "Frozen", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
+  const isSevered = (id: string) => !hasBus && (isCut("shop", id) || isCut(id, "shop"));
+  const pages = threads.filter((thread) => thread?.service === "recs").length;
+  // In steady traffic, a message's label would only flicker.
+  const flying = messages.filter(({ fate }) => fate === "flying" && !isLab);
   return (
     <>
       <Floor width={width} height={height} />
@@ -196,7 +206,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={you === "shop" ? "You" : "shop"}
           size={isWide ? 19 : 14}
         />
-        {bulkhead !== null && threads.length <= 4 && (
+        {isLab && (
+          <Chip
+            x={shop.width / 2}
+            y={shop.height - (isWide ? 50 : 45)}
+            text={bulkhead === null ? "No bulkhead" : `Bulkhead ${pages}/${bulkhead}`}
+            hue={bulkhead === null ? "gray" : hueAt("recs")}
+            look={bulkhead !== null && pages >= bulkhead ? "solid" : "soft"}
+            size={isWide ? 15 : 13}
+          />
+        )}
+        {!isLab && bulkhead !== null && threads.length <= 4 && (
           <Chip
             x={shop.width / 2}
             y={shop.height - 92}
@@ -209,8 +229,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={shop.width / 2}
           y={shop.height - 20}
-          text={isDown("shop") ? "Down" : `${free} of ${threads.length} free`}
-          hue={free === 0 || isDown("shop") ? "bad" : "good"}
+          text={halted ?? `${free} of ${threads.length} free`}
+          hue={free === 0 || halted ? "bad" : "good"}
           size={isWide ? 17 : 13}
         />
       </At>
@@ -225,10 +245,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             key={i}
             d={hasBus ? `${route} L${portOf(thread.service).join(" ")}` : route}
             strokeWidth={isWide ? 3.5 : 2.2}
+            strokeDasharray={isSevered(thread.service) ? "3 8" : undefined}
             style={{ fill: "none", stroke: color(hueAt(thread.service)) }}
           />
         );
       })}
+      {isLab &&
+        stalls.map(({ id }) => (
+          <Link key={id} a="shop" b={id} from={[exit[0], portOf(id)[1]]} to={portOf(id)} />
+        ))}
       {threads.map((thread, i) => (
         <At key={i} x={seatOf(i)[0]} y={seatOf(i)[1]} opacity={isDown("shop") ? 0.25 : 1}>
           <Clerk thread={thread} look={i} size={size} time={time} timeout={timeout} />
