@@ -15,3 +15,30 @@ test.each([
 ])("%s at %d s: “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
 });
+
+const WRITE = "set workload off; at 1s client w1 write menu pizza";
+
+test.each([
+  [`${WRITE}; at 1.001s crash db`, 4.5, "kiosks.0.doing", "timed out"],
+  [
+    `set policy write-back; ${WRITE}; at 1.1s client w2 write menu tacos`,
+    3,
+    "kiosks.0.isLost",
+    false,
+  ],
+  [
+    "set workload off; at 1s client w1 read menu; at 2s crash cache; at 3s restart cache",
+    4,
+    "validFrom",
+    2,
+  ],
+])("after “%s,” at %d s, the cafeteria has the right %s", (script, time, path, value) => {
+  expect(figureOf(play(scenario, script, time), "cafeteria")).toHaveProperty(
+    `facts.${path}`,
+    value,
+  );
+});
+
+test("there is no cafeteria if it would leave out web servers", () => {
+  expect(figureOf(play(scenario, "set servers 4", 0), "cafeteria")).toBeNull();
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "One key is stored in a database with 60 ms queries and cached with a [time to live](term:time-to-live). Each miss comes with a lease, as in Facebook’s memcached.",
   },
+  picture: "cafeteria",
   mainSetting: { parameter: "policy" },
   traffic: workloadTraffic,
   requests: {

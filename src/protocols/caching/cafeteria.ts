@@ -17,7 +17,7 @@ export interface Kiosk {
   readonly id: NodeId;
   /** The dish that the server is writing, or that it last read or wrote. */
   readonly dish: string | null;
-  readonly doing: "idle" | "reading" | "writing" | "read" | "wrote";
+  readonly doing: "idle" | "reading" | "writing" | "read" | "wrote" | "timed out";
   /** The number of its lease, counting from 1, until the cache has seen its answer. */
   readonly lease: number | null;
   /** Whether its acknowledged write was lost in a crash. */
@@ -28,6 +28,8 @@ export interface Cafeteria {
   readonly kiosks: readonly Kiosk[];
   readonly copy: string | null;
   readonly isDirty: boolean;
+  /** Whether the cache talks to the database. */
+  readonly hasCacheLink: boolean;
   readonly refused: string | null;
   readonly menu: string;
   /** The answers that the database has looked up but not yet sent. */
@@ -50,8 +52,11 @@ interface Notes {
   readonly held: readonly { readonly by: NodeId; readonly lease: Lease; readonly number: number }[];
   readonly answers: readonly Answer[];
   readonly refused: string | null;
+  /** The web server whose write reached the cache last. */
+  readonly writer: NodeId | null;
 }
 
+/** The most web servers that the picture has room for. */
 const SHOWN = 3;
 const webs = nodeSelectors<WebServer>("client");
 const caches = nodeSelectors<Cache>("cache");
@@ -62,14 +67,25 @@ export const dishOn = (disk: Readonly<Record<string, unknown>>): string =>
 
 export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().defineMetric<Notes>({
   id: "cafeteria",
-  start: () => ({ issued: 0, revoked: 0, issuedAt: 0, held: [], answers: [], refused: null }),
+  start: () => ({
+    issued: 0,
+    revoked: 0,
+    issuedAt: 0,
+    held: [],
+    answers: [],
+    refused: null,
+    writer: null,
+  }),
   on: {
     send: {
       Miss: (notes, { lease }, { peer: by, time }) => ({
         ...notes,
         issued: notes.issued + 1,
         issuedAt: time,
-        held: [...notes.held, { by, lease, number: notes.issued + 1 }].slice(-SHOWN),
+        held: [
+          ...notes.held.filter((one) => one.by !== by),
+          { by, lease, number: notes.issued + 1 },
+        ].slice(-SHOWN),
         refused: null,
       }),
       Row: (notes, _, { peer }) => ({
@@ -83,6 +99,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         ...notes,
         answers: [...notes.answers, { to, dish: dishOn(world.node("db").disk) }].slice(-SHOWN),
       }),
+      Put: (notes, _, { peer: writer }) => ({ ...notes, writer }),
       Set: (notes, { lease }) => ({
         ...notes,
         held: notes.held.filter((one) => one.lease !== lease),
@@ -92,37 +109,46 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
       deleted: (notes) => ({ ...notes, revoked: notes.issued }),
       refused: (notes, { value }) => ({ ...notes, refused: String(value) }),
     },
-    crash: (notes, { node }) => (node === "db" ? { ...notes, answers: [] } : notes),
+    crash(notes, { node }) {
+      if (node === "cache") return { ...notes, revoked: notes.issued, refused: null };
+      return node === "db" ? { ...notes, answers: [] } : notes;
+    },
   },
   read: () => [],
-  figure({ issued, revoked, issuedAt, held, answers, refused }, world): Illustration<Cafeteria> {
+  figure(notes, world): Illustration<Cafeteria> | null {
+    if (webs.all(world).length > SHOWN) return null;
+    const { issued, revoked, issuedAt, held, answers, refused, writer } = notes;
     const cache = caches.getContext(caches.one(world));
     const copy = cache?.copy ? String(cache.copy.value) : null;
     const menu = dishOn(world.node("db").disk);
     const { policy } = world.settings.parameters;
     const hasLeases = ruleOn(world.settings, LEASE) && policy === "cache-aside";
-    const kiosks = webs
-      .all(world)
-      .slice(0, SHOWN)
-      .map((node): Kiosk => {
-        const { id } = node.spec;
-        const server = webs.getContext(node);
-        if (!server?.operation)
-          return { id, dish: null, doing: "idle", lease: null, isLost: false };
-        const { operation, last } = server;
-        const isDone = last?.operation === operation;
-        const writes = operation.f === "write";
-        const value = writes ? operation.value : isDone ? last.value : null;
-        const dish = typeof value === "string" ? value : null;
-        const ticket = held.find(({ by, lease }) => by === id && lease === server.lease);
-        return {
-          id,
-          dish,
-          doing: isDone ? (writes ? "wrote" : "read") : writes ? "writing" : "reading",
-          lease: hasLeases && ticket ? ticket.number : null,
-          isLost: policy === "write-back" && isDone && writes && dish !== copy && dish !== menu,
-        };
-      });
+    const kiosks = webs.all(world).map((node): Kiosk => {
+      const { id } = node.spec;
+      const server = webs.getContext(node);
+      if (!server?.operation) return { id, dish: null, doing: "idle", lease: null, isLost: false };
+      const { operation, last } = server;
+      const isDone = last?.operation === operation;
+      if (isDone && last.outcome !== "ok")
+        return { id, dish: null, doing: "timed out", lease: null, isLost: false };
+      const writes = operation.f === "write";
+      const value = writes ? operation.value : isDone ? last.value : null;
+      const dish = typeof value === "string" ? value : null;
+      const ticket = held.find(({ by, lease }) => by === id && lease === server.lease);
+      return {
+        id,
+        dish,
+        doing: isDone ? (writes ? "wrote" : "read") : writes ? "writing" : "reading",
+        lease: hasLeases && ticket ? ticket.number : null,
+        isLost:
+          policy === "write-back" &&
+          id === writer &&
+          isDone &&
+          writes &&
+          dish !== copy &&
+          dish !== menu,
+      };
+    });
     const isLoading = hasLeases && !!cache?.loader && issued > revoked;
     return {
       type: "illustration",
@@ -132,6 +158,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         kiosks,
         copy,
         isDirty: cache?.copy?.version === null,
+        hasCacheLink: policy !== "cache-aside",
         refused,
         menu,
         answers,

@@ -1,6 +1,7 @@
 /** The cafeteria: the cache is a chalkboard, the database is the kitchen, and the web servers stand in the hall. */
 import type { Cafeteria } from "../../../protocols/caching/cafeteria.ts";
-import { along, Arrow, At, Chip, Clickable, hueOf, Mark, Text, Timer } from "../kit/index.ts";
+import { along, Arrow, At, Chip, Clickable, color, Emblem, FAINT, hueOf } from "../kit/index.ts";
+import { Link, Mark, Text, Timer } from "../kit/index.ts";
 import { useEnvironment, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
 import { Chalkboard, Dish, Hall, Kitchen, Ticket } from "./parts/Props.tsx";
 import { WebServer } from "./parts/WebServer.tsx";
@@ -45,12 +46,16 @@ function Chalk({ facts, width, time }: Props) {
         <At x={side}>
           <Timer y={-size} size={2.2 * size} left={(timer.due - time) / (timer.due - timer.set)} />
           {!isForChild && (
-            <Text y={size} size={size} text={`${Math.ceil((timer.due - time) / SECOND)} s`} />
+            <Text
+              y={size}
+              size={size}
+              text={`${Math.max(0, Math.ceil((timer.due - time) / SECOND))} s`}
+            />
           )}
         </At>
       )}
       {!copy && !refused && !loader && <Text y={4} text="empty" size={1.4 * size} />}
-      {!copy && loader && (
+      {!copy && !refused && loader && (
         <>
           <Ticket x={-0.25 * box.width} y={-size} number={loader.lease} />
           <Text x={0.05 * box.width} y={-size} text="issued" size={size} />
@@ -107,6 +112,25 @@ function Counter({ facts, width, deciding }: Props) {
   );
 }
 
+/** Draws a link that is cut or can be cut. Its button is near `from`, because the links cross in the middle. */
+function Wire({ a, b, from, to }: { a: string; b: string; from: Point; to: Point }) {
+  const { actionOn, isCut } = useEnvironment();
+  const cut = isCut(a, b) || isCut(b, a);
+  if (!cut && !actionOn({ type: "link", from: a, to: b })) return null;
+  const joint = along(from, to, a === "cache" ? 1 : 0.56);
+  return (
+    <>
+      <path
+        d={`M${joint.join(" ")} L${to.join(" ")}`}
+        strokeWidth={2}
+        strokeDasharray={cut ? "3 6" : undefined}
+        style={{ stroke: cut ? color("bad") : FAINT }}
+      />
+      <Link a={a} b={b} from={from} to={joint} />
+    </>
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
   const { nodeOf, isForChild, you } = useEnvironment();
@@ -126,6 +150,8 @@ function Picture(props: Props) {
       ? [kitchen.x + box.width * (0.08 + 0.14 * track), floor + 4]
       : [board.x + box.width * (0.3 + 0.2 * track), floor + 4];
   };
+  const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
+  if (facts.hasCacheLink) links.push({ a: "cache", b: "db" });
   const pairOf = ({ from, to }: (typeof messages)[number]) => [from, to].toSorted().join();
   const known = messages.filter(
     ({ from, to, label }) =>
@@ -142,10 +168,14 @@ function Picture(props: Props) {
   return (
     <>
       <Hall width={width} height={height} floor={floor + 12} />
+      {links.map(({ a, b }) => (
+        <Wire key={a + b} a={a} b={b} from={portOf(a, b)} to={portOf(b, a)} />
+      ))}
       <Clickable subject={{ type: "node", id: "cache" }} {...around(board)}>
         <Chalkboard {...board} isDown={nodeOf("cache")?.status === "crashed"}>
           <Chalk {...props} />
         </Chalkboard>
+        {nodeOf("cache")?.status === "paused" && <Emblem name="zzz" {...cornerOf(board)} />}
       </Clickable>
       <Clickable subject={{ type: "node", id: "db" }} {...around(kitchen)}>
         <Kitchen
@@ -155,6 +185,8 @@ function Picture(props: Props) {
         >
           <Counter {...props} />
         </Kitchen>
+        {nodeOf("db")?.status === "paused" && <Emblem name="zzz" {...cornerOf(kitchen)} />}
+        {nodeOf("db")?.status === "crashed" && <Mark kind="cross" {...cornerOf(kitchen)} />}
       </Clickable>
       {you === "cache" && (
         <Chip x={board.x + 28} y={box.top + 12} text="You" hue="blue" look="solid" size={13} />
@@ -172,47 +204,55 @@ function Picture(props: Props) {
           )}
         </At>
       ))}
-      {shown.map(({ id, from, to, fate, progress, value }) => (
-        <Arrow
-          key={id}
-          from={portOf(from, to)}
-          to={portOf(to, from)}
-          hue={value ? hueOf(value) : "blue"}
-          width={3.5}
-          isDashed={fate === "flying"}
-          isLost={fate === "lost"}
-          progress={fate === "lost" ? progress : 1}
-        />
-      ))}
-      {labeled.map(({ id, from, to, fate, progress, label, value }) => {
-        const t = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
-        const [start, end] = [portOf(from, to), portOf(to, from)];
-        // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
-        const isByAnswer =
-          !isWide && facts.answers.length > 0 && Math.min(start[0], end[0]) > kitchen.x;
-        const [x, y] = along(start, end, isByAnswer ? (from === "db" ? 0.65 : 0.35) : t);
-        const lease = facts.kiosks.find((one) => one.id === from)?.lease;
-        const size = isWide ? 48 : 30;
-        return (
-          <At key={id} x={x} y={y}>
-            {value && <Dish dish={value} size={size} y={-0.3 * size} />}
-            {(!isForChild || !value) && (
-              <Chip
-                y={value ? 0.36 * size : 0}
-                text={isForChild ? forChild(label) : label}
-                hue={value ? hueOf(value) : "blue"}
-                look="solid"
-                size={isWide ? 16 : 13}
-              />
-            )}
-            {lease && isSetting(from) && (
-              <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
-            )}
-          </At>
-        );
-      })}
+      {/* Clicks pass through the messages to their links. */}
+      <g pointerEvents="none">
+        {shown.map(({ id, from, to, fate, progress, value }) => (
+          <Arrow
+            key={id}
+            from={portOf(from, to)}
+            to={portOf(to, from)}
+            hue={value ? hueOf(value) : "blue"}
+            width={3.5}
+            isDashed={fate === "flying"}
+            isLost={fate === "lost"}
+            progress={fate === "lost" ? progress : 1}
+          />
+        ))}
+        {labeled.map(({ id, from, to, fate, progress, label, value }) => {
+          const t = fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
+          const [start, end] = [portOf(from, to), portOf(to, from)];
+          // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
+          const isByAnswer =
+            !isWide && facts.answers.length > 0 && Math.min(start[0], end[0]) > kitchen.x;
+          const [x, y] = along(start, end, isByAnswer ? (from === "db" ? 0.65 : 0.35) : t);
+          const lease = facts.kiosks.find((one) => one.id === from)?.lease;
+          const size = isWide ? 48 : 30;
+          return (
+            <At key={id} x={x} y={y}>
+              {value && <Dish dish={value} size={size} y={-0.3 * size} />}
+              {(!isForChild || !value) && (
+                <Chip
+                  y={value ? 0.36 * size : 0}
+                  text={isForChild ? forChild(label) : label}
+                  hue={value ? hueOf(value) : "blue"}
+                  look="solid"
+                  size={isWide ? 16 : 13}
+                />
+              )}
+              {lease && isSetting(from) && (
+                <Ticket x={size + 6} y={-0.36 * size} number={lease} isRevoked={isRevoked(lease)} />
+              )}
+            </At>
+          );
+        })}
+      </g>
     </>
   );
+}
+
+/** Returns the place for a badge in an area's top right corner. */
+function cornerOf({ x, y, width }: Record<"x" | "y" | "width", number>) {
+  return { x: x + width - 18, y: y + 13, size: 30 };
 }
 
 /** Returns an area with room for a click's outline. */

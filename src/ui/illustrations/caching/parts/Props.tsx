@@ -6,6 +6,7 @@ import {
   EDGE,
   Emblem,
   Head,
+  hueOf,
   Mark,
   SCENERY,
   SURFACE,
@@ -26,9 +27,10 @@ interface Area {
   readonly height: number;
 }
 
-/** Draws a dish. Anything but spaghetti and pizza comes in a steaming bowl. */
+/** Draws a dish. Anything but spaghetti and pizza comes in a steaming bowl of its own color. */
 export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: number }) {
   if (dish === "pizza") return <Emblem name="pizza" size={0.85 * size} {...spot} />;
+  const bowl = dish === "soup" ? "orange" : hueOf(dish);
   return (
     <At {...spot} scale={size / 60}>
       <g strokeWidth={2} style={{ stroke: EDGE, fill: "none" }}>
@@ -43,8 +45,8 @@ export function Dish({ dish, size, ...spot }: Spot & { dish: string; size: numbe
         ) : (
           <>
             <path d="M-11 -11 q-5 -5 0 -9 M0 -11 q-5 -6 0 -13 M11 -11 q-5 -5 0 -9" />
-            <path d="M-27 -1 C-25 30 25 30 27 -1" style={{ fill: color("orange") }} />
-            <ellipse cy={-1} rx={27} ry={6} style={{ fill: tint("orange", 0.4) }} />
+            <path d="M-27 -1 C-25 30 25 30 27 -1" style={{ fill: color(bowl) }} />
+            <ellipse cy={-1} rx={27} ry={6} style={{ fill: tint(bowl, 0.4) }} />
           </>
         )}
       </g>
@@ -62,7 +64,7 @@ export function Ticket(props: Spot & { number: number; isRevoked?: boolean }) {
         strokeWidth={2}
         style={{ fill: isRevoked ? SCENERY.stone : SCENERY.sun, stroke: EDGE }}
       />
-      <Text text={`#${number}`} size={16} />
+      <Text text={`#${number}`} size={number < 100 ? 16 : 13} />
       {isRevoked && <Mark kind="cross" x={23} y={-14} size={18} />}
     </At>
   );

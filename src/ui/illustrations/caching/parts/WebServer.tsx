@@ -14,14 +14,23 @@ export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: 
   const { nodeOf, isForChild } = useEnvironment();
   const { status = "up", annotation } = nodeOf(id) ?? {};
   const isStale = doing === "read" && dish !== menu;
-  const isHurt = isLost || (isStale && annotation === "stale");
+  const hasTimedOut = doing === "timed out";
+  const isHurt = hasTimedOut || isLost || (isStale && annotation === "stale");
   const isBusy = doing === "reading" || doing === "writing";
   const calm = isBusy || isStale || !dish ? "neutral" : "happy";
   const mood: Mood = isHurt ? "sad" : status === "up" ? calm : "worried";
   const [width, height] = isWide ? [100, 92] : [68, 68];
   const size = isWide ? 58 : 38;
   const verb = isForChild ? "" : `${doing} `;
-  const news = isLost ? `${dish} lost!` : isHurt ? `${dish}: wrong!` : `${verb}${dish ?? ""}`;
+  const news = hasTimedOut
+    ? isForChild
+      ? "no answer"
+      : doing
+    : isLost
+      ? `${dish} lost!`
+      : isHurt
+        ? `${dish}: wrong!`
+        : `${verb}${dish ?? ""}`;
   const halted = isForChild ? "frozen" : "paused";
   const words = status === "paused" ? halted : doing === "idle" ? "" : news.trim();
   const meal = dish ? <Dish dish={dish} size={size} /> : isBusy && <Text text="?" size={26} />;
