@@ -11,3 +11,14 @@ test.each([
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
 });
+
+const SEARCH = "set workload off; set slow 0%; at 1s client c1 search cats";
+
+test.each([
+  ["at 1.01s crash root", "waited", 5_000_000],
+  ["at 1.15s cut c1-root", "isAnswered", false],
+  ["at 3s crash root", "hits.length", 3],
+])("with the fault “%s,” the client’s screen has the right %s", (fault, path, value) => {
+  const figure = figureOf(play(scenario, `${SEARCH}; ${fault}`, 7), "library");
+  expect(figure).toHaveProperty(`facts.${path}`, value);
+});

@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "In a [scatter-gather](term:scatter-gather) search, the root queries the shards in parallel and merges their results. Each shard is stored on two leaf servers, and the slowest shard sets the latency.",
   },
+  picture: "library",
   mainSetting: { rule: "hedge" },
   traffic: workloadTraffic,
   requests: { "*": ["search cats", "search owls", "search ships"] },

@@ -53,6 +53,9 @@ interface Search {
   readonly hedgeResponses: readonly Micros[];
   /** How long the client waited, once it has stopped waiting. */
   readonly waited: Micros | null;
+  /** What the root replied, and whether that reached the client in time. */
+  readonly reply: Pick<Root, "word" | "hits" | "searched"> | null;
+  readonly isAnswered: boolean;
 }
 
 const emptySearch = ({ settings }: World): Search => ({
@@ -67,6 +70,8 @@ const emptySearch = ({ settings }: World): Search => ({
   hedges: 0,
   hedgeResponses: [],
   waited: null,
+  reply: null,
+  isAnswered: false,
 });
 
 const secondsOf = (time: Micros): number => Number((time / SECOND).toFixed(2));
@@ -129,15 +134,19 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
   on: {
     call: (_, { time }, world) => ({ ...emptySearch(world), asked: time }),
     log: {
-      scattered: ({ asked }, { shards }, { time }, world) => ({
+      scattered: ({ asked, waited }, { shards }, { time }, world) => ({
         ...emptySearch(world),
         op: roots.getContext(world.node(ROOT))!.op,
         shards,
         asked,
+        waited,
         began: time,
       }),
       hedged: (search, { queries }, { time }) => ({ ...search, hedged: time, hedges: queries }),
-      replied: (search, _, { time }) => ({ ...search, ended: time }),
+      replied(search, _, { time }, world) {
+        const { word, hits, searched } = roots.getContext(world.node(ROOT))!;
+        return { ...search, ended: time, reply: { word, hits, searched } };
+      },
     },
     deliver: {
       Answer(before, { op, shard, hits }, { time, peer }, { settings }) {
@@ -155,10 +164,15 @@ export const timeline = defineChecks<typeof logEvents, SearchMessage>().defineMe
         return { ...search, responses: { ...search.responses, [shard]: response } };
       },
     },
-    crash: (search, { node, time }) =>
-      node === ROOT ? { ...search, ended: search.ended ?? time } : search,
-    return: (search, { time, data: { op, began } }) =>
-      op === search.op ? { ...search, waited: time - began } : search,
+    crash(search, { node, time }, world) {
+      if (node === USER) return emptySearch(world);
+      return node === ROOT ? { ...search, ended: search.ended ?? time } : search;
+    },
+    return: (search, { time, data: { began, outcome } }) => ({
+      ...search,
+      waited: time - began,
+      isAnswered: outcome === "ok",
+    }),
   },
   read: () => [],
   figure(search, world) {

@@ -2,7 +2,6 @@
 import { contextOf, ruleOn, type Illustration, type Micros, type NodeId } from "#sdk";
 import { picturesFor, timeline } from "./figure.ts";
 import { LEAF, type Leaf } from "./leaf.ts";
-import { ROOT, type Root } from "./root.ts";
 import { DEADLINE, timeTo } from "./settings.ts";
 import { shardsUpTo } from "./shards.ts";
 
@@ -34,7 +33,9 @@ export interface Library {
   readonly waited: Micros | null;
   /** How long the root waits at most, or null if it has no deadline. */
   readonly deadline: Micros | null;
-  /** The best hits so far, and the number of shards that the root believes they cover. */
+  /** Whether the client got a response. */
+  readonly isAnswered: boolean;
+  /** The hits in the root's reply, and the number of shards that it claims they cover. */
   readonly hits: readonly {
     readonly shard: number;
     readonly score: number;
@@ -47,14 +48,14 @@ export const library: typeof timeline = {
   ...timeline,
   id: "library",
   figure(search, world): Illustration<Library> {
-    const { asked, began, hedged, ended, waited, responses, originals } = search;
-    const { hits = [], searched = 0, word = "" } = contextOf<Root>(world.node(ROOT)) ?? {};
+    const { asked, began, hedged, ended, waited, isAnswered, responses, originals } = search;
+    const { hits = [], searched = 0, word = "" } = search.reply ?? {};
     const pictures = picturesFor(word);
     const leaves = world.nodes.filter(({ spec }) => spec.kind === LEAF);
     return {
       type: "illustration",
       name: "scatter-gather/library",
-      title: "One search",
+      title: world.settings.parameters["workload"] === "off" ? "One search" : "The latest search",
       facts: {
         leaves: leaves.map((node, i) => ({
           id: node.spec.id,
@@ -72,6 +73,7 @@ export const library: typeof timeline = {
         hedged,
         ended,
         waited,
+        isAnswered,
         deadline: ruleOn(world.settings, DEADLINE) ? timeTo("deadline", world.settings) : null,
         hits: hits.map(({ shard, score }) => ({
           shard,

@@ -11,6 +11,7 @@ import {
   Emblem,
   Envelope,
   FAINT,
+  Link,
   Mark,
   Person,
   SCENERY,
@@ -29,9 +30,9 @@ import { Bookcase, Room, seconds, shardHue, SmallBookcase } from "./parts/props.
 /** With more leaves than this, they're drawn small, in rows. */
 const [FEW, COLUMNS] = [4, 20];
 
-function moodOf({ asked, waited, ended, waits }: Library, time: number): Mood {
+function moodOf({ asked, waited, isAnswered, hits, waits }: Library, time: number): Mood {
   if (waited === null) return time - (asked ?? time) > 600_000 ? "worried" : "neutral";
-  if (ended === null || waits.some((wait) => wait.isCountedTwice)) return "sad";
+  if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   return waited > 1e6 ? "worried" : "happy";
 }
 
@@ -104,6 +105,7 @@ function FewLeaves({ facts: { leaves }, width, height, messages, deciding, desk 
           strokeDasharray="1 8"
           style={{ stroke: color("gray") }}
         />
+        <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
         <At x={x} y={top}>
           <Bookcase
             leaf={leaf}
@@ -137,6 +139,7 @@ function ManyLeaves({
   messages,
   desk,
 }: LeavesProps) {
+  const { nodeOf, isCut } = useEnvironment();
   const [cell, row] = [(width - 20) / COLUMNS, 0.088 * height];
   const placeOf = (i: number): Point => [
     10 + ((i % COLUMNS) + 0.5) * cell,
@@ -156,12 +159,34 @@ function ManyLeaves({
       ))}
       {leaves.map(({ id, isSlow }, i) => (
         <At key={id} x={placeOf(i)[0]} y={placeOf(i)[1]} opacity={waits[i]?.answered ? 0.5 : 1}>
-          <SmallBookcase
-            size={0.92 * cell}
-            hue={isSlow ? "bad" : waits[i]?.answered ? "good" : "gray"}
-          />
+          <Clickable
+            subject={{ type: "node", id }}
+            x={-cell / 2}
+            y={-row / 2}
+            width={cell}
+            height={row}
+          >
+            <SmallBookcase
+              size={0.92 * cell}
+              hue={isSlow ? "bad" : waits[i]?.answered ? "good" : "gray"}
+            />
+          </Clickable>
         </At>
       ))}
+      {leaves.map(({ id }, i) => {
+        const place = { x: placeOf(i)[0], y: placeOf(i)[1], size: 0.8 * cell };
+        return (
+          <g key={id}>
+            {(isCut("root", id) || isCut(id, "root")) && (
+              <Link a="root" b={id} from={desk} to={placeOf(i)} />
+            )}
+            <g pointerEvents="none">
+              {nodeOf(id)?.status === "crashed" && <Mark kind="cross" {...place} />}
+              {nodeOf(id)?.status === "paused" && <Emblem name="zzz" {...place} />}
+            </g>
+          </g>
+        );
+      })}
       {messages
         .filter(({ fate, from, to }) => fate === "flying" && from !== "c1" && to !== "c1")
         .map(({ id, from, to, progress }) => {
@@ -221,7 +246,7 @@ function Librarian({
   readonly size: number;
 }) {
   const { you, nodeOf } = useEnvironment();
-  const isDown = nodeOf("root")?.status === "crashed";
+  const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
   return (
     <Clickable
@@ -236,7 +261,9 @@ function Librarian({
         look={5}
         y={-26 - size / 2}
         size={size}
-        mood={isDown ? "asleep" : ended === null && elapsed > 250_000 ? "worried" : "happy"}
+        mood={
+          status !== "up" ? "asleep" : ended === null && elapsed > 250_000 ? "worried" : "happy"
+        }
       />
       <rect
         x={-0.62 * size}
@@ -251,7 +278,7 @@ function Librarian({
       {deadline !== null && elapsed > 0.65 * deadline && (
         <Timer x={0.5 * size} y={-44} left={1 - elapsed / deadline} />
       )}
-      {isDown && <Mark kind="cross" x={0.4 * size} y={-size} />}
+      {status === "crashed" && <Mark kind="cross" x={0.4 * size} y={-size} />}
     </Clickable>
   );
 }
@@ -269,6 +296,16 @@ function Picture(props: PictureProps<Library>) {
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
   const answered = facts.waits.filter((wait) => wait.answered !== null).length;
+  const status = useEnvironment().nodeOf("c1")?.status ?? "up";
+  const wire: [Point, Point] = isWide
+    ? [
+        [244, 88],
+        [286, 88],
+      ]
+    : [
+        [60, 108],
+        [122, 108],
+      ];
   const Leaves = isFew ? FewLeaves : ManyLeaves;
   return (
     <>
@@ -280,8 +317,12 @@ function Picture(props: PictureProps<Library>) {
         width={0.84 * alice.size}
         height={alice.size}
       >
-        <Person id="c1" {...alice} mood={moodOf(facts, time)} />
+        <Person id="c1" {...alice} mood={status === "up" ? moodOf(facts, time) : "asleep"} />
+        {status === "crashed" && (
+          <Mark kind="cross" x={alice.x - 0.3 * alice.size} y={alice.y - 0.3 * alice.size} />
+        )}
       </Clickable>
+      <Link a="c1" b="root" from={wire[0]} to={wire[1]} isBare />
       <Text x={isWide ? alice.x : 80} y={isWide ? 154 : 136} text="c1" size={isWide ? 16 : 13} />
       <At x={screen.x} y={screen.y}>
         <Screen facts={facts} time={time} {...screen} />
@@ -324,9 +365,9 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { waits, waited, hits } }) =>
+  describe: ({ facts: { waits, waited, isAnswered, hits } }) =>
     `${waits.filter((wait) => wait.answered !== null).length} of ${waits.length} shards have responded.` +
-    (waited === null
+    (waited === null || !isAnswered
       ? ""
       : ` After ${seconds(waited)}, the scores are ${hits.map((hit) => hit.score).join(", ")}.`),
   Picture,

@@ -103,13 +103,12 @@ export function Board({ facts: { waits, began, hedged, ended }, time, width, hei
 
 /** Draws the client's screen, from its top left corner: a stopwatch until the results arrive. */
 export function Screen({
-  facts: { asked, waited, ended, hits, searched, waits },
+  facts: { asked, waited, isAnswered: hasResults, hits, searched, waits },
   time,
   width,
   height,
 }: Props) {
   const { isForChild } = useEnvironment();
-  const hasResults = waited !== null && ended !== null;
   const wait = waited ?? time - (asked ?? time);
   const cell = (width - 10) / 3;
   const coverage = `${searched} of ${waits.length}`;
@@ -122,8 +121,7 @@ export function Screen({
         strokeWidth={isForChild ? 2 : 3.5}
         style={{ fill: SURFACE, stroke: EDGE }}
       />
-      {!hasResults &&
-        waited === null &&
+      {waited === null &&
         (asked === null ? (
           <Emblem
             name="magnifying-glass-tilted-left"

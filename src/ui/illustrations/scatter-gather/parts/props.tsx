@@ -48,7 +48,8 @@ const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
 export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden }: BookcaseProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
-  const isAsleep = isSlow && !isHidden;
+  const isPaused = nodeOf(id)?.status === "paused";
+  const isAsleep = (isSlow || isPaused) && !isHidden;
   const [left, shelf, spine] = [-width / 2, (height - 28) / 2, (width - 14) / SPINES.length];
   const isRoomy = width > 100;
   return (
@@ -108,11 +109,13 @@ export function Bookcase({ leaf: { id, shards, isSlow }, width, height, isHidden
           mood={isAsleep ? "asleep" : "happy"}
         />
       )}
-      {isAsleep && <Emblem name="zzz" x={-left - 10} y={-2} size={isRoomy ? 44 : 28} />}
+      {isAsleep && (
+        <Emblem name="zzz" x={-left - 10} y={isRoomy ? -2 : -7} size={isRoomy ? 44 : 28} />
+      )}
       {isAsleep && (
         <Chip
           y={height + 2}
-          text={isForChild ? "napping" : "slow"}
+          text={isForChild ? "napping" : isPaused ? "paused" : "slow"}
           hue="bad"
           look="solid"
           size={13}
