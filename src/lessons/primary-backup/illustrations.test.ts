@@ -23,3 +23,23 @@ test("the promotion stays the current step until a client is served", () => {
   expect(at(3.51)).toHaveProperty("facts.step", 2);
   expect(at(3.8)).toHaveProperty("facts.step", 3);
 });
+
+const labAt = (script: string, time: number) =>
+  figureOf(play(scenario, script, time), "lab-albums");
+
+test("the lab still lists lost photos after their client has saved new ones", () => {
+  const script = "set replication asynchronous; at 2s partition n1 c1 | n2 n3 op c2; at 8s heal";
+  expect(labAt(script, 13)).toMatchObject({
+    facts: { saved: [{ isLost: false }, { isLost: false }] },
+  });
+  expect(labAt(script, 13)).toHaveProperty("facts.lost.0");
+});
+
+test("a photo isn't lost just because a replaced primary doesn't have it", () => {
+  const script = "at 2s partition n1 | n2 n3 op c1 c2; at 10s crash n2; at 10s crash n3";
+  expect(labAt(script, 11)).toHaveProperty("facts.lost", []);
+});
+
+test("the lab has no picture of five servers", () => {
+  expect(labAt("set servers 5", 1)).toBeNull();
+});

@@ -7,6 +7,7 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type NodeState,
   type Outcome,
   type World,
 } from "#sdk";
@@ -28,10 +29,13 @@ const operators = nodeSelectors<OperatorContext, Partial<OperatorContext>>(OPERA
 /** The most servers, photos per album, and writes that a picture has room for. */
 const MAX_SHOWN = 3;
 const MAX_HOPS = 12;
+/** How many acknowledged photos the picture checks for losses, and how far back it searches a log for a new write. */
+const RECENT = 24;
 
 /** A client's latest request. A read has no photo until it's answered. */
 export interface Screen {
   readonly isUpload: boolean;
+  readonly isCover: boolean;
   readonly photo: string | null;
   readonly outcome: Outcome | null;
 }
@@ -66,19 +70,44 @@ export interface Albums {
   readonly saved: readonly Saved[];
   /** The index of the failover's current step, or null if the picture doesn't list the steps. */
   readonly step: number | null;
+  /** The recently acknowledged photos that the current primary doesn't have. */
+  readonly lost: readonly string[];
+  readonly isLab: boolean;
+}
+
+interface Upload {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly photo: string;
+  /** Its indexes in the logs that had it when it was acknowledged. A retry can give it more than one. */
+  readonly indexes: readonly number[];
 }
 
 interface Story extends Pick<Albums, "screens"> {
-  readonly saved: readonly { client: NodeId; op: number; photo: string }[];
+  /** The acknowledged uploads, with the newest one last. */
+  readonly uploads: readonly Upload[];
   readonly reports: Readonly<Record<NodeId, LogPosition>>;
   /** Whether a client has been served since the operator last chose a primary. */
   readonly isServing: boolean;
 }
 
-const holdersOf = (world: World, client: NodeId, op: number) =>
-  servers
-    .all(world)
-    .filter((node) => logOf(node).findLast((entry) => entry.client === client && entry.op === op));
+/** Returns a new write's index in each log that has it. */
+const indexesOf = (world: World, client: NodeId, op: number): number[] =>
+  servers.all(world).flatMap((node) => {
+    const end = logOf(node).slice(-RECENT);
+    const i = end.findLastIndex((entry) => entry.client === client && entry.op === op);
+    return i < 0 ? [] : [logOf(node).length - end.length + i];
+  });
+
+const holds = (node: NodeState, { client, op, indexes }: Upload): boolean =>
+  indexes.some((i) => logOf(node)[i]?.client === client && logOf(node)[i]!.op === op);
+
+/** Returns the running primary, unless a later epoch has replaced it. */
+function currentPrimary(world: World): NodeState | null {
+  const primary = presentPrimary(world);
+  const epochs = servers.all(world).map((node) => servers.contextOrDisk(node).epoch ?? 1);
+  return primary && primary.epoch >= Math.max(...epochs) ? world.node(primary.id) : null;
+}
 
 function albumsIn(world: World, { reports }: Story): Album[] {
   return servers
@@ -118,28 +147,31 @@ const RULES: Readonly<Record<string, string>> = {
 };
 const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
 
-function albumsOf(id: string, hasSteps: boolean) {
+function albumsOf(id: string, { hasSteps = false, isLab = false } = {}) {
   return defineMetric<Story>({
     id,
-    start: () => ({ screens: {}, saved: [], reports: {}, isServing: true }),
+    start: () => ({ screens: {}, uploads: [], reports: {}, isServing: true }),
     on: {
       call(story, { node, data: { operation } }) {
         const isUpload = operation.f === "write";
         const photo = isUpload ? formatValue(operation.value) : null;
         return {
           ...story,
-          screens: { ...story.screens, [node]: { isUpload, photo, outcome: null } },
+          screens: { ...story.screens, [node]: { isUpload, isCover: false, photo, outcome: null } },
         };
       },
-      return(story, { node: client, data: { op, operation, outcome, value } }) {
+      return(story, { node: client, data: { op, operation, outcome, value } }, world) {
         const [isUpload, isOk] = [operation.f === "write", outcome === "ok"];
         const photo = formatValue(isUpload ? operation.value : value);
-        const others = story.saved.filter((one) => one.client !== client);
-        const screen = { isUpload, photo: isUpload || isOk ? photo : null, outcome };
+        const hasPhoto = isUpload || (isOk && operation.f === "read" && value !== null);
+        const isCover = operation.f === "read" && operation.key === "x";
+        const screen = { isUpload, isCover, photo: hasPhoto ? photo : null, outcome };
+        const added =
+          isUpload && isOk ? [{ client, op, photo, indexes: indexesOf(world, client, op) }] : [];
         return {
           ...story,
           screens: { ...story.screens, [client]: screen },
-          saved: isUpload && isOk ? [...others, { client, op, photo }] : story.saved,
+          uploads: [...story.uploads, ...added].slice(-RECENT),
           isServing: story.isServing || isOk,
         };
       },
@@ -155,27 +187,34 @@ function albumsOf(id: string, hasSteps: boolean) {
       },
     },
     read: () => [],
-    figure(story, world): Illustration<Albums> {
-      const primary = presentPrimary(world);
-      const saved = story.saved.map(({ client, op, photo }) => {
-        const holders = holdersOf(world, client, op);
+    figure(story, world): Illustration<Albums> | null {
+      if (isLab && servers.all(world).length > MAX_SHOWN) return null;
+      const primary = currentPrimary(world);
+      const isLost = (upload: Upload) => primary !== null && !holds(primary, upload);
+      const latest = story.uploads.filter(
+        (upload, _, all) => upload === all.findLast(({ client }) => client === upload.client),
+      );
+      const saved = latest.map((upload) => {
+        const holders = servers.all(world).filter((node) => holds(node, upload));
         return {
-          client,
-          photo,
+          client: upload.client,
+          photo: upload.photo,
           copies: holders.length,
           reachable: holders.filter(({ status }) => status !== "crashed").length,
-          isLost: primary !== null && !holders.some(({ spec }) => spec.id === primary.id),
+          isLost: isLost(upload),
         };
       });
       return {
         type: "illustration",
         name: "primary-backup/albums",
-        title: RULES[modeOf(world)]!,
+        title: isLab ? "Each log’s latest three writes" : RULES[modeOf(world)]!,
         facts: {
           albums: albumsIn(world, story),
           screens: story.screens,
           saved,
           step: hasSteps ? stepIn(world, story) : null,
+          lost: story.uploads.filter(isLost).map(({ photo }) => photo),
+          isLab,
         },
       };
     },
@@ -247,7 +286,7 @@ function waitsOf(id: string, count: number) {
     },
     step(all, _, world) {
       const last = all.at(-1);
-      return last?.copied === null && holdersOf(world, last.client, last.op).length > 1
+      return last?.copied === null && indexesOf(world, last.client, last.op).length > 1
         ? withLast(all, ({ began }) => ({ copied: world.time - began }))
         : all;
     },
@@ -274,8 +313,9 @@ const designsOf = (id: string, hasActive: boolean) =>
   }));
 
 export const illustrations = [
-  albumsOf("albums", false),
-  albumsOf("failover", true),
+  albumsOf("albums"),
+  albumsOf("failover", { hasSteps: true }),
+  albumsOf("lab-albums", { isLab: true }),
   waitsOf("waits", MAX_SHOWN),
   waitsOf("last-wait", 1),
   designsOf("passive", false),

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Passive replication with an external failover controller. The operator assigns each [epoch](term:epoch), seals a quorum of servers against older ones, and promotes the most complete log.",
   },
+  picture: "lab-albums",
   mainSetting: { parameter: "replication" },
   traffic: workloadTraffic,
   requests: {

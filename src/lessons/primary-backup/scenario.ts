@@ -198,6 +198,7 @@ export const scenario = lesson({
     "Asynchronous: reply right away": "The keeper doesn’t wait",
     "Semi-synchronous: wait for one backup": "The keeper waits for one helper",
     "Synchronous: wait for both backups": "The keeper waits for both helpers",
+    "Each log’s latest three writes": "The newest three photos in each album",
     "holding its reply": "waiting",
     sealed: "counting",
     Cover: "Newest",

@@ -43,7 +43,8 @@ function layoutOf(width: number, height: number) {
 
 /** Returns the photo that a message carries, if it has exactly one. */
 const photoIn = ({ label }: Traveler) =>
-  /^(?:upload |Update: )(\w+)$/.exec(label)?.[1] ?? /^(?!Ping|Pong)[A-Z][a-z]+$/.exec(label)?.[0];
+  /^(?:upload |write y |Update: )(\w+)$/.exec(label)?.[1] ??
+  /^(?!Ping|Pong)[A-Z][a-z]+\d*$/.exec(label)?.[0];
 
 const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^done$/, "Saved"],
@@ -106,10 +107,10 @@ function Wire({ messages, size, hasLabel = true, ...link }: WireProps) {
 }
 
 /** Says how safe an acknowledged photo is. A lost one comes first. */
-function verdictOf({ saved, screens }: Albums) {
+function verdictOf({ saved, screens, isLab }: Albums) {
   const lost = saved.filter(({ isLost }) => isLost);
   const last = lost.at(-1) ?? saved.at(-1);
-  if (!last || (!last.isLost && screens[last.client]?.photo !== last.photo)) return null;
+  if (!last || (!last.isLost && !isLab && screens[last.client]?.photo !== last.photo)) return null;
   const { photo, copies, reachable } = last;
   if (lost.length > 1)
     return { text: `${lost.map((one) => one.photo).join(" and ")} are lost`, hue: "bad" } as const;
@@ -119,6 +120,14 @@ function verdictOf({ saved, screens }: Albums) {
   return reachable === 1
     ? ({ text: `${photo}: only 1 ${copies > 1 ? "reachable " : ""}copy`, hue: "warning" } as const)
     : ({ text: `${photo}: ${reachable} copies`, hue: "good" } as const);
+}
+
+/** Reports lost photos, or else a failover that is in progress. `doing` is the operator's status line. */
+function alertOf({ lost }: Albums, doing = "watching") {
+  if (lost.length === 0)
+    return doing.startsWith("watching") ? null : ({ text: `op: ${doing}`, hue: "purple" } as const);
+  const more = lost.length > 2 ? `, and ${lost.length - 2} more` : "";
+  return { text: `Saved but lost: ${lost.slice(0, 2).join(", ")}${more}`, hue: "bad" } as const;
 }
 
 /** Returns what the operator knows about an album. */
@@ -132,18 +141,21 @@ function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): 
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut, nodeOf } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
-  const { albums, screens, saved, step } = facts;
+  const { albums, screens, saved, step, isLab } = facts;
   const right = left + book.width + 2;
-  const size = width > 500 && isTall ? 46 : 30;
+  const size = width > 500 && isTall ? 46 : isLab ? 24 : 30;
   const isSilent = (id: string) =>
     !albums.some(({ isPrimary }) => isPrimary) && albums.some((one) => one.id === id && one.isDown);
-  const known = messages.filter((one) =>
-    /^P[io]ng$/.test(one.label)
-      ? one.fate === "flying" && isSilent(one.to)
-      : deciding === null || (one.fate === "arrived" && one.to === deciding),
-  );
+  // The lab has too much traffic for labels, or for messages that have ended.
+  const known = messages
+    .filter(({ fate }) => !isLab || fate === "flying")
+    .filter((one) =>
+      /^P[io]ng$/.test(one.label)
+        ? one.fate === "flying" && isSilent(one.to)
+        : deciding === null || (one.fate === "arrived" && one.to === deciding),
+    );
   /** Returns a caller's messages: a client's newest one, or the operator's that are still in flight. */
   const callsOf = (id: string) => {
     const own = known.filter((one) => one.from === id || one.to === id);
@@ -151,7 +163,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   };
   // The middle of the operator's wire to the first album is also the middle of the second client's wire.
   const isCrossed = callsOf("c2").some(({ from, to }) => [from, to].includes(albums[1]?.id ?? ""));
-  const verdict = deciding === null ? verdictOf(facts) : null;
+  const operator = nodeOf("op");
+  const alert = isLab
+    ? alertOf(facts, operator?.status === "up" ? operator.view.caption : undefined)
+    : null;
+  const verdict = deciding === null ? (alert ?? verdictOf(facts)) : null;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -178,12 +194,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             screen={screens[id]}
             isRobbed={saved.some((one) => one.client === id && one.isLost)}
             size={phone}
+            isLab={isLab}
           />
         </At>
       ))}
       {isTall && (
         <At x={phoneX} y={row(2)}>
-          <Operator size={phone} time={time} />
+          <Operator size={phone} time={time} isLab={isLab} />
         </At>
       )}
       {albums.flatMap((a, i) =>
@@ -202,7 +219,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 messages={isTall ? known : known.filter(({ fate }) => fate === "flying")}
                 size={size}
                 // On a phone, the outer cable is too close to the edge for a label.
-                hasLabel={width > 500 || skipped === 0}
+                hasLabel={!isLab && (width > 500 || skipped === 0)}
               />
             );
           })
@@ -212,7 +229,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         albums.map((album, j) => {
           const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
           const isWatched = id === "op" && album.isPrimary && !(j === 0 && isCrossed);
-          if (calls.length === 0 && !isWatched) return null;
+          const isNeeded = isLab && (album.isPrimary || isCut(id, album.id) || isCut(album.id, id));
+          if (calls.length === 0 && !isWatched && !isNeeded) return null;
           return (
             <Wire
               key={id + album.id}
@@ -221,6 +239,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               from={[phoneX + 0.4 * phone, seat(i)]}
               to={[left - 3, row(j) + 10 * (i - 1)]}
               messages={calls}
+              hasLabel={!isLab}
               size={size}
             />
           );

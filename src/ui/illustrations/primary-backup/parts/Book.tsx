@@ -30,8 +30,13 @@ interface BookProps {
   readonly cover: string | null;
 }
 
-function statusOf({ isDown, isSealed, isWaiting, erased }: Album, isWide: boolean) {
+function statusOf(
+  { isDown, isSealed, isWaiting, erased }: Album,
+  isWide: boolean,
+  isPaused: boolean,
+) {
   if (isDown) return { text: "crashed", hue: "bad" } as const;
+  if (isPaused) return { text: "paused", hue: "gray" } as const;
   if (isSealed) return { text: "sealed", hue: "purple" } as const;
   if (isWaiting)
     return { text: isWide ? "holding its reply" : "reply held", hue: "warning" } as const;
@@ -40,7 +45,7 @@ function statusOf({ isDown, isSealed, isWaiting, erased }: Album, isWide: boolea
 
 /** Draws a server as a photo album on a shelf, with its log in order. The origin is the middle of its left edge. */
 export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
   const { id, epoch, photos } = album;
   const isOpen = cover === null;
   const isDown = album.isDown && isOpen;
@@ -48,7 +53,8 @@ export function Book({ album, width, height, hasEpochs, cover }: BookProps) {
   const pitch = (width - spine - 8) / SLOTS.length;
   const size = Math.min(pitch - 5, height - 14);
   const isRoomy = height > 60;
-  const status = isOpen && isRoomy ? statusOf(album, width > 200) : null;
+  const isPaused = nodeOf(id)?.status === "paused";
+  const status = isOpen && isRoomy ? statusOf(album, width > 200, isPaused) : null;
   const hue = isDown ? "gray" : album.isPrimary ? "orange" : "blue";
   return (
     <Clickable

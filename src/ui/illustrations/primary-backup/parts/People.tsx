@@ -13,6 +13,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { LabButton } from "./LabButton.tsx";
 import { Photo } from "./Photo.tsx";
 
 interface ClientProps {
@@ -22,28 +23,40 @@ interface ClientProps {
   readonly isRobbed: boolean;
   /** The height of the phone. The origin is its center. */
   readonly size: number;
+  readonly isLab: boolean;
 }
 
-function wordsOn({ isUpload, outcome }: Screen) {
+function wordsOn({ isUpload, isCover, outcome }: Screen) {
   if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
   if (outcome === "unknown") return { text: "Gave up", hue: "warning" } as const;
   if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;
   return isUpload
     ? ({ text: "Saved", hue: "good" } as const)
-    : ({ text: "Cover", hue: "blue" } as const);
+    : ({ text: isCover ? "Cover" : "Done", hue: "blue" } as const);
 }
 
 /** Draws a client beside a phone that shows their latest request. */
-export function Client({ id, screen, isRobbed, size }: ClientProps) {
+export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
+  const node = useEnvironment().nodeOf(id);
+  const isDown = node?.status === "crashed";
+  const screen = isDown ? undefined : props.screen;
   const width = Math.max(54, 0.68 * size);
-  const mood: Mood | undefined = isRobbed
-    ? "sad"
-    : screen?.outcome === null
-      ? "neutral"
-      : undefined;
+  const mood: Mood | undefined =
+    isRobbed && !isDown
+      ? "sad"
+      : screen?.outcome === null && !(isLab && node?.overdue)
+        ? "neutral"
+        : undefined;
   const left = -width / 2 - 0.34 * size;
   return (
-    <>
+    <LabButton
+      id={id}
+      isLab={isLab}
+      x={left - 0.32 * size}
+      y={-size / 2 - 5}
+      width={width + 0.66 * size + 5}
+      height={size + 10}
+    >
       <Person id={id} x={left} y={-4} size={0.76 * size} mood={mood} />
       <Text x={left} y={0.36 * size + 6} text={id} size={size > 90 ? 15 : 13} />
       <rect
@@ -69,39 +82,65 @@ export function Client({ id, screen, isRobbed, size }: ClientProps) {
         />
       )}
       {isRobbed && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
-    </>
+      {isDown && <Mark kind="cross" size={0.3 * size} />}
+    </LabButton>
   );
 }
 
+interface OperatorProps {
+  readonly size: number;
+  readonly time: number;
+  readonly isLab: boolean;
+}
+
 /** Draws the operator at a desk, with the timer that runs out if the primary stays silent. */
-export function Operator({ size, time }: { readonly size: number; readonly time: number }) {
+export function Operator({ size, time, isLab }: OperatorProps) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const timer = nodeOf("op")?.timers.find(({ label }) => label === "suspicion");
+  const isDown = nodeOf("op")?.status === "crashed";
   return (
     <At x={-0.3 * size}>
-      {isForChild ? (
-        <Person id="op" x={-0.3 * size} y={-0.1 * size} size={0.66 * size} mood="neutral" />
-      ) : (
-        <Emblem name="robot" x={-0.3 * size} y={-0.05 * size} size={0.56 * size} />
-      )}
-      {timer && (
-        <Timer
-          x={0.33 * size}
-          y={0.02 * size}
-          size={0.38 * size}
-          left={(timer.due - time) / (timer.due - timer.set)}
+      <LabButton
+        id="op"
+        isLab={isLab}
+        x={-0.68 * size - 4}
+        y={-0.46 * size}
+        width={1.34 * size + 8}
+        height={0.68 * size + 26}
+      >
+        <At opacity={isDown ? 0.45 : 1}>
+          {isForChild ? (
+            <Person
+              id="op"
+              x={-0.3 * size}
+              y={-0.1 * size}
+              size={0.66 * size}
+              mood={isDown ? "asleep" : "neutral"}
+            />
+          ) : (
+            <Emblem name="robot" x={-0.3 * size} y={-0.05 * size} size={0.56 * size} />
+          )}
+        </At>
+        {isDown && <Mark kind="cross" x={0.33 * size} size={0.3 * size} />}
+        {timer && (
+          <Timer
+            x={0.33 * size}
+            y={0.02 * size}
+            size={0.38 * size}
+            left={(timer.due - time) / (timer.due - timer.set)}
+          />
+        )}
+        <rect
+          x={-0.68 * size}
+          y={0.22 * size}
+          width={1.34 * size}
+          height={22}
+          rx={4}
+          strokeWidth={2}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
         />
-      )}
-      <rect
-        x={-0.68 * size}
-        y={0.22 * size}
-        width={1.34 * size}
-        height={22}
-        rx={4}
-        strokeWidth={2}
-        style={{ fill: SCENERY.wood, stroke: EDGE }}
-      />
-      <Text y={0.22 * size + 11} text={you === "op" ? "You" : "op"} />
+        <Text y={0.22 * size + 11} text={you === "op" ? "You" : "op"} />
+      </LabButton>
     </At>
   );
 }

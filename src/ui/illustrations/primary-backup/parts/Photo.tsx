@@ -7,6 +7,26 @@ const SUBJECTS: Readonly<Record<string, string>> = {
   Cake: "birthday-cake",
 };
 
+/** The subjects of the vacation photos that clients upload by themselves. */
+const SIGHTS = [
+  "castle",
+  "tent",
+  "sailboat",
+  "snow-capped-mountain",
+  "bridge-at-night",
+  "deciduous-tree",
+  "classical-building",
+  "kite",
+  "house",
+  "bicycle",
+  "camel",
+];
+
+function subjectOf(photo: string): string {
+  const sum = Array.from(photo, (letter) => letter.charCodeAt(0)).reduce((a, b) => a + b, 0);
+  return SUBJECTS[photo] ?? SIGHTS[sum % SIGHTS.length]!;
+}
+
 interface PhotoProps {
   readonly photo: string;
   readonly size: number;
@@ -36,7 +56,7 @@ export function Photo({ photo, size, ...place }: PhotoProps) {
         height={size - 6 - strip}
         style={{ fill: tint(hueOf(photo), 0.35) }}
       />
-      <Emblem name={SUBJECTS[photo] ?? "framed-picture"} y={-strip / 2} size={size - 9 - strip} />
+      <Emblem name={subjectOf(photo)} y={-strip / 2} size={size - 9 - strip} />
       {strip > 0 && <Text y={half - 10} text={photo} size={13} />}
     </At>
   );
