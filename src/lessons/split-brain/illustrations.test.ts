@@ -30,3 +30,13 @@ test("a crash causes an outage, and a blip causes a split brain", () => {
   expect(crowns("8-toy-crash")).toEqual([1, 0, 1]);
   expect(crowns("8-toy-blip")).toEqual([1, 2, 1]);
 });
+
+test("the lab shows the latest blocks, and an overwritten photo only for a while", () => {
+  const at = (seconds: number) =>
+    (figureOf(play(scenario, "7-no-fencing.txt", seconds), "lab-album") as Illustration<Album>)
+      .facts;
+  expect(at(4.6).erased).toMatchObject({ photo: "Beach" });
+  expect(at(10).erased).toBeNull();
+  const { facts } = figureOf(play(scenario, "seed 1", 10), "lab-album") as Illustration<Album>;
+  expect(facts.first).toBeGreaterThan(0);
+});

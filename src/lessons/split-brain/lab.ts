@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Shared-disk failover. A majority vote gives each epoch at most one primary, and the disk rejects epochs below the highest that it has seen. Several servers can act as the primary, but only one is effective.",
   },
+  picture: "lab-album",
   mainSetting: { rule: "fencing" },
   traffic: workloadTraffic,
   requests: {

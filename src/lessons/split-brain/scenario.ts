@@ -37,7 +37,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { cutOff, isolateAll, pausePrimary, primaryIn, serversIn } from "./presets.ts";
 import { ballots } from "../../protocols/fenced-failover/close-ups.ts";
-import { album, reigns } from "../../protocols/fenced-failover/pictures.ts";
+import { album, labAlbum, reigns } from "../../protocols/fenced-failover/pictures.ts";
 import { lab } from "./lab.ts";
 
 const serving: ServerConfig = {
@@ -115,6 +115,7 @@ function clusterOf({ servers }: Choices) {
       failovers,
       ballots,
       album,
+      labAlbum,
       reigns,
     ],
   };
@@ -185,6 +186,7 @@ export const scenario = lesson({
     rejected: "too late",
     "No epoch check": "No one checks",
     "Who can write to the album?": "Who can add photos?",
+    "latest 3 blocks": "newest 3 pages",
     "vote for e2?": "Pick me?",
     "vote for e3?": "Pick me?",
     Claim: "I’m",

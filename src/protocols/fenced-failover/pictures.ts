@@ -4,6 +4,7 @@ import {
   formatValue,
   nodeSelectors,
   ruleOn,
+  SECOND,
   type Illustration,
   type Micros,
   type NodeId,
@@ -18,7 +19,9 @@ const { defineMetric } = defineChecks<typeof logEvents, FailoverMessage>();
 const servers = nodeSelectors<ServerContext>(SERVER);
 
 /** The number of servers and blocks in the picture, and the number of recent writes that it remembers. */
-const [SERVERS, BLOCKS, WRITES] = [3, 3, 8];
+const [SERVERS, BLOCKS, WRITES] = [3, 3, 64];
+/** How long the lab shows a rejected or overwritten photo. */
+const LINGER = 4 * SECOND;
 
 export interface Snapshot {
   readonly photo: string;
@@ -31,6 +34,8 @@ interface Writes {
   /** The latest photo that the disk rejected, and the latest that was overwritten. */
   readonly rejected: Snapshot | null;
   readonly erased: Snapshot | null;
+  readonly rejectedAt: Micros;
+  readonly erasedAt: Micros;
 }
 
 export interface Keeper {
@@ -42,73 +47,91 @@ export interface Keeper {
   readonly votes: readonly NodeId[];
 }
 
-export interface Album extends Omit<Writes, "recent"> {
+export interface Album extends Pick<Writes, "rejected" | "erased"> {
   readonly keepers: readonly Keeper[];
-  /** The first few blocks. */
+  /** A few blocks, starting at the index `first`. The lab shows the latest ones. */
   readonly blocks: readonly (Snapshot | null)[];
   /** The lowest epoch that the disk accepts, or null if it doesn't check. */
   readonly fence: Epoch | null;
+  readonly first: number;
+  readonly isLab: boolean;
 }
 
-export const album = defineMetric<Writes>({
-  id: "album",
-  current: true,
-  start: () => ({ recent: [], rejected: null, erased: null }),
-  on: {
-    send: {
-      Write: (state, { epoch, value, client, op }) => ({
-        ...state,
-        recent: [...state.recent, { photo: formatValue(value), epoch, client, op }].slice(-WRITES),
-      }),
-    },
-    log: {
-      refused: (state, { epoch, what }) =>
-        what === "Write"
-          ? { ...state, rejected: state.recent.findLast((write) => write.epoch === epoch) ?? null }
-          : state,
-      overwrote: (state, { whose, lost }) => ({
-        ...state,
-        erased: state.recent.find(({ client, op }) => client === whose && op === lost) ?? null,
-      }),
-    },
-  },
-  read: () => [],
-  figure({ rejected, erased }, world): Illustration<Album> | null {
-    const all = servers.all(world);
-    if (all.length !== SERVERS) return null;
-    const keepers = all.map((node): Keeper => {
-      const role = node.status === "crashed" ? "down" : node.stateName.split(".")[0]!;
-      const { epoch = 1 } = servers.contextOrDisk(node);
-      const server = serverIn(node);
-      const isRunning = server && (role === "asking" || role === "claiming");
-      return {
-        id: node.spec.id,
-        role,
-        epoch: isRunning ? server.candidacy : epoch,
-        votes: server && (isRunning || role === "primary") ? server.votes : [],
-      };
-    });
-    const blocks = Array.from({ length: BLOCKS }, (_, i) => {
-      const entry = blocksOf(world)[i];
-      return entry
-        ? { photo: formatValue(entry.value), epoch: entry.epoch, client: entry.client }
-        : null;
-    });
-    const { highest = 0 } = nodeSelectors(DISK).one(world).disk as Partial<DiskContext>;
-    return {
-      type: "illustration",
-      name: "split-brain/album",
-      title: "Who can write to the album?",
-      facts: {
-        keepers,
-        blocks,
-        erased,
-        rejected: blocks.some((block) => block?.photo === rejected?.photo) ? null : rejected,
-        fence: ruleOn(world.settings, FENCING) ? Math.max(1, highest) : null,
+const albumOf = (id: string, isLab: boolean) =>
+  defineMetric<Writes>({
+    id,
+    current: true,
+    start: () => ({ recent: [], rejected: null, erased: null, rejectedAt: 0, erasedAt: 0 }),
+    on: {
+      send: {
+        Write: (state, { epoch, value, client, op }) => ({
+          ...state,
+          recent: [...state.recent, { photo: formatValue(value), epoch, client, op }].slice(
+            -WRITES,
+          ),
+        }),
       },
-    };
-  },
-});
+      log: {
+        refused: (state, { epoch, what }, { time }) =>
+          what === "Write"
+            ? {
+                ...state,
+                rejected: state.recent.findLast((write) => write.epoch === epoch) ?? null,
+                rejectedAt: time,
+              }
+            : state,
+        overwrote: (state, { whose, lost }, { time }) => ({
+          ...state,
+          erasedAt: time,
+          erased: state.recent.find(({ client, op }) => client === whose && op === lost) ?? null,
+        }),
+      },
+    },
+    read: () => [],
+    figure({ rejected, erased, rejectedAt, erasedAt }, world): Illustration<Album> | null {
+      const all = servers.all(world);
+      if (all.length !== SERVERS) return null;
+      const keepers = all.map((node): Keeper => {
+        const role = node.status === "crashed" ? "down" : node.stateName.split(".")[0]!;
+        const { epoch = 1 } = servers.contextOrDisk(node);
+        const server = serverIn(node);
+        const isRunning = server && (role === "asking" || role === "claiming");
+        return {
+          id: node.spec.id,
+          role,
+          epoch: isRunning ? server.candidacy : epoch,
+          votes: server && (isRunning || role === "primary") ? server.votes : [],
+        };
+      });
+      const first = isLab ? Math.max(0, blocksOf(world).length - BLOCKS) : 0;
+      const blocks = Array.from({ length: BLOCKS }, (_, i) => {
+        const entry = blocksOf(world)[first + i];
+        return entry
+          ? { photo: formatValue(entry.value), epoch: entry.epoch, client: entry.client }
+          : null;
+      });
+      const { highest = 0 } = nodeSelectors(DISK).one(world).disk as Partial<DiskContext>;
+      const isOver = (time: Micros) => isLab && world.time - time > LINGER;
+      const isRetried = !isLab && blocks.some((block) => block?.photo === rejected?.photo);
+      return {
+        type: "illustration",
+        name: "split-brain/album",
+        title: `Who can write to the album?${isLab ? ` (latest ${BLOCKS} blocks)` : ""}`,
+        facts: {
+          keepers,
+          blocks,
+          first,
+          isLab,
+          erased: isOver(erasedAt) ? null : erased,
+          rejected: isRetried || isOver(rejectedAt) ? null : rejected,
+          fence: ruleOn(world.settings, FENCING) ? Math.max(1, highest) : null,
+        },
+      };
+    },
+  });
+
+export const album = albumOf("album", false);
+export const labAlbum = albumOf("lab-album", true);
 
 interface History {
   /** The periods with the same acting primaries. Each ends when the next one begins. */

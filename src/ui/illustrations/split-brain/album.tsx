@@ -5,7 +5,9 @@ import {
   Arrow,
   At,
   Chip,
+  color,
   Emblem,
+  FAINT,
   Link,
   Person,
   SCENERY,
@@ -16,7 +18,8 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Photo } from "./parts/Photo.tsx";
+import { LabButton } from "../primary-backup/parts/LabButton.tsx";
+import { StampedPhoto } from "./parts/Epoch.tsx";
 import { Server } from "./parts/Server.tsx";
 import { Yard } from "./parts/Yard.tsx";
 
@@ -44,10 +47,12 @@ const PAIRS = [
   ...SERVERS.flatMap((a, i) => [...SERVERS.slice(i + 1), "disk"].map((b) => [a, b] as const)),
   ...CLIENTS.flatMap((a) => SERVERS.map((b) => [a, b] as const)),
 ];
+/** These two links cross at their middles, so the lab moves their buttons this far along them. */
+const OFF_CENTER: Readonly<Record<string, number>> = { "n1 n2": 0.25, "n3 disk": 0.22 };
 
 /** Returns the photo that an upload or a write carries, with a write's epoch. */
 function cargoOf({ label }: Traveler) {
-  const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload) (\w+)$/.exec(label) ?? [];
+  const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload|write y) (\w+)$/.exec(label) ?? [];
   return photo === undefined
     ? null
     : { photo, epoch: epoch === undefined ? undefined : Number(epoch) };
@@ -58,12 +63,39 @@ const isHeartbeat = ({ label }: Traveler) => label.startsWith("Heartbeat");
 const isSpoken = ({ label, fate }: Traveler) =>
   fate !== "lost" && /^(vote|yes|no|Claim|rejected)\b/.test(label);
 
+interface OffCenterLinkProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly at: number;
+}
+
+/** Draws a link whose button and scissors aren't in its middle. */
+function OffCenterLink({ a, b, from, to, at }: OffCenterLinkProps) {
+  const { isCut } = useEnvironment();
+  const cut = isCut(a, b) || isCut(b, a);
+  return (
+    <>
+      <polyline
+        points={[from, to].join(" ")}
+        strokeWidth={2}
+        strokeDasharray={cut ? "3 6" : undefined}
+        style={{ stroke: cut ? color("bad") : FAINT }}
+      />
+      <Link a={a} b={b} from={along(from, to, at - 0.01)} to={along(from, to, at + 0.01)} isBare />
+    </>
+  );
+}
+
 /** Draws the links that matter, with the photos and heartbeats that are on them. */
 function Network({
+  facts: { keepers, isLab },
   messages,
   isWide,
   deciding,
 }: {
+  readonly facts: Album;
   readonly messages: readonly Traveler[];
   readonly isWide: boolean;
   readonly deciding: string | null;
@@ -88,15 +120,27 @@ function Network({
   );
   const flying = seen.filter(({ fate }) => fate === "flying");
   const latest = spoken.slice(-1);
+  // With the lab's steady traffic, each link has room for one photo, which goes above the heartbeats.
+  const photos = flying
+    .filter(cargoOf)
+    .filter(
+      (one, _, all) => one === all.find(({ from, to }) => from === one.from && to === one.to),
+    );
+  const shown = isLab ? [...flying.filter(isHeartbeat), ...photos] : flying;
   return (
     <>
-      {PAIRS.map(([a, b]) => {
+      {/* In the lab, the servers' buttons go above the clients'. */}
+      {(isLab ? PAIRS.toReversed() : PAIRS).map(([a, b]) => {
         const isUsed = flying.some(
           ({ from, to }) => [from, to].includes(a) && [from, to].includes(b),
         );
-        const isUsual = !CLIENTS.includes(a) || a[1] === b[1];
+        const isPrimary = keepers.some(({ id, role }) => id === b && role === "primary");
+        const isUsual =
+          !CLIENTS.includes(a) || (isLab ? isPrimary || isCut(a, b) || isCut(b, a) : a[1] === b[1]);
         if (!isUsual && !isUsed) return null;
         const { from, to } = endsOf(a, b);
+        const at = isLab ? OFF_CENTER[`${a} ${b}`] : undefined;
+        if (at) return <OffCenterLink key={a + b} a={a} b={b} from={from} to={to} at={at} />;
         // A server can't see which links are cut.
         return deciding === null ? (
           <Link key={a + b} a={a} b={b} from={from} to={to} />
@@ -109,18 +153,16 @@ function Network({
           />
         );
       })}
-      {flying.map((message) => {
+      {shown.map((message) => {
         const ends = endsOf(message.from, message.to);
         const cargo = cargoOf(message);
         const isUpload = CLIENTS.includes(message.from);
-        const [x, y] = along(
-          ends.from,
-          ends.to,
-          (isUpload ? 0.7 : 0.8) * message.progress + (isUpload ? 0 : 0.1),
-        );
+        // In the lab, a write stops short of the fence's sign.
+        const [start, span] = isUpload ? [0, 0.7] : isLab && cargo ? [0.15, 0.42] : [0.1, 0.8];
+        const [x, y] = along(ends.from, ends.to, start + span * message.progress);
         return (
           <At key={message.id} x={x} y={y}>
-            {cargo && <Photo {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
+            {cargo && <StampedPhoto {...cargo} size={(isWide ? 50 : 34) - (isUpload ? 10 : 0)} />}
             {isHeartbeat(message) && <Emblem name="green-heart" size={isWide ? 28 : 20} />}
           </At>
         );
@@ -159,6 +201,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const fence = isTall ? places["disk"]![1] : isWide ? 50 : 62;
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
   const write = messages.find((one) => one.fate === "flying" && one.to === "disk" && cargoOf(one));
+  const { isLab } = facts;
+  const [body, person] = isWide
+    ? [{ width: 108, height: 92 }, 84]
+    : [{ width: 78, height: 64 }, 48];
+  const network = (
+    <Network
+      facts={facts}
+      messages={messages.filter(({ label }) => facts.fence !== null || !label.startsWith("Claim"))}
+      isWide={isWide}
+      deciding={deciding}
+    />
+  );
   return (
     <>
       <rect
@@ -183,47 +237,55 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <>
           {facts.keepers.map((keeper) => (
             <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
-              <Server
-                keeper={keeper}
-                voters={facts.keepers.length}
-                isWide={isWide}
-                time={time}
-                isHidden={deciding !== null && deciding !== keeper.id}
-              />
+              <LabButton
+                id={keeper.id}
+                isLab={isLab}
+                x={-body.width / 2}
+                y={-body.height / 2}
+                {...body}
+              >
+                <Server
+                  keeper={keeper}
+                  voters={facts.keepers.length}
+                  isWide={isWide}
+                  time={time}
+                  isHidden={deciding !== null && deciding !== keeper.id}
+                />
+              </LabButton>
             </At>
           ))}
+          {isLab && network}
           {CLIENTS.map((id, i) => (
             <At key={id} x={places[id]![0]} y={places[id]![1]}>
-              <Person
+              <LabButton
                 id={id}
-                size={isWide ? 84 : 48}
-                mood={deciding === null ? moodOf(id) : "neutral"}
-              />
-              <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
+                isLab={isLab}
+                x={-person / 2}
+                y={-person / 2 - 2}
+                width={person}
+                height={person + 28}
+              >
+                <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
+                <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
+              </LabButton>
               {deciding === null && (
                 <Speech
                   id={id}
                   y={isWide ? -46 : -24}
-                  shift={(i === 0 ? 1 : -1) * (isWide ? 24 : 40)}
+                  shift={(i === 0 ? 1 : -1) * ((isWide ? 24 : 40) + (isLab ? 10 : 0))}
                   size={isWide ? 15 : 13}
                 />
               )}
             </At>
           ))}
-          <Network
-            messages={messages.filter(
-              ({ label }) => facts.fence !== null || !label.startsWith("Claim"),
-            )}
-            isWide={isWide}
-            deciding={deciding}
-          />
+          {!isLab && network}
         </>
       ) : (
         <>
           <Person id="c2" x={width - (isWide ? 40 : 28)} y={26} size={44} mood={moodOf("c2")} />
           {write && (
             <At x={width * (0.05 + 0.22 * write.progress)} y={30}>
-              <Photo {...cargoOf(write)!} size={38} />
+              <StampedPhoto {...cargoOf(write)!} size={38} />
             </At>
           )}
         </>

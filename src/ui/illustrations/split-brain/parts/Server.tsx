@@ -15,7 +15,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Epoch } from "./Photo.tsx";
+import { Epoch } from "./Epoch.tsx";
 
 interface ServerProps {
   readonly keeper: Keeper;

@@ -6,13 +6,15 @@ import {
   EDGE,
   FAINT,
   hueOf,
+  Mark,
   Person,
   SCENERY,
   Text,
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Photo } from "./Photo.tsx";
+import { LabButton } from "../../primary-backup/parts/LabButton.tsx";
+import { StampedPhoto } from "./Epoch.tsx";
 
 interface YardProps {
   readonly facts: Album;
@@ -38,7 +40,11 @@ function Reject({
   const arm = 0.42 * size;
   return (
     <>
-      <Photo photo={snapshot.photo} epoch={isErased ? undefined : snapshot.epoch} size={size} />
+      <StampedPhoto
+        photo={snapshot.photo}
+        epoch={isErased ? undefined : snapshot.epoch}
+        size={size}
+      />
       {isErased && (
         <path
           d={`M${-arm} ${0.6 * arm} L${0.5 * arm} ${-0.7 * arm} M${-arm} ${-0.7 * arm} L${0.5 * arm} ${0.6 * arm}`}
@@ -60,12 +66,14 @@ function Reject({
 
 /** Draws the disk as an open album, behind a fence that runs along the origin's line if the disk checks epochs. */
 export function Yard({
-  facts: { blocks, fence, rejected, erased },
+  facts: { blocks, first, fence, rejected, erased, isLab },
   width,
   size,
   isHidden,
 }: YardProps) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
+  const status = isLab ? nodeOf("disk")?.status : "up";
+  const isDown = status === "crashed";
   const isWide = width > 500;
   const font = isWide ? 16 : 13;
   const pitch = size + (isWide ? 28 : 18);
@@ -89,65 +97,77 @@ export function Yard({
         </g>
       )}
       <Chip
-        text={rule}
+        text={isDown ? "disk is down" : status === "paused" ? "disk is frozen" : rule}
         size={isWide ? 18 : 13}
-        hue={fence === null || isHidden ? "gray" : hueOf(fence)}
-        look={fence === null ? "open" : "solid"}
+        hue={isDown ? "bad" : fence === null || isHidden ? "gray" : hueOf(fence)}
+        look={fence === null && !isDown ? "open" : "solid"}
       />
-      <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect
-          x={-half - 6}
-          y={top - 3}
-          width={2 * half + 12}
-          height={depth + 7}
-          rx={8}
-          style={{ fill: tint("brown", 0.8) }}
-        />
-        <rect
-          x={-half}
-          y={top}
-          width={2 * half}
-          height={depth}
-          rx={4}
-          style={{ fill: SCENERY.paper }}
-        />
-      </g>
-      {blocks.map((block, i) => (
-        <At key={i} x={(i - 1) * pitch} y={top + size / 2 + 14}>
+      <LabButton
+        id="disk"
+        isLab={isLab}
+        x={-half - 10}
+        y={top - 7}
+        width={2 * half + (isWide ? 98 : 20)}
+        height={depth + 12}
+      >
+        <g strokeWidth={2} style={{ stroke: EDGE }}>
           <rect
-            x={-size / 2}
-            y={-size / 2}
-            width={size}
-            height={size}
-            rx={3}
-            strokeWidth={2}
-            strokeDasharray="5 4"
-            style={{ fill: "none", stroke: FAINT }}
+            x={-half - 6}
+            y={top - 3}
+            width={2 * half + 12}
+            height={depth + 7}
+            rx={8}
+            style={{ fill: tint("brown", 0.8) }}
           />
-          {block && !isHidden && <Photo photo={block.photo} epoch={block.epoch} size={size} />}
-          {isHidden && <Text text="?" size={font + 6} hue="gray" />}
-          <Text
-            y={size / 2 + (isWide ? 13 : 10)}
-            text={`${isForChild ? "page" : "block"} ${i + 1}`}
-            size={13}
-            hue="gray"
+          <rect
+            x={-half}
+            y={top}
+            width={2 * half}
+            height={depth}
+            rx={4}
+            style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
           />
-        </At>
-      ))}
-      {(!erased || isWide || isHidden) && (
-        <At x={half + (isWide ? 50 : 44)} y={top + depth / 2}>
-          {isForChild ? (
-            <Person id="disk" y={-10} size={size} mood="happy" />
-          ) : (
-            <path
-              d="M-20 -30 v28 a20 7 0 0 0 40 0 v-28 a20 7 0 0 0 -40 0 a20 7 0 0 0 40 0 M-20 -16 a20 7 0 0 0 40 0"
+        </g>
+        {blocks.map((block, i) => (
+          <At key={i} x={(i - 1) * pitch} y={top + size / 2 + 14} opacity={isDown ? 0.55 : 1}>
+            <rect
+              x={-size / 2}
+              y={-size / 2}
+              width={size}
+              height={size}
+              rx={3}
               strokeWidth={2}
-              style={{ fill: SCENERY.metal, stroke: EDGE }}
+              strokeDasharray="5 4"
+              style={{ fill: "none", stroke: FAINT }}
             />
-          )}
-          <Text y={isForChild ? size / 2 + 2 : 20} text="disk" size={font} />
-        </At>
-      )}
+            {block && !isHidden && (
+              <StampedPhoto photo={block.photo} epoch={block.epoch} size={size} />
+            )}
+            {isHidden && <Text text="?" size={font + 6} hue="gray" />}
+            <Text
+              y={size / 2 + (isWide ? 13 : 10)}
+              text={`${isForChild ? "page" : "block"} ${first + i + 1}`}
+              size={13}
+              hue="gray"
+            />
+          </At>
+        ))}
+        {(!erased || isWide || isHidden) && (
+          <At x={half + (isWide ? 50 : 44)} y={top + depth / 2}>
+            {isForChild ? (
+              <Person id="disk" y={-10} size={size} mood={isDown ? "asleep" : "happy"} />
+            ) : (
+              <path
+                d="M-20 -30 v28 a20 7 0 0 0 40 0 v-28 a20 7 0 0 0 -40 0 a20 7 0 0 0 40 0 M-20 -16 a20 7 0 0 0 40 0"
+                strokeWidth={2}
+                style={{ fill: SCENERY.metal, stroke: EDGE }}
+              />
+            )}
+            <Text y={isForChild ? size / 2 + 2 : 20} text="disk" size={font} />
+          </At>
+        )}
+        {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
+      </LabButton>
       {rejected && !isHidden && (
         <At x={-half - (isWide ? 140 : 52)} y={isWide ? -4 : -2} rotate={-6}>
           <Reject snapshot={rejected} size={isWide ? 70 : 40} />
