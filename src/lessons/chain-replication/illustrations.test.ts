@@ -36,3 +36,18 @@ test("no arrow of the chain crosses a partition", () => {
     arrows: [{ from: "n1", to: "n2" }],
   });
 });
+
+test("in the lab, the plane's gate is in the hall, and CRAQ never misdirects Bob", () => {
+  const run = play(scenario, "set reads apportioned", 0);
+  for (let time = 0; time < 20e6; time += 200_000) {
+    run.seek(time);
+    const { gates, plane, directions } = (figureOf(run, "lab-airport") as Illustration<Airport>)
+      .facts;
+    expect([null, ...gates]).toContain(plane);
+    expect(directions.filter(({ gate, isRight }) => !isRight || !gates.includes(gate))).toEqual([]);
+  }
+});
+
+test("the lab has no picture of a longer chain", () => {
+  expect(figureOf(play(scenario, "set replicas 5", 1), "lab-airport")).toBeNull();
+});

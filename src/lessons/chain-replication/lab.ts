@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "[Chain replication](term:chain-replication) orders writes at the head and commits them at the tail. A single master reconfigures the chain in numbered epochs, so f + 1 replicas survive f failures.",
   },
+  picture: "lab-airport",
   mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
   requests: {

@@ -12,7 +12,7 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import { GATE } from "./clients.ts";
+import { GATE, offeredLoad } from "./clients.ts";
 import { chainIn, servers } from "./invariants.ts";
 import type { Master } from "./master.ts";
 import { LEASE, LEASED, MASTER, SILENCE, type ChainMessage } from "./messages.ts";
@@ -24,6 +24,12 @@ const masters = nodeSelectors<Master>(MASTER);
 /** The most servers, and writes per Sent list, that the picture has room for. */
 const MAX_BOARDS = 4;
 const MAX_SENT = 2;
+/** The lab's longer values fit on only this many boards. */
+const MAX_LAB_BOARDS = 3;
+/** The gates in the lesson's story. */
+const GATES = ["12", "43", "7"];
+/** The most gate changes that are remembered during one of Bob's requests. */
+const MAX_CHANGES = 16;
 
 /** A timer on one node's clock, which runs at `rate` times the real speed. `left` is in its µs, as of `Airport.now`. */
 export interface Countdown {
@@ -43,13 +49,14 @@ export interface Board {
   readonly role: string;
   readonly isDown: boolean;
   readonly committed: Version | null;
+  /** The lab also lists the writes to other keys, with the key in place of a gate. */
   readonly sent: readonly Version[];
   readonly lease: Countdown | null;
   /** How much longer the master will wait for this server's heartbeat. */
   readonly timeout: Countdown | null;
 }
 
-/** An answer that Bob got. It's right if that gate was the committed one when the server sent it. */
+/** An answer that Bob got. It's right if that gate was the committed one at some point between his question and the reply. */
 interface Direction {
   readonly gate: string;
   readonly isRight: boolean;
@@ -62,8 +69,11 @@ export interface Airport {
   readonly isCraq: boolean;
   /** The newest gate that any server has committed. */
   readonly plane: string | null;
-  /** Bob's last two answers. */
+  /** Bob's last two answers, or only his last one in the lab. */
   readonly directions: readonly Direction[];
+  /** The gates in the hall, from left to right. */
+  readonly gates: readonly string[];
+  readonly isLab: boolean;
 }
 
 const replicaOf = (node: NodeState): Replica => servers.contextOrDisk(node).replica ?? EMPTY;
@@ -93,20 +103,22 @@ function roleIn(chain: readonly NodeId[], id: NodeId): string {
   return chain[0] === id ? "head" : chain.at(-1) === id ? "tail" : "middle";
 }
 
-function boardOf(id: NodeId, world: World): Board {
+function boardOf(id: NodeId, world: World, isLab: boolean): Board {
   const [node, master] = [world.node(id), world.node(MASTER)];
   const [server, replica, chain] = [servers.getContext(node), replicaOf(node), chainIn(world)];
   const heard = chain.includes(id) ? masters.getContext(master)?.heard[id] : undefined;
   const isLeased = server !== null && world.settings.rules[LEASED] !== false;
+  const state = node.status === "paused" ? "paused" : node.stateName;
   return {
     id,
-    role: roleIn(server?.chain ?? chain, id),
+    role:
+      isLab && ["paused", "joining"].includes(state) ? state : roleIn(server?.chain ?? chain, id),
     isDown: server === null,
     committed: committedIn(replica),
     sent: replica.sent
-      .filter(({ key }) => key === GATE)
+      .filter(({ key }) => isLab || key === GATE)
       .slice(-MAX_SENT)
-      .map(({ seq, value }) => ({ seq, gate: formatValue(value) })),
+      .map(({ seq, key, value }) => ({ seq, gate: key === GATE ? formatValue(value) : key })),
     lease: isLeased ? countdownOf(node, server.lease, LEASE, world) : null,
     timeout: heard === undefined ? null : countdownOf(master, heard + SILENCE, SILENCE, world),
   };
@@ -119,46 +131,83 @@ function orderIn(world: World): readonly NodeId[] {
   return isOriginal ? all : [...chain, ...all.filter((id) => !chain.includes(id))];
 }
 
-const airportIn = (world: World, directions: readonly Direction[]): Airport => ({
+const airportIn = (world: World, directions: readonly Direction[], isLab = false): Airport => ({
   now: world.time,
   boards: orderIn(world)
     .slice(0, MAX_BOARDS)
-    .map((id) => boardOf(id, world)),
+    .map((id) => boardOf(id, world, isLab)),
   chain: chainIn(world).slice(0, MAX_BOARDS),
   isCraq: world.settings.parameters["reads"] === "apportioned",
   plane: planeIn(world),
   directions,
+  gates: GATES,
+  isLab,
 });
 
 interface Directions {
   readonly sent: Direction | null;
   readonly heard: readonly Direction[];
+  /** The gates that have been the committed one since Bob's latest request began. */
+  readonly valid: readonly (string | null)[];
+  readonly gates: readonly string[];
 }
 
-export const airport = defineChecks<typeof logEvents, ChainMessage>().defineMetric<Directions>({
-  id: "airport",
-  start: () => ({ sent: null, heard: [] }),
-  on: {
-    send: {
-      ClientReply(state, { ok, reads, value }, { peer }, world) {
-        if (!ok || reads !== GATE || peer !== "c2") return state;
-        const gate = formatValue(value);
-        return { ...state, sent: { gate, isRight: gate === planeIn(world) } };
+/** Renames gates so that the hall has the plane's, Bob's, and the next one. A gate that's in use keeps its place. */
+function gatesFor({ gates, heard }: Directions, plane: string | null, world: World) {
+  const next = replicaOf(world.node(chainIn(world)[0]!)).sent.findLast(({ key }) => key === GATE);
+  const wanted = [plane, heard.at(-1)?.gate, next && formatValue(next.value)];
+  return wanted.reduce<readonly string[]>((all, gate) => {
+    if (!gate || all.includes(gate)) return all;
+    const slots = all.map((_, i) => (all.indexOf(plane ?? "") + 1 + i) % all.length);
+    return all.with(
+      slots.find((i) => !wanted.includes(all[i]))!,
+      gate,
+    );
+  }, gates);
+}
+
+const airportOf = (id: string, isLab: boolean) =>
+  defineChecks<typeof logEvents, ChainMessage>().defineMetric<Directions>({
+    id,
+    start: () => ({ sent: null, heard: [], valid: [], gates: GATES }),
+    on: {
+      call: (state, { node }, world) =>
+        node === "c2" ? { ...state, sent: null, valid: [planeIn(world)] } : state,
+      send: {
+        ClientReply(state, { ok, reads, value }, { peer }, world) {
+          if (!ok || reads !== GATE || peer !== "c2" || value === null) return state;
+          const gate = formatValue(value);
+          const isRight = gate === planeIn(world) || state.valid.includes(gate);
+          return { ...state, sent: { gate, isRight } };
+        },
       },
+      return: (state, { node, data: { outcome, value } }) =>
+        node === "c2" && outcome === "ok" && state.sent?.gate === formatValue(value)
+          ? { ...state, sent: null, heard: [...state.heard.slice(-1), state.sent] }
+          : state,
     },
-    return: (state, { node, data: { outcome } }) =>
-      node === "c2" && outcome === "ok" && state.sent
-        ? { sent: null, heard: [...state.heard.slice(-1), state.sent] }
-        : state,
-  },
-  read: () => [],
-  figure: ({ heard }, world): Illustration<Airport> => ({
-    type: "illustration",
-    name: "chain-replication/airport",
-    title: "Which gate is the flight at?",
-    facts: airportIn(world, heard),
-  }),
-});
+    step(state, _, world) {
+      if (!isLab) return state;
+      const plane = planeIn(world);
+      const gates = gatesFor(state, plane, world);
+      if (gates === state.gates && state.valid.at(-1) === plane) return state;
+      return { ...state, gates, valid: [...state.valid, plane].slice(-MAX_CHANGES) };
+    },
+    read: () => [],
+    figure({ heard, gates }, world): Illustration<Airport> | null {
+      const hasWeb = offeredLoad(world.settings.parameters["load"]) > 0;
+      if (isLab && (hasWeb || servers.all(world).length > MAX_LAB_BOARDS)) return null;
+      return {
+        type: "illustration",
+        name: "chain-replication/airport",
+        title: `Which gate is the flight at?${isLab ? " (belt not shown)" : ""}`,
+        facts: { ...airportIn(world, isLab ? heard.slice(-1) : heard, isLab), gates },
+      };
+    },
+  });
+
+export const airport = airportOf("airport", false);
+export const labAirport = airportOf("lab-airport", true);
 
 export const countdowns = figureMetric("countdowns", (world): Illustration<Airport> => ({
   type: "illustration",

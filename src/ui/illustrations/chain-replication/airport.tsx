@@ -15,6 +15,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Speech,
   Text,
   useEnvironment,
   type Drawing,
@@ -28,7 +29,8 @@ import { Gate, Plane } from "./parts/Hall.tsx";
 import { layoutOf } from "./parts/layout.ts";
 
 const MASTER = "master";
-const GATES = ["12", "43", "7"];
+/** In the lab, a longer label would cover the boards on each side of it. */
+const MAX_LABEL = 10;
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
@@ -41,11 +43,13 @@ const shorten = (message: Traveler): Traveler => ({
     .replace(/^version (\d)/, "v$1"),
 });
 
-function moodOfBob({ directions, plane }: Airport): Mood | undefined {
+/** Returns Bob's mood if his answers have upset him. In the lab, the plane moves too often for that to worry him. */
+function moodOfBob({ directions, plane, isLab }: Airport): Mood | undefined {
   const last = directions.at(-1);
   if (!last) return undefined;
+  if (isLab) return last.isRight || last.gate === plane ? undefined : "sad";
   if (!last.isRight) return "sad";
-  return last.gate === plane && directions.every(({ isRight }) => isRight) ? "happy" : "worried";
+  return last.gate === plane && directions.every(({ isRight }) => isRight) ? undefined : "worried";
 }
 
 interface MasterProps {
@@ -86,9 +90,48 @@ function Master({ chain, width }: MasterProps) {
   );
 }
 
+interface LabClientsProps {
+  readonly alice: Point;
+  readonly bob: Point;
+  readonly person: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Gives each client a button and a speech bubble. */
+function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
+  const top = alice[1] - person / 2 - 8;
+  const area = { y: top, height: height - 1 - top };
+  const isOnRight = bob[0] > 0.55 * width;
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id: "c1" }}
+        x={alice[0] - 0.7 * person}
+        width={1.4 * person}
+        {...area}
+      />
+      <Clickable
+        subject={{ type: "node", id: "c2" }}
+        x={bob[0] - 0.45 * person}
+        width={0.9 * person}
+        {...area}
+      />
+      <Speech id="c1" x={alice[0]} y={top} shift={0.5 * person} size={13} max={2 * person} />
+      <Speech
+        id="c2"
+        x={bob[0] + (isOnRight ? -0.4 : 0.4) * person}
+        y={bob[1] + 8}
+        side={isOnRight ? "left" : "right"}
+        size={13}
+      />
+    </>
+  );
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
   const { isCut, actionOn, isForChild, nodeOf } = useEnvironment();
-  const { boards, chain, plane, directions, isCraq } = facts;
+  const { boards, chain, plane, directions, isCraq, isLab } = facts;
   const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
   const isLarge = height > 400;
   const board =
@@ -99,17 +142,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     board / 2 +
     (slotOf(id) * (row.right - row.left - board)) / Math.max(1, boards.length - 1);
   const [middle, bottom] = [row.top + row.height / 2, row.top + row.height];
-  const gates = hasStaff ? GATES : GATES.slice(0, 2);
+  const gates = hasStaff || isLab ? facts.gates : facts.gates.slice(0, 2);
   const pitch = (width - 6 - hall.left) / gates.length;
   const gateAt = (gate: string) => hall.left + (Math.max(0, gates.indexOf(gate)) + 0.5) * pitch;
   const [first, last] = [directions[0], directions.at(-1)];
   const standing = height - 0.5 * person - (hasStaff ? 17 : 3);
   const alice: Point = [0.8 * person, standing];
-  const bob: Point = [last ? gateAt(last.gate) - 0.36 * pitch : hall.left - 0.7 * person, standing];
+  const bob: Point = [
+    last ? gateAt(last.gate) - (isLab ? 0.43 : 0.36) * pitch : hall.left - 0.7 * person,
+    standing,
+  ];
   const master: Point = [isLarge ? width / 2 : 92, 24];
 
   const known = messages
     .filter((one) => deciding === null || one.from === deciding || one.to === deciding)
+    .filter(({ fate }) => !isLab || fate === "flying")
     .map(shorten);
   const flying = known.filter(({ fate }) => fate === "flying");
   // What the servers told each other before Bob's latest question is no part of its answer.
@@ -117,7 +164,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const recent = known.filter(({ fate }, i) => fate !== "arrived" || i > asked);
   const inReach = boards.filter(({ id }) => !isCut("c2", id)).map(({ id }) => id);
   const isSilent = ({ id, isDown }: Airport["boards"][number]) => isDown || isCut(id, MASTER);
-  const overdue = boards.find((one) => isSilent(one) && one.timeout);
+  const members = boards.filter(({ id }) => chain.includes(id));
+  // The master never removes its last server.
+  const overdue = members.every(isSilent)
+    ? undefined
+    : members.find((one) => isSilent(one) && one.timeout);
+  const isSevered = (a: string, b: string) => isCut(a, b) || isCut(b, a);
+  const isLeaseEnding = (one: Airport["boards"][number]) =>
+    isSilent(one) || (isLab && (nodeOf(MASTER)?.status !== "up" || isCut(MASTER, one.id)));
+  /** Keeps a client from smiling about an earlier answer while they wait. The lab uses the canvas's moods. */
+  const moodWhileWaiting = (id: string): Mood | undefined => {
+    if (isLab || !nodeOf(id)?.waitingSince) return undefined;
+    return deciding === null && (nodeOf(id)?.overdue || members.some(isSilent))
+      ? "worried"
+      : "neutral";
+  };
   const elapsed = time - facts.now;
   return (
     <>
@@ -163,7 +224,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {hasStaff && (
         <>
-          <Person id="c1" x={alice[0]} y={standing - 6} size={person} />
+          <Person
+            id="c1"
+            x={alice[0]}
+            y={standing - 6}
+            size={person}
+            mood={moodWhileWaiting("c1")}
+          />
           <rect
             x={alice[0] - 0.65 * person}
             y={height - 30}
@@ -217,9 +284,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </>
       )}
       <At x={bob[0]} y={bob[1]}>
-        <Person id="c2" size={person} mood={deciding === null ? moodOfBob(facts) : "neutral"} />
+        <Person
+          id="c2"
+          size={person}
+          mood={deciding === null ? (moodOfBob(facts) ?? moodWhileWaiting("c2")) : "neutral"}
+        />
         {hasStaff && <Text y={0.5 * person + 8} text="c2" size={13} />}
-        {hasStaff && inReach.length === 1 && (
+        {hasStaff && !isLab && inReach.length === 1 && (
           <Text
             x={92}
             y={0.5 * person + 8}
@@ -228,7 +299,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             hue="bad"
           />
         )}
-        {hasStaff && isLarge && nodeOf("c2")?.waitingSince && (
+        {isLarge && !isLab && nodeOf("c2")?.waitingSince && (
           <Bubble x={0.32 * person} y={8} side="right" text="Which gate?" size={13} />
         )}
       </At>
@@ -238,10 +309,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             board={one}
             width={board}
             height={row.height}
-            isCraq={isCraq}
+            // The lab's version numbers are too long to fit.
+            isCraq={isCraq && !isLab}
             isHidden={deciding !== null && deciding !== one.id}
           >
-            {one.lease && isSilent(one) && (
+            {one.lease && isLeaseEnding(one) && (
               <Stopwatch
                 countdown={one.lease}
                 elapsed={elapsed}
@@ -264,6 +336,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             return null;
           // The tail's answer matters more than a write or an ack that would cover it.
           const answer = own.findLast(({ label, fate }) => fate === "flying" && /^v\d/.test(label));
+          const hasRoom =
+            isLarge && skipped === 0 && own.every(({ label }) => label.length <= MAX_LABEL);
           const [inset, y, bend] =
             skipped > 0 ? [0.35 * board, bottom, isLarge ? -42 : -24] : [board / 2, middle, 0];
           const ends = {
@@ -280,24 +354,27 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 {...ends}
                 messages={answer ? [answer] : own}
                 isBare={isNext}
-                hasLabel={!isForChild || own.at(-1)?.value !== undefined}
+                hasLabel={(!isLab || hasRoom) && (!isForChild || own.at(-1)?.value !== undefined)}
               />
             </g>
           );
         }),
       )}
       {(hasStaff ? ["c1", "c2"] : ["c2"]).map((client) => {
+        const [x, y] = client === "c1" ? alice : bob;
+        // The wire rises past the gates first, so that no message covers a sign.
+        const elbow = Math.max(hall.top - 8, bottom + 16);
         const message = known.findLast(
           (one) => (one.from === client || one.to === client) && one.fate !== "lost",
         );
         const server = message && (message.from === client ? message.to : message.from);
-        if (!message || !server || slotOf(server) < 0) return null;
+        const wired = boards.filter(({ id }) => id === server || (isLab && isSevered(client, id)));
+        if (wired.length === 0) return null;
         // Alice's old message makes way for Bob's.
-        if (client === "c1" && message.fate === "arrived" && known.some(({ to }) => to === "c2"))
+        if (client === "c1" && message?.fate === "arrived" && known.some(({ to }) => to === "c2"))
           return null;
-        const [x, y] = client === "c1" ? alice : bob;
-        // The wire rises past the gates first, so that no message covers a sign.
-        const elbow = Math.max(hall.top - 8, bottom + 16);
+        const hasLabel =
+          hasStaff && !isLab && (!isForChild || /^(\d+|done|gate\?)$/.test(message?.label ?? ""));
         return (
           <g key={client}>
             <path
@@ -305,17 +382,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               strokeWidth={2}
               style={{ stroke: color("blue") }}
             />
-            <Link
-              a={client}
-              b={server}
-              from={[x, elbow]}
-              to={[xOf(server), bottom + 2]}
-              messages={[message]}
-              hasLabel={hasStaff && (!isForChild || /^(\d+|done|gate\?)$/.test(message.label))}
-            />
+            {wired.map(({ id }) => (
+              <Link
+                key={id}
+                a={client}
+                b={id}
+                from={[x, elbow]}
+                to={[xOf(id), bottom + 2]}
+                messages={message ? [message] : []}
+                hasLabel={hasLabel}
+              />
+            ))}
           </g>
         );
       })}
+      {isLab && hasStaff && (
+        <LabClients alice={alice} bob={bob} person={person} width={width} height={height} />
+      )}
     </>
   );
 }

@@ -92,7 +92,7 @@ export function Display({ board, width, height, isCraq, isHidden, children }: Di
       )}
       {!isHidden && !hasNotice && (
         <At y={height - tray / 2}>
-          {(isWide || sent.length < 2) && !(hasVersions && sent.length > (isWide ? 1 : 0)) && (
+          {sent.length < (hasVersions && !isWide ? 1 : 2) && (
             <Text
               x={left + 7}
               anchor="start"
