@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Depot } from "../../protocols/lease-lock/depot.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -46,4 +48,11 @@ test("the timeline says why Alice’s turn stops short", () => {
   expect(figureOf(play(scenario, "2-the-holder-crashes.txt", 6.3), "turns")).toMatchObject({
     lines: [{}, { spans: [{}, { text: "crashed", to: null }] }, {}],
   });
+});
+
+test("the lab has every client, and counts more writes than the storage remembers", () => {
+  const { facts } = figureOf(play(scenario, "seed 1", 30), "lab-bus") as Illustration<Depot>;
+  expect(facts.riders).toHaveLength(3);
+  expect(facts.writes).toBeGreaterThan(6);
+  expect(facts.sold).toBe(5 + facts.writes);
 });

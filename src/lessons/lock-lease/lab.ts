@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Three clients run read-modify-write cycles on one counter. A single [lock service](term:lock-service) grants leases that are never renewed, each with a higher fencing token.",
   },
+  picture: "lab-bus",
   mainSetting: { rule: "lease-expiry" },
   traffic: workloadTraffic,
   phoneHeight: 620,

@@ -130,6 +130,7 @@ export const scenario = lesson({
     count: "coins",
     sold: "coins",
     "The night bus": "Grandpa’s note",
+    "The night bus (latest seats)": "Grandpa’s note",
     "sold twice": "counted as one",
     token: "number",
     Read: "How many?",

@@ -58,7 +58,19 @@ interface Check {
   readonly token: number;
   readonly newest: number;
   readonly isAccepted: boolean;
+  readonly time: Micros;
 }
+
+/** What the storage has done. */
+interface Sales {
+  readonly check: Check | null;
+  /** The latest accepted writes, and the number of all of them. A write of n takes seat n. */
+  readonly tickets: readonly { readonly client: NodeId; readonly seat: number }[];
+  readonly writes: number;
+}
+
+const NO_SALES: Sales = { check: null, tickets: [], writes: 0 };
+const MAX_TICKETS = 60;
 
 export interface Service {
   readonly isDown: boolean;
@@ -68,16 +80,15 @@ export interface Service {
   readonly countdown: Countdown | null;
 }
 
-export interface Depot {
+export interface Depot extends Sales {
   readonly service: Service;
   readonly riders: readonly Rider[];
-  /** The stored count, and the accepted writes. A write of n takes seat n. */
+  /** The stored count. */
   readonly sold: number;
-  readonly tickets: readonly { readonly client: NodeId; readonly seat: number }[];
   readonly hasTokens: boolean;
   /** The highest token that the storage has seen, or null if it doesn't check tokens. */
   readonly fence: number | null;
-  readonly check: Check | null;
+  readonly isLab: boolean;
 }
 
 function serviceIn(world: World): Service {
@@ -95,8 +106,8 @@ function serviceIn(world: World): Service {
   };
 }
 
-function depotIn(world: World, count: number, check: Check | null): Depot {
-  const { value = 0, newest = 0, writes = [] } = storages.contextOrDisk(storages.one(world));
+function depotIn(world: World, count: number, sales: Sales, isLab = false): Depot {
+  const { value = 0, newest = 0 } = storages.contextOrDisk(storages.one(world));
   const riders = holders
     .all(world)
     .slice(0, count)
@@ -107,35 +118,54 @@ function depotIn(world: World, count: number, check: Check | null): Depot {
         status: node.status,
         token,
         countdown: token === null || until === null ? null : countdownOf(node, until, world),
-        seat: writes.findLast(({ client }) => client === node.spec.id)?.value ?? null,
+        seat: sales.tickets.findLast(({ client }) => client === node.spec.id)?.seat ?? null,
       };
     });
   return {
     service: serviceIn(world),
     riders,
     sold: value,
-    tickets: writes.map((write) => ({ client: write.client, seat: write.value })),
+    ...sales,
     hasTokens: world.settings.parameters["tokens"] !== "hidden",
     fence: world.settings.rules[FENCING_TOKEN] === false ? null : newest,
-    check,
+    isLab,
   };
 }
 
 const decide =
   (isAccepted: boolean) =>
-  (_: unknown, { client, token, newest }: Served): Check => ({ client, token, newest, isAccepted });
+  (
+    sales: Sales,
+    { client, token, newest }: Served,
+    { time }: { readonly time: Micros },
+  ): Sales => ({
+    ...sales,
+    check: { client, token, newest, isAccepted, time },
+  });
 
-const depotOf = (id: string, riders: number) =>
-  defineMetric<Check | null>({
+const depotOf = (id: string, riders: number, isLab = false) =>
+  defineMetric<Sales>({
     id,
-    start: () => null,
-    on: { log: { read: decide(true), wrote: decide(true), refused: decide(false) } },
+    start: () => NO_SALES,
+    on: {
+      log: {
+        read: decide(true),
+        refused: decide(false),
+        wrote: (sales, write, event) => ({
+          ...decide(true)(sales, write, event),
+          tickets: [...sales.tickets, { client: write.client, seat: write.value! }].slice(
+            -MAX_TICKETS,
+          ),
+          writes: sales.writes + 1,
+        }),
+      },
+    },
     read: () => [],
-    figure: (check, world): Illustration<Depot> => ({
+    figure: (sales, world): Illustration<Depot> => ({
       type: "illustration",
       name: "lock-lease/depot",
-      title: "The night bus",
-      facts: depotIn(world, riders, check),
+      title: isLab ? "The night bus (latest seats)" : "The night bus",
+      facts: depotIn(world, riders, sales, isLab),
     }),
   });
 
@@ -143,7 +173,7 @@ const clocks = figureMetric("stopwatches", (world): Illustration<Depot> => ({
   type: "illustration",
   name: "lock-lease/clocks",
   title: "alice’s lease on two clocks",
-  facts: depotIn(world, 1, null),
+  facts: depotIn(world, 1, NO_SALES),
 }));
 
 /** The first turn's milestones, in simulated µs. Each is null until it happens. */
@@ -195,4 +225,10 @@ const gap = defineMetric<Gap>({
   }),
 });
 
-export const illustrations = [depotOf("bus", 2), depotOf("full-bus", 3), clocks, gap];
+export const illustrations = [
+  depotOf("bus", 2),
+  depotOf("full-bus", 3),
+  depotOf("lab-bus", 3, true),
+  clocks,
+  gap,
+];

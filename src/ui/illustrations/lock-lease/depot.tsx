@@ -19,6 +19,8 @@ import { Square } from "./parts/Props.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
 const ARRIVING = 0.65;
+/** How long the lab shows the storage's latest decision, in simulated µs. */
+const LINGER = 2_500_000;
 
 /** Places the props. The picture of one run in a pair has no room for the booth. */
 function layoutOf(width: number, height: number) {
@@ -75,14 +77,16 @@ function Unseen({ id }: { readonly id: string }) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
   const { booth, riders: x, person, bus, fence, ground } = layoutOf(width, height);
-  const { riders, check } = facts;
+  const { riders, check, isLab } = facts;
+  const storageStatus = nodeOf("storage")?.status;
   const rowOf = (i: number) => ((i + 0.5) * height) / riders.length - 8;
   const foot = bus.y + bus.height;
   const Storage = isForChild ? Jar : Bus;
   const known = messages
     .filter((one) => deciding === null || (one.to === deciding && one.progress > ARRIVING))
+    .filter(({ fate }) => !isLab || fate === "flying")
     .map(shorten);
   const isLarge = height > 400;
   /** Returns a link's messages. Of those that have ended, only the rider's latest one stays. */
@@ -97,14 +101,54 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // On a phone, the third rider's messages to the booth pass through the verdict's place.
   const isCrossed =
     !isLarge &&
+    !isLab &&
     known.some(
       ({ from, to, fate }) => fate === "flying" && from === riders[2]?.id && to === "lock",
     );
-  const verdict = deciding === null && !isCrossed ? check : null;
+  const isOld = isLab && check !== null && time - check.time > LINGER;
+  const verdict = deciding === null && !isCrossed && !isOld ? check : null;
   const sign = check && (["<", "=", ">"] as const)[Math.sign(check.token - check.newest) + 1]!;
+  const wires = riders.map(({ id }, i) => {
+    const spread = i - (riders.length - 1) / 2;
+    const right: Point = [x + person, rowOf(i)];
+    // On a phone, the top rider's request waits beside the fence's sign.
+    const gap = !isLarge && deciding === "storage" && i === 0 ? 64 : 22;
+    const door: Point = [
+      facts.fence === null ? bus.x - 2 : fence - gap,
+      bus.y + (0.7 + 0.2 * spread) * bus.height,
+    ];
+    return (
+      <g key={id}>
+        {booth && (
+          <Link
+            a={id}
+            b="lock"
+            from={isLarge ? [x - person, rowOf(i)] : right}
+            to={[
+              booth.x + ((isLarge ? 1 : -1) * booth.width) / 2,
+              booth.y + (0.5 + 0.3 * spread) * booth.height,
+            ]}
+            messages={messagesOf(id, "lock")}
+            hasLabel={!isForChild && !isLab}
+            isBare={!(isLarge || isLab) || deciding === "storage"}
+          />
+        )}
+        <Link
+          a={id}
+          b="storage"
+          from={right}
+          to={door}
+          messages={messagesOf(id, "storage")}
+          hasLabel={!isLab}
+          isBare={!(isLarge || isLab) || deciding === "lock"}
+        />
+      </g>
+    );
+  });
   return (
     <>
       <Square width={width} height={height} ground={ground} />
+      {isLab && wires}
       {booth && (
         <At x={booth.x} y={booth.y}>
           {deciding === "storage" ? (
@@ -129,7 +173,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             width={bus.width + 8}
             height={bus.height + 8}
           >
-            <Storage facts={facts} name={you === "storage" ? "You" : "storage"} {...bus} />
+            <At opacity={storageStatus === "crashed" ? 0.4 : 1}>
+              <Storage facts={facts} name={you === "storage" ? "You" : "storage"} {...bus} />
+            </At>
+            {storageStatus === "crashed" && (
+              <Mark kind="cross" x={bus.width / 2} y={0.36 * bus.height} size={0.22 * bus.height} />
+            )}
+            {storageStatus === "paused" && (
+              <Chip x={bus.width / 2} y={0.3 * bus.height} text="frozen" hue="cyan" look="solid" />
+            )}
           </Clickable>
         )}
       </At>
@@ -160,42 +212,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       ))}
-      {riders.map(({ id }, i) => {
-        const spread = i - (riders.length - 1) / 2;
-        const right: Point = [x + person, rowOf(i)];
-        // On a phone, the top rider's request waits beside the fence's sign.
-        const gap = !isLarge && deciding === "storage" && i === 0 ? 64 : 22;
-        const door: Point = [
-          facts.fence === null ? bus.x - 2 : fence - gap,
-          bus.y + (0.7 + 0.2 * spread) * bus.height,
-        ];
-        return (
-          <g key={id}>
-            {booth && (
-              <Link
-                a={id}
-                b="lock"
-                from={isLarge ? [x - person, rowOf(i)] : right}
-                to={[
-                  booth.x + ((isLarge ? 1 : -1) * booth.width) / 2,
-                  booth.y + (0.5 + 0.3 * spread) * booth.height,
-                ]}
-                messages={messagesOf(id, "lock")}
-                hasLabel={!isForChild}
-                isBare={!isLarge || deciding === "storage"}
-              />
-            )}
-            <Link
-              a={id}
-              b="storage"
-              from={right}
-              to={door}
-              messages={messagesOf(id, "storage")}
-              isBare={!isLarge || deciding === "lock"}
-            />
-          </g>
-        );
-      })}
+      {!isLab && wires}
     </>
   );
 }
@@ -211,12 +228,17 @@ export default {
     [
       deciding === "storage"
         ? ""
-        : service.holder === null
-          ? "No one has the lock."
-          : `It’s ${service.holder}’s turn.`,
+        : service.isDown
+          ? "The lock service is down."
+          : service.holder === null
+            ? "No one has the lock."
+            : `It’s ${service.holder}’s turn.`,
       deciding === "lock"
         ? ""
-        : `The count is ${sold}.${tickets.map(({ client, seat }) => ` ${client} has seat ${seat}.`).join("")}`,
+        : `The count is ${sold}.${tickets
+            .slice(-3)
+            .map(({ client, seat }) => ` ${client} has seat ${seat}.`)
+            .join("")}`,
     ].join(" "),
   Picture,
 } satisfies Drawing<Depot>;

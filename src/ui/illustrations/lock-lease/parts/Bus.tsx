@@ -10,6 +10,7 @@ import {
   SCENERY,
   Text,
   tint,
+  useEnvironment,
 } from "../../kit/index.ts";
 
 /** The seats that were sold before the story, which are upstairs, and the ones that it's about. */
@@ -24,7 +25,12 @@ interface StorageProps {
 }
 
 /** Draws the storage as a double-decker, with the count on its sign. The origin is its top left corner. */
-export function Bus({ facts: { sold, tickets }, name, width, height }: StorageProps) {
+export function Bus({ facts: { sold, tickets, isLab }, name, width, height }: StorageProps) {
+  // In the lab, the lower deck follows the count, so that it ends with the next seat to be sold.
+  const shift = isLab ? Math.max(0, sold + 1 - DOWNSTAIRS.at(-1)!) : 0;
+  const seats = DOWNSTAIRS.map((seat) => seat + shift);
+  const ridersIn = (seat: number) => tickets.filter((one) => one.seat === seat).slice(-2);
+  const lastDouble = seats.findLast((seat) => ridersIn(seat).length > 1);
   const [small, large] = [(width - 12) / UPSTAIRS.length, (width - 12) / DOWNSTAIRS.length];
   const size = width > 200 && height > 200 ? 18 : 13;
   return (
@@ -68,8 +74,8 @@ export function Bus({ facts: { sold, tickets }, name, width, height }: StoragePr
           <Head look={seat + 2} mood="asleep" size={Math.min(0.62 * small, 0.14 * height)} />
         </At>
       ))}
-      {DOWNSTAIRS.map((seat, i) => {
-        const riders = tickets.filter((one) => one.seat === seat).slice(-2);
+      {seats.map((seat, i) => {
+        const riders = ridersIn(seat);
         const isDouble = riders.length > 1;
         const head = Math.min(0.2 * height, (isDouble ? 0.46 : 0.62) * large);
         return (
@@ -97,7 +103,7 @@ export function Bus({ facts: { sold, tickets }, name, width, height }: StoragePr
                 mood={isDouble ? "sad" : "happy"}
               />
             ))}
-            {isDouble && (
+            {seat === lastDouble && (
               <Chip
                 x={i === 0 ? 0.2 * large : 0}
                 y={0.34 * height + 12}
@@ -115,8 +121,9 @@ export function Bus({ facts: { sold, tickets }, name, width, height }: StoragePr
 }
 
 /** Draws the child's storage: Grandpa, the jar with every coin that was added, and his note. */
-export function Jar({ facts: { sold, tickets }, name, width, height }: StorageProps) {
-  const coins = UPSTAIRS.length + tickets.length;
+export function Jar({ facts: { sold, writes }, name, width, height }: StorageProps) {
+  const isAwake = (useEnvironment().nodeOf("storage")?.status ?? "up") === "up";
+  const coins = UPSTAIRS.length + writes;
   const [coin, table] = [Math.min(0.14 * width, 0.16 * height), 0.84 * height];
   const isWrong = coins !== sold;
   return (
@@ -126,7 +133,7 @@ export function Jar({ facts: { sold, tickets }, name, width, height }: StoragePr
         x={0.26 * width}
         y={0.24 * height}
         size={0.44 * height}
-        mood={isWrong ? "worried" : "happy"}
+        mood={!isAwake ? "asleep" : isWrong ? "worried" : "happy"}
       />
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect y={table} width={width} height={22} rx={4} style={{ fill: SCENERY.wood }} />

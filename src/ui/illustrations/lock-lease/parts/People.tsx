@@ -27,7 +27,7 @@ interface BoothProps extends Scene {
 
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
 export function Booth({ facts: { service, hasTokens }, time, width, height }: BoothProps) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
   const { isDown, holder, token, next, countdown } = service;
   const isTall = height > 150;
   const [stripe, prop, size] = [width / 6, isTall ? 46 : 30, isTall ? 15 : 13];
@@ -39,7 +39,9 @@ export function Booth({ facts: { service, hasTokens }, time, width, height }: Bo
       width={width + 12}
       height={height + 12}
     >
-      {isForChild && isTall && <Person id="lock" y={-32} size={76} mood="happy" />}
+      {isForChild && isTall && (
+        <Person id="lock" y={-32} size={76} mood={isDown ? "asleep" : "happy"} />
+      )}
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect
           x={4 - width / 2}
@@ -65,6 +67,9 @@ export function Booth({ facts: { service, hasTokens }, time, width, height }: Bo
         />
       </g>
       <Text y={height - 11} text={you === "lock" ? "You" : "lock"} size={size} />
+      {nodeOf("lock")?.status === "paused" && (
+        <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />
+      )}
       {isDown ? (
         <Mark kind="cross" y={0.45 * height} size={prop} />
       ) : (
@@ -108,7 +113,7 @@ interface PassengerProps extends Scene {
 
 /** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
 export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, nodeOf, isCut } = useEnvironment();
   const { id, status, token, countdown, seat } = rider;
   if (isHidden)
     return (
@@ -118,16 +123,23 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
       </>
     );
   const doing = nodeOf(id)?.view.caption ?? "";
-  const isDouble = facts.tickets.filter((one) => one.seat === seat).length > 1;
+  // In the lab, a ticket says nothing about the client's next turn.
+  const hasTicket = seat !== null && (!facts.isLab || doing === "done");
+  const isDouble = hasTicket && facts.tickets.filter((one) => one.seat === seat).length > 1;
+  // Waiting for a turn is normal in the lab, unless a fault is the reason.
+  const isHeldUp =
+    ["lock", facts.service.holder ?? id].some(
+      (other) => nodeOf(other)?.status !== "up" || isCut(other, "lock"),
+    ) || isCut(id, "lock");
   const isRejected = doing === "not saved";
   const mood: Mood =
     status !== "up"
       ? "asleep"
       : isDouble || isRejected
         ? "sad"
-        : seat !== null
+        : hasTicket
           ? "happy"
-          : doing.startsWith("wants")
+          : doing.startsWith("wants") && (!facts.isLab || isHeldUp)
             ? "worried"
             : "neutral";
   const ticket = isForChild ? "coin added" : `seat ${seat}`;
@@ -190,7 +202,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
       )}
       {/* At a phone's size, the label leans left, away from the messages. */}
       <Chip
-        x={size > 70 ? 0 : size === 56 ? -7 : 8}
+        x={size > 70 ? 0 : size === 56 && !facts.isLab ? -7 : 8}
         y={0.5 * size + 8}
         text={state === "" ? id : `${id}: ${state}`}
         hue={
