@@ -1,6 +1,7 @@
 /** Tests what the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
+import type { Street } from "../../protocols/two-phase-commit/street.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -33,5 +34,26 @@ test("after a quick restart, each lock was held for 0.45 seconds", () => {
   expect(factsAt("7-quick-restart", 3, "lock-times")).toMatchObject({
     periods: [lock, lock, lock, { kind: "down", node: "tm" }],
     decision: { text: "abort" },
+  });
+});
+
+/** Returns the lab's facts at every tenth of a second. */
+function streetsOf(script: string): Street[] {
+  const run = play(scenario, script, 0);
+  return Array.from({ length: 120 }, (_, i) => {
+    run.seek(i * 100_000);
+    return (figureOf(run, "lab-street") as Illustration<Street>).facts;
+  });
+}
+
+test("in the lab, no shop is missing from a commit without a fault, and every lock is shown", () => {
+  for (const { shops } of streetsOf("set workload busy"))
+    for (const { isMissing, lock, locks } of shops)
+      expect([isMissing, lock !== null]).toEqual([false, locks > 0]);
+});
+
+test("in the lab, a shop that gives up is missing from the commit", () => {
+  expect(factsAt("6-time-out", 4.2, "lab-street")).toMatchObject({
+    shops: [{ isMissing: false }, { isMissing: true }, { isMissing: true }],
   });
 });

@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "A booking has to commit in three databases or in none. The [coordinator](term:coordinator) collects a vote from each [participant](term:participant) and then tells them all the decision.",
   },
+  picture: "lab-street",
   mainSetting: { rule: "wait-when-prepared" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },

@@ -8,6 +8,7 @@ import {
   type World,
 } from "#sdk";
 import type { CoordinatorRecord } from "./coordinator-state.ts";
+import type { Tx } from "./messages.ts";
 import type { ParticipantRecord } from "./participant-state.ts";
 import { COORDINATOR, coordinatorIn, PARTICIPANT, participantIn } from "./selectors.ts";
 import { withDayNames } from "./text.ts";
@@ -25,10 +26,14 @@ export type ShopState =
 
 export interface Shop {
   readonly id: NodeId;
+  /** The transaction that the shop shows, or 0 if it has had none. */
+  readonly tx: Tx;
   readonly state: ShopState;
   /** The day that it has locked, if any. */
   readonly lock: string | null;
-  /** The last record on its disk. */
+  /** The number of locks that it holds, including those of other transactions. */
+  readonly locks: number;
+  /** The transaction's record on its disk. */
   readonly record: string | null;
   readonly isDown: boolean;
   /** Whether the transaction committed somewhere else, and never will here. */
@@ -48,7 +53,8 @@ export interface Tally {
 
 export interface Street {
   readonly shops: readonly Shop[];
-  /** The coordinator's records of the latest transaction, as they are on disk. */
+  /** The coordinator's latest transaction, and its records as they are on disk. */
+  readonly tx: Tx;
   readonly log: readonly string[];
   readonly isDown: boolean;
   readonly tally: Tally | null;
@@ -56,6 +62,8 @@ export interface Street {
   readonly hasPeers: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
+  /** In the lab, the nodes can be at different transactions. */
+  readonly isLab: boolean;
 }
 
 /** The street has room for the hall, the bakery, and the band. */
@@ -63,13 +71,22 @@ const SHOPS = 3;
 const STATES = { began: "free", yes: "prepared", commit: "committed", abort: "aborted" } as const;
 const RECORDS = { began: "no vote", yes: "voted yes", commit: "commit", abort: "abort" };
 
-/** Returns a participant as a shop. A crash leaves only what is on its disk. */
-export function shopOf(node: NodeState): Shop {
-  const stored = (node.disk["log"] as readonly ParticipantRecord[] | undefined)?.at(-1);
-  const entry = participantIn(node)?.entries.at(-1) ?? stored;
+const logOf = <Entry>({ disk }: NodeState) => (disk["log"] as readonly Entry[] | undefined) ?? [];
+
+/** Returns a participant's transactions. A crash leaves only what is on its disk. */
+const entriesOf = (node: NodeState): readonly ParticipantRecord[] =>
+  participantIn(node)?.entries ?? logOf<ParticipantRecord>(node);
+
+/** Returns a participant as a shop, at its latest transaction. In the lab, its oldest lock comes first. */
+export function shopOf(node: NodeState, isLab = false): Shop {
+  const prepared = entriesOf(node).filter(({ status }) => status === "yes");
+  const entry = (isLab ? prepared[0] : undefined) ?? entriesOf(node).at(-1);
+  const stored = logOf<ParticipantRecord>(node).findLast(({ tx }) => tx === entry?.tx);
   const state = STATES[entry?.status ?? "began"];
   return {
     id: node.spec.id,
+    tx: entry?.tx ?? 0,
+    locks: prepared.length,
     state: state === "prepared" && node.stateName === "prepared.blocked" ? "in doubt" : state,
     lock: entry?.status === "yes" ? withDayNames(entry.day) : null,
     record: stored ? RECORDS[stored.status] : null,
@@ -79,16 +96,24 @@ export function shopOf(node: NodeState): Shop {
 }
 
 /** Returns the coordinator's records of its latest transaction. */
-export function recordsOf({ disk }: NodeState): readonly string[] {
-  const record = (disk["log"] as readonly CoordinatorRecord[] | undefined)?.at(-1);
+export function recordsOf(coordinator: NodeState): readonly string[] {
+  const record = logOf<CoordinatorRecord>(coordinator).at(-1);
   return record ? ["started", ...(record.decision ? [record.decision] : [])] : [];
 }
 
-export function streetOf(world: World): Street {
+export function streetOf(world: World, isLab = false): Street {
   const coordinator = nodeSelectors(COORDINATOR).one(world);
-  const shops = nodeSelectors(PARTICIPANT).all(world).slice(0, SHOPS).map(shopOf);
+  const participants = nodeSelectors(PARTICIPANT).all(world).slice(0, SHOPS);
+  const shops = participants.map((node) => shopOf(node, isLab));
+  const records = logOf<CoordinatorRecord>(coordinator);
   const log = recordsOf(coordinator);
-  const isOn = log.includes("commit") || shops.some(({ state }) => state === "committed");
+  const isCommitted = (tx: Tx): boolean =>
+    records.findLast((record) => record.tx === tx)?.decision === "commit" ||
+    participants.flatMap(entriesOf).some((entry) => entry.tx === tx && entry.status === "commit");
+  const isOn = ({ tx }: Shop): boolean =>
+    isLab
+      ? isCommitted(tx)
+      : log.includes("commit") || shops.some(({ state }) => state === "committed");
   const { yes = [], no = [] } = coordinatorIn(coordinator)?.transactions.at(-1) ?? {};
   const answers = shops.map(({ id }) => (yes.includes(id) ? "yes" : no.includes(id) ? "no" : null));
   const isDown = coordinator.status === "crashed";
@@ -97,9 +122,11 @@ export function streetOf(world: World): Street {
   return {
     shops: shops.map((shop) => ({
       ...shop,
-      isMissing: isOn && (shop.state === "aborted" || shop.state === "free"),
+      isMissing: isOn(shop) && (shop.state === "aborted" || shop.state === "free"),
     })),
+    tx: records.at(-1)?.tx ?? 0,
     log,
+    isLab,
     isDown,
     tally: isForgotten
       ? null
@@ -122,6 +149,20 @@ export const twoWorlds = streetMetric(
   "The participants see only what’s in the frame",
   true,
 );
+
+/** Returns the lab's picture without its name, or null if the street has no room for every participant. */
+export function labPictureOf(
+  world: World,
+  facts: Street,
+): Omit<Illustration<Street>, "name"> | null {
+  if (nodeSelectors(PARTICIPANT).all(world).length > SHOPS) return null;
+  return { type: "illustration", title: "Each shop’s current transaction", facts };
+}
+
+export const labStreet = figureMetric("lab-street", (world): Illustration<Street> | null => {
+  const picture = labPictureOf(world, streetOf(world, true));
+  return picture && { ...picture, name: "two-phase-commit/street" };
+});
 
 /** A what-if that this lesson doesn't simulate, so it has no facts. */
 export const replicas = figureMetric("replicas", (): Illustration<null> => ({

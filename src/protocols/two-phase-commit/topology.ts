@@ -48,6 +48,7 @@ export const childNames = {
   tm: "Penny",
   c1: "Mia",
   c2: "Ben",
+  "current transaction": "latest party",
   Votes: "Promises",
   prepare: "promise?",
   ack: "okay",

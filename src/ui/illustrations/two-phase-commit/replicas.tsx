@@ -17,7 +17,9 @@ import { LogSlip, Storefront } from "./parts/Storefront.tsx";
 const REPLICAS = ["Crashed", "Takes over", "Standby"];
 const COMMITTED = {
   state: "committed",
+  tx: 1,
   lock: null,
+  locks: 0,
   record: "commit",
   isDown: false,
   isMissing: false,
@@ -88,6 +90,7 @@ function Picture({ width, height, time }: PictureProps<null>) {
               height={shopHeight}
               time={time}
               isHidden={false}
+              isLab={false}
             />
           </At>
         </g>

@@ -24,7 +24,7 @@ export const CLIENT = "c1";
 const SECOND_CLIENT = "c2";
 
 export function Desk({ facts, width, height, deciding, time }: PictureProps<Street>) {
-  const { you, isForChild } = useEnvironment();
+  const { you, isForChild, nodeOf } = useEnvironment();
   const { desk, deskWidth, person, isFull, isNarrow } = layoutOf(width, height);
   const isHidden = deciding !== null && deciding !== COORDINATOR;
   const isDown = facts.isDown && !isHidden;
@@ -33,8 +33,10 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const isLarge = isFull && !isNarrow;
   const records = facts.log.slice(isLarge && facts.log.length < 3 ? -2 : -1).join(", ");
   const last = facts.log.at(-1) ?? "";
+  const slip = facts.isLab && last && !isForChild ? `T${facts.tx}: ${last}` : records;
+  const isPaused = facts.isLab && nodeOf(COORDINATOR)?.status === "paused";
   const isYou = you === COORDINATOR && isLarge;
-  const status = isDown && !isForChild ? " down" : isYou ? " (you)" : "";
+  const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
   return (
     <At x={desk[0]} y={desk[1]}>
       <Clickable
@@ -81,7 +83,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
           size={isLarge ? 15 : 13}
         />
         <At y={37}>
-          <LogSlip text={isHidden ? "?" : records || "empty"} width={deskWidth - 8} />
+          <LogSlip text={isHidden ? "?" : slip || "empty"} width={deskWidth - 8} />
         </At>
       </Clickable>
     </At>
@@ -136,16 +138,19 @@ function complaintOf(answer: { readonly text: string; readonly note?: string | u
 /** Draws the client, next to a table with the parts of her party that are booked. */
 export function Client({ facts, width, height, deciding }: PictureProps<Street>) {
   const { client, person, isFull, isNarrow } = layoutOf(width, height);
-  const isRuined = deciding === null && facts.shops.some(({ isMissing }) => isMissing);
-  const isComplete = facts.shops.every(({ state }) => state === "committed");
+  // In the lab, the shops can be at someone else's transaction, or at a cancellation.
+  const isHers = !facts.isLab;
+  const isRuined = isHers && deciding === null && facts.shops.some(({ isMissing }) => isMissing);
+  const isComplete = isHers && facts.shops.every(({ state }) => state === "committed");
   const node = useEnvironment().nodeOf(CLIENT);
   const isWaiting = node?.waitingSince !== undefined;
-  const complaint = !isWaiting && node?.outcomes ? complaintOf(node.outcomes.latest) : null;
+  const complaint =
+    isHers && !isWaiting && node?.outcomes ? complaintOf(node.outcomes.latest) : null;
   const size = isFull && !isNarrow ? 14 : 13;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
-    : { y: -person / 2 - 1, shift: isNarrow ? 24 : 8 };
+    : { y: -person / 2 - 1, shift: (isNarrow ? 24 : 8) + (facts.isLab ? 14 : 0) };
   return (
     <At x={client[0]} y={client[1]}>
       <Clickable
@@ -168,7 +173,7 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
       {deciding === null && !complaint && !(isComplete && isWaiting) && (
         <Speech id={CLIENT} size={size} {...bubble} />
       )}
-      {isFull && !isNarrow && deciding === null && (
+      {isHers && isFull && !isNarrow && deciding === null && (
         <At x={106} y={32}>
           <path
             d="M-60 0 H60 v7 H-60 Z M-50 7 v14 M50 7 v14"
@@ -187,16 +192,45 @@ export function Client({ facts, width, height, deciding }: PictureProps<Street>)
   );
 }
 
-/** Draws the second client at the hall's door, once he has asked for something. */
-export function Visitor({ width, height }: PictureProps<Street>) {
+/** Draws the second client at the hall's door, once he has asked for something. In the lab, he's always there. */
+export function Visitor({ facts: { isLab }, width, height }: PictureProps<Street>) {
   const node = useEnvironment().nodeOf(SECOND_CLIENT);
   const { isNarrow } = layoutOf(width, height);
-  if (!node?.outcomes && !node?.waitingSince) return null;
+  if (!node || !(isLab || node.outcomes || node.waitingSince)) return null;
+  const size = isNarrow ? 46 : 60;
   return (
     <At x={isNarrow ? 56 : 76} y={height - (isNarrow ? 25 : 31)}>
-      <Person id={SECOND_CLIENT} size={isNarrow ? 46 : 60} />
+      <Person id={SECOND_CLIENT} size={size} />
+      {isLab && (
+        <Clickable
+          subject={{ type: "node", id: SECOND_CLIENT }}
+          x={-22}
+          y={-size / 2}
+          width={46}
+          height={size}
+        />
+      )}
       <Text x={-24} y={8} anchor="end" text={SECOND_CLIENT} />
       <Speech id={SECOND_CLIENT} x={28} side="right" size={13} />
     </At>
   );
+}
+
+/** Lists the nodes that each client is cut off from, because the street has no wires for those links. */
+export function CutNotes({ facts: { shops }, width, height }: PictureProps<Street>) {
+  const { isCut } = useEnvironment();
+  const { isNarrow } = layoutOf(width, height);
+  const places = {
+    [CLIENT]: { x: 3, y: isNarrow ? 137 : 178, anchor: "start" },
+    [SECOND_CLIENT]: { x: width - 3, y: height - 12, anchor: "end" },
+  } as const;
+  return Object.entries(places).map(([client, place]) => {
+    const isOutOfReach = (id: string) => isCut(client, id) || isCut(id, client);
+    const lost = shops.map(({ id }) => id).filter(isOutOfReach);
+    const names = client !== CLIENT && isOutOfReach(COORDINATOR) ? [COORDINATOR] : [];
+    if (lost.length > 0) names.push(lost.length > 1 ? `${lost.length} shops` : lost[0]!);
+    const whom = isNarrow ? names[0] : names.join(" or ");
+    const text = `${client === CLIENT ? "" : `${client} `}can’t reach ${whom}`;
+    return names.length > 0 && <Chip key={client} {...place} text={text} hue="bad" size={13} />;
+  });
 }

@@ -110,11 +110,13 @@ interface WindowProps {
   readonly index: number;
   readonly width: number;
   readonly height: number;
+  readonly isLab: boolean;
 }
 
 /** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
-function Display({ shop, index, width, height }: WindowProps) {
-  const { state, lock, isDown, isMissing } = shop;
+function Display({ shop, index, width, height, isLab }: WindowProps) {
+  const { isForChild } = useEnvironment();
+  const { tx, state, lock, locks, isDown, isMissing } = shop;
   const hue = isMissing ? "bad" : hueOfWord(state);
   const isLarge = height > 80;
   const [middle, left] = [(height - 18) / 2, -0.18 * width];
@@ -163,10 +165,16 @@ function Display({ shop, index, width, height }: WindowProps) {
       {(isMissing || state === "committed") && (
         <Mark
           kind={isMissing ? "cross" : "check"}
-          x={14 - width / 2}
+          x={isLab ? width / 2 - 14 : 14 - width / 2}
           y={15}
           size={isLarge ? 28 : 20}
         />
+      )}
+      {isLab && tx > 0 && !isForChild && (
+        <Chip x={2 - width / 2} y={13} anchor="start" text={`T${tx}`} size={13} />
+      )}
+      {isLab && locks > 1 && (
+        <Chip x={width / 2} y={8} anchor="end" text={`+${locks - 1}`} hue="orange" size={13} />
       )}
       {label && (
         <Chip y={height - 10} text={label} hue={hue} look="solid" size={isLarge ? 15 : 13} />
@@ -183,14 +191,23 @@ interface StorefrontProps extends WindowProps {
 
 /** Draws a shop with the origin at the top center of its roof. */
 export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
-  const { shop, index, width, height } = props;
-  const { you, isForChild } = useEnvironment();
+  const { shop, index, width, height, isLab } = props;
+  const { you, isForChild, nodeOf } = useEnvironment();
   const isLarge = height > 140;
   const roof = isLarge ? 32 : 24;
   const pane = height - roof - SLIP - 10;
   const isDown = shop.isDown && !isHidden;
   const isYou = you === shop.id;
-  const status = isDown ? (isForChild ? " asleep" : " down") : isYou ? " (you)" : "";
+  const isPaused = isLab && nodeOf(shop.id)?.status === "paused";
+  const status = isDown
+    ? isForChild
+      ? " asleep"
+      : " down"
+    : isPaused
+      ? " paused"
+      : isYou
+        ? " (you)"
+        : "";
   return (
     <Clickable
       subject={{ type: "node", id: shop.id }}
@@ -222,7 +239,7 @@ export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
           </>
         ) : (
           <>
-            <Display shop={shop} index={index} width={width - 12} height={pane} />
+            <Display shop={shop} index={index} width={width - 12} height={pane} isLab={isLab} />
             <At y={pane + SLIP / 2 + 4}>
               <LogSlip text={shop.record ?? "empty"} width={width - 6} />
             </At>

@@ -80,8 +80,13 @@ function isShown(message: Traveler, newest: Traveler, deciding: string | null): 
 export function Wires(props: PictureProps<Street>) {
   const { isCut } = useEnvironment();
   const { isNarrow } = layoutOf(props.width, props.height);
+  const { isLab, shops } = props.facts;
   // A cut wire's scissors already say that its messages are lost.
   const shown = props.messages
+    .filter(({ fate }) => !isLab || fate === "flying")
+    .map((message) =>
+      isLab ? { ...message, label: message.label.replace(/^T\d+: /, "") } : message,
+    )
     .filter(({ from, to, fate }) => fate !== "lost" || !isCut(from, to))
     .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding));
   const wires = wiresOf(props).map((wire) => {
@@ -102,9 +107,12 @@ export function Wires(props: PictureProps<Street>) {
     const isRepeat = wires
       .slice(0, i)
       .some((other) => other.wire.a === a && other.last?.label === last?.label);
-    const isCrowded =
-      isNarrow &&
-      (a === CLIENT || (a === COORDINATOR && isRepeat && (last?.label.length ?? 0) > SHORT_LABEL));
+    // The lab's wires can all carry different messages, so only the coordinator's have room for labels.
+    const isCrowded = isLab
+      ? a !== COORDINATOR || (isNarrow && b !== shops[1]?.id)
+      : isNarrow &&
+        (a === CLIENT ||
+          (a === COORDINATOR && isRepeat && (last?.label.length ?? 0) > SHORT_LABEL));
     const isLost = last?.fate === "lost";
     // The label of a lost message goes on the half of the wire that its cross isn't on.
     const isNearStart = isLost && last.progress < 0.5 === (last.from === a);

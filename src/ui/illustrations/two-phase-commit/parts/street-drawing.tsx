@@ -10,7 +10,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
-import { Client, Clipboard, Desk, Visitor } from "./People.tsx";
+import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
 import { Storefront } from "./Storefront.tsx";
 import { Wires } from "./Wires.tsx";
 
@@ -87,12 +87,14 @@ function Picture(props: PictureProps<Street>) {
             width={shopWidth}
             height={shopHeight}
             time={time}
+            isLab={facts.isLab}
             isHidden={deciding !== null && deciding !== shop.id}
           />
         </At>
       ))}
       {isFull && <Wires {...props} />}
       {isFull && <Visitor {...props} />}
+      {isFull && facts.isLab && <CutNotes {...props} />}
     </>
   );
 }
