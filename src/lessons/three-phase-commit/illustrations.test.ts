@@ -1,6 +1,7 @@
 /** Tests what the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
+import type { Street } from "../../protocols/two-phase-commit/street.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -26,4 +27,31 @@ test.each([
   [3.6, "p2", "2 of 3 replied"],
 ])("with quorums, at %s s, %s has %s", (seconds, owner, verdict) => {
   expect(factsAt("7-quorums", seconds, "street")).toMatchObject({ tally: { owner, verdict } });
+});
+
+/** Returns the lab's facts at every tenth of a second. */
+function streetsOf(script: string): Street[] {
+  const run = play(scenario, script, 0);
+  return Array.from({ length: 120 }, (_, i) => {
+    run.seek(i * 100_000);
+    return (figureOf(run, "lab-street") as Illustration<Street>).facts;
+  });
+}
+
+test("in the lab, a transaction doesn't inherit an earlier one's pre-commit", () => {
+  const voting = streetsOf("seed 1").filter(({ tx, log }) => tx > 1 && log.length === 1);
+  expect(voting.some(({ shops }) => shops.some(({ state }) => state === "uncertain"))).toBe(true);
+  expect(
+    voting.flatMap(({ shops, tx }) =>
+      shops.filter((shop) => shop.tx === tx && shop.state === "committable"),
+    ),
+  ).toEqual([]);
+});
+
+test("in the lab, a backup loses its crown when the next transaction begins", () => {
+  const streets = streetsOf(
+    "set workload off; latency all 100ms; at 1s client c1 book mon; at 1.25s crash tm; at 4s restart tm; at 6s client c1 book mon",
+  );
+  const hasBackup = ({ shops }: Street) => shops.some(({ isBackup }) => isBackup);
+  expect([streets.some(hasBackup), hasBackup(streets.at(-1)!)]).toEqual([true, false]);
 });

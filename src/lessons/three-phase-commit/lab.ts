@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "A booking has to commit in every database or in none. [Three-phase commit](term:three-phase-commit) adds a [pre-commit](term:pre-commit) step to two-phase commit so that the participants can finish without the coordinator.",
   },
+  picture: "lab-street",
   mainSetting: { parameter: "protocol" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },

@@ -34,7 +34,12 @@ import {
 import { participant as twoPhaseParticipant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
-import { rounds, stateDiagram, street } from "../../protocols/three-phase-commit/illustrations.ts";
+import {
+  labStreet,
+  rounds,
+  stateDiagram,
+  street,
+} from "../../protocols/three-phase-commit/illustrations.ts";
 import { coordinator } from "../../protocols/three-phase-commit/coordinator.ts";
 import { parameters, rules } from "../../protocols/three-phase-commit/text.ts";
 import { presetTexts } from "./text.ts";
@@ -171,7 +176,17 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [...invariants, bookingsServed(client.timeout + SECOND, terminationFault)],
-  metrics: [outcome, messagesPerCommit, cost, locks, mixedOutcomes, stateDiagram, street, rounds],
+  metrics: [
+    outcome,
+    messagesPerCommit,
+    cost,
+    locks,
+    mixedOutcomes,
+    stateDiagram,
+    street,
+    labStreet,
+    rounds,
+  ],
   // Every node can be down at the same time.
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, down: 6 },
   operations: bookingOperations,

@@ -8,7 +8,13 @@ import {
   type World,
 } from "#sdk";
 import { COORDINATOR, PARTICIPANT } from "../two-phase-commit/selectors.ts";
-import { streetOf, type Shop, type Street, type Tally } from "../two-phase-commit/street.ts";
+import {
+  labPictureOf,
+  streetOf,
+  type Shop,
+  type Street,
+  type Tally,
+} from "../two-phase-commit/street.ts";
 import { sequenceMetric } from "../two-phase-commit/timeline.ts";
 import type { Coordinator } from "./coordinator.ts";
 import type { Participant, Progress } from "./participant.ts";
@@ -27,9 +33,12 @@ const isTwoPhase = ({ settings }: World): boolean =>
 
 /** Gives a prepared shop its three-phase state. With quorums, its record has the number of the attempt. */
 function withStance(shop: Shop, node: NodeState, world: World): Shop {
-  const isBackup = Boolean(participants.getContext(node)?.started);
+  const isBackup = participants.getContext(node)?.started?.tx === shop.tx;
   if (shop.lock === null) return { ...shop, isBackup };
-  const { stance = "uncertain", accepted } = (node.disk["progress"] ?? {}) as Partial<Progress>;
+  const progress = node.disk["progress"] as Progress | undefined;
+  // The disk can still have the progress of an earlier transaction.
+  const { stance = "uncertain", accepted }: Partial<Progress> =
+    progress?.tx === shop.tx ? progress : {};
   const number = needsQuorum(world.settings) ? ` #${accepted}` : "";
   const warning = (stance === "committable" ? "pre-commit" : "pre-abort") + number;
   return {
@@ -48,16 +57,15 @@ function countOf(heard: number, world: World): string | null {
 }
 
 /** Returns the states that the best-informed running backup has collected, or null if there is no backup. */
-function backupTally(shops: readonly Shop[], world: World): Tally | null {
+function backupTally(shops: readonly Shop[], latest: number, world: World): Tally | null {
   const size = ({ reports }: Participant) => Object.keys(reports).length;
-  const [backup] = participants
-    .all(world)
-    .flatMap((node) => participants.getContext(node) ?? [])
-    .filter(({ started }) => Boolean(started))
+  const [backup] = shops
+    .filter(({ isBackup, lock, tx }) => isBackup && (lock !== null || tx >= latest))
+    .flatMap(({ id }) => participants.getContext(world.node(id)) ?? [])
     .toSorted((a, b) => size(b) - size(a));
   if (!backup) return null;
   const answers = shops.map(({ id }) => backup.reports[id]?.stance ?? null);
-  const isOver = backup.entries.at(-1)?.status !== "yes";
+  const isOver = shops.some(({ id, lock }) => id === backup.id && lock === null);
   const rule = `${answers.filter((answer) => answer === "committable").length} committable`;
   const count = `${size(backup)} of ${participants.all(world).length} replied`;
   return {
@@ -68,12 +76,12 @@ function backupTally(shops: readonly Shop[], world: World): Tally | null {
   };
 }
 
-function threePhaseStreet(world: World): Street {
-  const plain = { ...streetOf(world), hasPeers: true };
+function threePhaseStreet(world: World, isLab = false): Street {
+  const plain = { ...streetOf(world, isLab), hasPeers: true };
   if (isTwoPhase(world)) return plain;
   const shops = plain.shops.map((shop) => withStance(shop, world.node(shop.id), world));
   const coordinator = coordinators.one(world);
-  const hasPreCommitted = Boolean(coordinator.disk["preCommitted"]);
+  const hasPreCommitted = plain.tx > 0 && coordinator.disk["preCommitted"] === plain.tx;
   const acks = hasPreCommitted ? coordinators.getContext(coordinator)?.acks : undefined;
   const replies: Tally | undefined = acks && {
     owner: coordinator.spec.id,
@@ -85,7 +93,7 @@ function threePhaseStreet(world: World): Street {
     ...plain,
     shops,
     log: hasPreCommitted ? plain.log.toSpliced(1, 0, "pre-commit") : plain.log,
-    tally: backupTally(shops, world) ?? replies ?? plain.tally,
+    tally: backupTally(shops, plain.tx, world) ?? replies ?? plain.tally,
   };
 }
 
@@ -95,6 +103,11 @@ export const street = figureMetric("street", (world): Illustration<Street> => ({
   title: "A room, a cake, and a band",
   facts: threePhaseStreet(world),
 }));
+
+export const labStreet = figureMetric("lab-street", (world): Illustration<Street> | null => {
+  const picture = labPictureOf(world, threePhaseStreet(world, true));
+  return picture && { ...picture, name: "three-phase-commit/street" };
+});
 
 export const stateDiagram = figureMetric("states", (world): Illustration<States> => ({
   type: "illustration",
