@@ -1,6 +1,7 @@
 /** Tests what the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Cards, Illustration } from "#sdk";
+import type { Agency } from "../../protocols/saga/trip.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -34,4 +35,14 @@ test("the hotel ignores a booking that arrives after its cancellation", () => {
 test("every trip gets one picture", () => {
   const { title, rows } = figureOf(play(scenario, "4-toy.txt", 60), "outcomes") as Cards;
   expect(title).toBe(`${rows.flatMap(({ cards }) => cards[0]!.tokens!).length} trips so far`);
+});
+
+test.each([
+  ["on", false],
+  ["off", true],
+])("in the lab, with compensation %s, whether bookings are left behind is %s", (rule, isLeft) => {
+  const run = play(scenario, `rule compensate ${rule}; at 3s crash car`, 12);
+  const { agents, stops } = (figureOf(run, "lab-trips") as Illustration<Agency>).facts;
+  expect(agents).toHaveLength(2);
+  expect(stops[0]!.lab!.leftBehind > 0).toBe(isLeft);
 });

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Two orchestrators each run one [saga](term:saga) at a time, with backward recovery only. Every step and [compensation](term:compensating-transaction) is a local transaction, so no locks span services and there’s no isolation.",
   },
+  picture: "lab-trips",
   mainSetting: { rule: "compensate" },
   traffic: workloadTraffic,
   requests: { "*": ["book"] },

@@ -24,7 +24,7 @@ import { lab } from "./lab.ts";
 import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { outcomes } from "../../protocols/saga/close-ups.ts";
 import { choreography, race } from "../../protocols/saga/diagrams.ts";
-import { trip } from "../../protocols/saga/trip.ts";
+import { labTrips, trip } from "../../protocols/saga/trip.ts";
 import { sequence, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -170,7 +170,7 @@ export const scenario = lesson({
       ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
-  metrics: [tally, sequence, trip, outcomes, race, choreography],
+  metrics: [tally, sequence, trip, labTrips, outcomes, race, choreography],
   dashboard: ["sequence", "tally"],
   operations: [{ f: "book", label: "book a trip", arguments: [] }],
   renderers,

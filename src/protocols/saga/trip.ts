@@ -2,13 +2,14 @@
 import {
   defineChecks,
   metricValue,
+  nodeSelectors,
   ruleOn,
   type Illustration,
   type NodeId,
   type World,
 } from "#sdk";
-import { nameOf, SERVICE } from "./messages.ts";
-import type { Saga } from "./orchestrator.ts";
+import { nameOf, ORCHESTRATOR, SERVICE } from "./messages.ts";
+import type { Orchestrator, Saga } from "./orchestrator.ts";
 import type { ServiceConfig, Stored } from "./service.ts";
 import { SERVICES, type logEvents } from "./text.ts";
 
@@ -33,6 +34,13 @@ export interface Stop {
   readonly isCompensated: boolean;
   /** Why it just got a booking request and booked nothing, if it did. */
   readonly ignored: "repeated" | "too-late" | null;
+  /** Only the lab has these facts, which cover both travelers. */
+  readonly lab?: {
+    /** The service's answer to each agent's latest trip, and how many bookings it holds for that trip. */
+    readonly legs: readonly { readonly answer: string | null; readonly held: number }[];
+    /** The bookings that belong to no completed or running trip. */
+    readonly leftBehind: number;
+  };
 }
 
 export interface Agent {
@@ -46,12 +54,13 @@ export interface Agent {
 }
 
 export interface Agency {
-  /** The second agent appears only when the travelers compete for seats. */
+  /** The second agent appears only in the lab, or when the travelers compete for seats. */
   readonly agents: readonly Agent[];
   readonly stops: readonly Stop[];
   readonly paid: number;
   /** Whether the first traveler pays twice for something, or pays for a trip that is over. */
   readonly isOvercharged: boolean;
+  readonly isLab?: boolean;
 }
 
 type Deed =
@@ -170,6 +179,50 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
         stops: services.map(({ spec }, i) => stopOf(spec.id, PRICES[i]!, entries, world)),
         paid: owed(entries),
         isOvercharged: isOvercharged(entries),
+      },
+    };
+  },
+});
+
+const orchestrators = nodeSelectors<Orchestrator>(ORCHESTRATOR);
+
+function labStopOf(id: NodeId, completed: number, world: World): Stop {
+  const { trips = {}, booked = 0 } = world.node(id).disk as Partial<Stored>;
+  const legs = orchestrators.all(world).map((node) => {
+    const record = trips[node.spec.config as string];
+    const latest = record?.number === node.disk["lastTrip"] ? record : undefined;
+    const saga =
+      orchestrators.getContext(node)?.saga ?? (node.disk["log"] as Saga | null | undefined);
+    const isRunning = saga?.phase === "booking" || saga?.phase === "compensating";
+    return { answer: latest ? ANSWERS[latest.answer] : null, held: latest?.held ?? 0, isRunning };
+  });
+  const pending = legs.reduce((sum, { held, isRunning }) => sum + (isRunning ? held : 0), 0);
+  return {
+    ...stopOf(id, 0, [], world),
+    guests: legs.flatMap(({ held }, i) => (held > 0 ? [`c${i + 1}`] : [])),
+    lab: { legs, leftBehind: Math.max(0, booked - completed - pending) },
+  };
+}
+
+/** Follows both travelers' latest trips. Its state is the number of completed trips, which each use one booking per service. */
+export const labTrips = defineChecks<typeof logEvents>().defineMetric<number>({
+  id: "lab-trips",
+  start: () => 0,
+  on: { log: { completed: (count) => count + 1 } },
+  read: () => [],
+  figure(completed, world): Illustration<Agency> | null {
+    const services = nodeSelectors(SERVICE).names(world);
+    if (services.length > PRICES.length) return null;
+    return {
+      type: "illustration",
+      name: "saga/agency",
+      title: "Each traveler’s latest trip",
+      facts: {
+        agents: [1, 2].map((number) => agentOf(number, world)),
+        stops: services.map((id) => labStopOf(id, completed, world)),
+        paid: 0,
+        isOvercharged: false,
+        isLab: true,
       },
     };
   },

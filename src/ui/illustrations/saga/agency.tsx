@@ -11,7 +11,7 @@ import {
 } from "../kit/index.ts";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Receipt, Traveler } from "./parts/Office.tsx";
-import { Service, Step } from "./parts/Stops.tsx";
+import { Legs, Service, Step } from "./parts/Stops.tsx";
 
 function Backdrop(props: PictureProps<Agency>) {
   const { width, height } = props;
@@ -45,6 +45,7 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
   const own = props.messages.filter(
     ({ from, to, fate }) =>
       (from === id || to === id) &&
+      (!facts.isLab || fate === "flying") &&
       (deciding === null ||
         (fate !== "lost" && (to === deciding || (from === deciding && fate === "flying")))),
   );
@@ -52,10 +53,12 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
   const messages = own.filter((message) => message.fate === "flying" || message === latest);
   const inward = side === 0 ? 1 : -1;
   const [desk, level] = [desks[side]!, deskTop + 10];
-  const wires = facts.stops.slice(0, side === 0 ? undefined : 1).map((stop, i) => {
+  const wires = facts.stops.slice(0, side === 0 || facts.isLab ? undefined : 1).map((stop, i) => {
     const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
     const from: Point = [desk + spread, deskTop + DESK_HEIGHT + 2];
-    const to: Point = [xOf(i) + 0.3 * side * deskWidth, roof];
+    // In the lab, this keeps the buttons of the two agents' wires apart.
+    const offset = facts.isLab ? (isNarrow ? 20 * inward : 0) : 0.3 * side * deskWidth;
+    const to: Point = [xOf(i) + offset, roof];
     const lost = latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
     return { stop: stop.id, from, to, lost };
   });
@@ -70,7 +73,15 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
         hasLabel={false}
       />
       {wires.map(({ stop, from, to, lost }) => (
-        <Link key={stop} a={id} b={stop} from={from} to={to} messages={messages} hasLabel={!lost} />
+        <Link
+          key={stop}
+          a={id}
+          b={stop}
+          from={from}
+          to={to}
+          messages={messages}
+          hasLabel={!lost && !facts.isLab}
+        />
       ))}
       {wires.map(({ stop, from, to, lost }) => {
         if (!lost) return null;
@@ -85,6 +96,7 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
   const { isFull, isPair } = layoutOf(props);
+  const Progress = facts.isLab ? Legs : Step;
   return (
     <>
       <Backdrop {...props} />
@@ -101,7 +113,7 @@ function Picture(props: PictureProps<Agency>) {
       {isFull && facts.agents.map(({ id }, side) => <Wires key={id} side={side} {...props} />)}
       {isFull &&
         deciding === null &&
-        facts.stops.map(({ id }, index) => <Step key={id} index={index} {...props} />)}
+        facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
     </>
   );
 }
@@ -113,14 +125,14 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts: { agents, stops, paid }, deciding }) =>
+  describe: ({ facts: { agents, stops, paid, isLab }, deciding }) =>
     [
       ...agents.map(({ id, log }) => (deciding ?? id) === id && `The log at ${id} says: ${log}.`),
       ...stops.map(
         ({ id, records }) =>
           (deciding ?? id) === id && `${id}: ${records.join(", ") || "no record"}.`,
       ),
-      deciding === null && `c1 has paid ${paid} dollars.`,
+      deciding === null && !isLab && `c1 has paid ${paid} dollars.`,
     ]
       .filter(Boolean)
       .join(" "),

@@ -123,7 +123,8 @@ const MAX_COPIES = 3;
 interface BookingProps {
   /** The step's position in the saga. */
   readonly index: number;
-  readonly guests: readonly string[];
+  /** The traveler in each copy, if there is one. */
+  readonly guests: readonly (string | undefined)[];
   readonly scale: number;
 }
 

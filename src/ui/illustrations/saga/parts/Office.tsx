@@ -25,7 +25,11 @@ export function Traveler({ side, ...props }: Props) {
   const isPaused = useEnvironment().nodeOf(id)?.status === "paused";
   const isKnown = props.deciding === null;
   const isCheated = side === 0 && props.facts.isOvercharged;
-  const isRefunded = side === 0 && props.facts.agents[0]!.isCalledOff && props.facts.paid === 0;
+  const isRefunded =
+    side === 0 &&
+    !props.facts.isLab &&
+    props.facts.agents[0]!.isCalledOff &&
+    props.facts.paid === 0;
   const isTiny = isNarrow && !isFull;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
@@ -83,7 +87,10 @@ export function Desk({ side, ...props }: Props) {
           />
         </At>
         {!isNarrow && <Emblem name="globe-with-meridians" x={-0.68 * half} y={-18} size={36} />}
-        <At x={0.66 * half} y={-0.24 * person}>
+        <At
+          x={(props.facts.isLab && isNarrow && side === 1 ? -0.66 : 0.66) * half}
+          y={-0.24 * person}
+        >
           {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
           {timer && (
             <Timer

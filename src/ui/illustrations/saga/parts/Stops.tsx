@@ -25,7 +25,7 @@ export function Service({ index, ...props }: Props) {
   const { nodeOf, you } = useEnvironment();
   const { facts, deciding } = props;
   const { xOf, ground, column, scale, isNarrow, isFull, isPair } = layoutOf(props);
-  const { id, guests, records, isSoldOut, ignored } = facts.stops[index]!;
+  const { id, guests, records, isSoldOut, ignored, lab } = facts.stops[index]!;
   const agent = facts.agents[0]!;
   const isHidden = (deciding ?? id) !== id && !(deciding === agent.id && agent.knows.includes(id));
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
@@ -40,7 +40,13 @@ export function Service({ index, ...props }: Props) {
         ? "sold out"
         : note;
   const shown = isNarrow ? records.slice(-1) : records;
-  const text = shown.map((record) => (isTight ? record.split(" ")[1] : record)).join(", ");
+  const text = lab
+    ? ""
+    : shown.map((record) => (isTight ? record.split(" ")[1] : record)).join(", ");
+  // In the lab, each traveler has their own copy.
+  const seated = lab
+    ? facts.agents.map(({ client }) => guests.find((guest) => guest === client))
+    : guests;
   return (
     <At x={xOf(index)} y={ground}>
       <Clickable
@@ -51,7 +57,7 @@ export function Service({ index, ...props }: Props) {
         height={102 * scale + 44}
       >
         <At opacity={isHidden || isDown || isEmpty ? 0.35 : 1}>
-          <Booking index={index} guests={isHidden ? [] : guests} scale={scale} />
+          <Booking index={index} guests={isHidden ? [] : seated} scale={scale} />
         </At>
         {isHidden && <Mark kind="unknown" y={-45 * scale} size={40 * scale} />}
         {!isHidden && sign && (
@@ -60,6 +66,15 @@ export function Service({ index, ...props }: Props) {
           </At>
         )}
         <Text y={11} text={you === id ? `${id} (you)` : id} size={isNarrow ? 13 : 16} />
+        {lab && lab.leftBehind > 0 && (
+          <Chip
+            y={31}
+            text={`${lab.leftBehind} ${isTight ? "unused" : "left behind"}`}
+            hue="bad"
+            look="solid"
+            size={13}
+          />
+        )}
         {!isHidden && text && (isFull || !isPair) && (
           <Chip
             y={33}
@@ -106,6 +121,33 @@ export function Step({ index, ...props }: Props) {
       {id === PIVOT && <Pivot {...props} />}
     </At>
   );
+}
+
+const LEG_HUES = { booked: "good", refused: "bad", canceled: "blue" } as const;
+
+/** Draws one step of each traveler's latest trip, on that traveler's own track. A canceled one points back. */
+export function Legs({ index, ...props }: Props) {
+  const { xOf, column } = layoutOf(props);
+  const { agents, stops } = props.facts;
+  return stops[index]!.lab?.legs.map(({ answer, held }, side) => {
+    const { client } = agents[side]!;
+    const hue = answer === null ? "gray" : LEG_HUES[answer as keyof typeof LEG_HUES];
+    const reach = (answer === "canceled" ? -1 : 1) * (column / 2 - 6);
+    const word = held > 1 ? `${held} times` : answer;
+    return (
+      <At key={client} x={xOf(index)} y={props.height - 0.8 * ROAD + (side * ROAD) / 2}>
+        <Arrow
+          from={[-reach, 0]}
+          to={[hue === "bad" ? reach - 8 : reach, 0]}
+          hue={hue}
+          width={answer === null ? 2 : 4}
+          isDashed={answer === null}
+          isLost={hue === "bad"}
+          label={word === null || column < 140 ? client : `${client}: ${word}`}
+        />
+      </At>
+    );
+  });
 }
 
 /** Draws the point of no return, from the road up to a sign. */
