@@ -20,3 +20,15 @@ test("the majority that chose fig shares an acceptor with the one that answered 
   const [first, second] = factsOf<Rounds>("overlap", "5-nobody-knows", 1.63).rounds;
   expect(first!.accepted.filter((id) => second!.promised.includes(id))).toEqual(["a2"]);
 });
+
+test("the lab remembers a second chosen value after its ballot is forgotten", () => {
+  const script = "rule adopt-highest-accepted off; at 10s crash p2";
+  expect(figureOf(play(scenario, script, 280), "factory-lab")).toMatchObject({
+    facts: { chosen: ["fig", "kiwi"], batch: null, learners: [{ id: "l1" }, { id: "l2" }] },
+  });
+});
+
+test("the lab has no picture if a proposer or an acceptor would be missing", () => {
+  for (const script of ["set proposers 3", "set acceptors 7"])
+    expect(figureOf(play(scenario, script, 0), "factory-lab")).toBeNull();
+});

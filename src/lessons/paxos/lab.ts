@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "This is single-decree Paxos (Lamport 2001). Proposers use disjoint ballot numbers, and each acceptor keeps two fields on disk: its highest promise and its last accepted proposal.",
   },
+  picture: "factory-lab",
   mainSetting: { rule: "adopt-highest-accepted" },
   phoneHeight: 680,
   start: ["fire p1 begin", "fire p1 again"],

@@ -13,8 +13,8 @@ import { binding, type Vote } from "./proposer-state.ts";
 import { acceptors, learners, proposers } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
 
-/** How many acceptors and ballots the pictures have room for. */
-const [ACCEPTORS, ROUNDS] = [5, 3];
+/** How many acceptors, proposers, and ballots the pictures have room for. */
+const [ACCEPTORS, PROPOSERS, ROUNDS] = [5, 2, 3];
 /** How many of the highest ballots are remembered. */
 const REMEMBERED = 32;
 
@@ -43,17 +43,25 @@ export interface Batch {
   readonly jam: string | null;
 }
 
+export interface Learner {
+  readonly id: NodeId;
+  /** What it has learned. A second value violates agreement. */
+  readonly values: readonly string[];
+}
+
 export interface Factory {
   readonly acceptors: readonly Acceptor[];
   /** The proposer on the left, and the one on the right unless the learners are there. */
   readonly proposers: readonly Proposer[];
-  readonly learners: readonly { readonly id: NodeId; readonly value: string | null }[];
+  readonly learners: readonly Learner[];
   /** Every value that a majority has accepted in one ballot, or null if the picture doesn't tell. */
   readonly chosen: readonly string[] | null;
   readonly batch: Batch | null;
   readonly hasBallots: boolean;
-  /** Whether crashed acceptors keep their state to themselves. */
+  /** Whether the state of a crashed acceptor is hidden. */
   readonly hasSecrets: boolean;
+  /** Whether this is the lab's picture, which has the learners in its top corners. */
+  readonly isLab: boolean;
 }
 
 /** The acceptors that promised one ballot, and those that accepted its value. */
@@ -71,6 +79,8 @@ export interface Rounds {
 
 interface Records {
   readonly rounds: readonly Round[];
+  /** For each value, the most acceptors that have accepted it in one ballot. It outlasts the rounds. */
+  readonly support: Readonly<Record<string, number>>;
   /** The first value that each proposer learned. It acts on that value, so a crash doesn't undo it. */
   readonly acted: Readonly<Record<NodeId, string>>;
 }
@@ -86,8 +96,22 @@ function withReply(records: Records, id: NodeId, ballot: Ballot, value: string |
   const list = value === null ? "promised" : "accepted";
   const round = { ...old, value: value ?? old.value, [list]: [...new Set([...old[list], id])] };
   const rounds = [...records.rounds.filter((one) => one !== old), round];
-  return { ...records, rounds: rounds.toSorted((a, b) => a.ballot - b.ballot).slice(-REMEMBERED) };
+  const { support } = records;
+  return {
+    ...records,
+    rounds: rounds.toSorted((a, b) => a.ballot - b.ballot).slice(-REMEMBERED),
+    support:
+      value === null
+        ? support
+        : { ...support, [value]: Math.max(support[value] ?? 0, round.accepted.length) },
+  };
 }
+
+const learnersIn = (world: World): Learner[] =>
+  learners.all(world).map((node) => {
+    const { learned, contradicted } = learners.contextOrDisk(node);
+    return { id: node.spec.id, values: [learned, contradicted].flatMap((one) => one?.value ?? []) };
+  });
 
 function proposerOf(node: NodeState): Proposer {
   const context = proposers.getContext(node);
@@ -110,7 +134,7 @@ function batchIn({ acted }: Records, world: World): Batch {
 
 function factoryIn(records: Records, world: World): Factory {
   const all = acceptors.all(world);
-  const won = records.rounds.filter(({ accepted }) => accepted.length >= majority(all.length));
+  const { support } = records;
   return {
     acceptors: all.slice(0, ACCEPTORS).map((node) => {
       const { promised = 0, accepted = null } = acceptors.contextOrDisk(
@@ -124,19 +148,25 @@ function factoryIn(records: Records, world: World): Factory {
         isWriting: node.stateName === "writing",
       };
     }),
-    proposers: proposers.all(world).slice(0, 2).map(proposerOf),
+    proposers: proposers.all(world).slice(0, PROPOSERS).map(proposerOf),
     learners: [],
-    chosen: [...new Set(won.flatMap(({ value }) => value ?? []))],
+    chosen: Object.keys(support)
+      .filter((value) => support[value]! >= majority(all.length))
+      .toSorted(),
     batch: batchIn(records, world),
     hasBallots: world.settings.parameters["ballots"] !== "hidden",
     hasSecrets: false,
+    isLab: false,
   };
 }
 
-const picture = (id: string, figure: (records: Records, world: World) => Illustration<unknown>) =>
+const picture = (
+  id: string,
+  figure: (records: Records, world: World) => Illustration<unknown> | null,
+) =>
   defineChecks<typeof logEvents>().defineMetric<Records>({
     id,
-    start: () => ({ rounds: [], acted: {} }),
+    start: () => ({ rounds: [], support: {}, acted: {} }),
     on: {
       log: {
         promised: (records, { number }, { node }) => withReply(records, node, number, null),
@@ -153,16 +183,19 @@ const picture = (id: string, figure: (records: Records, world: World) => Illustr
     figure,
   });
 
-/** Defines a view of the factory, which `change` adapts to a scene's cast. */
-const factory = (id: string, change: (facts: Factory, world: World) => Partial<Factory>) =>
+/** Defines a view of the factory, which `change` adapts to a scene's cast. It returns null if they don't fit. */
+const factory = (id: string, change: (facts: Factory, world: World) => Partial<Factory> | null) =>
   picture(id, (records, world) => {
     const facts = factoryIn(records, world);
-    return {
-      type: "illustration",
-      name: "paxos/factory",
-      title: "The jam factory",
-      facts: { ...facts, ...change(facts, world) },
-    };
+    const changes = change(facts, world);
+    return (
+      changes && {
+        type: "illustration",
+        name: "paxos/factory",
+        title: "The jam factory",
+        facts: { ...facts, ...changes },
+      }
+    );
   });
 
 const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
@@ -172,17 +205,17 @@ const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
 
 export const pictures = [
   factory("factory", () => ({})),
+  // The batch is about each proposer's first round, so it would go stale in the lab.
+  factory("factory-lab", (_, world) =>
+    acceptors.all(world).length > ACCEPTORS || proposers.all(world).length > PROPOSERS
+      ? null
+      : { learners: learnersIn(world), batch: null, isLab: true },
+  ),
   // For a question about whether a value is chosen.
-  factory("factory-unjudged", () => ({ chosen: null })),
+  factory("factory-question", () => ({ chosen: null })),
   factory("factory-learners", (facts, world) => ({
     proposers: facts.proposers.slice(0, 1),
-    learners: learners
-      .all(world)
-      .slice(0, 2)
-      .map((node) => ({
-        id: node.spec.id,
-        value: learners.getContext(node)?.learned?.value ?? null,
-      })),
+    learners: learnersIn(world),
     batch: null,
   })),
   // The last proposer can't know what is chosen until her own ballot succeeds.

@@ -4,8 +4,6 @@ import {
   At,
   Chip,
   Clickable,
-  Emblem,
-  Head,
   hueOf,
   Link,
   SCENERY,
@@ -16,7 +14,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Batch } from "./parts/Batch.tsx";
-import { Partner, Station } from "./parts/Cast.tsx";
+import { Listener, Partner, Station } from "./parts/Cast.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 
 const LEARNER_EMBLEMS = ["cooking", "convenience-store"];
@@ -96,25 +94,26 @@ function Tray({ pitch }: { readonly pitch: number }) {
 
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, you } = useEnvironment();
-  const { acceptors, proposers, learners, batch, chosen, hasBallots } = facts;
+  const { isForChild, isCut, you } = useEnvironment();
+  const { acceptors, proposers, learners, batch, chosen, hasBallots, isLab } = facts;
   const { isWide, isShort, hasBelt, floor, top, pitch, station, side, person, middle } =
     layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
   const lastRaised = isWide || isShort ? -1 : acceptors.findIndex(({ id }) => id === you);
   const yOf = (row: number) => top + (row + 0.5) * pitch - (row <= lastRaised ? 16 : 0);
+  // The nodes whose links to the acceptors are drawn.
   const ends = [
     ...proposers.map(({ id }, i) => ({
       id,
       sign: i === 0 ? -1 : 1,
       y: middle - (isShort ? 0 : 0.3 * person),
-      fan: 0.45,
+      isProposer: true,
     })),
-    ...learners.map(({ id }, i) => ({
+    ...(isLab ? [] : learners).map(({ id }, i) => ({
       id,
       sign: 1,
       y: middle + (i - 0.5) * 1.7 * pitch,
-      fan: 0.1,
+      isProposer: false,
     })),
   ];
   const isOn =
@@ -132,8 +131,8 @@ function Picture(props: PictureProps<Factory>) {
         (deciding === null || isOn(deciding)(one)),
     ),
   );
-  // The players of a role-play see the damage, which the partners themselves can't.
-  const isDismayed = you !== null && (chosen?.length ?? 0) > 1;
+  // In a role-play or the lab, the proposers' faces show the damage, even though they can't know about it.
+  const isDismayed = (you !== null || isLab) && (chosen?.length ?? 0) > 1;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -166,7 +165,7 @@ function Picture(props: PictureProps<Factory>) {
           <Verdict chosen={chosen} />
         </At>
       )}
-      {ends.flatMap(({ id, sign, y, fan }) =>
+      {ends.flatMap(({ id, sign, y, isProposer }) =>
         acceptors.map((acceptor, row) => (
           <Link
             key={id + acceptor.id}
@@ -174,11 +173,11 @@ function Picture(props: PictureProps<Factory>) {
             b={acceptor.id}
             from={[
               width / 2 + sign * (width / 2 - 2 * side),
-              (fan > 0.2 ? middle : y) + fan * (yOf(row) - middle),
+              isProposer ? middle + 0.45 * (yOf(row) - middle) : y + 0.1 * (yOf(row) - middle),
             ]}
             to={[width / 2 + (sign * station[0]) / 2, yOf(row)]}
             messages={news.map((one) => ({ ...one, label: wrapped(one.label) }))}
-            hasLabel={isWide && !isShort && fan > 0.2 && !(isForChild && hasBallots)}
+            hasLabel={isWide && !isShort && isProposer && !(isForChild && hasBallots)}
           />
         )),
       )}
@@ -212,35 +211,23 @@ function Picture(props: PictureProps<Factory>) {
       <At x={width - 4} y={height - (isWide ? 38 : 26)}>
         <Tray pitch={isWide ? 62 : 42} />
       </At>
-      {learners.map(({ id, value }, i) => (
-        <At key={id} x={width - side} y={ends[proposers.length + i]!.y}>
-          <Clickable
-            subject={{ type: "node", id }}
-            x={-0.6 * person}
-            y={-0.75 * person}
-            width={1.2 * person}
-            height={1.2 * person}
-          >
-            {isForChild ? (
-              <Head id={id} size={0.6 * person} />
-            ) : (
-              <Emblem name={LEARNER_EMBLEMS[i]!} size={0.75 * person} />
-            )}
-            <Text y={-0.4 * person - 10} text={id} />
-          </Clickable>
-          {value && (
-            <Fruit value={value} x={0.45 * person} y={0.15 * person} size={0.42 * person} />
-          )}
-          <Chip
-            y={0.45 * person + 10}
-            text={value ? `It’s ${value}!` : "?"}
-            hue={value ? "good" : "gray"}
-            size={13}
+      {learners.map((learner, i) => (
+        <At
+          key={learner.id}
+          x={isLab && i === 0 ? side : width - side}
+          y={isLab ? 0.7 * person : ends[proposers.length + i]!.y}
+        >
+          <Listener
+            learner={learner}
+            emblem={LEARNER_EMBLEMS[i]!}
+            size={isLab ? 0.75 * person : person}
+            cuts={isLab ? acceptors.filter(({ id }) => isCut(id, learner.id)).length : 0}
           />
         </At>
       ))}
       {!isWide &&
         !isShort &&
+        !isLab &&
         !isForChild &&
         proposers.map(({ id }, i) => {
           const own = news.filter(isOn(id));

@@ -1,5 +1,5 @@
-/** The proposers with their notepads, and the acceptors with their signs and slates. */
-import type { Acceptor, Proposer } from "../../../../protocols/paxos/factory.ts";
+/** The proposers with their notepads, the acceptors with their signs and slates, and the learners. */
+import type { Acceptor, Learner, Proposer } from "../../../../protocols/paxos/factory.ts";
 import {
   At,
   Chip,
@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Head,
   hueOf,
   Machine,
   Mark,
@@ -21,10 +22,17 @@ import { Fruit } from "./Fruit.tsx";
 
 /** Draws a ballot as a round sign. */
 function Sign({ ballot, radius }: { readonly ballot: number; readonly radius: number }) {
+  const r = Math.max(12, radius);
+  // Three digits need a wider sign.
+  const half = ballot > 99 ? 1.25 * r : r;
   return (
     <>
-      <circle
-        r={Math.max(12, radius)}
+      <rect
+        x={-half}
+        y={-r}
+        width={2 * half}
+        height={2 * r}
+        rx={r}
         strokeWidth={radius > 12 ? 3.5 : 2}
         style={{ fill: SURFACE, stroke: color(ballot > 0 ? "orange" : "gray") }}
       />
@@ -123,7 +131,10 @@ function Notepad({
   readonly width: number;
   readonly lines: number;
 }) {
+  const { isForChild } = useEnvironment();
   const pitch = width > 100 ? 22 : 18;
+  // The names in a child's story are longer, so a narrow notepad needs a shorter word.
+  const nothing = isForChild && width <= 100 ? "none" : "nothing";
   return (
     <>
       <rect
@@ -157,7 +168,7 @@ function Notepad({
             text={
               accepted
                 ? `${from}${width > 100 ? " had" : ""} ${accepted.number}: ${accepted.value}`
-                : `${from}${width > 100 ? " had" : ":"} nothing`
+                : `${from}${width > 100 ? " had" : ":"} ${nothing}`
             }
           />
         </At>
@@ -231,6 +242,62 @@ export function Partner({
             </At>
           )}
         </>
+      )}
+    </>
+  );
+}
+
+interface ListenerProps {
+  readonly learner: Learner;
+  readonly emblem: string;
+  readonly size: number;
+  /** How many of its links to the acceptors are cut, if the picture doesn't draw them. */
+  readonly cuts: number;
+}
+
+/** Draws a learner with what it has learned. */
+export function Listener({ learner: { id, values }, emblem, size, cuts }: ListenerProps) {
+  const { isForChild, nodeOf } = useEnvironment();
+  const isDown = nodeOf(id)?.status === "crashed";
+  const [first, second] = values;
+  const known = second ? `${first}, ${second}!` : first ? `It’s ${first}!` : "?";
+  const below = 0.45 * size + 10;
+  return (
+    <>
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-Math.max(32, 0.6 * size)}
+        y={-0.4 * size - 21}
+        width={Math.max(64, 1.2 * size)}
+        height={0.85 * size + 21}
+      >
+        <At opacity={isDown ? 0.4 : 1}>
+          {isForChild ? (
+            <Head id={id} size={0.6 * size} />
+          ) : (
+            <Emblem name={emblem} size={0.75 * size} />
+          )}
+        </At>
+        <Text y={-0.4 * size - 10} text={id} />
+      </Clickable>
+      {isDown ? (
+        <Mark kind="cross" x={0.45 * size} />
+      ) : (
+        first && <Fruit value={first} x={0.45 * size} y={0.15 * size} size={0.42 * size} />
+      )}
+      <Chip
+        y={below}
+        text={isDown ? "crashed" : known}
+        hue={isDown || !first ? "gray" : second ? "bad" : "good"}
+        size={13}
+      />
+      {cuts > 0 && (
+        <Text
+          y={below + 22}
+          text={`${cuts} cut ${cuts > 1 ? "links" : "link"}`}
+          hue="bad"
+          size={13}
+        />
       )}
     </>
   );
