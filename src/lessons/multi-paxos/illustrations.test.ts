@@ -28,3 +28,11 @@ test("only the last ballot of a duel gets a quorum", () => {
   const { attempts, quorum } = factsOf<Duel>("duel", "6-duel", 3);
   expect(attempts.filter(({ acceptors }) => acceptors.length >= quorum)).toEqual([attempts.at(-1)]);
 });
+
+test("the lab follows the end of the log, which a crashed server doesn’t have", () => {
+  const run = play(scenario, "at 4s crash n1", 20);
+  const { first, desks } = (figureOf(run, "latest-slots") as Illustration<Airport>).facts;
+  expect(first + 3).toBe(Math.max(...desks.map(({ last }) => last)));
+  expect(desks.map(({ bags }) => bags.some(Boolean))).toEqual([false, true, true]);
+  expect(figureOf(play(scenario, "set servers 5", 0), "latest-slots")).toBeNull();
+});

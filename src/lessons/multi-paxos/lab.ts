@@ -7,6 +7,7 @@ export const lab: LabGuide = {
       "An airline’s servers agree on a log of seat changes by running Paxos for each [slot](term:slot). A leader runs phase 1 once for all slots, and then each command takes one round trip.",
   },
   phoneHeight: 630,
+  picture: "latest-slots",
   mainSetting: { parameter: "quorum" },
   traffic: workloadTraffic,
   requests: {

@@ -28,7 +28,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { NOT_BOTH, parameters, rules } from "../../protocols/multi-paxos/text.ts";
 import { presetTexts } from "./text.ts";
-import { airport, belts, duel, trips } from "../../protocols/multi-paxos/airport.ts";
+import { airport, belts, duel, latestSlots, trips } from "../../protocols/multi-paxos/airport.ts";
 import { logs } from "../../protocols/multi-paxos/close-ups.ts";
 import { metrics } from "../../protocols/multi-paxos/metrics.ts";
 import { monitors } from "../../protocols/multi-paxos/invariants.ts";
@@ -173,6 +173,8 @@ export const scenario = lesson({
     Chart: "Rides",
     "not chosen": "not yet",
     "Each log fills its own seating chart": "Three lists, and who gets each ride",
+    "The latest slots in each log": "The newest lines on each list",
+    "log ends at": "stops at",
     "Each server’s log": "The three lists",
     "hasn’t heard the result": "not sure yet",
     "no-op": "skip",
@@ -189,7 +191,7 @@ export const scenario = lesson({
   rules,
   validateSettings,
   monitors: [...monitors, assuming(progress, disksSurvive)],
-  metrics: [...metrics, staleReads, logs, airport, belts, duel, trips],
+  metrics: [...metrics, staleReads, logs, airport, belts, latestSlots, duel, trips],
   board: { figure: "logs", side: "below" },
   dashboard: ["gap", "drill"],
   operations: dataOperations,

@@ -28,8 +28,10 @@ export interface Desk {
   readonly role: "leader" | "candidate" | "follower" | "down";
   /** The ballot that it has promised, or 0 if it has promised none. */
   readonly promised: number;
-  /** Its entries for the first few slots. */
+  /** Its entries for the slots in the picture. */
   readonly bags: readonly (Bag | null)[];
+  /** The last slot in its log. */
+  readonly last: number;
   readonly applied: number;
   readonly chart: readonly { readonly seat: string; readonly passenger: string | null }[];
 }
@@ -38,10 +40,14 @@ export type Verdict = "chosen" | "not chosen" | "gap" | "two values" | null;
 
 export interface Airport {
   readonly desks: readonly Desk[];
+  /** The number of the first slot in the picture. */
+  readonly first: number;
   readonly verdicts: readonly Verdict[];
   readonly quorums: readonly [phase1: number, phase2: number];
   /** Whether the picture has the passengers and the seating charts, or only the logs. */
   readonly hasPassengers: boolean;
+  /** Whether this is the lab's picture, which follows the end of the log. */
+  readonly isLab: boolean;
 }
 
 /** Returns what is true of a slot, whether or not any server knows it. */
@@ -57,10 +63,11 @@ function verdictOn(slot: number, logs: readonly Log[], quorum: number): Verdict 
   return entries.length > 0 ? "not chosen" : null;
 }
 
-function airportIn(world: World, hasPassengers: boolean): Illustration<Airport> {
+function airportIn(world: World, hasPassengers: boolean, isLab = false): Illustration<Airport> {
   const nodes = servers.all(world);
   const logs = nodes.map((node) => servers.contextOrDisk(node).log ?? EMPTY.log);
-  const slots = Array.from({ length: SLOTS }, (_, i) => i + 1);
+  const first = isLab ? Math.max(SLOTS, ...logs.map(lastSlot)) - SLOTS + 1 : 1;
+  const slots = Array.from({ length: SLOTS }, (_, i) => first + i);
   const desks = nodes.slice(0, DESKS).map((node, i): Desk => {
     const { applied, store } = logs[i]!.machine;
     const role = (["leader", "candidate"] as const).find((name) => node.stateName.startsWith(name));
@@ -74,6 +81,7 @@ function airportIn(world: World, hasPassengers: boolean): Illustration<Airport> 
           entry && { name: shortName(entry.command), ballot: entry.ballot, isKnown: entry.chosen }
         );
       }),
+      last: lastSlot(logs[i]!),
       applied,
       chart: SEATS.map((seat) => ({
         seat,
@@ -90,12 +98,19 @@ function airportIn(world: World, hasPassengers: boolean): Illustration<Airport> 
       hasPassengers && nodes.length <= 3
         ? "Each log fills its own seating chart"
         : "Each server’s log",
-    facts: { desks, verdicts, quorums, hasPassengers },
+    facts: { desks, first, verdicts, quorums, hasPassengers, isLab },
   };
 }
 
 export const airport = figureMetric("airport", (world) => airportIn(world, true));
 export const belts = figureMetric("belts", (world) => airportIn(world, false));
+
+/** The lab's picture. With more than three servers, there is no room for their links. */
+export const latestSlots = figureMetric("latest-slots", (world) =>
+  servers.all(world).length > 3
+    ? null
+    : { ...airportIn(world, true, true), title: "The latest slots in each log" },
+);
 
 export interface Booking {
   readonly name: string;

@@ -18,8 +18,8 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { inkOf } from "./parts/hues.ts";
-import { Belt, Cabin, Suitcase } from "./parts/Luggage.tsx";
-import { Terminal } from "./parts/Terminal.tsx";
+import { Belt, Cabin, SeatList, Suitcase } from "./parts/Luggage.tsx";
+import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Quorums, Wires } from "./parts/Wires.tsx";
 
 const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
@@ -29,7 +29,7 @@ const VERDICT_HUES: Readonly<Record<NonNullable<Verdict>, Hue>> = {
   "two values": "bad",
 };
 
-/** Returns the edges of the picture's columns and rows. A strip under the canvas has only the logs. */
+/** Returns the edges of the picture's columns and rows. A low strip has only the logs. */
 function layoutOf({ facts, width, height }: PictureProps<Airport>) {
   const [isWide, isStrip, isCrowded] = [width > 500, height < 200, facts.desks.length > 3];
   const hasCharts = facts.hasPassengers && !isStrip && !isCrowded;
@@ -40,7 +40,10 @@ function layoutOf({ facts, width, height }: PictureProps<Airport>) {
     server + serverWidth + 6,
     width - (hasCharts ? (isWide ? 122 : 84) : isStrip ? server : 8),
   ];
-  const slots = isWide || facts.verdicts[3] ? 4 : 3;
+  const hasFourth = facts.verdicts[3] !== null;
+  const slots = isWide || (hasFourth && !facts.isLab) ? 4 : 3;
+  // On a phone, the lab leaves out the oldest slot instead of squeezing in a fourth.
+  const skipped = slots === 3 && hasFourth ? 1 : 0;
   const top = terminal + (isStrip ? 18 : isWide ? 36 : 44);
   const bottom = height - (isStrip ? 20 : 26);
   const pitch = (bottom - top) / facts.desks.length;
@@ -56,6 +59,9 @@ function layoutOf({ facts, width, height }: PictureProps<Airport>) {
     left,
     right,
     slots,
+    skipped,
+    first: facts.first + skipped,
+    isLab: facts.isLab,
     top,
     bottom,
     pitch,
@@ -75,13 +81,16 @@ interface RowProps {
 
 /** Draws a server, its log, and its chart, around their vertical center. */
 function Row({
-  desk: { id, role, promised, bags, applied, chart },
+  desk: { id, role, promised, bags, last, applied, chart },
   layout,
   isHidden,
   winners,
 }: RowProps) {
   const { isForChild } = useEnvironment();
-  const { server, serverWidth, left, right, span, pitch, slots, isWide } = layout;
+  const { server, serverWidth, left, right, span, pitch, slots, skipped, first, isWide, isLab } =
+    layout;
+  const Chart = isLab ? SeatList : Cabin;
+  const ballot = `${isWide || promised < 10 ? "ballot " : "b"}${promised}`;
   const bag = Math.min(52, pitch - (pitch < 50 ? 9 : 20));
   const x = server + serverWidth / 2;
   const hue =
@@ -111,17 +120,29 @@ function Row({
           isLeader={leads && !layout.isCrowded}
         >
           {!isHidden && !isForChild && pitch > 44 && (
-            <Text text={promised > 0 ? `ballot ${promised}` : isWide ? role : ""} size={13} />
+            <Text text={promised > 0 ? ballot : isWide ? role : ""} size={13} />
           )}
         </Machine>
       )}
       {leads && layout.isCrowded && <Crown x={server + 4} y={10 - pitch / 2} size={24} />}
       <At opacity={role === "down" ? 0.55 : 1}>
         <At x={left} y={bag / 2 - 3}>
-          <Belt width={right - left} applied={isHidden ? 0 : applied * span} />
+          <Belt
+            width={right - left}
+            applied={isHidden ? 0 : Math.max(0, applied - first + 1) * span}
+          />
         </At>
-        {bags.slice(0, slots).map((one, i) => (
-          <At key={i} x={left + (i + 0.5) * span} y={-4}>
+        {first > 1 && last < first && (
+          <Chip
+            x={left + 6}
+            y={-4}
+            anchor="start"
+            text={last > 0 ? `‹ log ends at slot ${last}` : "empty"}
+            size={13}
+          />
+        )}
+        {bags.slice(skipped, skipped + slots).map((one, i) => (
+          <At key={first + i} x={left + (i + 0.5) * span} y={-4}>
             {isHidden ? (
               <Mark kind="unknown" />
             ) : (
@@ -134,14 +155,14 @@ function Row({
                 />
               )
             )}
-            {!isHidden && role !== "down" && one?.ballot === winners[i] && (
+            {!isHidden && role !== "down" && one?.ballot === winners[skipped + i] && (
               <Chip y={bag / 2 + 10} text="highest" hue="purple" look="solid" size={13} />
             )}
           </At>
         ))}
         {layout.hasCharts && !isHidden && (
           <At x={right + 5}>
-            <Cabin chart={chart} width={isWide ? 110 : 77} height={Math.min(72, pitch - 8)} />
+            <Chart chart={chart} width={isWide ? 110 : 77} height={Math.min(72, pitch - 8)} />
           </At>
         )}
       </At>
@@ -167,7 +188,8 @@ function Picture(props: PictureProps<Airport>) {
   const layout = layoutOf(props);
   const { isWide, isStrip, isCrowded, terminal, server, left, right, span, top, bottom, yOf } =
     layout;
-  const { desks } = facts;
+  const { desks, isLab } = facts;
+  const { first, skipped, slots } = layout;
   const rowOf = (id: string) => desks.findIndex((desk) => desk.id === id);
   const isRunning = (id: string) => desks[rowOf(id)]?.role !== "down";
   const news = messages
@@ -183,13 +205,24 @@ function Picture(props: PictureProps<Airport>) {
     internal.some(
       ({ from, label, fate }) => from === id && fate === "flying" && label.startsWith("promise"),
     );
-  const headline = !isWide || isCrowded ? internal.at(-1) : undefined;
+  // The clients' links aren't drawn, so the lab lists the servers that each client can't reach.
+  const unreachable = (isLab ? CLIENTS : []).map((client) =>
+    desks.map(({ id }) => id).filter((id) => isCut(client, id) || isCut(id, client)),
+  );
+  const hasHeadline = (!isWide || isCrowded) && unreachable.flat().length === 0;
+  const headline = hasHeadline ? internal.at(-1) : undefined;
+  const shortened = (verdict: string) =>
+    verdict === "not chosen"
+      ? "open"
+      : isLab && !isForChild
+        ? verdict.replace("two", "2")
+        : verdict;
   const column = { facts, x: server, yOf };
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      {terminal > 0 && <Terminal width={width} height={terminal} />}
-      {facts.verdicts.slice(0, layout.slots).map((truth, i) => {
+      {terminal > 0 && <Terminal width={width} height={terminal} isLab={isLab} />}
+      {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = deciding === null ? truth : null;
         const hue = verdict ? VERDICT_HUES[verdict] : "gray";
         return (
@@ -202,11 +235,15 @@ function Picture(props: PictureProps<Airport>) {
               rx={8}
               style={{ fill: tint(hue, verdict ? 0.2 : 0.06) }}
             />
-            <Text y={top - 8} text={`Slot ${i + 1}`} size={13} />
+            <Text
+              y={top - 8}
+              text={`${isWide || first + slots < 1000 ? "Slot " : ""}${first + i}`}
+              size={13}
+            />
             {verdict && (
               <Text
                 y={(bottom + height) / 2 - 1}
-                text={verdict === "not chosen" && span < 70 ? "open" : verdict}
+                text={span < 70 ? shortened(verdict) : verdict}
                 hue={hue}
                 size={isWide ? 15 : 13}
               />
@@ -256,7 +293,22 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
+      {unreachable.map(
+        (ids, i) =>
+          ids.length > 0 && (
+            <Chip
+              key={i}
+              x={i === 0 ? 6 : width - 6}
+              y={terminal + 11}
+              anchor={i === 0 ? "start" : "end"}
+              text={ids.length === desks.length ? "cut off" : `can’t reach ${ids.join(" or ")}`}
+              hue="bad"
+              size={13}
+            />
+          ),
+      )}
       {terminal > 0 &&
+        !isLab &&
         news
           .filter((one) => one.fate === "flying" && !internal.includes(one))
           .map((one) => {
@@ -305,7 +357,9 @@ export default {
     facts.desks
       .filter(({ id }) => deciding === null || id === deciding)
       .map(({ id, bags }) => {
-        const entries = bags.flatMap((bag, i) => (bag ? `${bag.name} in slot ${i + 1}` : []));
+        const entries = bags.flatMap((bag, i) =>
+          bag ? `${bag.name} in slot ${facts.first + i}` : [],
+        );
         return `${id} has ${entries.join(", ") || "nothing"}.`;
       })
       .join(" "),

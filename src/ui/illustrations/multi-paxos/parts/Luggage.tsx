@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Head,
+  Panel,
   SCENERY,
   shade,
   SURFACE,
@@ -54,7 +55,7 @@ export function Suitcase({
       {hasBallot && (
         <Text
           y={0.62 * size}
-          text={`${width > 52 ? "ballot " : "b"}${bag.ballot}`}
+          text={`${width > (bag.ballot < 10 ? 52 : 62) ? "ballot " : "b"}${bag.ballot}`}
           size={13}
           weight={500}
           fill={fill}
@@ -90,6 +91,45 @@ export function Belt({ width, applied }: { readonly width: number; readonly appl
   );
 }
 
+/** Draws a seat that is 40 units high. */
+function Seat({ fill }: { readonly fill: string }) {
+  return (
+    <g strokeWidth={1.8} style={{ fill, stroke: EDGE }}>
+      <rect x={-16} y={-20} width={32} height={36} rx={10} />
+      <path d="M-21 2 h6 v9 h30 v-9 h6 v17 h-42 Z" />
+    </g>
+  );
+}
+
+/** Draws a seating chart with names, for the lab's passengers, who have no faces. It's placed like a `Cabin`. */
+export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
+  const hasSeats = width > 100;
+  return (
+    <>
+      <Panel x={0} y={-height / 2} width={width} height={height} />
+      {chart.map(({ seat, passenger }, i) => {
+        const hue = passenger === null ? "gray" : commandHue(passenger);
+        return (
+          <At key={seat} y={(i - 0.5) * 0.44 * height}>
+            {hasSeats && (
+              <At x={17} scale={0.52}>
+                <Seat fill={passenger === null ? SURFACE : color(hue)} />
+              </At>
+            )}
+            <Text
+              x={hasSeats ? 33 : 4}
+              anchor="start"
+              text={`${seat} ${passenger ?? "–"}`}
+              hue={hue}
+              size={13}
+            />
+          </At>
+        );
+      })}
+    </>
+  );
+}
+
 /** Draws a server's seating chart as a slice of the cabin, from its left edge and its vertical center. */
 export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
   const { isForChild } = useEnvironment();
@@ -107,13 +147,7 @@ export function Cabin({ chart, width, height }: Size & Pick<Desk, "chart">) {
       {chart.map(({ seat: label, passenger }, i) => (
         <At key={label} x={width / 2 + (i - 0.5) * 0.46 * width} y={-7}>
           <At scale={seat / 40}>
-            <g
-              strokeWidth={1.8}
-              style={{ fill: isForChild ? SCENERY.wood : SCENERY.water, stroke: EDGE }}
-            >
-              <rect x={-16} y={-20} width={32} height={36} rx={10} />
-              <path d="M-21 2 h6 v9 h30 v-9 h6 v17 h-42 Z" />
-            </g>
+            <Seat fill={isForChild ? SCENERY.wood : SCENERY.water} />
             {passenger !== null && <Head id={passenger} mood="neutral" y={-3} size={32} />}
           </At>
           <Text y={seat / 2 + 8} text={label} size={13} />

@@ -1,6 +1,7 @@
 /** The airport's window with the plane outside, or the school fair, and the two clients in front of it. */
 import {
   At,
+  Clickable,
   EDGE,
   Emblem,
   Person,
@@ -10,6 +11,8 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
+
+export const CLIENTS = ["c1", "c2"];
 
 function Plane() {
   return (
@@ -25,10 +28,18 @@ function Plane() {
   );
 }
 
-export function Terminal({ width, height }: { readonly width: number; readonly height: number }) {
+interface TerminalProps {
+  readonly width: number;
+  readonly height: number;
+  /** Whether the clients can be clicked. */
+  readonly isLab: boolean;
+}
+
+export function Terminal({ width, height, isLab }: TerminalProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const size = height - 22;
+  const half = isWide ? 32 : 21;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -43,9 +54,21 @@ export function Terminal({ width, height }: { readonly width: number; readonly h
           )}
         </At>
       )}
-      {["c1", "c2"].map((id, i) => (
+      {CLIENTS.map((id, i) => (
         <At key={id} x={width / 2 + (i - 0.5) * (width - (isWide ? 110 : 44))} y={size / 2 + 6}>
-          <Person id={id} size={size} />
+          {isLab ? (
+            <Clickable
+              subject={{ type: "node", id }}
+              x={-half}
+              y={-size / 2 - 4}
+              width={2 * half}
+              height={height - 2}
+            >
+              <Person id={id} size={size} />
+            </Clickable>
+          ) : (
+            <Person id={id} size={size} />
+          )}
           <Text y={size / 2 + 6} text={id} size={13} />
           <Speech
             id={id}
