@@ -24,3 +24,15 @@ test("two quorums share an honest replica only if there are at least 3f + 1", ()
   expect(figure("too-few", "3-two-orders", 0.5)).toMatchObject({ facts: { shared: [] } });
   expect(figure("overlap", "3-toy", 0.5)).toMatchObject({ facts: { shared: [] } });
 });
+
+test("a reused city has the same name on the truck as in the ledger", () => {
+  const run = play(scenario, "set workload off; at 1s client c1 write x Bern2", 2);
+  expect(figureOf(run, "banks-lab")).toMatchObject({
+    facts: { banks: [{ gold: "Bern", request: "Bern" }, {}, {}, {}] },
+  });
+});
+
+test("the lab has no picture if a replica or a client would be missing", () => {
+  for (const script of ["set replicas 7", "set clients 10"])
+    expect(figureOf(play(scenario, script, 0), "banks-lab")).toBeNull();
+});

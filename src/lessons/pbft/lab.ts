@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "PBFT replicates a register on n ≥ 3f + 1 replicas, up to f of which can be [Byzantine](term:byzantine-fault). It’s safe under any timing and live under partial synchrony.",
   },
+  picture: "banks-lab",
   mainSetting: { rule: "matching-replies" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire c1 thinkTime"],

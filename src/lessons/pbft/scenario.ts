@@ -14,7 +14,7 @@ import {
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
 import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.ts";
-import { banks, pattern } from "../../protocols/pbft/banks.ts";
+import { banks, labBanks, pattern } from "../../protocols/pbft/banks.ts";
 import { waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { conflicts, phases } from "../../protocols/pbft/figures.ts";
@@ -90,6 +90,7 @@ export const scenario = lesson({
     throughput,
     conflicts,
     banks,
+    labBanks,
     replies,
     forgery,
     checkpoint,

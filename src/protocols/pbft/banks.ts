@@ -1,9 +1,10 @@
 /** Collects the facts for the pictures of the banks and of one request's messages. */
-import { figureMetric, formatValue, nodeSelectors, type Illustration, type NodeId } from "#sdk";
+import { figureMetric, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
 import { digestOf, nameOf, type Vote } from "./messages.ts";
 import { matching, needed } from "./ordering.ts";
 import { replicas } from "./selectors.ts";
 import { isPrimary, primaryOf, type Replica } from "./state.ts";
+import { placeOf } from "./view.ts";
 
 export interface Tally {
   /** The replicas whose votes match, up to the number that is needed. */
@@ -32,12 +33,14 @@ export interface Banks {
   readonly clients: readonly NodeId[];
   /** Whether correct replicas have executed different requests under one number. */
   readonly isSplit: boolean;
+  /** Whether this is the lab's picture, in which the clients can be clicked and their cut links are drawn. */
+  readonly isLab: boolean;
 }
 
 const clients = nodeSelectors("client");
 const NO_VOTES: Tally = { voters: [], needs: 0 };
-/** The pictures have room for this many replicas. */
-const SHOWN = 4;
+/** The pictures have room for this many replicas and clients. */
+const [SHOWN, CLIENTS] = [4, 2];
 
 function progressOf(replica: Replica) {
   const slot = replica.log[replica.executed + 1] ?? replica.log[replica.executed];
@@ -52,7 +55,7 @@ function progressOf(replica: Replica) {
   const prepares = tally("Prepare");
   return {
     isPrimary: isPrimary(replica),
-    request: slot ? nameOf(slot.digest) : null,
+    request: slot ? placeOf(nameOf(slot.digest)) : null,
     seq: slot?.prePrepare.seq ?? null,
     prepares,
     commits: tally("Commit"),
@@ -72,7 +75,7 @@ const DOWN = {
   hasCertificate: false,
 };
 
-export const banks = figureMetric("banks", (world): Illustration<Banks> => {
+function banksIn(world: World, isLab: boolean): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
     .filter(({ traitor }) => traitor === null)
@@ -86,7 +89,7 @@ export const banks = figureMetric("banks", (world): Illustration<Banks> => {
       banks: nodes.map((node): Bank => {
         const replica = replicas.getContext(node);
         const { view = 0, service } = replicas.contextOrDisk(node);
-        const gold = service?.value ? formatValue(service.value) : null;
+        const gold = service?.value ? placeOf(service.value) : null;
         return {
           id: node.spec.id,
           isLiar: node.traitor !== null,
@@ -95,11 +98,20 @@ export const banks = figureMetric("banks", (world): Illustration<Banks> => {
           ...(replica ? progressOf(replica) : DOWN),
         };
       }),
-      clients: clients.names(world).slice(0, 2),
+      clients: clients.names(world).slice(0, CLIENTS),
       isSplit: executed.some(([seq, digest]) => last.get(seq) !== digest),
+      isLab,
     },
   };
-});
+}
+
+export const banks = figureMetric("banks", (world) => banksIn(world, false));
+
+export const labBanks = figureMetric("banks-lab", (world) =>
+  replicas.all(world).length > SHOWN || clients.all(world).length > CLIENTS
+    ? null
+    : banksIn(world, true),
+);
 
 export interface Pattern {
   readonly nodes: readonly NodeId[];

@@ -53,7 +53,8 @@ const stateStyles = {
 } satisfies Record<string, StateStyle>;
 
 /** Returns a value as it's drawn. Busy clients reuse a city by adding a number to it, which the canvas leaves out. */
-const placeOf = (value: unknown): string => formatValue(value).replace(/^([A-Z][a-z]+)\d+$/, "$1");
+export const placeOf = (value: unknown): string =>
+  formatValue(value).replace(/^([A-Z][a-z]+)\d+$/, "$1");
 const placeIn = (digest: string): string => placeOf(nameOf(digest));
 
 const numbered = ({ seq, request }: Assignment): string => `#${seq} ${placeIn(digestOf(request))}`;

@@ -50,7 +50,7 @@ const LABEL_INSET = 252;
 const kindOf = ({ label }: Traveler): string =>
   /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
 
-/** Returns the letters in flight, or else the last wave to have ended. There is one per direction, about the lowest number. */
+/** Returns the letters in flight, or else the last wave to have ended. Each direction gets one, preferably about #1. */
 function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly Traveler[] {
   // A backup that trusts the primary still sends its votes, but nothing depends on them.
   const isTrusting = facts.banks.every(({ prepares }) => prepares.needs === 0);
@@ -70,7 +70,7 @@ function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly 
       wave.some((other) => isLike(one, other)),
   );
   const letters = [...ended, ...wave].toSorted(
-    (a, b) => Number(a.label.includes("#1")) - Number(b.label.includes("#1")),
+    (a, b) => Number(/#1\b/.test(a.label)) - Number(/#1\b/.test(b.label)),
   );
   return [...new Map(letters.map((one) => [`${one.from} ${one.to}`, one])).values()];
 }
@@ -109,10 +109,11 @@ function Letter({
 
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time, deciding } = picture;
-  const { banks, clients, isSplit } = facts;
-  const { you } = useEnvironment();
+  const { banks, clients, isSplit, isLab } = facts;
+  const { isCut, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
+  const { person } = layout;
   // The banks go clockwise from the top left.
   const corner = (i: number, inset: number, rows: readonly number[]): Point => [
     i === 1 || i === 2 ? width - inset : inset,
@@ -165,6 +166,14 @@ function Picture(picture: PictureProps<Banks>) {
           />
         )),
       )}
+      {isLab &&
+        clients.flatMap((a) =>
+          banks
+            .filter(({ id }) => isCut(a, id) || isCut(id, a))
+            .map(({ id: b }) => (
+              <Link key={a + b} a={a} b={b} from={doors.get(a)!} to={doors.get(b)!} />
+            )),
+        )}
       {banks.map(({ id }) => (
         <circle
           key={id}
@@ -192,8 +201,22 @@ function Picture(picture: PictureProps<Banks>) {
       )}
       {clients.map((id, i) => (
         <At key={id} x={width / 2} y={seat(i)}>
-          <Person id={id} size={layout.person} />
-          <Text x={-0.42 * layout.person} text={id} anchor="end" size={13} />
+          {isLab ? (
+            <Clickable
+              subject={{ type: "node", id }}
+              x={-0.42 * person - 38}
+              y={-person / 2 - 4}
+              width={0.82 * person + 41}
+              height={person + 8}
+            >
+              <Person id={id} size={person} />
+            </Clickable>
+          ) : (
+            <Person id={id} size={person} />
+          )}
+          <g pointerEvents="none">
+            <Text x={-0.42 * person} text={id} anchor="end" size={13} />
+          </g>
           {isWide && <Speech id={id} x={26} side="right" max={104} size={13} />}
         </At>
       ))}

@@ -88,7 +88,9 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
   const isDown = node?.status === "crashed";
   const timer = node?.timers.find(({ label }) => /view/i.test(label));
   const hue = request === null ? "gray" : hueOf(request);
-  const number = isWide && !isForChild && bank.seq !== null ? ` #${bank.seq}` : "";
+  // Three digits would run into the seals.
+  const number =
+    isWide && !isForChild && bank.seq !== null && bank.seq < 100 ? ` #${bank.seq}` : "";
   const street = height + 6 + road / 2;
   const isChanging = node?.stateName === "changing";
   return (
