@@ -22,3 +22,10 @@ test("Adam counts “retreat” only for the two traitors", () => {
     facts: { branches: results.map((result) => ({ result })) },
   });
 });
+
+test("a paused general’s old decision doesn’t split the army", () => {
+  for (const id of ["g0", "g3"]) {
+    const run = play(scenario, `set order attack; at 4s pause ${id}; at 4s set order retreat`, 8);
+    expect(figureOf(run, "siege")).toMatchObject({ facts: { outcome: "safe" } });
+  }
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "By default, the generals run OM(m) in synchronous rounds with oral messages. It guarantees [interactive consistency](term:interactive-consistency) if there are more than 3m generals and at most m [traitors](term:traitor).",
   },
+  picture: "siege",
   mainSetting: { parameter: "m" },
   window: 5 * SECOND,
   metrics: [

@@ -47,12 +47,18 @@ function votesOf(lieutenant: LieutenantContext): Vote[] {
 }
 
 function siegeIn(world: World): Siege {
-  const loyal = loyalIn(world);
+  const running = loyalIn(world);
+  const chief = commanders.getContext(commanders.one(world));
+  // A general that was paused or has just restarted may have no part in the latest order.
+  const latest = Math.max(chief?.number ?? 0, ...running.map(({ number }) => number));
+  const loyal = running.filter(({ number }) => number === latest);
+  const order = chief?.number === latest ? chief.orders : null;
   const [commander, ...lieutenants] = world.nodes.map((node): General => {
-    const own = loyal.find(({ id }) => id === node.spec.id);
+    const { id } = node.spec;
+    const own = loyal.find((one) => one.id === id);
     const isTraitor = node.traitor !== null;
-    const obeys = isTraitor ? null : (own?.obeys ?? commanders.getContext(node)?.orders ?? null);
-    return { id: node.spec.id, isTraitor, obeys, votes: own ? votesOf(own) : [] };
+    const obeys = isTraitor ? null : commanders.is(node) ? order : (own?.obeys ?? null);
+    return { id, isTraitor, obeys, votes: own ? votesOf(own) : [] };
   });
   const plans = new Set(loyal.map(({ obeys }) => obeys));
   const isDecided = plans.size > 0 && !plans.has(null);
@@ -61,12 +67,19 @@ function siegeIn(world: World): Siege {
   return { commander: commander!, lieutenants, outcome: isDecided ? result : null };
 }
 
-export const siege = figureMetric("siege", (world): Illustration<Siege> => ({
-  type: "illustration",
-  name: "byzantine-generals/siege",
-  title: "All attack, or all retreat",
-  facts: siegeIn(world),
-}));
+/** The most generals that the siege has room for. */
+const MAX_GENERALS = 7;
+
+export const siege = figureMetric("siege", (world): Illustration<Siege> | null =>
+  world.nodes.length > MAX_GENERALS
+    ? null
+    : {
+        type: "illustration",
+        name: "byzantine-generals/siege",
+        title: "All attack, or all retreat",
+        facts: siegeIn(world),
+      },
+);
 
 /** The proof needs a run of three generals in which the commander gives two orders. */
 export const threeWorlds = figureMetric("worlds", (world): Illustration<Siege> => ({

@@ -8,12 +8,14 @@ import {
   Clickable,
   Crown,
   Emblem,
+  Link,
   Mark,
   SCENERY,
   Text,
   tint,
   useEnvironment,
   type Drawing,
+  type Mood,
   type PictureProps,
   type Point,
   type Traveler,
@@ -167,10 +169,26 @@ function bendOf(distance: number, lieutenants: number, width: number): number {
   return isLong ? 0.13 * distance + 0.025 * width : 14 + 0.02 * width;
 }
 
+/** Draws the links that are cut. In a small army, it also draws those that the learner can cut. */
+function Links({ places }: { readonly places: ReadonlyMap<string, Point> }) {
+  const { actionOn, isCut } = useEnvironment();
+  const generals = [...places];
+  const isSmall = generals.length - 1 <= FEW;
+  return generals.flatMap(([a, from], i) =>
+    generals.slice(i + 1).map(([b, to], between) => {
+      const isShown =
+        isCut(a, b) || isCut(b, a) || (isSmall && actionOn({ type: "link", from: a, to: b }));
+      // A link between lieutenants arches over those in between.
+      const bend = i === 0 ? 0 : 26 * between;
+      return isShown && <Link key={a + b} {...{ a, b, from, to, bend }} />;
+    }),
+  );
+}
+
 function Picture(picture: PictureProps<Siege>) {
   const { facts, width, height, deciding } = picture;
   const { commander, lieutenants, outcome } = facts;
-  const { you } = useEnvironment();
+  const { nodeOf, you } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { horizon, person, props } = layout;
   const count = lieutenants.length;
@@ -184,6 +202,12 @@ function Picture(picture: PictureProps<Siege>) {
   const generals = [commander, ...lieutenants];
   const isKnown = ({ id }: General): boolean => deciding === null || id === deciding;
   const isCrushed = ({ obeys }: General): boolean => outcome === "split" && obeys === "attack";
+  const moodOf = (general: General): Mood => {
+    if ((nodeOf(general.id)?.status ?? "up") !== "up") return "asleep";
+    if (isCrushed(general)) return "sad";
+    if (!general.obeys || !outcome) return "neutral";
+    return outcome === "split" ? "worried" : "happy";
+  };
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
   const shown = outcome ? [] : featured(picture);
   const verdict = outcome && VERDICTS[outcome];
@@ -198,6 +222,7 @@ function Picture(picture: PictureProps<Siege>) {
   return (
     <g>
       <Landscape {...picture} layout={layout} />
+      <Links places={places} />
       {generals.map((general) => {
         if (general.isTraitor && deciding === null) return null;
         const plan = planOf(general);
@@ -234,13 +259,7 @@ function Picture(picture: PictureProps<Siege>) {
         const { id, votes, obeys } = general;
         const [x, y] = places.get(id)!;
         const hasHorns = general.isTraitor && deciding === null;
-        const mood = isCrushed(general)
-          ? "sad"
-          : !obeys || !outcome
-            ? "neutral"
-            : outcome === "split"
-              ? "worried"
-              : "happy";
+        const isDown = nodeOf(id)?.status === "crashed";
         return (
           <At key={id} x={x} y={y}>
             <Clickable
@@ -250,7 +269,8 @@ function Picture(picture: PictureProps<Siege>) {
               width={person}
               height={person + 12}
             >
-              <Officer id={id} size={person} mood={mood} hasHorns={hasHorns} />
+              <Officer id={id} size={person} mood={moodOf(general)} hasHorns={hasHorns} />
+              {isDown && <Mark kind="cross" x={0.4 * person} y={-0.4 * person} size={24} />}
             </Clickable>
             {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
             {general !== commander && nameOf(general)}
