@@ -28,3 +28,20 @@ test("a round is bivalent only while the scheduler is winning", () => {
     facts: { rounds: [{ reachable: [1] }] },
   });
 });
+
+test("a crashed hiker’s earlier decision doesn’t conflict with the latest one", () => {
+  const run = play(scenario, "set scheduler prompt; at 1.8s crash n1", 3.5);
+  expect(figureOf(run, "lab-mountain")).toMatchObject({
+    facts: { hikers: [{ step: "decided", value: 1, hasArrived: false }, {}, {}], decisions: [0] },
+  });
+});
+
+test("the lab doesn’t blame a random scheduler, and has no picture for five hikers", () => {
+  for (const seconds of [1.3, 2, 3.37])
+    expect(figureOf(play(scenario, "set scheduler random", seconds), "lab-mountain")).toMatchObject(
+      {
+        facts: { isHostile: false, delayed: [] },
+      },
+    );
+  expect(figureOf(play(scenario, "set nodes 5-2", 0), "lab-mountain")).toBeNull();
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "The nodes run Ben-Or’s binary [consensus](term:consensus) protocol, with either a fixed fallback value or a local coin. The scheduler sees every node’s state and controls message delays.",
   },
+  picture: "lab-mountain",
   mainSetting: { parameter: "scheduler" },
   window: 4 * SECOND,
   phoneHeight: 630,

@@ -28,7 +28,11 @@ import {
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
 import { lengths, odds, roundCounter } from "../../protocols/consensus-impossibility/metrics.ts";
-import { mountain, quietMountain } from "../../protocols/consensus-impossibility/mountain.ts";
+import {
+  labMountain,
+  mountain,
+  quietMountain,
+} from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
 import type { Group } from "../../protocols/consensus-impossibility/round.ts";
@@ -78,6 +82,7 @@ export const scenario = lesson({
     standoff,
     mountain,
     quietMountain,
+    labMountain,
     phone,
     endless,
     pivot,

@@ -11,6 +11,8 @@ export interface Hiker extends Pick<Durable, "step" | "round" | "value" | "propo
   /** The values that it has for the current step, including its own. */
   readonly heard: Readonly<Record<NodeId, Proposed>>;
   readonly hasFlipped: boolean;
+  /** Whether it has decided in the latest instance of consensus, and not just in an earlier one. */
+  readonly hasArrived: boolean;
 }
 
 export interface Mountain {
@@ -18,13 +20,20 @@ export interface Mountain {
   readonly isHostile: boolean;
   /** The messages that the scheduler has delayed in the latest round. */
   readonly delayed: Round["late"];
+  /** The values that were decided in the latest instance. */
   readonly decisions: readonly Bit[];
+  readonly hasLinks: boolean;
 }
 
 /** The picture has room for this many hikers. */
 const SHOWN = 3;
 
+/** Returns the number of the latest instance of consensus, which is 1 before the first vote. */
+const instanceIn = (world: World): number =>
+  Math.max(1, ...peers.all(world).map((node) => peers.contextOrDisk(node).instance ?? 0));
+
 function mountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
+  const latest = instanceIn(world);
   const hikers = peers
     .all(world)
     .slice(0, SHOWN)
@@ -33,6 +42,7 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
       const peer = peers.getContext(node);
       const {
         step = "idle",
+        instance,
         round = 0,
         value = 0,
         proposal = null,
@@ -45,6 +55,7 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
         value,
         proposal,
         hasFlipped,
+        hasArrived: step === "decided" && instance === latest,
         heard: peer && step !== "idle" ? heard(peer) : {},
       };
     });
@@ -53,13 +64,13 @@ function mountainIn(rounds: readonly Round[], world: World): Illustration<Mounta
     world.settings.parameters["scheduler"] === "hostile" ||
     rounds.some((round) => delayedIn(round, world).length > 0);
   const decisions = [
-    ...new Set(hikers.filter(({ step }) => step === "decided").map(({ value }) => value)),
+    ...new Set(hikers.filter(({ hasArrived }) => hasArrived).map(({ value }) => value)),
   ];
   return {
     type: "illustration",
     name: "consensus-impossibility/mountain",
     title: "Cabin or bridge?",
-    facts: { hikers, isHostile, delayed, decisions },
+    facts: { hikers, isHostile, delayed, decisions, hasLinks: false },
   };
 }
 
@@ -69,4 +80,17 @@ export const mountain = roundsFigure("mountain", mountainIn);
 export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
   return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
+});
+
+/** In the lab, texts can be late for many reasons, so the scheduler appears only while it's hostile. */
+export const labMountain = roundsFigure("lab-mountain", (rounds, world) => {
+  if (peers.all(world).length > SHOWN) return null;
+  const picture = mountainIn(rounds, world);
+  const isHostile = world.settings.parameters["scheduler"] === "hostile";
+  const delayed = isHostile ? delayedIn({ ...rounds.at(-1)!, late: [] }, world) : [];
+  return {
+    ...picture,
+    title: `Decision ${instanceIn(world)}: cabin or bridge?`,
+    facts: { ...picture.facts, isHostile, delayed, hasLinks: true },
+  };
 });

@@ -67,7 +67,7 @@ export const recentRounds = defineChecks<typeof logEvents>().defineMetric<readon
 /** Creates a metric that only draws. Before the first vote, `draw` gets an empty round 1. */
 export const roundsFigure = (
   id: string,
-  draw: (rounds: readonly Round[], world: World) => Figure,
+  draw: (rounds: readonly Round[], world: World) => Figure | null,
 ): typeof recentRounds => ({
   ...recentRounds,
   id,

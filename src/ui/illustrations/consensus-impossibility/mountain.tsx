@@ -9,6 +9,7 @@ import {
   color,
   Emblem,
   Head,
+  Link,
   Mark,
   Person,
   SCENERY,
@@ -143,7 +144,7 @@ function Landscape({
         ))}
       {([1, 0] as const).map((bit) => {
         const arrivals = facts.hikers.filter(
-          ({ step, value }) => deciding === null && step === "decided" && value === bit,
+          ({ hasArrived, value }) => deciding === null && hasArrived && value === bit,
         );
         const isAgreed = arrivals.length > 0 && facts.decisions.length === 1;
         return (
@@ -246,12 +247,26 @@ function Picture(picture: PictureProps<Mountain>) {
   const layout = height > 300 ? (width > 500 ? WIDE : NARROW) : width > 500 ? STRIP : NARROW_STRIP;
   const { person, phones, imp, props } = layout;
   const moodOf = ({ id, step, round }: Hiker): Mood => {
+    if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
-    return nodeOf(id)?.status !== "up" ? "asleep" : round >= LONG ? "worried" : "neutral";
+    return round >= LONG ? "worried" : "neutral";
   };
   return (
     <g>
       <Landscape {...picture} layout={layout} />
+      {facts.hasLinks &&
+        facts.hikers.map(({ id }, i) => {
+          const next = (i + 1) % facts.hikers.length;
+          return (
+            <Link
+              key={id}
+              a={id}
+              b={facts.hikers[next]!.id}
+              from={layout.hikers[i]!}
+              to={layout.hikers[next]!}
+            />
+          );
+        })}
       {phones && <Texts {...picture} layout={layout} />}
       {facts.isHostile && deciding === null && (
         <At x={imp[0]} y={imp[1]}>
