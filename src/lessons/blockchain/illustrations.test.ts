@@ -23,3 +23,22 @@ test("the shop's ledger hides the secret block until it replaces the payment", (
   expect(marks(6.25, "ledger")).toEqual(["pays shop"]);
   expect(marks(6.82, "ledger")).toEqual(["pays self"]);
 });
+
+const labAt = (script: string, seconds: number) =>
+  figureOf(play(scenario, script, seconds), "lab-town") as Illustration<Town> | null;
+
+test("a crashed miner keeps its chain, and the lab has all ten links", () => {
+  const { miners, links } = labAt("at 4s crash m1", 9)!.facts;
+  expect(miners[0]!.tip).toEqual(labAt("at 4s crash m2", 4)!.facts.miners[0]!.tip);
+  expect(links).toHaveLength(10);
+  expect(labAt("set miners 9", 0)).toBeNull();
+});
+
+test("the lab moves on from a reversed sale, and counts it in the title", () => {
+  const pictures = [10, 14, 18, 22].map((seconds) =>
+    labAt("seed 4; set share 51%; set confirmations 6", seconds)!,
+  );
+  expect(
+    pictures.filter(({ title, facts }) => title.includes("reversed") && facts.sale === "unpaid"),
+  ).not.toEqual([]);
+});

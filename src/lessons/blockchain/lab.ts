@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Miners run Nakamoto consensus, with exponentially distributed [block](term:block) times. An attacker with a fraction q of the hash power attempts a [double spend](term:double-spend) against a shop that waits for k confirmations.",
   },
+  picture: "lab-town",
   mainSetting: { rule: "longest-chain" },
   window: 5 * SECOND,
   phoneHeight: 630,

@@ -27,7 +27,7 @@ import { attackMetric, chainMetric } from "../../protocols/nakamoto/metrics.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
-import { ledger, lottery, town } from "../../protocols/nakamoto/town.ts";
+import { labTown, ledger, lottery, town } from "../../protocols/nakamoto/town.ts";
 import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view.ts";
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -149,6 +149,7 @@ export const scenario = lesson({
     hash: "number",
     invalid: "caught",
     "is on each branch": "has each book",
+    "recent sales reversed": "cakes lost lately",
     stale: "torn out",
     "pays self": "keeps coin",
     confirmation: "page",
@@ -170,6 +171,7 @@ export const scenario = lesson({
     attackMetric,
     blockTree,
     town,
+    labTown,
     ledger,
     lottery,
     blockContents,

@@ -24,7 +24,7 @@ const attackers = nodeSelectors<AttackerContext>(ATTACKER);
 /** The number of blocks to keep, which is more than any screen can show. */
 const KEPT = 64;
 
-interface Found {
+export interface Found {
   /** The most recent blocks, in the order they were found. */
   readonly blocks: readonly Block[];
   /** The last block of the branch that each node follows. */
@@ -122,7 +122,7 @@ function* downTo(tip: BlockId, blocks: readonly Block[]): Generator<BlockId> {
 }
 
 /** Describes the status of the shop's latest sale. */
-function saleCaption(world: World): { readonly below?: string } {
+export function saleCaption(world: World): { readonly below?: string } {
   const shop = shops.getContext(shops.one(world));
   const sale = shop?.sales.at(-1);
   if (!shop || !sale) return {};

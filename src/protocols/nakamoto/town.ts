@@ -2,6 +2,7 @@
 import {
   MILLISECOND,
   nodeSelectors,
+  plural,
   valueColor,
   type Illustration,
   type NodeId,
@@ -9,8 +10,8 @@ import {
   type World,
 } from "#sdk";
 import { downFrom, EMPTY, GENESIS, heightOf } from "./chain.ts";
-import { blockTree, treeOf } from "./figure.ts";
-import { honestShare, type PeerContext } from "./peer.ts";
+import { blockTree, saleCaption, treeOf, type Found } from "./figure.ts";
+import { honestShare, type PeerConfig, type PeerContext } from "./peer.ts";
 import { losingTicket, winningTicket } from "./puzzle.ts";
 import { ATTACKER, MINER, shops } from "./selectors.ts";
 import { shareIn } from "./settings.ts";
@@ -37,6 +38,8 @@ export interface Town {
   readonly customerShare: number;
   /** The state of the latest sale that was delivered, or else of the one that is waiting. */
   readonly sale: Sale["state"] | null;
+  /** Every link in the network. Only the lab's picture has them. */
+  readonly links: readonly (readonly [NodeId, NodeId])[] | null;
 }
 
 const miners = nodeSelectors<PeerContext>(MINER);
@@ -48,13 +51,11 @@ const MAX_MINERS = 5;
 const HASH_TIME = 20 * MILLISECOND;
 
 function minersIn(world: World, hasTickets: boolean): Miner[] {
-  const all = miners
-    .all(world)
-    .slice(0, MAX_MINERS)
-    .map((node) => ({ id: node.spec.id, peer: miners.getContext(node) }));
-  const lowest = Math.min(...all.flatMap(({ peer }) => (peer ? [heightOf(peer.chain)] : [])));
-  return all.map(({ id, peer }) => {
-    const chain = peer?.chain ?? EMPTY;
+  const lowest = Math.min(...miners.contexts(world).map(({ chain }) => heightOf(chain)));
+  return miners.all(world).map((node) => {
+    const { id } = node.spec;
+    const peer = miners.getContext(node);
+    const { chain = EMPTY } = miners.contextOrDisk(node);
     const tip = chain.blocks[chain.tip];
     const share = peer ? honestShare(peer) : 0;
     const hasWon = tip?.miner === id && tip.height > lowest;
@@ -72,41 +73,89 @@ function minersIn(world: World, hasTickets: boolean): Miner[] {
   });
 }
 
-/** Creates a view of the town. The ledger has only the shop's own branch, and the lottery adds each miner's hash. */
-const viewOf = (id: "town" | "ledger" | "lottery", title: string): typeof blockTree => ({
-  ...blockTree,
-  id,
-  figure(found, world): Illustration<Town> {
-    const { blocks, below = null } = treeOf(found, world);
-    const shop = shops.getContext(shops.one(world));
-    const own =
-      id === "ledger" &&
-      new Set([GENESIS, ...Array.from(downFrom(shop?.chain ?? EMPTY), (block) => block.id)]);
-    const sale = shop?.sales.findLast(({ state }) => state !== "unpaid") ?? shop?.sales.at(-1);
-    return {
-      type: "illustration",
-      name: "blockchain/town",
-      title,
-      facts: {
-        blocks: own ? blocks.filter((block) => own.has(block.id)) : blocks,
-        headline:
-          id === "lottery"
-            ? "Only a hash below 0100 wins."
-            : sale?.state === "reversed"
-              ? "The bike is gone, and so is the coin."
-              : own
-                ? null
-                : below,
-        miners: minersIn(world, id === "lottery"),
-        shop: shops.names(world)[0]!,
-        customer: attackers.names(world)[0]!,
-        customerShare: Math.round(100 * shareIn(world.settings)),
-        sale: sale?.state ?? null,
-      },
-    };
-  },
+function townIn(found: Found, world: World): Town {
+  const { blocks, below = null } = treeOf(found, world);
+  const sales = salesIn(world);
+  const sale = sales.findLast(({ state }) => state !== "unpaid") ?? sales.at(-1);
+  const customer = attackers.one(world);
+  return {
+    blocks,
+    headline: sale?.state === "reversed" ? "The bike is gone, and so is the coin." : below,
+    miners: minersIn(world, false),
+    shop: shops.names(world)[0]!,
+    customer: customer.spec.id,
+    customerShare: customer.status === "crashed" ? 0 : Math.round(100 * shareIn(world.settings)),
+    sale: sale?.state ?? null,
+    links: null,
+  };
+}
+
+const salesIn = (world: World): readonly Sale[] =>
+  shops.contextOrDisk(shops.one(world)).sales ?? [];
+
+const pictureOf = (title: string, facts: Town): Illustration<Town> => ({
+  type: "illustration",
+  name: "blockchain/town",
+  title,
+  facts,
 });
 
-export const town = viewOf("town", "The blocks, and who is on each branch");
-export const ledger = viewOf("ledger", "Who gets the coin?");
-export const lottery = viewOf("lottery", "Each miner’s latest hash");
+/** Defines a view of the town. It has no picture if there are too many miners. */
+const viewOf = (
+  id: string,
+  draw: (facts: Town, world: World) => Illustration<Town>,
+): typeof blockTree => ({
+  ...blockTree,
+  id,
+  figure: (found, world) =>
+    miners.all(world).length > MAX_MINERS ? null : draw(townIn(found, world), world),
+});
+
+export const town = viewOf("town", (facts) =>
+  pictureOf("The blocks, and who is on each branch", facts),
+);
+
+/** Shows only the shop's own branch. */
+export const ledger = viewOf("ledger", (facts, world) => {
+  const chain = shops.getContext(shops.one(world))?.chain ?? EMPTY;
+  const own = new Set([GENESIS, ...Array.from(downFrom(chain), ({ id }) => id)]);
+  return pictureOf("Who gets the coin?", {
+    ...facts,
+    blocks: facts.blocks.filter(({ id }) => own.has(id)),
+    headline: facts.sale === "reversed" ? facts.headline : null,
+  });
+});
+
+export const lottery = viewOf("lottery", (facts, world) =>
+  pictureOf("Each miner’s latest hash", {
+    ...facts,
+    headline: "Only a hash below 0100 wins.",
+    miners: minersIn(world, true),
+  }),
+);
+
+/** Shows every link and the latest sale. The title counts the earlier sales that were reversed. */
+export const labTown = viewOf("lab-town", (facts, world) => {
+  const sales = salesIn(world);
+  const sale = sales.at(-1);
+  const reversed = sales.filter(({ state }) => state === "reversed").length;
+  const links = world.nodes.flatMap(({ spec: { id, config } }) =>
+    (config as PeerConfig).neighbors
+      .filter((other) => id < other)
+      .map((other) => [id, other] as const),
+  );
+  const tally = reversed > 0 ? ` (recent sales reversed: ${reversed})` : "";
+  return pictureOf(`The latest blocks${tally}`, {
+    ...facts,
+    headline:
+      sale?.state === "delivered"
+        ? plural(
+            sale.confirmations,
+            "Bike delivered after {n} confirmation",
+            "Bike delivered after {n} confirmations",
+          )
+        : (saleCaption(world).below ?? null),
+    sale: sale?.state ?? null,
+    links: [...links, [facts.shop, facts.customer]],
+  });
+});

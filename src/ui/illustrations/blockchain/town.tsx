@@ -6,11 +6,13 @@ import {
   At,
   Chip,
   Clickable,
+  EDGE,
   Emblem,
   Envelope,
   hueOf,
   Link,
   Machine,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -47,6 +49,9 @@ const NARROW = {
   scale: 0.55,
 };
 type Layout = typeof WIDE;
+/** The lab moves everything up, to make room for the links under the street. */
+const WIDE_LAB = { ...WIDE, rows: [66, 134, 202], street: 252, middle: 320 };
+const NARROW_LAB = { ...NARROW, rows: [47, 97, 147], street: 186, middle: 232 };
 /** A parcel is hidden for this fraction of its trip at each end, so that it doesn't cover anyone. */
 const CLEARANCE = 0.08;
 
@@ -70,7 +75,11 @@ function Rig({
       />
       <Machine id={id} hue={hueOf(ink)} width={rig} height={height}>
         <At x={-2} y={2}>
-          <Cube size={0.46 * rig} hue={hueFor(tip.ink)} text={String(tip.height)} />
+          <Cube
+            size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}
+            hue={hueFor(tip.ink)}
+            text={String(tip.height)}
+          />
         </At>
       </Machine>
       {ticket ? (
@@ -91,23 +100,44 @@ function Rig({
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
   const { shop, customer, customerShare, sale } = facts;
-  const { you } = useEnvironment();
+  const { nodeOf, you } = useEnvironment();
   const { middle, scale } = layout;
+  const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
   const isShipping = messages.some(({ label, fate }) => label === "Bike" && fate === "flying");
   const isSold = sale === "delivered" || sale === "reversed";
   const floor = 40 * scale;
+  const store = (
+    <>
+      <At opacity={isDown(shop) ? 0.4 : 1}>
+        <Storefront scale={scale} />
+      </At>
+      <Person
+        id={shop}
+        look={3}
+        x={-24 * scale}
+        y={-36 * scale}
+        size={50 * scale}
+        mood={isDown(shop) ? "asleep" : sale === "reversed" ? "sad" : isSold ? "happy" : "neutral"}
+      />
+      {isDown(shop) && <Mark kind="cross" x={52 * scale} y={-92 * scale} />}
+    </>
+  );
   return (
     <g>
       <At x={layout.shop} y={middle + floor}>
-        <Storefront scale={scale} />
-        <Person
-          id={shop}
-          look={3}
-          x={-24 * scale}
-          y={-36 * scale}
-          size={50 * scale}
-          mood={sale === "reversed" ? "sad" : isSold ? "happy" : "neutral"}
-        />
+        {facts.links ? (
+          <Clickable
+            subject={{ type: "node", id: shop }}
+            x={-62 * scale}
+            y={-100 * scale}
+            width={124 * scale}
+            height={104 * scale}
+          >
+            {store}
+          </Clickable>
+        ) : (
+          store
+        )}
         <Text y={15} text={shop === you ? "You" : shop} size={13} />
       </At>
       <At x={layout.customer} y={middle}>
@@ -121,8 +151,9 @@ function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layo
           <Person
             id={customer}
             size={76 * scale}
-            mood={sale === "reversed" ? "happy" : "neutral"}
+            mood={isDown(customer) ? "asleep" : sale === "reversed" ? "happy" : "neutral"}
           />
+          {isDown(customer) && <Mark kind="cross" x={28 * scale} y={-floor} />}
         </Clickable>
         <Text y={floor + 15} text={customer} size={13} />
         {customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />}
@@ -177,10 +208,39 @@ function Parcel({
   );
 }
 
+interface CablesProps {
+  readonly links: NonNullable<Town["links"]>;
+  /** The horizontal position of each node, from left to right. */
+  readonly xs: ReadonlyMap<string, number>;
+  readonly y: number;
+  /** How far a cable sags if it passes another node. */
+  readonly sag: number;
+}
+
+/** Draws the network as cables that hang under the nodes. */
+function Cables({ links, xs, y, sag }: CablesProps) {
+  const ids = [...xs.keys()];
+  return (
+    <g>
+      {links.map(([a, b]) => {
+        const steps = ids.indexOf(b) - ids.indexOf(a);
+        const bend = -Math.sign(steps) * (Math.abs(steps) > 1 ? sag : 10);
+        return (
+          <Link key={a + b} a={a} b={b} from={[xs.get(a)!, y]} to={[xs.get(b)!, y]} bend={bend} />
+        );
+      })}
+      {[...xs].map(([id, x]) => (
+        <circle key={id} cx={x} cy={y} r={3} style={{ fill: EDGE }} />
+      ))}
+    </g>
+  );
+}
+
 function Picture(picture: PictureProps<Town>) {
   const { facts, width, height, messages, deciding } = picture;
-  const { miners, headline, sale } = facts;
-  const layout = width > 500 ? WIDE : NARROW;
+  const { miners, headline, sale, links } = facts;
+  const isWide = width > 500;
+  const layout = links ? (isWide ? WIDE_LAB : NARROW_LAB) : isWide ? WIDE : NARROW;
   const { street, middle, mines, rig, scale } = layout;
   const xs = new Map([
     ...miners.map(({ id }, i) => [id, 4 + (mines * (i + 0.5)) / miners.length] as const),
@@ -207,7 +267,9 @@ function Picture(picture: PictureProps<Town>) {
         rx={12}
         style={{ fill: SCENERY.sand }}
       />
-      <Chain facts={facts} width={width} heights={layout.rows} largest={layout.block} />
+      {links && (
+        <Cables links={links} xs={xs} y={height - (isWide ? 46 : 34)} sag={isWide ? 28 : 21} />
+      )}
       {headline !== null && (
         <Chip
           x={width / 2}
@@ -222,15 +284,18 @@ function Picture(picture: PictureProps<Town>) {
           <Rig miner={miner} layout={layout} />
         </At>
       ))}
-      {miners.slice(1).map(({ id }, i) => (
-        <Link
-          key={id}
-          a={miners[i]!.id}
-          b={id}
-          from={[xs.get(miners[i]!.id)! + rig / 2, middle]}
-          to={[xs.get(id)! - rig / 2, middle]}
-        />
-      ))}
+      {!links &&
+        miners
+          .slice(1)
+          .map(({ id }, i) => (
+            <Link
+              key={id}
+              a={miners[i]!.id}
+              b={id}
+              from={[xs.get(miners[i]!.id)! + rig / 2, middle]}
+              to={[xs.get(id)! - rig / 2, middle]}
+            />
+          ))}
       <Trade {...picture} layout={layout} />
       {parcels.map((message) => (
         <Parcel
@@ -241,6 +306,7 @@ function Picture(picture: PictureProps<Town>) {
           scale={scale}
         />
       ))}
+      <Chain facts={facts} width={width} heights={layout.rows} largest={layout.block} />
     </g>
   );
 }

@@ -1,6 +1,6 @@
 /** The tree of blocks, in three rows: rivals on top, the first branch in the middle, and the attacker's below. */
 import type { Town } from "../../../../protocols/nakamoto/town.ts";
-import { At, Chip, color, EDGE, Emblem, Mark, Text } from "../../kit/index.ts";
+import { At, Chip, color, EDGE, Emblem, Mark, Text, useEnvironment } from "../../kit/index.ts";
 import { Cube, hueFor } from "./Props.tsx";
 
 type Block = Town["blocks"][number];
@@ -8,6 +8,8 @@ type Block = Town["blocks"][number];
 const [RIVAL, MAIN, SECRET] = [0, 1, 2];
 /** The fewest and the most heights that share the width. */
 const [FEWEST, MOST] = [5, 11];
+/** The lab's heights get long, so a phone has room for fewer of them. */
+const MOST_ON_PHONE = 7;
 
 /** Returns each block's row. A block stays in its parent's row if that's free, unless it starts an attack. */
 function rowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
@@ -32,6 +34,28 @@ function rowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
   return rows;
 }
 
+/**
+ * Returns each block's row in the lab. After many forks, `rowsOf` would leave the surviving branch in any row, so here the
+ * blocks that nodes follow pick first, and a branch moves to the middle when it wins.
+ */
+function labRowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
+  const rows = new Map<string, number>();
+  const taken = new Set<string>();
+  const rank = ({ state }: Block): number => (state === undefined ? 0 : state === "open" ? 1 : 2);
+  const byId = new Map(blocks.map((block) => [block.id, block]));
+  for (const { id, parent, height, by, state } of blocks.toSorted(
+    (a, b) => rank(a) - rank(b) || a.height - b.height,
+  )) {
+    const above = byId.get(parent ?? "")?.state === state ? rows.get(parent ?? "") : undefined;
+    const home = state === undefined ? MAIN : by === customer ? SECRET : RIVAL;
+    const row = [above ?? home, home, RIVAL, SECRET].find((one) => !taken.has(`${one} ${height}`));
+    if (row === undefined) continue;
+    rows.set(id, row);
+    taken.add(`${row} ${height}`);
+  }
+  return rows;
+}
+
 interface ChainProps {
   readonly facts: Town;
   readonly width: number;
@@ -40,9 +64,11 @@ interface ChainProps {
 }
 
 export function Chain({ facts, width, heights, largest }: ChainProps) {
-  const rows = rowsOf(facts);
+  const { measure } = useEnvironment();
+  const isLab = facts.links !== null;
+  const rows = isLab ? labRowsOf(facts) : rowsOf(facts);
   const top = Math.max(0, ...facts.blocks.map(({ height }) => height));
-  const columns = Math.min(MOST, Math.max(FEWEST, top + 1));
+  const columns = Math.min(isLab && width < 500 ? MOST_ON_PHONE : MOST, Math.max(FEWEST, top + 1));
   const first = Math.max(0, top + 1 - columns);
   /** The room for the names after a branch's last block. */
   const names = 1.9 * largest;
@@ -57,6 +83,20 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
     !shown.some(
       (other) => rows.get(other.id) === rows.get(block.id) && other.height > block.height,
     );
+  /** Returns whether a later payment in the same row needs the room for its label. */
+  const isCrowded = ({ id, height }: Block): boolean =>
+    isLab &&
+    shown.some(
+      (other) =>
+        other.mark !== undefined &&
+        rows.get(other.id) === rows.get(id) &&
+        other.height > height &&
+        (other.height - height) * pitch < 125,
+    );
+  const behind = facts.miners.filter(({ tip }) => tip.height < first).map(({ id }) => id);
+  const emptyRow = [RIVAL, MAIN, SECRET].find((row) =>
+    shown.every(({ id }) => rows.get(id) !== row),
+  );
   return (
     <g>
       {shown.map((block) => {
@@ -74,6 +114,15 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
           />
         );
       })}
+      {isLab && behind.length > 0 && emptyRow !== undefined && (
+        <Chip
+          x={6}
+          y={heights[emptyRow]!}
+          anchor="start"
+          text={`‹ Far behind: ${behind.join(" ")}`}
+          size={13}
+        />
+      )}
       {shown.map((block) => {
         const { id, height, epoch, state, mark, followers } = block;
         const isSecret = state === "open";
@@ -84,16 +133,7 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
           <At key={id} {...placeOf(block)}>
             <Cube size={size} hue={hueFor(epoch)} text={String(height)} state={state} />
             {mark !== undefined && (
-              <g>
-                <Emblem name="coin" x={-size / 2} y={-size / 2} size={0.55 * size} />
-                <Chip
-                  y={size / 2 + 11}
-                  text={mark.replace("self", block.by)}
-                  hue={block.by === facts.customer ? "purple" : "good"}
-                  look={state === "gone" ? "gone" : "soft"}
-                  size={13}
-                />
-              </g>
+              <Emblem name="coin" x={-size / 2} y={-size / 2} size={0.55 * size} />
             )}
             {block.conflict && <Mark kind="cross" x={size / 2} y={-size / 2} />}
             {isLast(block) && (after !== "" || state === "gone") && (
@@ -108,6 +148,22 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
               />
             )}
           </At>
+        );
+      })}
+      {shown.map((block) => {
+        if (block.mark === undefined || isCrowded(block)) return null;
+        const text = block.mark.replace("self", block.by);
+        const { x, y } = placeOf(block);
+        return (
+          <Chip
+            key={block.id}
+            x={Math.max(x, measure(text, 13) / 2 + 8)}
+            y={y + size / 2 + 11}
+            text={text}
+            hue={block.by === facts.customer ? "purple" : "good"}
+            look={block.state === "gone" ? "gone" : "soft"}
+            size={13}
+          />
         );
       })}
     </g>

@@ -57,7 +57,7 @@ export function Cube({ size, hue, text, state }: CubeProps) {
       </g>
       <Text
         text={text}
-        size={Math.max(13, 0.5 * size)}
+        size={Math.max(13, size / Math.max(2, 0.8 * text.length))}
         fill={isSolid ? SURFACE : shade(ink)}
         isStruck={state === "gone"}
       />
