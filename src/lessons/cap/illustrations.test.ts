@@ -24,3 +24,11 @@ test("Park is erased after the partition heals, but Alice still goes there", () 
     },
   });
 });
+
+test("the lab's picture follows Alice to another replica, and has no room for nine", () => {
+  expect(figureOf(play(scenario, "crash n1", 4), "cluster")).toHaveProperty("facts.targets", [
+    "n2",
+    "n5",
+  ]);
+  expect(figureOf(play(scenario, "set servers 9", 0), "cluster")).toBeNull();
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Each key is a replicated register. CP mode runs ABD with majority quorums, AP mode replicates asynchronously, and CA mode uses a primary that waits for every replica.",
   },
+  picture: "cluster",
   mainSetting: { parameter: "mode", captions: { CP: "consistent", AP: "available" } },
   traffic: workloadTraffic,
   requests: {

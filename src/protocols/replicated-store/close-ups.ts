@@ -13,7 +13,7 @@ import type { StoreMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, StoreMessage>();
-const clients = nodeSelectors<StoreClientContext>("client");
+export const clients = nodeSelectors<StoreClientContext>("client");
 
 const FRIENDS = ["c1", "c2"];
 const EMBLEMS = new Map([

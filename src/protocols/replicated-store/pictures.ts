@@ -1,4 +1,4 @@
-/** Collects the facts for the pictures of the town, of two majorities, of the proof, and of the three guarantees. */
+/** Collects the facts for the pictures of the town, two majorities, the proof, the three guarantees, and the lab. */
 import {
   defineChecks,
   figureMetric,
@@ -10,7 +10,7 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
-import { meeting, type Meeting } from "./close-ups.ts";
+import { clients, meeting, type Meeting } from "./close-ups.ts";
 import type { Mode, StoreMessage } from "./messages.ts";
 import { settingsOf, type ReplicaContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
@@ -128,6 +128,32 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
   }),
 };
 
+export interface Cluster extends Majorities {
+  readonly mode: Mode;
+  /** The replica that each client last sent a request to, or null while the client is down. */
+  readonly targets: readonly (NodeId | null)[];
+}
+
+/** The lab's picture, which has room for five replicas. */
+const cluster: typeof majorities = {
+  ...majorities,
+  id: "cluster",
+  figure: (counts, world): Illustration<Cluster> | null =>
+    replicas.all(world).length > 5
+      ? null
+      : {
+          type: "illustration",
+          name: "cap/cluster",
+          title: "Who gets an answer?",
+          facts: {
+            counts,
+            copies: copiesIn(world),
+            mode: settingsOf(world.settings).mode,
+            targets: clients.all(world).map((node) => clients.getContext(node)?.target ?? null),
+          },
+        },
+};
+
 /** Alice's replica and Bob's. */
 export type Proof = readonly [Copy, Copy];
 
@@ -144,4 +170,4 @@ const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const pictures = [town, majorities, proof, guarantees];
+export const pictures = [town, majorities, cluster, proof, guarantees];
