@@ -26,3 +26,19 @@ test("a fast clock gives the earlier write the later timestamp", () => {
     ],
   });
 });
+
+test("in the lab, a request to a crashed node fails, and a read of y doesn't complete it", () => {
+  const script =
+    "set workload off; crash n1; at 100ms client c1 read x via n1; at 2.5s client c1 read y via n3";
+  expect(figureOf(play(scenario, script, 4), "lab-store")).toMatchObject({
+    facts: { copies: { length: 5 }, rounds: [{ stage: "failed", heard: {} }] },
+  });
+});
+
+test("in the lab, a coordinator that doesn't store x isn't in its quorum", () => {
+  const script = "set workload off; crash n3; at 100ms client c1 write x Rome via n5";
+  expect(figureOf(play(scenario, script, 1), "lab-store")).toHaveProperty("facts.rounds.0.heard", {
+    n1: "Rome",
+    n2: "Rome",
+  });
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "A leaderless, Dynamo-style store with last-write-wins timestamps. Any of a key’s N replicas can coordinate a request, and strict [quorums intersect](term:quorum-intersection) if R + W > N.",
   },
+  picture: "lab-store",
   mainSetting: { parameter: "r" },
   traffic: workloadTraffic,
   requests: {

@@ -53,6 +53,7 @@ import {
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { pictures } from "../../protocols/dynamo/pictures.ts";
+import { labPicture } from "../../protocols/dynamo/lab-picture.ts";
 import { lab } from "./lab.ts";
 import { isolatedWrite, isolatedWriteThenRead, bothWrite, split, threeWrites } from "./presets.ts";
 
@@ -132,6 +133,7 @@ function variantOf({ servers = "5", keys: keyCount }: Choices) {
     staleReads,
     quorums,
     ...pictures,
+    labPicture,
   ];
   return { nodes, layout, metrics, keys, renderers: dynamoRenderers(keys.length) };
 }

@@ -55,21 +55,25 @@ export interface Store {
   /** The city that was written last, in real time. */
   readonly home: string;
   readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
+  /** Set in the lab, whose picture has every server and no street. */
+  readonly lab?: { readonly isSloppy: boolean };
 }
 
 type Rounds = readonly Round[];
+
+export function copyIn(world: World, id: NodeId, isStandIn: boolean): Copy {
+  const { copies, hints = {} } = world.node(id).disk as DynamoDisk;
+  const owes = Object.keys(hints).filter((to) => hints[to]!["x"]?.overdue);
+  const version = copies?.["x"] ?? hints[owes[0] ?? ""]?.["x"];
+  const city = version ? formatValue(version.value) : null;
+  return { id, isStandIn, city, stamp: version?.tag.counter ?? 0, owes };
+}
 
 function copiesIn(world: World): Copy[] {
   const home = homeIn(world, "x");
   const others = replicasOf(world).flatMap(({ spec: { id } }) => (home.includes(id) ? [] : id));
   const standIns = ruleOn(world.settings, STRICT_QUORUM) ? [] : others.slice(0, MAX_STAND_INS);
-  return [...home, ...standIns].map((id) => {
-    const { copies, hints = {} } = world.node(id).disk as DynamoDisk;
-    const owes = Object.keys(hints).filter((to) => hints[to]!["x"]?.overdue);
-    const version = copies?.["x"] ?? hints[owes[0] ?? ""]?.["x"];
-    const city = version ? formatValue(version.value) : null;
-    return { id, isStandIn: standIns.includes(id), city, stamp: version?.tag.counter ?? 0, owes };
-  });
+  return [...home, ...standIns].map((id) => copyIn(world, id, standIns.includes(id)));
 }
 
 /** Applies a change to the client's latest request. */

@@ -3,6 +3,7 @@ import type { Copy, Store } from "../../../protocols/dynamo/pictures.ts";
 import {
   At,
   Chip,
+  Clickable,
   Emblem,
   hueOf,
   Machine,
@@ -30,13 +31,16 @@ interface ReplicaProps {
 /** Draws a replica with its address, and under that its timestamp or its hints. */
 function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden }: ReplicaProps) {
   const { isForChild, nodeOf } = useEnvironment();
-  const { xOf, top, tall, body } = layout;
+  const { xOf, top, tall, body, isLab } = layout;
   const clock = nodeOf(id)?.clock;
   const skew = clock ? Math.round((clock.local - clock.since) / 1e6) : 0;
   const isRoomy = body > 88;
   const seconds = `${(stamp / 1e6).toFixed(1)} s`;
-  const hint = `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
-  const hasHint = owes.length > 0 && (isRoomy || isStandIn || owes.length === 1);
+  const hint =
+    isLab && owes.length > (isRoomy ? 2 : 1)
+      ? `${owes.length} hints`
+      : `${isRoomy && !isForChild ? "hint " : ""}for ${owes.join(" ")}`;
+  const hasHint = owes.length > 0 && (isRoomy || isStandIn || isLab || owes.length === 1);
   const note = hasHint
     ? hint
     : isForChild
@@ -46,9 +50,20 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
   const card = Math.min(body - 12, (tall - 66) / 0.75);
   return (
     <At x={xOf(id)} y={top + tall / 2}>
-      <Machine id={id} width={body} height={tall} hue={isStandIn ? "gray" : undefined}>
+      <Machine
+        id={id}
+        width={body}
+        height={tall}
+        hue={isStandIn ? (isLab ? "purple" : "gray") : undefined}
+      >
         {isHidden && <Mark kind="unknown" size={28} />}
-        {!isHidden && city === null && <Text text="spare" hue="gray" size={13} />}
+        {!isHidden && city === null && (
+          <Text
+            text={!isLab ? "spare" : isStandIn ? "not a\nreplica\nof x" : "no x\nyet"}
+            hue="gray"
+            size={13}
+          />
+        )}
         {!isHidden && city !== null && (
           <>
             <Postcard city={city} y={-17} size={card} />
@@ -56,7 +71,7 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
               y={low - 28}
               text={city}
               hue={hueOf(city)}
-              size={isRoomy ? 17 : 14}
+              size={isRoomy ? 17 : isLab ? 13 : 14}
               weight={800}
             />
             <Text y={low - 11} text={note} hue={hasHint ? "warning" : "gray"} size={13} />
@@ -79,12 +94,25 @@ function Replica({ copy: { id, city, stamp, owes, isStandIn }, layout, isHidden 
 }
 
 function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout: Layout }) {
-  const { xOf, person, isWide } = layout;
+  const { xOf, person, isWide, isLab } = layout;
+  const max = isLab ? (isWide ? 130 : 88) : isWide ? 170 : clients.length < 3 ? 116 : 100;
   // Three people on a phone have room for one bubble.
   const speaker = rounds.at(-1)?.client ?? clients[0];
   return clients.map((id, i) => (
     <At key={id} x={xOf(id)} y={person / 2 + 6}>
-      <Person id={id} size={person} />
+      {isLab ? (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={-person / 2}
+          y={-person / 2}
+          width={person}
+          height={person}
+        >
+          <Person id={id} size={person} />
+        </Clickable>
+      ) : (
+        <Person id={id} size={person} />
+      )}
       <Chip y={person / 2 + 8} text={id} size={13} />
       {(isWide || clients.length < 3 || id === speaker) && (
         <Speech
@@ -92,8 +120,8 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
           x={(i === 0 ? 0.42 : -0.42) * person}
           y={isWide ? -6 : 4}
           side={i === 0 ? "right" : "left"}
-          size={isWide ? 16 : 13}
-          max={isWide ? 170 : clients.length < 3 ? 116 : 100}
+          size={isWide ? (isLab ? 15 : 16) : 13}
+          max={max}
         />
       )}
     </At>
@@ -101,9 +129,9 @@ function Clients({ facts: { clients, rounds }, layout }: { facts: Store; layout:
 }
 
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
-function Sizes({ facts: { sizes, rounds }, y }: { facts: Store; y: number }) {
+function Sizes({ facts: { sizes, rounds, lab }, y }: { facts: Store; y: number }) {
   const { n, w } = sizes;
-  const [letter, r] = rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", sizes.r];
+  const [letter, r] = !lab && rounds[1]?.isWrite && rounds.length === 2 ? ["W", w] : ["R", sizes.r];
   const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
   return (
     <At x={62} y={y}>
@@ -112,8 +140,9 @@ function Sizes({ facts: { sizes, rounds }, y }: { facts: Store; y: number }) {
         y={4}
         text={`${r} + ${w} ${sign} ${n}`}
         size={19}
-        hue={r + w > n ? "good" : "warning"}
+        hue={r + w > n && !lab?.isSloppy ? "good" : "warning"}
       />
+      {lab?.isSloppy && <Text y={32} text="but sloppy" hue="warning" />}
     </At>
   );
 }
@@ -123,11 +152,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
-  // The middle request is the first to go.
-  const rounds = known.length > rows ? known.toSpliced(1, 1) : known;
-  const shared = overlapOf(rounds);
+  // The requests in the middle are the first to go.
+  const rounds = known.length > rows ? known.toSpliced(1, known.length - rows) : known;
+  // The lab compares the last successful write with the latest read that has its quorum.
+  const lastRead = rounds.findLastIndex(({ isWrite, stage }) => !isWrite && stage === "done");
+  const compared = layout.isLab
+    ? rounds.filter(({ isWrite, stage }, i) => (isWrite ? stage === "done" : i === lastRead))
+    : rounds;
+  const shared = overlapOf(compared);
   const isMissed =
-    rounds.length > 1 && rounds.every(({ stage }) => stage === "done") && shared.length === 0;
+    compared.length > 1 && compared.every(({ stage }) => stage === "done") && shared.length === 0;
   return (
     <>
       <rect
@@ -136,7 +170,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
         rx={12}
         style={{ fill: SCENERY.paper }}
       />
-      <Overlap rounds={rounds} layout={layout} />
+      <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
       <Mail facts={facts} layout={layout} messages={messages} />
       {facts.copies.map((copy) => (
         <Replica
@@ -150,27 +184,34 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stor
       {isWide && !isForChild && deciding === null && <Sizes facts={facts} y={top + tall / 2} />}
       {(isMissed || shared.length > 0) && (
         <Chip
-          x={isWide ? right + 42 : 40}
+          x={isWide ? right + 42 : layout.left / 2}
           y={top + tall / 2}
-          text={`${isMissed ? "No one" : shared.slice(0, 3).join(", ")}\nin both`}
+          text={`${isMissed ? "No one" : layout.isLab && shared.length > 3 ? shared.length : shared.slice(0, 3).join(", ")}\nin both`}
           hue={isMissed ? "bad" : "good"}
           look="solid"
-          max={70}
+          max={layout.isLab && !isWide ? 56 : 70}
           size={isWide ? 16 : 13}
         />
       )}
+      {layout.person > 0 && <Clients facts={facts} layout={layout} />}
+      {layout.isLab && layout.person > 0 && (
+        <Text
+          x={width / 2}
+          y={height - (isWide ? 16 : 19)}
+          text={`${facts.home ? "The last successful write of x, then the latest requests." : "The latest requests for x."}${isWide ? " " : "\n"}The key y isn’t shown.`}
+          hue="gray"
+          size={13}
+        />
+      )}
       {street !== null && (
-        <>
-          <Clients facts={facts} layout={layout} />
-          <At y={street}>
-            <Street
-              facts={facts}
-              width={width}
-              height={height - street}
-              isDeciding={deciding !== null}
-            />
-          </At>
-        </>
+        <At y={street}>
+          <Street
+            facts={facts}
+            width={width}
+            height={height - street}
+            isDeciding={deciding !== null}
+          />
+        </At>
       )}
     </>
   );

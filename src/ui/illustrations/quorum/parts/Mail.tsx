@@ -38,26 +38,41 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   const { isCut, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
+  // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
   const flying = messages.filter(
-    ({ from, to, fate }) => fate === "flying" && cast.includes(from) && cast.includes(to),
+    ({ from, to, fate, label }) =>
+      fate === "flying" &&
+      cast.includes(from) &&
+      cast.includes(to) &&
+      (!layout.isLab || /\bx\b/.test(label)),
   );
   const isUp = (id: string): boolean => nodeOf(id)?.status !== "crashed";
-  // With more than three replicas, only the cut links are drawn.
+  // With more than three replicas, only the cut links are drawn. The lab also draws a cut between a client and
+  // its coordinator.
+  const linked = copies.flatMap(({ id, isStandIn }) => (layout.isLab && isStandIn ? [] : id));
+  const isDrawn = (a: string, b: string): boolean =>
+    (linked.length <= 3 && linked.includes(a) && linked.includes(b)) ||
+    (layout.isLab ? isCut(a, b) || isCut(b, a) : isCut(a, b) && isUp(a) && isUp(b));
+  const isInUse = (server: string, client: string): boolean =>
+    layout.isLab && rounds.some((one) => one.client === client && one.coordinator === server);
   const pairs = ids
-    .flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const))
-    .filter(([a, b]) => ids.length <= 3 || (isCut(a, b) && isUp(a) && isUp(b)));
+    .flatMap((a, i) => cast.slice(i + 1).map((b) => [a, b] as const))
+    .filter(([a, b]) => (ids.includes(b) || isInUse(a, b)) && isDrawn(a, b));
   const last = rounds.at(-1);
   return (
     <>
-      {last && cast.includes(last.client) && cast.includes(last.coordinator) && (
-        <Arrow
-          {...(last.isOver
-            ? routeOf(last.coordinator, last.client, layout)
-            : routeOf(last.client, last.coordinator, layout))}
-          hue={last.isWrite ? "orange" : "blue"}
-          isDashed={!last.isOver}
-        />
-      )}
+      {last &&
+        !(layout.isLab && last.stage === "failed") &&
+        cast.includes(last.client) &&
+        cast.includes(last.coordinator) && (
+          <Arrow
+            {...(last.isOver
+              ? routeOf(last.coordinator, last.client, layout)
+              : routeOf(last.client, last.coordinator, layout))}
+            hue={last.isWrite ? "orange" : "blue"}
+            isDashed={!last.isOver}
+          />
+        )}
       {pairs.map(([a, b]) => (
         <Link key={a + b} a={a} b={b} {...routeOf(a, b, layout)} />
       ))}

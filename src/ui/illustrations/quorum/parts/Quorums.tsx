@@ -18,16 +18,23 @@ export function overlapOf(rounds: readonly Round[]): string[] {
     .toSorted();
 }
 
+interface OverlapProps {
+  readonly shared: readonly string[];
+  /** How many trays the columns reach through. */
+  readonly rows: number;
+  readonly layout: Layout;
+}
+
 /** Draws a green column through each replica that two quorums share. */
-export function Overlap({ rounds, layout }: QuorumsProps) {
+export function Overlap({ shared, rows, layout }: OverlapProps) {
   const { top, trays, row, body, xOf } = layout;
-  return overlapOf(rounds).map((id) => (
+  return shared.map((id) => (
     <rect
       key={id}
       x={xOf(id) - body / 2 - 4}
       y={top - 6}
       width={body + 8}
-      height={trays - top + 8 + rounds.length * row}
+      height={trays - top + 8 + rows * row}
       rx={12}
       strokeWidth={3}
       style={{ fill: tint("good", 0.3), stroke: color("good") }}
@@ -61,7 +68,7 @@ function Tray({ round, layout }: { readonly round: Round; readonly layout: Layou
         x={32}
         anchor="start"
         size={isWide ? 15 : 13}
-        hue={hue}
+        hue={layout.isLab && stage === "failed" ? "bad" : hue}
         text={isWide && !isForChild ? `${isWrite ? "Write" : "Read"}, ${size}` : size}
       />
       <path

@@ -5,13 +5,18 @@ const FULL = {
   wide: { person: 66, top: 150, tall: 112, row: 30, rows: 3, street: 366, arc: 22 },
   narrow: { person: 44, top: 106, tall: 94, row: 26, rows: 2, street: 264, arc: 13 },
 };
+/** The lab has a note where the street would be. */
+const LAB = {
+  wide: { person: 66, top: 170, tall: 112, row: 32, rows: 4, street: null, arc: 18 },
+  narrow: { person: 44, top: 116, tall: 94, row: 26, rows: 3, street: null, arc: 10 },
+};
 /** One of two stacked runs has room for only the replicas and their quorums. */
 const STACKED = { person: 0, top: 34, tall: 84, row: 26, rows: 2, street: null, arc: 9 };
 
-export function layOut({ copies }: Store, width: number, height: number, isRolePlay: boolean) {
+export function layOut({ copies, lab }: Store, width: number, height: number, isRolePlay: boolean) {
   const isWide = width > 500;
-  const parts = height < 250 ? STACKED : FULL[isWide ? "wide" : "narrow"];
-  const [left, right] = isWide ? [132, width - 84] : [80, width - 4];
+  const parts = height < 250 ? STACKED : (lab ? LAB : FULL)[isWide ? "wide" : "narrow"];
+  const [left, right] = isWide ? [132, width - 84] : [lab ? 72 : 80, width - 4];
   const step = (right - left) / copies.length;
   const columnOf = (id: string): number => copies.findIndex((copy) => copy.id === id);
   // The learner's replica has a label under it.
@@ -20,11 +25,11 @@ export function layOut({ copies }: Store, width: number, height: number, isRoleP
   const people: Readonly<Record<string, number>> = {
     c1: edge,
     c2: width - edge,
-    c3: (isWide ? 0.62 : 0.52) * width,
+    c3: (isWide ? 0.62 : lab ? 0.5 : 0.52) * width,
   };
   return {
     ...parts,
-    ...{ width, height, isWide, left, right, step, columnOf },
+    ...{ width, height, isWide, left, right, step, columnOf, isLab: lab !== undefined },
     top: parts.top - lift,
     /** Where the first quorum's tray begins. */
     trays: parts.top + parts.tall + 6,
