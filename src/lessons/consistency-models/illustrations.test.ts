@@ -20,3 +20,8 @@ test("a stale read starts after the write has finished", () => {
     facts: { requests: [{}, { value: "Sun", to: 3 }, { value: "Sat", from: 4 }] },
   });
 });
+
+test("the lab's picture has no scripted reactions, and no room for five replicas", () => {
+  expect(figureOf(play(scenario, "", 2), "park")).toHaveProperty("facts.requests", []);
+  expect(figureOf(play(scenario, "set servers 5", 0), "park")).toBeNull();
+});

@@ -22,6 +22,8 @@ export interface Party {
   readonly replicas: readonly NodeId[];
   readonly requests: readonly Request[];
   readonly updates: readonly Update[];
+  /** In the lab, guests speak as they do on the canvas, because their reactions assume a short script. */
+  readonly isLab?: true;
 }
 
 const MAX_UPDATES = 12;
@@ -60,6 +62,16 @@ function partyOf(id: string, replicas: readonly NodeId[]) {
 export const illustrations = [
   partyOf("party", ["n1", "n2", "n3"]),
   partyOf("pair", ["n1", "n3"]),
+  figureMetric("park", ({ settings }): Illustration<Party> | null =>
+    settings.parameters["servers"] === "3"
+      ? {
+          type: "illustration",
+          name: "consistency-models/party",
+          title: "What’s the plan?",
+          facts: { replicas: ["n1", "n2", "n3"], requests: [], updates: [], isLab: true },
+        }
+      : null,
+  ),
   figureMetric("ladder", (): Illustration<object> => ({
     type: "illustration",
     name: "consistency-models/ladder",

@@ -19,6 +19,7 @@ export const lab: LabGuide = {
     expert:
       "Five databases replicate the same two registers. Every history is checked against each [consistency model](term:consistency-model), including those that the database doesn’t guarantee.",
   },
+  picture: "park",
   mainSetting: { parameter: "store" },
   phoneHeight: 630,
   traffic: workloadTraffic,

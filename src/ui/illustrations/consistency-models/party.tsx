@@ -1,16 +1,19 @@
 /** The park where the party is planned: a notice board for each replica, its guest, and the updates between them. */
+import type { ReactNode } from "react";
 import type { Party } from "../../../lessons/consistency-models/illustrations.ts";
 import {
   along,
   At,
   Bubble,
   Chip,
+  Clickable,
   EDGE,
   Head,
   hueOf,
   Link,
   Person,
   SCENERY,
+  Speech,
   SURFACE,
   tint,
   useEnvironment,
@@ -76,8 +79,12 @@ function Park({ width, height, horizon }: Record<"width" | "height" | "horizon",
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
   const { nodeOf, isForChild, isCut } = useEnvironment();
-  const { replicas, requests } = facts;
-  const { inset, signY, scale, arc, guestY, guest, size } = LAYOUTS[height as keyof typeof LAYOUTS];
+  const { replicas, requests, isLab } = facts;
+  const { inset, signY, scale, arc, guestY, guest, size } = {
+    ...LAYOUTS[height as keyof typeof LAYOUTS],
+    // On a phone, the lab's speech bubbles need a third line.
+    ...(isLab && height === 330 && { signY: 108, arc: 34, guestY: 223 }),
+  };
   const [halfWidth, halfHeight] = [(scale * SIGN.width) / 2, (scale * SIGN.height) / 2];
   const sideOf = (id: string) => Number(id.slice(1)) - 2;
   const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
@@ -90,11 +97,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       (fate !== "arrived" || !deciding),
   );
 
+  /** Makes a square around a node clickable, in the lab. */
+  const clickable = (id: string, x: number, y: number, half: number, children: ReactNode) =>
+    isLab ? (
+      <Clickable
+        subject={{ type: "node", id }}
+        x={x - half}
+        y={y - half}
+        width={2 * half}
+        height={2 * half}
+      >
+        {children}
+      </Clickable>
+    ) : (
+      children
+    );
+
   /** Draws a link, and its messages as notes, or as paper airplanes for a child. */
   const route = (a: string, b: string, from: Point, to: Point, bend: number) => {
     const isOnRoute = (one: Traveler) => [a, b].every((id) => one.from === id || one.to === id);
     const own = news.filter(isOnRoute);
     const flying = own.filter(({ fate }) => fate === "flying");
+    if (isLab)
+      return <Link key={a + b} {...{ a, b, from, to, bend }} messages={flying} hasLabel={false} />;
     const isLocal = b === guestOf(a);
     const ended = own.filter(({ fate }) => fate === "lost" || (fate === "arrived" && !isLocal));
     // A resent copy of a write would only repeat the first.
@@ -152,7 +177,17 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       <Park width={width} height={height} horizon={signY + halfHeight - 6} />
       {replicas.map((id) => (
         <At key={id} x={xOf(id)} y={signY} scale={scale}>
-          <Sign id={id} isHidden={deciding !== null && deciding !== id} isTight={height === 330} />
+          {clickable(
+            id,
+            0,
+            0,
+            59,
+            <Sign
+              id={id}
+              isHidden={deciding !== null && deciding !== id}
+              isTight={height === 330 && !isLab}
+            />,
+          )}
         </At>
       ))}
       {replicas.length === 2 && isCut("n1", "n3") && (
@@ -206,13 +241,28 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               ];
         return (
           <g key={id}>
-            <Person id={client} x={x} y={guestY} size={guest} mood={reaction?.mood ?? "neutral"} />
+            {clickable(
+              client,
+              x,
+              guestY,
+              guest / 2,
+              <Person
+                id={client}
+                x={x}
+                y={guestY}
+                size={guest}
+                mood={isLab ? undefined : (reaction?.mood ?? "neutral")}
+              />,
+            )}
             <Chip
               x={x}
               y={Math.min(height - 11, guestY + guest / 2 + 4)}
               text={client}
               size={size}
             />
+            {isLab && (
+              <Speech {...bubble[height as 450]} id={client} size={Math.min(size, 15)} max={98} />
+            )}
             {reaction && (
               <Bubble
                 {...bubble[height as 450]}

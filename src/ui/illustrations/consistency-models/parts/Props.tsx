@@ -12,7 +12,7 @@ export function Page({ day }: { readonly day: string }) {
         <path d="M-22 -10 V-20 q0 -4 4 -4 H18 q4 0 4 4 V-10 Z" style={{ fill: color(hue) }} />
         <path d="M-11 -27 v8 M11 -27 v8" strokeWidth={2.5} />
       </g>
-      <Text y={7} text={day} size={day.length > 3 ? 13 : 18} weight={800} />
+      <Text y={7} text={day.replace(" ", "\n")} size={day.length > 3 ? 13 : 18} weight={800} />
     </>
   );
 }

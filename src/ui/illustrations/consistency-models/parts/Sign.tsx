@@ -19,7 +19,7 @@ const CLAIMANTS = { bob: "c2", carol: "c3" };
 interface SignProps {
   readonly id: string;
   readonly isHidden: boolean;
-  /** Raises the warning, to clear the button on a link just below the board. */
+  /** Raises the warning if the board has room, to clear the button on a link just below the board. */
   readonly isTight?: boolean;
 }
 
@@ -73,7 +73,7 @@ export function Sign({ id, isHidden, isTight = false }: SignProps) {
         </At>
       )}
       {severity === "warning" && caption && !isHidden && (
-        <Chip y={isTight ? 39 : 49} text={caption} hue="warning" size={13} />
+        <Chip y={isTight && !food && !hasClaims ? 39 : 49} text={caption} hue="warning" size={13} />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>
