@@ -19,3 +19,11 @@ test.each([
 ])("the harm in %s at %f s is %s", (name, seconds, harm) => {
   expect(streetAt(name, seconds)).toMatchObject({ facts: { harm } });
 });
+
+test("the lab's picture has every client, and no room for five servers", () => {
+  const script = "set workload off; at 100ms client c2 write cake Sun via n3";
+  expect(figureOf(play(scenario, script, 1), "busy-street")).toMatchObject({
+    facts: { customers: [{ server: null }, { server: "n3", token: { n3: 1 } }, { server: null }] },
+  });
+  expect(figureOf(play(scenario, "set servers 5", 0), "busy-street")).toBeNull();
+});

@@ -10,6 +10,7 @@ export const lab: LabGuide = {
     student:
       "Clients send each request to a random server, and servers are only [eventually consistent](term:eventual-consistency). A session tracks what its client has read and written, so servers know when they’re behind.",
   },
+  picture: "busy-street",
   mainSetting: { rule: "read-your-writes" },
   traffic: workloadTraffic,
   requests: {

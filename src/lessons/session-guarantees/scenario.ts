@@ -25,7 +25,11 @@ import {
   READ_YOUR_WRITES,
   WRITES_FOLLOW_READS,
 } from "../../protocols/session-guarantees/guarantees.ts";
-import { guarantees, street } from "../../protocols/session-guarantees/illustrations.ts";
+import {
+  busyStreet,
+  guarantees,
+  street,
+} from "../../protocols/session-guarantees/illustrations.ts";
 import { lab } from "./lab.ts";
 import { own, vectors } from "../../protocols/session-guarantees/metrics.ts";
 import {
@@ -154,7 +158,7 @@ export const scenario = lesson({
       blockedBy: sessionFault,
     }),
   ],
-  metrics: [own, vectors, street, staleReads, guarantees],
+  metrics: [own, vectors, street, staleReads, guarantees, busyStreet],
   dashboard: ["vectors"],
   operations: dataOperations,
   presets: definePresets(presetTexts, {

@@ -6,8 +6,10 @@ import {
   join,
   nodeSelectors,
   ruleOn,
+  type ClientContext,
   type Illustration,
   type NodeId,
+  type NodeState,
   type VersionVector,
 } from "#sdk";
 import type { SessionRequest } from "./client.ts";
@@ -16,7 +18,7 @@ import { SERVER } from "./invariants.ts";
 import type { Server } from "./state.ts";
 
 const servers = nodeSelectors<Server>(SERVER);
-const clients = nodeSelectors<Session>("client");
+const clients = nodeSelectors<Session & ClientContext>("client");
 
 /** A successful read or write. */
 export interface Step {
@@ -74,6 +76,24 @@ function harmOf(steps: readonly Step[], trail: readonly Step[], counter?: Counte
   return cake && ageOf(cake.value) > age ? "mismatch" : null;
 }
 
+function counterOf(node: NodeState): Counter {
+  const { seen = {}, copies = {}, waiting = [] } = servers.contextOrDisk(node);
+  const shown = Object.entries(copies).map(
+    ([key, { value, stamp }]) =>
+      [key, { value: formatValue(value), number: stamp.counter }] as const,
+  );
+  return {
+    id: node.spec.id,
+    seen,
+    copies: Object.fromEntries(shown),
+    isBehind: waiting.length > 0,
+  };
+}
+
+/** Returns everything that a session asks of a server. A client that is down has no session. */
+const tokenOf = (session: Session | null): VersionVector =>
+  session ? join(needs(session, "read"), needs(session, "write")) : {};
+
 export const street = defineChecks<Record<never, never>, SessionRequest>().defineMetric<{
   readonly visit: Visit | null;
   readonly steps: readonly Step[];
@@ -111,23 +131,7 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
   },
   read: () => [],
   figure({ visit, steps }, world): Illustration<Street> {
-    const counters = servers
-      .all(world)
-      .slice(0, MAX_SERVERS)
-      .map((node): Counter => {
-        const { seen = {}, copies = {}, waiting = [] } = servers.contextOrDisk(node);
-        const shown = Object.entries(copies).map(
-          ([key, { value, stamp }]) =>
-            [key, { value: formatValue(value), number: stamp.counter }] as const,
-        );
-        return {
-          id: node.spec.id,
-          seen,
-          copies: Object.fromEntries(shown),
-          isBehind: waiting.length > 0,
-        };
-      });
-    const session = visit && (clients.contextOrDisk(world.node(visit.client)) as Partial<Session>);
+    const counters = servers.all(world).slice(0, MAX_SERVERS).map(counterOf);
     const trail = steps.filter(({ client }) => client === visit?.client);
     const counter = counters.find(({ id }) => id === visit?.server);
     return {
@@ -138,9 +142,7 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
         counters,
         usesTokens: GUARANTEES.some(({ id }) => ruleOn(world.settings, id)),
         visit,
-        token: session?.rules
-          ? join(needs(session as Session, "read"), needs(session as Session, "write"))
-          : {},
+        token: tokenOf(visit && clients.getContext(world.node(visit.client))),
         trail: trail.map((step, i) => ({
           ...step,
           isBadRead: step.f === "read" && harmOf(steps, trail.slice(0, i + 1)) !== null,
@@ -149,6 +151,40 @@ export const street = defineChecks<Record<never, never>, SessionRequest>().defin
       },
     };
   },
+});
+
+export interface Customer {
+  readonly id: NodeId;
+  /** The server of its latest request, or null if it has made none since it started. */
+  readonly server: NodeId | null;
+  readonly token: VersionVector;
+  /** What that request needs its server to have. */
+  readonly needs: VersionVector;
+}
+
+/** The street in the lab, where all of the clients are out at once. */
+export interface BusyStreet extends Pick<Street, "counters"> {
+  readonly customers: readonly Customer[];
+}
+
+export const busyStreet = figureMetric("busy-street", (world): Illustration<BusyStreet> | null => {
+  const counters = servers.all(world).map(counterOf);
+  if (counters.length > MAX_SERVERS) return null;
+  const customers = clients.all(world).map((node): Customer => {
+    const client = clients.getContext(node);
+    return {
+      id: node.spec.id,
+      server: client?.operation ? client.target : null,
+      token: tokenOf(client),
+      needs: client?.operation ? needs(client, client.operation.f) : {},
+    };
+  });
+  return {
+    type: "illustration",
+    name: "session-guarantees/street",
+    title: "Who has to wait for a server to catch up?",
+    facts: { counters, customers },
+  };
 });
 
 export const guarantees = figureMetric("guarantees", (): Illustration<object> => ({

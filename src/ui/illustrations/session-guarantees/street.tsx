@@ -1,10 +1,14 @@
 /** A street of servers. The latest client stands at the one that it's using, and holds its token under that server's vector. */
-import type { Step, Street, Visit } from "../../../protocols/session-guarantees/illustrations.ts";
+import type {
+  BusyStreet,
+  Step,
+  Street,
+  Visit,
+} from "../../../protocols/session-guarantees/illustrations.ts";
 import {
   At,
   Bubble,
   Chip,
-  EDGE,
   hueOf,
   Link,
   Mark,
@@ -18,7 +22,8 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Booth, BOOTH } from "./parts/Booth.tsx";
-import { Vector } from "./parts/Props.tsx";
+import { Busy } from "./parts/Busy.tsx";
+import { Token, Vector } from "./parts/Props.tsx";
 
 const WIDE = { boothY: 172, scale: 1.5, arc: 54, personY: 362, person: 80, size: 17, trail: 5 };
 const NARROW = { boothY: 112, scale: 1, arc: 33, personY: 252, person: 58, size: 13, trail: 3 };
@@ -86,7 +91,7 @@ function Trail({ facts, client, layout }: { facts: Street; client: string; layou
   );
 }
 
-function Picture({ facts, width, height, messages, deciding }: PictureProps<Street>) {
+function OneVisit({ facts, width, height, messages, deciding }: PictureProps<Street>) {
   const { nodeOf, isForChild } = useEnvironment();
   const layout = width > 500 ? WIDE : NARROW;
   const { boothY, scale, arc, personY, person, size } = layout;
@@ -172,11 +177,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Stre
           <At key={visit.client} x={xOf(visit.server)}>
             {hasToken && (
               <At y={ground + 22 * scale} scale={scale}>
-                <path
-                  d="M-58 -15 H58 v10 a5 5 0 0 0 0 10 v10 H-58 v-10 a5 5 0 0 0 0 -10 Z"
-                  strokeWidth={1.3}
-                  style={{ fill: SCENERY.sun, stroke: EDGE }}
-                />
+                <Token />
                 <Vector ids={ids} vector={token} hues={isSaved ? {} : hues} />
                 <Text
                   x={63 * inward}
@@ -224,14 +225,22 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { counters, visit, trail }, deciding }) =>
+  describe: ({ facts, deciding }) =>
     [
-      ...counters
+      ...facts.counters
         .filter(({ id }) => deciding === null || deciding === id)
         .map(({ id, copies }) => `${id} has ${copies["day"]?.value ?? "no day"}.`),
-      ...(visit
-        ? [`${visit.client} is at ${visit.server}.`, trail.slice(-3).map(labelOf).join(", ")]
+      ...("visit" in facts && facts.visit
+        ? [
+            `${facts.visit.client} is at ${facts.visit.server}.`,
+            facts.trail.slice(-3).map(labelOf).join(", "),
+          ]
         : []),
     ].join(" "),
-  Picture,
-} satisfies Drawing<Street>;
+  Picture: ({ facts, ...props }) =>
+    "customers" in facts ? (
+      <Busy facts={facts} {...props} />
+    ) : (
+      <OneVisit facts={facts} {...props} />
+    ),
+} satisfies Drawing<Street | BusyStreet>;

@@ -6,6 +6,7 @@ import {
   Chip,
   Clickable,
   EDGE,
+  hueOf,
   SCENERY,
   SURFACE,
   Text,
@@ -18,15 +19,23 @@ import { Cake, Page } from "./Props.tsx";
 export const BOOTH = { top: -64, bottom: 58, vectorY: 45 };
 
 const STRIPES = 7;
+const KEYS = ["day", "cake", "band"];
 
 interface BoothProps {
   readonly counter: Counter;
   readonly isHidden: boolean;
+  /** Lists all three keys, which are too many for a picture each. */
+  readonly hasList?: boolean;
   /** The version vector. */
   readonly children: ReactNode;
 }
 
-export function Booth({ counter: { id, copies, isBehind }, isHidden, children }: BoothProps) {
+export function Booth({
+  counter: { id, copies, isBehind },
+  isHidden,
+  hasList,
+  children,
+}: BoothProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const { day, cake } = isHidden ? {} : (copies as Partial<Counter["copies"]>);
@@ -56,16 +65,34 @@ export function Booth({ counter: { id, copies, isBehind }, isHidden, children }:
       ) : (
         <Text y={-53} text={name} size={15} weight={800} />
       )}
-      <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
-        <Page value={day?.value ?? "?"} number={day?.number} />
-      </At>
-      {cake && (
+      {hasList ? (
+        KEYS.map((key, i) => {
+          const value = copies[key]?.value;
+          if (value === undefined) return null;
+          const hue = isDown ? "gray" : hueOf(value);
+          return (
+            <Chip
+              key={key}
+              y={20 * i - 18}
+              width={102}
+              text={`${key} ${value}`}
+              hue={hue}
+              size={13}
+            />
+          );
+        })
+      ) : (
+        <At x={cake ? -26 : 0} y={5} opacity={isDown ? 0.6 : 1}>
+          <Page value={day?.value ?? "?"} number={day?.number} />
+        </At>
+      )}
+      {cake && !hasList && (
         <At x={26} y={5}>
           <Cake {...cake} />
         </At>
       )}
       <At y={BOOTH.vectorY}>{children}</At>
-      {isDown && <Chip y={-33} text="Crashed" hue="bad" look="solid" size={13} />}
+      {isDown && <Chip y={hasList ? -35 : -33} text="Crashed" hue="bad" look="solid" size={13} />}
     </Clickable>
   );
 }

@@ -63,6 +63,17 @@ export function Cake({ value, number }: Dated) {
   );
 }
 
+/** Draws the ticket that a session's vector is written on. */
+export function Token() {
+  return (
+    <path
+      d="M-58 -15 H58 v10 a5 5 0 0 0 0 10 v10 H-58 v-10 a5 5 0 0 0 0 -10 Z"
+      strokeWidth={1.3}
+      style={{ fill: SCENERY.sun, stroke: EDGE }}
+    />
+  );
+}
+
 interface VectorProps {
   readonly ids: readonly string[];
   /** Null if the learner can't know it. */
@@ -85,7 +96,8 @@ export function Vector({ ids, vector, hues }: VectorProps) {
         },
       ]
     : ids.map((id) => ({
-        text: `${id} ${vector ? (vector[id] ?? 0) : "?"}`,
+        // Three digits leave no room for the server's name.
+        text: `${(vector?.[id] ?? 0) > 99 ? "" : `${id} `}${vector ? (vector[id] ?? 0) : "?"}`,
         hue: hues[id],
         isSet: Boolean(vector?.[id]),
       }));
