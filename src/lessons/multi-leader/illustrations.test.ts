@@ -19,3 +19,11 @@ test("each sibling is ahead in its own leader's counter", () => {
     facts: { sites: [{ row }, { row }] },
   });
 });
+
+test("the lab's picture follows Alice to the next leader, and has no room for ten", () => {
+  const script = "set workload off; crash n1; at 100ms client c1 read x";
+  expect(figureOf(play(scenario, script, 2.5), "busy-ocean")).toHaveProperty("facts.targets", {
+    c1: "n2",
+  });
+  expect(figureOf(play(scenario, "set leaders 10", 0), "busy-ocean")).toBeNull();
+});

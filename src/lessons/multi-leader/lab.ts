@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "In [multi-leader replication](term:multi-leader), every leader accepts writes and forwards them later. Writes are fast, but two leaders can change the same row concurrently.",
   },
+  picture: "busy-ocean",
   mainSetting: { parameter: "resolution" },
   traffic: workloadTraffic,
   start: ["client c1 read x"],

@@ -6,7 +6,9 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  nodeSelectors,
   ruleOn,
+  type ClientContext,
   type Illustration,
   type Micros,
   type NodeId,
@@ -41,6 +43,8 @@ export interface Ocean {
   readonly rule: "overwrite" | "timestamps" | "vectors" | "merge" | "home";
   readonly sites: readonly Site[];
   readonly flights: Readonly<Record<NodeId, Flight>>;
+  /** In the lab, the leader that each client last sent a request to. */
+  readonly targets?: Readonly<Record<NodeId, NodeId>>;
 }
 
 interface Seen {
@@ -121,6 +125,26 @@ export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetri
     };
   },
 });
+
+const clients = nodeSelectors<ClientContext>("client");
+
+/** The lab's picture. It has no plane tickets, because steady traffic replaces every write within seconds. */
+export const busyOcean: typeof ocean = {
+  ...ocean,
+  id: "busy-ocean",
+  figure(seen, world): Illustration<Ocean> | null {
+    if (leaders.names(world).length > MAX_LEADERS) return null;
+    const figure = ocean.figure!({ ...seen, paid: {} }, world) as Illustration<Ocean>;
+    const targets = clients
+      .contexts(world)
+      .flatMap(({ id, operation, target }) => (operation ? [[id, target] as const] : []));
+    return {
+      ...figure,
+      title: "Each leader’s row x (row y isn’t shown)",
+      facts: { ...figure.facts, targets: Object.fromEntries(targets) },
+    };
+  },
+};
 
 /** A fixed diagram. The simulated leaders are always connected all-to-all. */
 export const topologies = figureMetric("topologies", (): Illustration<object> => ({

@@ -21,7 +21,7 @@ import {
 import type { logEvents } from "./text.ts";
 import { leaderIndex, writeRateOf } from "./machine.ts";
 import { versions } from "./close-ups.ts";
-import { ocean, topologies } from "./illustrations.ts";
+import { busyOcean, ocean, topologies } from "./illustrations.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
 import { EMPTY, rowAt, withRow, type Table, type Write } from "./rows.ts";
@@ -194,4 +194,4 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   },
 });
 
-export const metrics = [conflicts, ocean, versions, undoneRemovals, topologies];
+export const metrics = [conflicts, ocean, busyOcean, versions, undoneRemovals, topologies];

@@ -9,13 +9,14 @@ import {
   Person,
   SCENERY,
   Speech,
-  SURFACE,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Busy } from "./parts/Busy.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
+import { Coasts } from "./parts/Coasts.tsx";
 import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 
@@ -47,33 +48,7 @@ const NARROW = {
 
 const MOODS = { kept: undefined, contested: "worried", replaced: "worried", lost: "sad" } as const;
 
-/** Draws the sea between two wavy shores. */
-function Coasts({ width, height, coast }: Record<"width" | "height" | "coast", number>) {
-  const shore = (x: number) =>
-    `M12 0 H${x} q10 ${height / 8} 0 ${height / 4} t0 ${height / 4} t0 ${height / 4} t0 ${height / 4} H12 q-12 0 -12 -12 V12 q0 -12 12 -12`;
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
-      {[0.06, 0.2, 0.42, 0.55, 0.74, 0.93].map((y, i) => (
-        <path
-          key={y}
-          d={`M${width * (i % 2 ? 0.53 : 0.4)} ${height * y} q6 -6 12 0 t12 0`}
-          opacity={0.5}
-          strokeWidth={2}
-          style={{ fill: "none", stroke: SURFACE }}
-        />
-      ))}
-      {[undefined, `translate(${width} 0) scale(-1 1)`].map((transform, i) => (
-        <g key={i} transform={transform}>
-          <path d={shore(coast)} style={{ fill: SCENERY.sand }} />
-          <path d={shore(coast - 14)} style={{ fill: SCENERY.grass }} />
-        </g>
-      ))}
-    </>
-  );
-}
-
-function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
+function Trip({ facts, width, height, time, messages, deciding }: PictureProps<Ocean>) {
   const { nodeOf, isCut } = useEnvironment();
   const { sites, rule, flights } = facts;
   const isWide = width > 500;
@@ -254,5 +229,5 @@ export default {
           `${id} has ${row.map(({ value }) => value).join(" and ") || "no plan yet"}.`,
       )
       .join(" "),
-  Picture,
+  Picture: (props) => (props.facts.targets ? <Busy {...props} /> : <Trip {...props} />),
 } satisfies Drawing<Ocean>;

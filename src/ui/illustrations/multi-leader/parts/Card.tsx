@@ -83,12 +83,19 @@ export function List({
   );
 }
 
+interface CardProps {
+  readonly card: Postcard;
+  readonly rule: Ocean["rule"];
+  /** The lab's vectors outgrow a card, so its cards name the leader that accepted the write. */
+  readonly isLab?: boolean | undefined;
+}
+
 /** Draws a write, 56 by 74 units. */
-export function Card({ card, rule }: { readonly card: Postcard; readonly rule: Ocean["rule"] }) {
+export function Card({ card, rule, isLab }: CardProps) {
   const { value } = card;
-  if (rule === "merge") return <List items={value.split("+")} />;
+  if (rule === "merge" && !isLab) return <List items={value.split("+")} />;
   const hue = hueOf(value);
-  const hasStamp = rule === "vectors" || rule === "timestamps";
+  const hasStamp = isLab || rule === "vectors" || rule === "timestamps";
   return (
     <>
       <rect
@@ -115,7 +122,8 @@ export function Card({ card, rule }: { readonly card: Postcard; readonly rule: O
       />
       <Text y={hasStamp ? 8 : 25} text={value} weight={800} />
       <At y={26}>
-        {rule === "vectors" && <Counters vector={card.vector} />}
+        {isLab && rule !== "timestamps" && <Text text={card.by} size={13} hue="gray" />}
+        {!isLab && rule === "vectors" && <Counters vector={card.vector} />}
         {rule === "timestamps" && <Text text={formatTime(card.at)} size={13} hue={hue} />}
       </At>
     </>

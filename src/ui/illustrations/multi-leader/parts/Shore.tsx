@@ -29,6 +29,7 @@ interface BuildingProps {
   readonly hue: Hue;
   readonly time: number;
   readonly isHidden: boolean;
+  readonly isLab?: boolean;
 }
 
 /** Returns whether a leader lists its last two writes. Between siblings, the arrow would suggest a replacement. */
@@ -36,12 +37,15 @@ export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
   rule !== "merge" && got.length > 1 && row.length < 2;
 
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
-export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
+export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
   const { id, row, got } = site;
   const { nodeOf, you, isForChild } = useEnvironment();
   const node = nodeOf(id);
   const clock = node?.clock;
-  const cards = isHidden ? [] : row.slice(0, 2);
+  const isDown = node?.status === "crashed";
+  // Three siblings have room for only their names.
+  const isList = isLab && row.length > 2;
+  const cards = isHidden ? [] : row.slice(0, isList ? 3 : 2);
   const hasClock = rule === "timestamps" && clock !== undefined;
   const note =
     you === id
@@ -55,7 +59,14 @@ export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
     <>
       <Clickable subject={{ type: "node", id }} x={-65} y={-70} width={130} height={118}>
         <g strokeWidth={1.3} style={{ stroke: EDGE }}>
-          <rect x={-62} y={-44} width={124} height={88} rx={3} style={{ fill: SCENERY.wall }} />
+          <rect
+            x={-62}
+            y={-44}
+            width={124}
+            height={88}
+            rx={3}
+            style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
+          />
           {!isForChild && (
             <path
               d="M-46 -64 v-7 h14 v7 M-26 -64 v-7 h14 v7 M44 -64 v-10 m-5 -2 q5 5 10 0"
@@ -64,7 +75,7 @@ export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
           )}
           <path
             d={isForChild ? "M-65 -43 L-46 -68 H46 L65 -43 Z" : "M-63 -43 V-64 H63 V-43 Z"}
-            style={{ fill: shade(hue) }}
+            style={{ fill: shade(isDown ? "gray" : hue) }}
           />
         </g>
         <Text
@@ -86,11 +97,19 @@ export function Building({ site, rule, hue, time, isHidden }: BuildingProps) {
           <Text text={isHidden ? "?" : "no plan yet"} hue="gray" size={isHidden ? 30 : 13} />
         )}
         {cards.map((card, i) => (
-          <At key={card.value + card.by} x={60 * (i - (cards.length - 1) / 2)}>
-            <Card card={card} rule={rule} />
+          <At
+            key={card.value + card.by}
+            {...(isList ? { y: 27 * (i - 1) } : { x: 60 * (i - (cards.length - 1) / 2) })}
+            opacity={isDown ? 0.55 : 1}
+          >
+            {isList ? (
+              <Chip text={`${card.value}, ${card.by}`} width={112} hue={hueOf(card.value)} />
+            ) : (
+              <Card card={card} rule={rule} isLab={isLab} />
+            )}
           </At>
         ))}
-        {node?.status === "crashed" && <Mark kind="cross" x={58} y={-62} />}
+        {isDown && <Mark kind="cross" x={54} y={hasClock ? -72 : -64} />}
       </Clickable>
       {hasArrivals(site, rule) && !isHidden && (
         <At y={57}>

@@ -1,0 +1,153 @@
+/** The ocean in the lab: every leader with its versions of x, and every client with a line to the leader that it's using. */
+import type { Ocean } from "../../../../protocols/multi-leader/illustrations.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Link,
+  Person,
+  SCENERY,
+  Speech,
+  type PictureProps,
+  type Point,
+} from "../../kit/index.ts";
+import { LEADER_HUES } from "./Card.tsx";
+import { Coasts } from "./Coasts.tsx";
+import { Building, BUILDING } from "./Shore.tsx";
+
+/** Each pair of places is for the west coast, which is mirrored in the east, and for the island. */
+const WIDE = {
+  coast: 222,
+  sites: [
+    [110, 112],
+    [360, 238],
+  ],
+  scale: 1.4,
+  people: [
+    [48, 384],
+    [290, 394],
+  ],
+  person: 66,
+  island: { cy: 352, rx: 130, ry: 94 },
+} as const;
+const NARROW = {
+  coast: 112,
+  sites: [
+    [66, 76],
+    [185, 202],
+  ],
+  scale: 1,
+  people: [
+    [30, 190],
+    [126, 300],
+  ],
+  person: 44,
+  island: { cy: 274, rx: 74, ry: 52 },
+} as const;
+
+export function Busy({ facts, width, height, time, messages }: PictureProps<Ocean>) {
+  const { sites, rule, targets } = facts;
+  const isWide = width > 500;
+  const { coast, scale, person, island, ...places } = isWide ? WIDE : NARROW;
+  const placeOf = ([[x, y], middle]: readonly [Point, Point], i: number): Point =>
+    i < 2 ? [i === 0 ? x : width - x, y] : middle;
+  /** Returns a point on a building, given in halves of its width and height. */
+  const port = (i: number, dx: number, dy: number): Point => {
+    const [x, y] = placeOf(places.sites, i);
+    return [x + dx * scale * BUILDING.side, y + dy * scale * BUILDING.bottom];
+  };
+  const cables = [
+    { a: "n1", b: "n2", from: port(0, 1, -0.7), to: port(1, -1, -0.7) },
+    { a: "n1", b: "n3", from: port(0, 1, 0.3), to: port(2, -0.4, -1.5) },
+    { a: "n2", b: "n3", from: port(1, -1, 0.3), to: port(2, 0.4, -1.5) },
+  ].slice(0, sites.length > 2 ? 3 : 1);
+  const flying = messages.filter(({ fate, label }) => fate === "flying" && label !== "no news");
+  const mail = { messages: flying, hasLabel: false };
+  return (
+    <>
+      <Coasts width={width} height={height} coast={coast} />
+      {sites.length > 2 && <ellipse cx={width / 2} {...island} style={{ fill: SCENERY.sand }} />}
+      {cables.map((cable) => (
+        <Link key={cable.a + cable.b} {...cable} {...mail} />
+      ))}
+      {sites.flatMap((_, i) => {
+        const [client, [x, y]] = [`c${i + 1}`, placeOf(places.people, i)];
+        return sites.map(({ id }, j) => {
+          if (i !== j && targets?.[client] !== id) return null;
+          const [left, base] = port(j, 0, 1);
+          const reach = scale * BUILDING.side - 8;
+          return (
+            <Link
+              key={client + id}
+              {...{ a: client, b: id, ...mail }}
+              from={[x, y - person / 2]}
+              to={[Math.max(left - reach, Math.min(left + reach, x)), base]}
+            />
+          );
+        });
+      })}
+      {sites.map((site, i) => {
+        const [x, y] = placeOf(places.sites, i);
+        // A phone has no room under a building.
+        const shown = isWide ? site : { ...site, got: [] };
+        return (
+          <At key={site.id} x={x} y={y} scale={scale}>
+            <Building
+              site={shown}
+              {...{ rule, time }}
+              hue={LEADER_HUES[i]!}
+              isHidden={false}
+              isLab
+            />
+            {isWide && site.row.length > 1 && (
+              <Chip
+                y={57}
+                text={rule === "merge" ? "Merged" : "Concurrent"}
+                hue="warning"
+                look="solid"
+                size={13}
+              />
+            )}
+          </At>
+        );
+      })}
+      {sites.map((_, i) => {
+        const [id, [x, y]] = [`c${i + 1}`, placeOf(places.people, i)];
+        const inward = i === 1 ? -1 : 1;
+        const isBeside = isWide || i === 2;
+        return (
+          <At key={id} x={x} y={y}>
+            <Clickable
+              subject={{ type: "node", id }}
+              x={-person / 2}
+              y={-person / 2}
+              width={person}
+              height={person}
+            >
+              <Person id={id} size={person} />
+            </Clickable>
+            <Chip
+              {...(isWide
+                ? { y: person / 2 + 8 }
+                : { x: (i === 2 ? -44 : 44) * inward, y: i === 2 ? 17 : 8 })}
+              text={id}
+              size={13}
+            />
+            {isBeside ? (
+              <Speech
+                id={id}
+                x={0.4 * person * inward}
+                y={-8}
+                side={i === 1 ? "left" : "right"}
+                size={isWide ? 15 : 13}
+                max={isWide ? 126 : 90}
+              />
+            ) : (
+              <Speech id={id} y={person / 2} side="below" shift={25 * inward} size={13} max={90} />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
