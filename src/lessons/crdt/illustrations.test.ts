@@ -39,3 +39,17 @@ test.each([
     facts: { arrived: [text, text], receiver: { value } },
   });
 });
+
+test("a title that is overwritten by a replica that has seen it isn’t lost", () => {
+  const script =
+    "set object title; set workload off; at 100ms client c2 assign title Disco; at 1s client c1 assign title Picnic";
+  for (const time of [1.035, 2])
+    expect(partyAt(script, time).replicas.map(({ lost }) => lost)).toEqual([null, null]);
+});
+
+test("after a long run, the lab’s cart lists exactly the items that it has", () => {
+  for (const { copy } of partyAt("", 30, "busy-party").replicas) {
+    const present = copy.items.filter(({ isGone }) => !isGone).map(({ text }) => text);
+    expect(present.join(" ")).toBe(copy.value);
+  }
+});

@@ -7,6 +7,7 @@ export const lab: LabGuide = {
     student:
       "The replicas accept updates without coordinating. The data is a [CRDT](term:crdt), so replicas that have applied the same updates have the same value, whatever the order.",
   },
+  picture: "busy-party",
   mainSetting: { parameter: "spread" },
   traffic: workloadTraffic,
   requests: { "*": ["add cart jam", "read cart", "remove cart jam"] },

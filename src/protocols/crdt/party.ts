@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  type ClientRequest,
   type GCounter,
   type Illustration,
   type LWWRegister,
@@ -19,7 +20,7 @@ import { contextOrDisk, payloadsBefore, schemaOf } from "./selectors.ts";
 import { OBJECT, OP_BASED, SPREAD, type ReplicaContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
-const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage>();
+const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage | ClientRequest>();
 
 const PAIR = ["n1", "n2"];
 const TRIO = [...PAIR, "n3"];
@@ -108,6 +109,11 @@ export interface Party {
   readonly isOpBased: boolean;
 }
 
+/** The party in the lab, where a copy shows a summary of its long history. */
+export interface BusyParty {
+  readonly replicas: readonly Omit<Replica, "lost">[];
+}
+
 interface Mail {
   readonly letters: readonly Letter<Payloads>[];
   /** Each client's latest acknowledged update. */
@@ -120,15 +126,13 @@ function hasSeen(id: NodeId, origin: NodeId, world: World): boolean {
   return seenAt(id) >= seenAt(origin);
 }
 
-/** Adds a client's update. An add that it saw and removed on purpose isn't lost, so it's forgotten. */
-function withRequest({ requests }: Mail, client: NodeId, update: Operation, world: World) {
-  const kept = Object.entries(requests).filter(
-    ([other, { value }]) =>
-      update.f !== "remove" ||
-      value !== update.value ||
-      !hasSeen(client.replace("c", "n"), other.replace("c", "n"), world),
-  );
-  return { ...Object.fromEntries(kept), [client]: update };
+/** Forgets the requests that a replica has seen and is now removing or overwriting on purpose, because they aren't lost. */
+function withoutReplaced(mail: Mail, replica: NodeId, update: Operation, world: World): Mail {
+  const kept = Object.entries(mail.requests).filter(([client, { key, value }]) => {
+    const replaces = update.f === "assign" || (update.f === "remove" && value === update.value);
+    return !(replaces && key === update.key && hasSeen(replica, client.replace("c", "n"), world));
+  });
+  return { ...mail, requests: Object.fromEntries(kept) };
 }
 
 function lostBy(
@@ -161,9 +165,13 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
     id,
     start: () => ({ letters: [], requests: {} }),
     on: {
-      return: (mail, { node, data: { operation, outcome } }, world) =>
+      deliver: {
+        ClientRequest: (mail, { operation }, { node }, world) =>
+          withoutReplaced(mail, node, operation, world),
+      },
+      return: (mail, { node, data: { operation, outcome } }) =>
         outcome === "ok" && operation.f !== "read" && ids.includes(node.replace("c", "n"))
-          ? { ...mail, requests: withRequest(mail, node, operation, world) }
+          ? { ...mail, requests: { ...mail.requests, [node]: operation } }
           : mail,
     },
     step(mail, step, world) {
@@ -215,6 +223,37 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[]) {
     },
   });
 }
+
+/** Returns one tag for each element of a set: its last, or its last tombstone if it has been removed. */
+function lastTags(set: ORSet): Item[] {
+  return set.slice(0, MAX_ITEMS).flatMap(({ element, tags, removed }) => {
+    const isGone = tags.length === 0;
+    const tag = (isGone ? removed : tags).at(-1);
+    return tag ? [{ text: element, by: tag.by, count: tag.counter, isGone }] : [];
+  });
+}
+
+const busyParty = figureMetric("busy-party", (world): Illustration<BusyParty> | null => {
+  if (world.settings.parameters["servers"] !== "3") return null;
+  const replicas = TRIO.map((id) => {
+    const { waiting = [], payloads = {} }: Partial<ReplicaContext> = contextOrDisk(world.node(id));
+    const copy = copyOf(world, payloads);
+    const set = payloads[world.settings.parameters[OBJECT]!] as ORSet | undefined;
+    return {
+      id,
+      client: id.replace("n", "c"),
+      copy: copy.type === "or-set" ? { ...copy, items: lastTags(set ?? []) } : copy,
+      held: waiting.length,
+    };
+  });
+  const { type } = replicas[0]!.copy;
+  return {
+    type: "illustration",
+    name: "crdt/party",
+    title: type === "or-set" ? `${TITLES[type]}, with one tag per item` : TITLES[type],
+    facts: { replicas },
+  };
+});
 
 export interface Inbox {
   readonly sender: Copy;
@@ -286,6 +325,7 @@ export const illustrations = [
   partyOf("relay", TRIO, ["n1>n2", "n2>n3"]),
   partyOf("a-into-c", TRIO, ["n1>n3"]),
   partyOf("trio", TRIO, ["n2>n1", "n3>n1"]),
+  busyParty,
   inbox,
   paths,
   mergeable,

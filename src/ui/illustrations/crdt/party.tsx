@@ -1,5 +1,5 @@
 /** The lesson's main scene: each replica's board in the party room, and the copy that is in the mail between them. */
-import type { Copy, Letter, Party, Replica } from "../../../protocols/crdt/party.ts";
+import type { BusyParty, Copy, Letter, Party, Replica } from "../../../protocols/crdt/party.ts";
 import {
   along,
   At,
@@ -16,6 +16,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Busy } from "./parts/Busy.tsx";
 import { Contents, emblemOf, isSame } from "./parts/Contents.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 
@@ -93,7 +94,7 @@ function Guest({ replica: { client, lost }, isOversold, size, inward, hasRoom }:
   );
 }
 
-function Picture({
+function Exchange({
   facts: { replicas, letters, isOpBased },
   width,
   height,
@@ -228,5 +229,6 @@ export default {
       .filter(({ id }) => deciding === null || id === deciding)
       .map(({ id, copy }) => `${id} shows ${copy.value || "nothing"}.`)
       .join(" "),
-  Picture,
-} satisfies Drawing<Party>;
+  Picture: ({ facts, ...props }) =>
+    "letters" in facts ? <Exchange facts={facts} {...props} /> : <Busy facts={facts} {...props} />,
+} satisfies Drawing<Party | BusyParty>;

@@ -18,6 +18,7 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   milk: "glass-of-milk",
   tea: "hot-beverage",
   egg: "egg",
+  jam: "strawberry",
   Disco: "drum",
   Picnic: "sandwich",
   Gala: "trophy",
@@ -136,6 +137,8 @@ function Title({ copy, width, height, news }: ContentsProps) {
   );
 }
 
+const STICKERS: Readonly<Record<string, string>> = { n1: "★", n3: "♦" };
+
 /** Draws each add with its tag. A tombstone is crossed out. The child's story has a sticker for a tag. */
 function Cart({ copy, width, height, news }: ContentsProps) {
   const { isForChild } = useEnvironment();
@@ -145,13 +148,7 @@ function Cart({ copy, width, height, news }: ContentsProps) {
   const isWide = width > 150;
   return copy.items.map((item, i) => {
     const { text, by, count, isGone } = item;
-    const tag = isForChild
-      ? by === "n1"
-        ? "★"
-        : "♥"
-      : by === ""
-        ? String(count)
-        : `${by}:${count}`;
+    const tag = isForChild ? (STICKERS[by] ?? "♥") : by === "" ? String(count) : `${by}:${count}`;
     return (
       <At key={i} y={(i + 0.5) * row}>
         <Glow item={item} news={news} width={width} height={row - 2} />

@@ -5,6 +5,7 @@ import {
   EDGE,
   Head,
   hueOf,
+  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -59,7 +60,8 @@ export function Board({
   height,
   children,
 }: FrameProps & { readonly id: string; readonly legs?: number }) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
+  const isDown = nodeOf(id)?.status === "crashed";
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -76,7 +78,7 @@ export function Board({
           width={width}
           height={height}
           rx={10}
-          style={{ fill: tint(hueOfReplica(id), 0.4) }}
+          style={{ fill: tint(isDown ? "gray" : hueOfReplica(id), 0.4) }}
         />
         <rect
           x={5 - width / 2}
@@ -90,7 +92,10 @@ export function Board({
       </g>
       <Text y={HEADING / 2 + 1} text={you === id ? `${id} (you)` : id} size={18} weight={800} />
       {isForChild && <Head id={id} x={18 - width / 2} y={10} size={width > 150 ? 42 : 28} />}
-      <At y={HEADING + 3}>{children}</At>
+      <At y={HEADING + 3} opacity={isDown ? 0.5 : 1}>
+        {children}
+      </At>
+      {isDown && <Mark kind="cross" x={width / 2 - 14} y={HEADING / 2} />}
     </>
   );
 }
