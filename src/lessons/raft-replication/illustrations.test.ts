@@ -33,3 +33,19 @@ test("Figure 8 has four leaders and runs without the commit rule", () => {
   expect(leaders.map(({ id }) => id)).toEqual(["n1", "n5", "n1", "n5"]);
   expect(ruleOff).toBe("commit rule");
 });
+
+test("steady reads and writes of two keys mislead no one", () => {
+  const run = play(scenario, "seed 1; set workload busy", 0);
+  for (let time = 0; time < 12e6; time += 50_000) {
+    run.seek(time);
+    const { clients } = (figureOf(run, "trains") as Illustration<Yard>).facts;
+    expect(clients.map(({ state }) => state)).not.toContain("misled");
+  }
+});
+
+test("a booking of a later show doesn’t move the next one", () => {
+  const script = "set workload off; at 4s client c1 write x Oslo; at 6s client c2 write y Rome";
+  expect(figureOf(play(scenario, script, 8), "trains")).toMatchObject({
+    facts: { show: "Oslo", clients: [{ says: "Booked Oslo" }, { says: "Later: Rome" }] },
+  });
+});

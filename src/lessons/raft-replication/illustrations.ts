@@ -20,6 +20,8 @@ import {
 } from "../../protocols/raft/tour.ts";
 
 export interface Train extends TourServer {
+  /** The last index that a snapshot has replaced, or 0. */
+  readonly baseIndex: number;
   /** The leader's `matchIndex` and `nextIndex` for this server. Both are 0 without a leader. */
   readonly matchIndex: number;
   readonly nextIndex: number;
@@ -39,6 +41,9 @@ export interface Yard extends Tour {
   /** What the picture points out: the leader's count of copies, or the consistency check. */
   readonly focus: "copies" | "check" | null;
 }
+
+/** The most servers that the picture has room for. */
+const TRACKS = 5;
 
 const RULES = {
   "log-up-to-date-vote": "election restriction",
@@ -66,6 +71,7 @@ function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
     const link = hub && hub !== node ? world.network.link(hub.index, node.index) : null;
     return {
       ...tourServerOf(node),
+      baseIndex: logIn(node).baseIndex,
       matchIndex: leader?.matchIndex[node.spec.id] ?? 0,
       nextIndex: leader?.nextIndex[node.spec.id] ?? 0,
       vote: voteOf(node, hub),
@@ -79,7 +85,8 @@ function yardOf(world: World, tour: Tour, focus: Yard["focus"]): Yard {
 }
 
 function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]) {
-  return tourMetric(id, (world, tour): Illustration<Yard> => {
+  return tourMetric(id, (world, tour): Illustration<Yard> | null => {
+    if (serversOf(world).length > TRACKS) return null;
     const yard = yardOf(world, tour, focus);
     return {
       type: "illustration",

@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
   },
+  picture: "trains",
   mainSetting: { rule: "log-matching-check" },
   traffic: workloadTraffic,
   requests: cityRequests,

@@ -7,10 +7,11 @@ import {
   type Illustration,
   type NodeId,
   type NodeState,
+  type StepView,
   type VisualMetric,
   type World,
 } from "#sdk";
-import { logIn, raftOf, serversOf } from "./selectors.ts";
+import { appliedIn, logIn, raftOf, serversOf } from "./selectors.ts";
 import { nameOf } from "./view.ts";
 
 export interface TourEntry {
@@ -33,62 +34,98 @@ export interface TourClient {
   readonly id: NodeId;
   readonly says: string | null;
   readonly state: "idle" | "waiting" | "served" | "failed" | "misled";
-  /** The city that its last request returned, if that was a read. */
+  /** The city that its last request returned, if that was a read of the next show. */
   readonly flewTo: string | null;
 }
 
 export interface Tour {
-  /** The city of the last booking that was confirmed, to its writer or by a read. */
+  /** The city of the next show: the newest booking that was confirmed, to its writer or by a read. */
   readonly show: string | null;
   readonly clients: readonly TourClient[];
   /** Who led each of the latest terms. */
   readonly leaders: readonly { readonly term: number; readonly id: NodeId }[];
 }
 
+/** A write that has been applied. Its `rank` is its position among all such writes, starting at 1. */
+interface Booking {
+  readonly key: string;
+  readonly city: string;
+  readonly rank: number;
+}
+
 interface History {
-  /** The latest confirmed cities, oldest first. */
-  readonly booked: readonly string[];
-  /** Each client's latest request, with the cities that were already outdated when it began. */
-  readonly requests: Readonly<
-    Record<
-      NodeId,
-      { readonly op: number; readonly isOpen: boolean; readonly outdated: readonly string[] }
-    >
-  >;
+  /** The latest bookings, oldest first. */
+  readonly bookings: readonly Booking[];
+  /** The number of each client's last applied write, which tells a new booking from a copy or a retry. */
+  readonly applied: Readonly<Record<NodeId, number>>;
+  /** Each key's newest confirmed booking. */
+  readonly confirmed: Readonly<Record<string, Booking>>;
+  /** Each client's latest request, with the bookings that were confirmed when it began. */
+  readonly requests: Readonly<Record<NodeId, Request>>;
   readonly leaders: Tour["leaders"];
 }
 
-/** The most entries, bookings, or terms that a picture gets. */
+interface Request {
+  readonly op: number;
+  readonly isOpen: boolean;
+  readonly before: History["confirmed"];
+  readonly isStale?: boolean;
+}
+
+/** The most entries or terms that a picture gets. */
 const KEPT = 7;
+/** How many bookings are remembered. A city that isn't among them is older than all of them. */
+const REMEMBERED = 32;
+/** The key of the next show. Any other key is a later show. */
+const NEXT = "x";
 
 const clients = nodeSelectors<ClientContext>("client");
 
-/** Returns the city that a request booked, or that it was the first to read because the writer got no response. */
-function confirmedBy(last: ClientContext["last"], { booked }: History): string | null {
-  if (last?.outcome !== "ok") return null;
-  const { operation, value } = last;
-  if (operation.f === "write") return formatValue(operation.value);
-  if (operation.f !== "read" || typeof value !== "string") return null;
-  return booked.includes(formatValue(value)) ? null : formatValue(value);
+function recordServer(history: History, node: NodeState, step: StepView): History {
+  for (const { command } of appliedIn(step)) {
+    if (command.is !== "operation") continue;
+    const { bookings, applied } = history;
+    const { f, key = NEXT, value } = command.operation;
+    if (f !== "write" || command.op <= (applied[command.client] ?? -1)) continue;
+    const booking = { key, city: formatValue(value), rank: (bookings.at(-1)?.rank ?? 0) + 1 };
+    history = {
+      ...history,
+      bookings: [...bookings, booking].slice(-REMEMBERED),
+      applied: { ...applied, [command.client]: command.op },
+    };
+  }
+  const term = node.stateName === "leader" ? raftOf(node)?.currentTerm : undefined;
+  return term !== undefined && term > (history.leaders.at(-1)?.term ?? 0)
+    ? { ...history, leaders: [...history.leaders, { term, id: node.spec.id }].slice(-KEPT) }
+    : history;
 }
 
-function record(history: History, node: NodeState): History {
-  const { id } = node.spec;
-  const term = node.stateName === "leader" ? raftOf(node)?.currentTerm : undefined;
-  if (term !== undefined && term > (history.leaders.at(-1)?.term ?? 0))
-    return { ...history, leaders: [...history.leaders, { term, id }].slice(-KEPT) };
+function record(history: History, step: StepView): History {
+  const { node } = step;
+  if (!node) return history;
   const client = clients.getContext(node);
-  if (!client) return history;
-  const { op, last } = client;
+  if (!client) return recordServer(history, node, step);
+  const { id, op, last } = client;
   const [known, isOpen] = [history.requests[id], node.calls.length > 0];
   if (known ? known.op === op && known.isOpen === isOpen : !isOpen) return history;
-  const confirmed = known?.isOpen ? confirmedBy(last, history) : null;
-  const booked = confirmed === null ? history.booked : [...history.booked, confirmed].slice(-KEPT);
-  const outdated = isOpen ? booked.filter((city) => city !== booked.at(-1)) : known!.outdated;
-  return { ...history, booked, requests: { ...history.requests, [id]: { op, isOpen, outdated } } };
+  let { confirmed } = history;
+  let isStale = false;
+  if (known?.isOpen && last?.outcome === "ok") {
+    const { f, key = NEXT, value } = last.operation;
+    const city = formatValue(f === "read" ? last.value : value);
+    const newest = confirmed[key];
+    const booking = [known.before[key], newest, ...history.bookings].findLast(
+      (one) => one?.key === key && one.city === city,
+    );
+    isStale = (booking?.rank ?? 0) < (known.before[key]?.rank ?? 0);
+    if (booking && booking.rank > (newest?.rank ?? 0)) confirmed = { ...confirmed, [key]: booking };
+  }
+  const request = { op, isOpen, before: confirmed, isStale };
+  return { ...history, confirmed, requests: { ...history.requests, [id]: request } };
 }
 
-function requestText({ f, value }: NonNullable<ClientContext["operation"]>): string {
+function requestText({ f, key = NEXT, value }: NonNullable<ClientContext["operation"]>): string {
+  if (key !== NEXT) return f === "read" ? "And later?" : `Later: ${formatValue(value)}…`;
   if (f === "read") return "Where to?";
   if (f === "write") return `Book ${formatValue(value)}…`;
   if (f === "members") return "New list…";
@@ -102,17 +139,17 @@ function clientOf(node: NodeState, { requests }: History): TourClient {
   if (operation && node.calls.length > 0)
     return { ...quiet, says: requestText(operation), state: "waiting" };
   if (!last) return { ...quiet, says: node.status === "crashed" ? "Offline" : null, state: "idle" };
-  const { f, value } = last.operation;
-  if (last.outcome !== "ok")
-    return { ...quiet, says: f === "write" ? "Did it work?" : "No answer", state: "failed" };
-  if (f !== "read")
-    return {
-      ...quiet,
-      says: f === "write" ? `Booked ${formatValue(value)}` : "Done!",
-      state: "served",
-    };
-  const city = formatValue(last.value);
-  const state = requests[id]?.outdated.includes(city) ? "misled" : "served";
+  const { f, key = NEXT, value } = last.operation;
+  if (last.outcome !== "ok") {
+    const says =
+      f === "read" ? "No answer" : last.outcome === "fail" ? "It failed" : "Did it work?";
+    return { ...quiet, says, state: "failed" };
+  }
+  const city = formatValue(f === "read" ? last.value : value);
+  const state = f === "read" && requests[id]?.isStale ? "misled" : "served";
+  if (key !== NEXT) return { ...quiet, says: `Later: ${city}`, state };
+  if (f !== "read") return { ...quiet, says: f === "write" ? `Booked ${city}` : "Done!", state };
+  if (city === "nothing") return { ...quiet, says: "No show yet", state };
   return { id, says: `Off to ${city}!`, state, flewTo: city };
 }
 
@@ -151,17 +188,17 @@ export function hubOf(world: World): NodeState | undefined {
 /** Creates a metric that follows the tour and passes it to `draw`. */
 export function tourMetric<Facts>(
   id: string,
-  draw: (world: World, tour: Tour) => Illustration<Facts>,
+  draw: (world: World, tour: Tour) => Illustration<Facts> | null,
 ): VisualMetric<History> {
   return {
     id,
     current: true,
-    start: () => ({ booked: [], requests: {}, leaders: [] }),
-    observe: (history, { node }) => (node ? record(history, node) : history),
+    start: () => ({ bookings: [], applied: {}, confirmed: {}, requests: {}, leaders: [] }),
+    observe: record,
     read: () => [],
     figure: (history, world) =>
       draw(world, {
-        show: history.booked.at(-1) ?? null,
+        show: history.confirmed[NEXT]?.city ?? null,
         clients: clients.all(world).map((node) => clientOf(node, history)),
         leaders: history.leaders,
       }),

@@ -14,7 +14,8 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
-import { Row, tailOf, type Layout } from "./parts/Row.tsx";
+import { Cuts, useCuts, useIsLab } from "./parts/lab.tsx";
+import { endOf, Row, tailOf, type Layout } from "./parts/Row.tsx";
 import { Banner, describeTour } from "./parts/Skyline.tsx";
 import { hueOfMessage, messageAt } from "./parts/traffic.ts";
 
@@ -102,24 +103,31 @@ function Footer({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut } = useEnvironment();
   const { trains } = facts;
+  const ids = trains.map(({ id }) => id);
+  const isLab = useIsLab();
+  const cuts = useCuts(
+    ids,
+    facts.clients.map(({ id }) => id),
+  );
   const [isWide, isShort] = [width > 500, height < 250];
   const sizes = isWide ? WIDE : NARROW;
   const banner = isShort ? SHORT_BANNER : sizes.banner;
   const top = banner + (isShort ? 8 : sizes.header);
-  const bottom = height - (isShort || isForChild ? 2 : sizes.footer);
+  const bottom = height - (isShort || (isForChild && !isLab) ? 2 : sizes.footer);
   const yOf = (i: number) => top - 1 + ((i + 0.5) * (bottom - top)) / trains.length;
-  const last = Math.max(MIN_COLUMNS, ...trains.map(({ log }) => log.at(-1)?.index ?? 0));
-  const columns = Math.min(last, isWide ? 7 : 6);
+  const last = Math.max(MIN_COLUMNS, ...trains.map(endOf));
+  // The lab's places have longer names, so a phone fits fewer of them.
+  const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
   const [left, first, trunk] = [sizes.engine + 9, last - columns + 1, width - 8];
   const pitch = Math.min(sizes.pitch, (width - left - sizes.siding) / columns);
   const xOf = (index: number) => left + (index - first + 0.5) * pitch;
   const layout: Layout = { isWide, engine: sizes.engine, pitch, car: sizes.car, first, trunk, xOf };
 
-  const ids = trains.map(({ id }) => id);
   const known = messages.filter(
-    ({ from, to }) => deciding === null || from === deciding || to === deciding,
+    ({ from, to }) =>
+      !(isLab && isCut(from, to)) && (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
     train.role === "down" || train.isCutOff
@@ -130,7 +138,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           known.filter((message) => !isRepeat(message, train)),
         ),
   );
-  const endOf = (id: string) =>
+  const pointOf = (id: string) =>
     [tailOf(trains[ids.indexOf(deciding ?? id)]!, layout), yOf(ids.indexOf(id))] as const;
   const leader = trains.find(({ id, role }) => id === facts.hub && role === "leader");
   const counted = leader && facts.focus === "copies" && deciding === null ? countedBy(leader) : [];
@@ -176,8 +184,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             <Route
               key={message.id}
               message={message}
-              from={endOf(message.from)}
-              to={endOf(message.to)}
+              from={pointOf(message.from)}
+              to={pointOf(message.to)}
               trunk={trunk}
             />
           ),
@@ -194,7 +202,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
-      {!isShort && !isForChild && deciding === null && (
+      <Cuts text={cuts} x={width / 2} y={height - 12} />
+      {!isShort && !isForChild && deciding === null && cuts === null && (
         <At y={height - sizes.footer / 2}>
           <Footer facts={facts} width={width} />
         </At>

@@ -11,6 +11,7 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
+import { useIsLab } from "./lab.tsx";
 import { Car, Engine, Track } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
 
@@ -28,9 +29,12 @@ export interface Layout {
   xOf(this: void, index: number): number;
 }
 
+/** Returns the index at which a train's log ends. */
+export const endOf = ({ log, baseIndex }: Train): number => log.at(-1)?.index ?? baseIndex;
+
 /** Returns the x coordinate just behind a train's last car. */
-export const tailOf = ({ log }: Train, { xOf, pitch, first }: Layout): number =>
-  xOf(log.at(-1)?.index ?? first - 1) + pitch / 2;
+export const tailOf = (train: Train, { xOf, pitch, first }: Layout): number =>
+  xOf(Math.max(endOf(train), first - 1)) + pitch / 2;
 
 interface RowProps {
   readonly train: Train;
@@ -44,9 +48,11 @@ interface RowProps {
 
 /** Draws the message on a track or, without one, the server's vote or the reason for its silence. */
 function Signal({ train, yard, layout, message, deciding }: RowProps) {
-  const { measure, isForChild } = useEnvironment();
+  const { measure, isForChild, nodeOf } = useEnvironment();
   const { isWide, trunk } = layout;
   const size = isWide ? 14 : 13;
+  const place = { x: trunk - 6, anchor: "end", size } as const;
+  if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
   if (message && !train.isCutOff) {
     const label =
       isWide && (!isForChild || message.label.startsWith("copy"))
@@ -70,7 +76,6 @@ function Signal({ train, yard, layout, message, deciding }: RowProps) {
       />
     );
   }
-  const place = { x: trunk - 6, anchor: "end", size } as const;
   if (train.role === "down") return <Chip {...place} text="down" />;
   if (deciding !== null) return null;
   if (train.isCutOff)
@@ -107,12 +112,14 @@ export function Row(props: RowProps) {
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
   const isUnknown = deciding !== null && deciding !== train.id;
   const width = pitch - (isWide ? 7 : 3);
+  const isLeftBehind = useIsLab() && first > 1 && endOf(train) < first;
+  const compacted = train.baseIndex - first + 1;
   const isChecking = yard.focus === "check" && deciding === null;
   const checked =
     isChecking &&
     (train === leader ? yard.trains.find(({ after, role }) => after && role !== "down") : train)
       ?.after;
-  const compared = hub?.role === "asking" && train.log.at(-1);
+  const compared = hub?.role === "asking" && endOf(train) >= first && train.log.at(-1);
   const framed = train.role !== "down" && !isUnknown && (checked || compared);
   const isBehind =
     leader &&
@@ -126,11 +133,27 @@ export function Row(props: RowProps) {
         <Engine server={train} width={engine} height={car} />
       </At>
       {isUnknown && <Text x={xOf(first + 1)} text="log unknown" hue="gray" />}
+      {isLeftBehind && (
+        <Chip
+          x={xOf(first) - width / 2}
+          anchor="start"
+          text={`‹ ends at ${endOf(train)}`}
+          size={13}
+        />
+      )}
+      {compacted > 0 && (
+        <Chip
+          x={xOf((first + train.baseIndex) / 2)}
+          width={width + (compacted - 1) * pitch}
+          text={isForChild ? "older" : isWide || compacted > 1 ? "snapshot" : "snap-\nshot"}
+          size={13}
+        />
+      )}
       {!isUnknown &&
         train.log
           .filter(({ index }) => index >= first)
           .map((entry) => {
-            const { index, term } = entry;
+            const { index, term, text } = entry;
             const rival = leader?.log.find((one) => one.index === index);
             const drawn = (
               <Car
@@ -138,7 +161,7 @@ export function Row(props: RowProps) {
                 width={width}
                 height={car}
                 isCommitted={index <= train.commitIndex}
-                conflicts={rival !== undefined && rival.term !== term}
+                conflicts={rival !== undefined && (rival.term !== term || rival.text !== text)}
               />
             );
             return (

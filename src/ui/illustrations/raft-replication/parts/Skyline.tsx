@@ -15,6 +15,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { LabNode, useIsLab } from "./lab.tsx";
 
 /** Each city's emblem, and that of the place that stands in for it in the child's story. */
 const LANDMARKS: Readonly<Record<string, readonly [string, string]>> = {
@@ -175,8 +176,10 @@ export function Bandmate({
   const tail = side === "above" ? { y: -0.58 * size } : { x: 0.36 * size, y: -0.2 * size };
   return (
     <At x={x} y={y}>
-      <Person id={id} mood={MOODS[state]} size={size} />
-      <Chip y={0.42 * size} text={id} size={13} />
+      <LabNode id={id} x={-0.45 * size} y={-0.55 * size} width={0.9 * size} height={size + 12}>
+        <Person id={id} mood={MOODS[state]} size={size} />
+        <Chip y={0.42 * size} text={id} size={13} />
+      </LabNode>
       {says !== null && (
         <Bubble
           {...tail}
@@ -191,11 +194,12 @@ export function Bandmate({
   );
 }
 
-/** Draws the skyline with the band on its left. The second client appears once they have something to say. */
+/** Draws the skyline with the band on its left. In a lesson, the second client appears once they have something to say. */
 export function Banner(props: Omit<SkylineProps, "from">) {
   const { tour, width, height } = props;
   const isWide = width > 500;
-  const clients = tour.clients.filter(({ says }, i) => i === 0 || says !== null);
+  const isLab = useIsLab();
+  const clients = tour.clients.filter(({ says }, i) => isLab || i === 0 || says !== null);
   return (
     <>
       <Skyline {...props} from={isWide ? 400 : width - 200} />
@@ -211,7 +215,9 @@ export function Banner(props: Omit<SkylineProps, "from">) {
           />
         ) : (
           <At key={client.id} x={19} y={(0.26 + 0.48 * i) * height}>
-            <Head id={client.id} mood={MOODS[client.state]} size={28} />
+            <LabNode id={client.id} x={-17} y={-15} width={34} height={30}>
+              <Head id={client.id} mood={MOODS[client.state]} size={28} />
+            </LabNode>
             {client.says !== null && (
               <Bubble x={15} side="right" text={client.says} hue={HUES[client.state]} size={13} />
             )}
