@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "The servers elect a [leader](term:leader) to handle Alice’s bookings. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
+  picture: "hall",
   mainSetting: { parameter: "random-timeouts" },
   traffic: workloadTraffic,
   requests: cityRequests,

@@ -14,6 +14,8 @@ import type { RaftDisk } from "../../protocols/raft/state.ts";
 
 /** How many of a log's last entries a picture gets. */
 const MAX_ENTRIES = 4;
+/** The most servers that the hall has room for. */
+const SEATS = 5;
 
 export interface Server {
   readonly id: NodeId;
@@ -79,7 +81,9 @@ const hallOf = (
 });
 
 export const pictures = [
-  figureMetric("hall", (world) => hallOf(world, "ballots")),
+  figureMetric("hall", (world) =>
+    serversOf(world).length > SEATS ? null : hallOf(world, "ballots"),
+  ),
   figureMetric("majorities", (world) => hallOf(world, "majorities")),
   figureMetric("logs", (world) => hallOf(world, "logs")),
   defineChecks().defineMetric<string | null>({

@@ -21,6 +21,8 @@ import { Ballots, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 
+const ALICE = { type: "node", id: "c1" } as const;
+
 const ROLE_HUES: Readonly<Record<string, Hue>> = {
   leader: "orange",
   candidate: "purple",
@@ -123,16 +125,21 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you } = useEnvironment();
-  const layout = layOut(facts, width, height);
+  const { you, actionOn, isCut } = useEnvironment();
+  // An exercise offers moves on nodes or on links, and the lab offers both.
+  const isLab = !!actionOn(ALICE) && !!actionOn({ type: "link", from: "n1", to: "n2" });
+  const layout = layOut(facts, width, height, (id) => isLab && isCut("c1", id));
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;
   const isHeard = (id: string): boolean =>
     messages.some(({ from, to, fate }) => from === id && to === deciding && fate === "flying");
   const sightOf = (id: string) => ((deciding ?? id) === id ? "all" : isHeard(id) ? "term" : "none");
   // A request for a vote describes the candidate's log, but not its votes.
-  const known = seated.filter(
-    ({ id }) => sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
+  // In the lab, the box of a server that lost or stepped down would otherwise stay for the rest of the term.
+  const known = seated.filter(({ id, role }) =>
+    isLab
+      ? role === "leader" || role === "candidate"
+      : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
   );
   const props = { facts, layout, known };
   const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
@@ -143,6 +150,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     runners.includes(id) ? (xOf(runners[0]!) + xOf(runners[1]!)) / 2 : xOf(id);
   const hasMail = arc > 0 && front !== "majorities";
   const person = isWide ? 72 : 46;
+  const alice = <Person id="c1" size={person} />;
   return (
     <>
       <rect
@@ -161,7 +169,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         />
       )}
       {front === "majorities" && <Majorities {...props} />}
-      {hasMail && <Mail layout={layout} messages={messages} deciding={deciding} />}
+      {hasMail && <Mail layout={layout} messages={messages} deciding={deciding} isLab={isLab} />}
       {seated.map((server) => (
         <Seat
           key={server.id}
@@ -187,7 +195,19 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {hasMail && (
         <At x={0.8 * person} y={0.7 * person}>
-          <Person id="c1" size={person} />
+          {isLab ? (
+            <Clickable
+              subject={ALICE}
+              x={-person / 2}
+              y={-person / 2}
+              width={person}
+              height={person}
+            >
+              {alice}
+            </Clickable>
+          ) : (
+            alice
+          )}
           {deciding === null && (
             <Speech
               id="c1"

@@ -74,9 +74,10 @@ interface MailProps {
   readonly layout: Layout;
   readonly messages: readonly Traveler[];
   readonly deciding: string | null;
+  readonly isLab: boolean;
 }
 
-export function Mail({ layout, messages, deciding }: MailProps) {
+export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   const { isCut, actionOn, you } = useEnvironment();
   const { seated, isWide, width, top, floor, xOf, step } = layout;
   const ids = seated.map(({ id }) => id);
@@ -87,9 +88,14 @@ export function Mail({ layout, messages, deciding }: MailProps) {
   );
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
   const cut = links.filter(([a, b]) => isSevered(a, b));
-  // Intact links appear only in an exercise, until the learner has cut one.
-  const pairs =
-    wall >= 0
+  // The lab has every link between servers, and any cut link of Alice's that the wall doesn't explain.
+  const alices = ids
+    .slice(0, wall < 0 ? undefined : wall)
+    .flatMap((id) => (isCut("c1", id) || isCut(id, "c1") ? [["c1", id] as const] : []));
+  // A lesson has intact links only in an exercise, until the learner has cut one.
+  const pairs = isLab
+    ? [...links, ...alices]
+    : wall >= 0
       ? []
       : cut.length > 0
         ? cut

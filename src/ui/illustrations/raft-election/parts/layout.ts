@@ -10,11 +10,18 @@ const NARROW = { top: 126, tall: 94, floor: 243, arc: 15 };
 /** One of two stacked runs has no room for Alice or for messages. */
 const STACKED = { top: 22, tall: 72, floor: 100, arc: 0 };
 
-export function layOut({ servers }: Cluster, width: number, height: number) {
+/** Lays out the hall. The servers for which `isFar` is true sit farthest from Alice. */
+export function layOut(
+  { servers }: Cluster,
+  width: number,
+  height: number,
+  isFar: (id: string) => boolean,
+) {
   const isWide = width > 500;
   const seating = servers.length === 3 ? THREE : FIVE;
   const seated: readonly Server[] = servers.toSorted(
-    (a, b) => seating.indexOf(a.id) - seating.indexOf(b.id),
+    (a, b) =>
+      Number(isFar(a.id)) - Number(isFar(b.id)) || seating.indexOf(a.id) - seating.indexOf(b.id),
   );
   const step = (width - (isWide ? 20 : 2)) / seated.length;
   const seatOf = (id: string): number => seated.findIndex((server) => server.id === id);
