@@ -38,3 +38,10 @@ test("a leader’s outline keeps its color when another leader comes or goes", (
     { outlines: [a, c] },
   ]);
 });
+
+test("the servers keep their lists while all of them are down", () => {
+  const crashes = [1, 2, 3, 4, 5].map((i) => `at 1s crash n${i}`).join("; ");
+  const run = play(scenario, `set workload off; ${crashes}`, 2);
+  const { members } = (figureOf(run, "council") as Illustration<Assembly>).facts;
+  expect(members[0]!.lists).toEqual([["n1", "n2", "n3"]]);
+});

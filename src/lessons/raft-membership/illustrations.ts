@@ -7,6 +7,7 @@ import {
   majority,
   metricValue,
   termAt,
+  votersOnly,
   type Illustration,
   type NodeId,
   type NodeState,
@@ -15,7 +16,12 @@ import {
 import { configurationIn } from "../../protocols/raft/configurations.ts";
 import type { Command } from "../../protocols/raft/messages.ts";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
-import { baseConfiguration, type RaftContext } from "../../protocols/raft/state.ts";
+import {
+  baseConfiguration,
+  type RaftConfig,
+  type RaftContext,
+  type RaftDisk,
+} from "../../protocols/raft/state.ts";
 import {
   hubOf,
   tourMetric,
@@ -31,6 +37,8 @@ export interface Member extends TourServer {
   readonly lists: readonly (readonly NodeId[])[];
   readonly isListCommitted: boolean;
   readonly isLearner: boolean;
+  /** The last write in its log, however far back that is. */
+  readonly write: { readonly index: number; readonly text: string } | null;
 }
 
 /** One list of voters that a server needs a majority of. */
@@ -86,22 +94,33 @@ function councilsOf(node: NodeState, running: readonly RaftContext[]): Council[]
   }));
 }
 
+function lastWriteOf(node: NodeState): Member["write"] {
+  const { entries, baseIndex } = logIn(node);
+  const position = entries.findLastIndex(
+    ({ command }) => command.is === "operation" && command.operation.f === "write",
+  );
+  const entry = entries[position];
+  return entry ? { index: baseIndex + position + 1, text: nameOf(entry.command) } : null;
+}
+
 /** The pictures have room for the lesson's five servers, and for three councils. */
 const [SERVERS, COUNCILS] = [5, 3];
 
 function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
-  const [servers, running] = [serversOf(world).slice(0, SERVERS), runningIn(world)];
-  const first = running[0]?.first;
+  const [servers, running] = [serversOf(world), runningIn(world)];
+  const { voters = [] } = servers[0]!.spec.config as RaftConfig;
+  const first = { index: 0, configuration: votersOnly(voters) };
   const members = servers.map((node): Member => {
-    const [server, raft] = [tourServerOf(node), raftOf(node)];
+    const server = tourServerOf(node);
+    const { snapshot = null } = node.disk as Partial<RaftDisk>;
     const own =
-      raft?.members ??
-      (first && configurationIn(logIn(node), baseConfiguration({ first, snapshot: null })));
-    const lists = own ? listsOf(own) : [];
+      raftOf(node)?.members ?? configurationIn(logIn(node), baseConfiguration({ first, snapshot }));
+    const lists = listsOf(own);
     return {
       ...server,
       lists: server.log.length > 0 || lists.flat().includes(server.id) ? lists : [],
-      isListCommitted: (own?.index ?? 0) <= server.commitIndex,
+      isListCommitted: own.index <= server.commitIndex,
+      write: lastWriteOf(node),
       isLearner: running.some(({ catchingUp }) => catchingUp?.servers.includes(server.id)),
     };
   });
@@ -114,18 +133,22 @@ function assemblyOf(world: World, tour: Tour, isCounted: boolean): Assembly {
   const owners =
     leaders.length > 0 ? leaders : hub?.stateName === "candidate" ? [hub] : longest.slice(0, 1);
   // With four voters, D changes sides, so it sits between the two.
-  const order = first?.configuration.voters.length === 4 ? [0, 1, 3, 2, 4] : [0, 1, 2, 3, 4];
+  const order = voters.length === 4 ? [0, 1, 3, 2, 4] : [0, 1, 2, 3, 4];
   const councils = owners.flatMap((node) => councilsOf(node, running)).slice(0, COUNCILS);
   return { ...tour, members: order.flatMap((i) => members[i] ?? []), councils, isCounted };
 }
 
 const assemblyMetric = (id: string, isCounted: boolean) =>
-  tourMetric(id, (world, tour): Illustration<Assembly> => ({
-    type: "illustration",
-    name: "raft-membership/council",
-    title: "Who counts?",
-    facts: assemblyOf(world, tour, isCounted),
-  }));
+  tourMetric(id, (world, tour): Illustration<Assembly> | null =>
+    serversOf(world).length > SERVERS
+      ? null
+      : {
+          type: "illustration",
+          name: "raft-membership/council",
+          title: "Who counts?",
+          facts: assemblyOf(world, tour, isCounted),
+        },
+  );
 
 /**
  * Tries to pick disjoint majorities of the shortest and the longest list of voters in use. The first majority starts from

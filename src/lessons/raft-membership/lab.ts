@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Sam, the administrator, adds and removes servers while Alice reads and writes. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log. Each “copy” message is an AppendEntries.",
   },
+  picture: "council",
   mainSetting: { parameter: "method" },
   traffic: workloadTraffic,
   start: ["fire n1 electionTimeout"],

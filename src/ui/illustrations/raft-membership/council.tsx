@@ -1,5 +1,5 @@
 /** Draws each server's list of voters on a clipboard, and below them the bench on which each leader counts its majority. */
-import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
+import type { Assembly, Member } from "../../../lessons/raft-membership/illustrations.ts";
 import {
   along,
   Arrow,
@@ -12,6 +12,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Cuts, useCuts, useIsLab } from "../raft-replication/parts/lab.tsx";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
 import { hueOfMessage, isReply, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Bench } from "./parts/Bench.tsx";
@@ -37,16 +38,30 @@ function Benches({
   isCounted: boolean;
 }) {
   const down = facts.members.filter(({ role }) => role === "down").map(({ id }) => id);
+  const isLeaderless = useIsLab() && facts.members.every(({ role }) => role !== "leader");
   const room = width / facts.councils.length;
   return facts.councils.map((council, i) => (
     <At key={`${council.owner} ${council.age === "old"}`} x={(i + 0.5) * room} y={y}>
-      <Bench council={council} down={down} width={room} isLarge={isLarge} isCounted={isCounted} />
+      <Bench
+        council={council}
+        down={down}
+        width={room}
+        isLarge={isLarge}
+        isCounted={isCounted}
+        isLeaderless={isLeaderless}
+      />
     </At>
   ));
 }
 
 /** Draws an arc for each follower's most important message. Heartbeats are left out. */
-function Messages({ facts, width, messages, deciding }: PictureProps<Assembly>) {
+function Messages({
+  facts,
+  width,
+  messages,
+  deciding,
+  hasLabels,
+}: PictureProps<Assembly> & { hasLabels: boolean }) {
   const { isForChild, isCut } = useEnvironment();
   const isWide = width > 500;
   const ids = facts.members.map(({ id }) => id);
@@ -84,29 +99,43 @@ function Messages({ facts, width, messages, deciding }: PictureProps<Assembly>) 
           </At>
         );
       })}
-      {shown.map(({ message }) => {
-        const [x, y] = pointOf(isReply(message) ? message.from : message.to);
-        const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
-        return (
-          <Chip
-            key={message.id}
-            x={x - 8}
-            y={y - (isWide ? 36 : 24)}
-            text={isWide && !isForChild ? label : wordFor(message)}
-            hue={hueOfMessage(message)}
-            look="solid"
-            size={13}
-          />
-        );
-      })}
+      {hasLabels &&
+        shown.map(({ message }) => {
+          const [x, y] = pointOf(isReply(message) ? message.from : message.to);
+          const label = isJoint ? message.label.replace("new list", "both lists") : message.label;
+          return (
+            <Chip
+              key={message.id}
+              x={x - 8}
+              y={y - (isWide ? 36 : 24)}
+              text={isWide && !isForChild ? label : wordFor(message)}
+              hue={hueOfMessage(message)}
+              look="solid"
+              size={13}
+            />
+          );
+        })}
     </>
   );
 }
 
 function Picture(props: PictureProps<Assembly>) {
-  const { facts, width, height, deciding } = props;
+  const { width, height, deciding } = props;
   const { isCut, isForChild } = useEnvironment();
   const isWide = width > 500;
+  const isLab = useIsLab();
+  // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
+  const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
+  const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));
+  const facts = { ...props.facts, members };
+  const ids = facts.members.map(({ id }) => id);
+  const cuts = useCuts(
+    ids,
+    facts.clients.map(({ id }) => id),
+  );
+  // In the lab, one cut link isn't a wall, because another server may still reach both ends.
+  const hasWall = (a: string, b: string) =>
+    isLab ? ids.every((id) => isCut(a, id) || isCut(id, b)) : isCut(a, b);
   const backdrop = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
   if (height < 250)
     return (
@@ -132,7 +161,7 @@ function Picture(props: PictureProps<Assembly>) {
       <Banner tour={facts} width={width} height={banner} isHidden={false} />
       {facts.members.slice(1).map(
         ({ id }, i) =>
-          isCut(facts.members[i]!.id, id) && (
+          hasWall(ids[i]!, id) && (
             <At key={id} x={(i + 1) * pitch}>
               <path
                 d={`M0 ${banner + 4} V${floor}`}
@@ -142,7 +171,7 @@ function Picture(props: PictureProps<Assembly>) {
                 opacity={0.7}
                 style={{ stroke: color("bad") }}
               />
-              {isWide && <Chip y={banner + 14} text="partition" hue="bad" size={13} />}
+              {isWide && !isLab && <Chip y={banner + 14} text="partition" hue="bad" size={13} />}
             </At>
           ),
       )}
@@ -156,7 +185,8 @@ function Picture(props: PictureProps<Assembly>) {
           />
         </At>
       ))}
-      <Messages {...props} />
+      <Messages {...props} facts={facts} hasLabels={isWide || cuts === null} />
+      <Cuts text={cuts} x={width / 2} y={banner + 14} />
       <Benches
         facts={facts}
         width={width}

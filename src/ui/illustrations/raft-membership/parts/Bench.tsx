@@ -23,10 +23,12 @@ interface BenchProps {
   readonly width: number;
   readonly isLarge: boolean;
   readonly isCounted: boolean;
+  /** Whether to say that there's no leader, without which a majority can't commit anything. */
+  readonly isLeaderless: boolean;
 }
 
 /** Draws the seats behind a table. A voter that counts raises its hand. The origin is the middle of the table's top. */
-export function Bench({ council, down, width, isLarge, isCounted }: BenchProps) {
+export function Bench({ council, down, width, isLarge, isCounted, isLeaderless }: BenchProps) {
   const { isForChild } = useEnvironment();
   const { owner, age, voters, subject, backers } = council;
   const hue = hueOfList(voters);
@@ -37,6 +39,7 @@ export function Bench({ council, down, width, isLarge, isCounted }: BenchProps) 
   );
   const [seat, front] = isLarge ? [46, 52] : [29, 40];
   const hasMajority = 2 * backers.length > voters.length;
+  const canCommit = hasMajority && !isLeaderless;
   const isRoomy = half > (isLarge ? 120 : 84);
   const name = age === null ? `${owner}’s list` : `${age} list`;
   const count = `${backers.length} of ${voters.length}`;
@@ -103,9 +106,9 @@ export function Bench({ council, down, width, isLarge, isCounted }: BenchProps) 
           />
           <Chip
             y={front - (isLarge ? 13 : 7)}
-            text={hasMajority ? "majority" : "no majority"}
-            hue={hasMajority ? "good" : "warning"}
-            look={hasMajority ? "solid" : "open"}
+            text={canCommit ? "majority" : hasMajority ? "no leader" : "no majority"}
+            hue={canCommit ? "good" : "warning"}
+            look={canCommit ? "solid" : "open"}
             size={13}
           />
         </>

@@ -80,15 +80,16 @@ function Letters({ ids, size, gap }: { ids: readonly string[]; size: number; gap
 
 /** Draws the end of a log as small blocks, each with its term. */
 function Log({ member: { log, commitIndex }, width }: { member: Member; width: number }) {
-  const count = Math.floor(width / 15);
+  const pitch = 7 + 8 * String(log.at(-1)?.term ?? 0).length;
+  const count = Math.floor(width / pitch);
   return log.slice(-count).map(({ index, term }, i) => {
     const [hue, isCommitted] = [hueOf(term), index <= commitIndex];
     return (
-      <At key={index} x={(i - (count - 1) / 2) * 15}>
+      <At key={index} x={(i - (count - 1) / 2) * pitch}>
         <rect
-          x={-6.5}
+          x={1 - pitch / 2}
           y={-8.5}
-          width={13}
+          width={pitch - 2}
           height={17}
           rx={3}
           strokeWidth={1.3}
@@ -111,12 +112,11 @@ interface ClipboardProps {
 
 /** Draws a server's name and term, its lists, the last city in its log, and the log. The origin is the top's middle. */
 export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) {
-  const { isForChild, you } = useEnvironment();
-  const { id, role, term, lists, log, commitIndex, isLearner, isListCommitted } = member;
+  const { isForChild, you, nodeOf } = useEnvironment();
+  const { id, role, term, lists, write, commitIndex, isLearner, isListCommitted } = member;
   const [right, isWide] = [width / 2, width > 100];
   const header = isWide ? 25 : 21;
   const inner = width - (isWide ? 18 : 8);
-  const write = log.findLast(({ isWrite }) => isWrite);
   const isVoter = lists.flat().includes(id);
   const note = isLearner ? "learner" : isVoter ? null : isWide ? "not a voter" : "no vote";
   const rows = isWide ? [42, 69, 96] : [34, 55, 77];
@@ -210,6 +210,7 @@ export function Clipboard({ member, width, height, isUnknown }: ClipboardProps) 
         />
       )}
       {role === "down" && !isForChild && <Mark kind="cross" x={right - 3} y={-3} size={18} />}
+      {nodeOf(id)?.status === "paused" && <Chip y={height + 10} text="paused" size={13} />}
       {you === id && <Chip y={height + 8} text="You" hue="blue" look="solid" size={13} />}
     </>
   );
