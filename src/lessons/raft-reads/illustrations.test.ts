@@ -27,3 +27,15 @@ test("a slow clock stretches the lease", () => {
   expect(speed).toBe(70);
   expect(timer!.length / 1e6).toBeCloseTo(4.3, 1);
 });
+
+test("a very old value is still stale, and doesn’t become the show again", () => {
+  const script = [
+    "seed 1; set reads follower; set workload busy; at 0s fire n1 electionTimeout",
+    "at 2s partition n3 c1 | n1 n2 c2; at 29s set workload off; at 30s client c1 read x via n3",
+  ].join("; ");
+  const { show, clients, desks } = (
+    figureOf(play(scenario, script, 31), "airport") as Illustration<Airport>
+  ).facts;
+  expect(clients[0]).toMatchObject({ state: "misled", flewTo: desks[2]!.city });
+  expect(show).toBe(desks[0]!.city);
+});

@@ -56,8 +56,9 @@ function timerOf({ clock, stateName }: NodeState, raft: RaftContext, now: Micros
 /** The picture has room for the lesson's three servers. */
 const DESKS = 3;
 
-const airport = tourMetric("airport", (world, tour): Illustration<Airport> => {
-  const servers = serversOf(world).slice(0, DESKS);
+const airport = tourMetric("airport", (world, tour): Illustration<Airport> | null => {
+  const servers = serversOf(world);
+  if (servers.length > DESKS) return null;
   const usesLeases = servers.map(raftOf).some((raft) => raft && readsOf(raft) === "lease");
   const desks = servers.map((node): Desk => {
     const raft = raftOf(node);

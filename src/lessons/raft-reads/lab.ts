@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Raft servers store the place of the next show, which two clients mostly read. A follower can lag behind and a leader can be replaced without knowing it, so a careless read can be [stale](term:stale-read).",
   },
+  picture: "airport",
   mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
   start: ["fire n1 electionTimeout"],

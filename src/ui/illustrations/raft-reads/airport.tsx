@@ -13,6 +13,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { useIsLab } from "../raft-replication/parts/lab.tsx";
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
@@ -165,6 +166,7 @@ function Links({
   deciding,
 }: { plan: Plan } & Pick<PictureProps<Airport>, "facts" | "messages" | "deciding">) {
   const { actionOn, isCut, isForChild } = useEnvironment();
+  const isLab = useIsLab();
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;
@@ -196,7 +198,7 @@ function Links({
       if (
         isClient(a) &&
         shown.length === 0 &&
-        !(isMove && isCut(a, b) && a === facts.clients[0]!.id)
+        !(isMove && isCut(a, b) && (isLab || a === facts.clients[0]!.id))
       )
         return null;
       if (deciding !== null && (shown.length === 0 || isCut(a, b))) return null;

@@ -71,7 +71,7 @@ function Tickets({ desk: { id, log, commitIndex }, width }: Pick<BoardProps, "de
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
 export function Board({ desk, width, height, isUnknown }: BoardProps) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
   const { id, term, city } = desk;
   const role = isUnknown ? "follower" : desk.role;
   const hue = isUnknown ? "gray" : ROLE_HUES[role];
@@ -79,7 +79,8 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
   const [right, low] = [width / 2, height / 2];
   const [header, screen] = isWide ? [26, 48] : [22, 32];
   const middle = header + screen / 2 - low;
-  const isLit = !isUnknown && role !== "down" && city !== null;
+  const fault = role === "down" ? "down" : nodeOf(id)?.status === "paused" ? "paused" : null;
+  const isLit = !isUnknown && fault === null && city !== null;
   return (
     <>
       <ellipse cy={low + 9} rx={0.45 * width} ry={4} style={{ fill: SHADOW }} />
@@ -141,8 +142,8 @@ export function Board({ desk, width, height, isUnknown }: BoardProps) {
         <Text
           x={isLit ? 0.24 * right : 0}
           y={middle}
-          text={isLit ? city : role === "down" ? "down" : "?"}
-          size={isWide ? 27 : 19}
+          text={isLit ? city : (fault ?? "?")}
+          size={(isWide ? 27 : 19) * (isLit && city.length > 5 ? 0.8 : 1)}
           hue={isLit ? undefined : "gray"}
         />
       </Clickable>
