@@ -30,3 +30,12 @@ test("a takeover goes through three phases, unless one is turned off", () => {
     "now",
   ]);
 });
+
+test("the lab’s box office follows the latest sales", () => {
+  const { first, booths, seats } = (
+    figureOf(play(scenario, "seed 1", 20), "latest-sales") as Illustration<BoxOffice>
+  ).facts;
+  expect(first).toBeGreaterThan(10);
+  expect(seats[0]!.owners).toHaveLength(1);
+  for (const { sales, skipped } of booths) expect([sales[0]!.seat, skipped]).toEqual([first, 0]);
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "This is Zab as published in 2011: primary order broadcast of state changes over FIFO links, with several proposals in flight. Reads are local.",
   },
+  picture: "latest-sales",
   mainSetting: { rule: "no-gaps" },
   traffic: workloadTraffic,
   requests: { "*": ["increment", "read"] },

@@ -20,7 +20,7 @@ import {
   type LessonScenario,
   type World,
 } from "#sdk";
-import { boxOffice, lock, takeover } from "../../protocols/zab/box-office.ts";
+import { boxOffice, latestSales, lock, takeover } from "../../protocols/zab/box-office.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/zab/text.ts";
@@ -158,6 +158,7 @@ export const scenario = lesson({
     badDeliveries,
     clientResults,
     boxOffice,
+    latestSales,
     takeover,
     lock,
   ],

@@ -8,14 +8,16 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import { compare, formatZxid, type Transaction, type Zxid } from "./history.ts";
+import { compare, formatZxid, tipOf, type Transaction, type Zxid } from "./history.ts";
 import type { ZabMessage } from "./messages.ts";
 import { EMPTY, LATEST, servers, SYNC } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 /** How many seats and servers the pictures have room for. */
 const [SEATS, BOOTHS] = [4, 3];
-/** How many missed proposals are remembered. */
+/** How many of the latest seats the lab's picture shows. */
+const LATEST_SEATS = 3;
+/** How many tickets and missed proposals are remembered. */
 const REMEMBERED = 12;
 
 export interface Ticket {
@@ -39,8 +41,11 @@ export interface Booth {
   readonly promised: number;
   readonly synchronized: number;
   readonly sales: readonly Sale[];
-  /** The seats that its history skips. */
+  /** The seats in view that its history skips. */
   readonly gaps: readonly number[];
+  /** The last seat in its history, and how many of the seats before that one it has no sale for. */
+  readonly last: number;
+  readonly skipped: number;
   /** Whether it missed a proposal, and has all of the missed ones by now. */
   readonly hasCaughtUp: boolean;
 }
@@ -53,6 +58,8 @@ export interface Seat {
 }
 
 export interface BoxOffice {
+  /** The number of the first seat in view. */
+  readonly first: number;
   readonly booths: readonly Booth[];
   readonly seats: readonly Seat[];
 }
@@ -75,7 +82,7 @@ const withMiss = (records: Records, miss: Miss): Records => ({
 
 const diskOf = (node: NodeState) => ({ ...EMPTY, ...servers.contextOrDisk(node) });
 
-function boothsIn(world: World, misses: readonly Miss[]): Booth[] {
+function boothsIn(world: World, misses: readonly Miss[], first = 1): Booth[] {
   const nodes = servers.all(world).slice(0, BOOTHS);
   const known = nodes.flatMap((node) => diskOf(node).history.transactions);
   return nodes.map((node) => {
@@ -86,7 +93,7 @@ function boothsIn(world: World, misses: readonly Miss[]): Booth[] {
     const own = misses.filter(({ by, zxid }) => by === id && zxid.epoch === acceptedEpoch);
     const sales: Sale[] = [];
     const gaps: number[] = [];
-    for (let seat = history.snapshot.value + 1; seat <= SEATS; seat++) {
+    for (let seat = Math.max(first, history.snapshot.value + 1); seat < first + SEATS; seat++) {
       const stored = history.transactions.find(({ value }) => value === seat);
       const miss = own.findLast(({ zxid }) => find(zxid)?.value === seat);
       const sale = stored ?? (miss && find(miss.zxid));
@@ -99,6 +106,7 @@ function boothsIn(world: World, misses: readonly Miss[]): Booth[] {
           state: !stored ? miss!.state : compare(sale.zxid, state.zxid) <= 0 ? "applied" : "stored",
         });
     }
+    const tip = tipOf(history);
     return {
       id,
       state: node.status === "crashed" ? "down" : node.stateName,
@@ -106,6 +114,8 @@ function boothsIn(world: World, misses: readonly Miss[]): Booth[] {
       synchronized: currentEpoch,
       sales,
       gaps,
+      last: tip.value,
+      skipped: tip.value - tip.length,
       hasCaughtUp: own.length > 0 && own.every(({ zxid }) => find(zxid, history.transactions)),
     };
   });
@@ -117,16 +127,25 @@ const newestIn = (booths: readonly Booth[], states: readonly string[]) =>
     .filter(({ state }) => states.includes(state))
     .toSorted((a, b) => b.promised - a.promised)[0];
 
-function seatsOf(tickets: readonly Ticket[], leader: Booth | undefined): Seat[] {
-  return Array.from({ length: SEATS }, (_, i) => {
-    const holders = tickets.filter(({ seat }) => seat === i + 1).map(({ holder }) => holder);
-    const applied = leader?.sales.filter(({ state }) => state === "applied") ?? [];
-    const buyer = holders.length > 0 && applied.find(({ seat }) => seat === i + 1)?.buyer;
+function boxOfficeOf(
+  { tickets, misses }: Records,
+  world: World,
+  first: number,
+  title: string,
+): Illustration<BoxOffice> {
+  const booths = boothsIn(world, misses, first);
+  const leader = newestIn(booths, ["broadcast"]);
+  const applied = leader?.sales.filter(({ state }) => state === "applied") ?? [];
+  const seats = Array.from({ length: SEATS }, (_, i): Seat => {
+    const number = first + i;
+    const holders = tickets.filter(({ seat }) => seat === number).map(({ holder }) => holder);
+    const buyer = holders.length > 0 && applied.find(({ seat }) => seat === number)?.buyer;
     return {
       owners: [...new Set(buyer ? [...holders, buyer] : holders)],
-      isSkipped: applied.some(({ seat }) => seat > i + 1) && leader!.gaps.includes(i + 1),
+      isSkipped: applied.some(({ seat }) => seat > number) && leader!.gaps.includes(number),
     };
   });
+  return { type: "illustration", name: "zab/box-office", title, facts: { first, booths, seats } };
 }
 
 export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>({
@@ -134,8 +153,9 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
   start: () => ({ tickets: [], misses: [] }),
   on: {
     return(records, { node, data: { operation, outcome, value } }) {
-      if (operation.f !== "increment" || outcome !== "ok" || Number(value) > SEATS) return records;
-      return { ...records, tickets: [...records.tickets, { seat: Number(value), holder: node }] };
+      if (operation.f !== "increment" || outcome !== "ok") return records;
+      const ticket = { seat: Number(value), holder: node };
+      return { ...records, tickets: [...records.tickets, ticket].slice(-REMEMBERED) };
     },
     drop(records, { peer, data }) {
       const message = data.message as ZabMessage;
@@ -148,16 +168,20 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
     },
   },
   read: () => [],
-  figure({ tickets, misses }, world): Illustration<BoxOffice> {
-    const booths = boothsIn(world, misses);
-    return {
-      type: "illustration",
-      name: "zab/box-office",
-      title: "The box office",
-      facts: { booths, seats: seatsOf(tickets, newestIn(booths, ["broadcast"])) },
-    };
-  },
+  figure: (records, world) => boxOfficeOf(records, world, 1, "The box office"),
 });
+
+/** Shows the lab's box office, which keeps the latest seats in view. */
+export const latestSales: typeof boxOffice = {
+  ...boxOffice,
+  id: "latest-sales",
+  figure(records, world) {
+    const lasts = servers.all(world).map((node) => tipOf(diskOf(node).history).value);
+    if (lasts.length > BOOTHS) return null;
+    const first = Math.max(LATEST_SEATS, ...lasts) - LATEST_SEATS + 1;
+    return boxOfficeOf(records, world, first, "The box office: the latest three seats");
+  },
+};
 
 /** Treats the first two tickets as the znodes of a lock. */
 export const lock: typeof boxOffice = {

@@ -2,6 +2,7 @@
 import type { BoxOffice } from "../../../protocols/zab/box-office.ts";
 import {
   along,
+  Arrow,
   At,
   Bubble,
   Chip,
@@ -18,6 +19,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Cuts, LabNode, useCuts, useIsLab } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 
@@ -61,8 +63,10 @@ function Customer({
   const bubble = { y: -size / 2 - 1, size: 13, max: size > 60 ? 130 : 66 };
   return (
     <>
-      <Person id={id} size={size} mood={isCheated ? "sad" : undefined} />
-      <Text y={size / 2 + 8} text={id} size={13} />
+      <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>
+        <Person id={id} size={size} mood={isCheated ? "sad" : undefined} />
+        <Text y={size / 2 + 8} text={id} size={13} />
+      </LabNode>
       {isCheated ? (
         <Bubble {...bubble} text="That’s my seat!" hue="bad" />
       ) : (
@@ -111,8 +115,13 @@ function Proposal({
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
-  const { isForChild } = useEnvironment();
-  const { booths } = facts;
+  const { isForChild, isCut } = useEnvironment();
+  const { booths, first } = facts;
+  const isLab = useIsLab();
+  const cuts = useCuts(
+    booths.map(({ id }) => id),
+    CLIENTS,
+  );
   const { row, top, booth, sag, person, seats, hasHall } = layoutOf(width, height);
   const isWide = width > 500;
   const xOf = (i: number) => width / 2 + (i - 1) * (width / 2 - booth[0] / 2 - (isWide ? 26 : 8));
@@ -147,7 +156,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
           />
           <At x={width / 2}>
-            <FrontRow seats={facts.seats.slice(0, seats)} width={row[0]} height={row[1]} />
+            <FrontRow
+              seats={facts.seats.slice(0, seats)}
+              first={first}
+              width={row[0]}
+              height={row[1]}
+            />
           </At>
           {CLIENTS.map((id, i) => (
             <At key={id} x={clientX(i)} y={isWide ? 90 : 83}>
@@ -164,14 +178,23 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
       )}
       {booths.map((one, i) => (
         <At key={one.id} x={xOf(i)} y={top}>
-          <Booth
-            booth={one}
-            seats={seats}
-            width={booth[0]}
-            height={booth[1]}
-            isShuttered={isShuttered(one.id)}
-            isCompared={isCompared && !isShuttered(one.id)}
-          />
+          <LabNode
+            id={one.id}
+            x={-booth[0] / 2 - 7}
+            y={-5}
+            width={booth[0] + 14}
+            height={booth[1] + 8}
+          >
+            <Booth
+              booth={one}
+              first={first}
+              seats={seats}
+              width={booth[0]}
+              height={booth[1]}
+              isShuttered={isShuttered(one.id)}
+              isCompared={isCompared && !isShuttered(one.id)}
+            />
+          </LabNode>
         </At>
       ))}
       {hasHall &&
@@ -192,8 +215,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
             to: [xOf(j) - inset, ground + 4],
             bend: -sag[isOuter ? 1 : 0],
           };
+          // The lab's proposals are too close together to give each one a label.
           const proposals = own.filter(
-            ({ fate, value }) => fate === "flying" && value !== undefined,
+            ({ fate, value }) => !isLab && fate === "flying" && value !== undefined,
           );
           const isBusy = proposals.length > 0;
           const rest = own.filter(
@@ -212,21 +236,28 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxO
         CLIENTS.flatMap((client, i) =>
           booths.map(({ id }, j) => {
             const own = shown.filter((one) => one.fate === "flying" && isBetween(one, client, id));
-            return (
-              own.length > 0 && (
+            if (own.length === 0) return null;
+            const key = client + id;
+            const from: Point = [clientX(i), top - (isWide ? 34 : 10)];
+            const to: Point = [xOf(j), top - 6];
+            if (!isLab)
+              return (
                 <Link
-                  key={client + id}
+                  key={key}
                   a={client}
                   b={id}
-                  from={[clientX(i), top - (isWide ? 34 : 10)]}
-                  to={[xOf(j), top - 6]}
+                  from={from}
+                  to={to}
                   messages={own}
                   hasLabel={isWide && !isForChild}
                 />
-              )
-            );
+              );
+            // A link's button would come and go with each request, on top of the booths.
+            const ends = own.at(-1)!.from === client ? { from, to } : { from: to, to: from };
+            return !isCut(client, id) && <Arrow key={key} {...ends} hue="blue" width={2} />;
           }),
         )}
+      <Cuts text={cuts} x={width / 2} y={row[1] + 16} />
     </>
   );
 }

@@ -19,6 +19,7 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
+import { useIsLab } from "../../raft-replication/parts/lab.tsx";
 
 const [AWNING, COUNTER, STRIPES] = [34, 24, 7];
 
@@ -38,7 +39,7 @@ interface Size {
 
 /** Draws one sale, centered. A sale that never made it into the history hangs askew. */
 function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, measure } = useEnvironment();
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
   const isMissed = state === "lost" || state === "refused";
@@ -46,7 +47,9 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
   const paint = isMissed
     ? { fill: "none", stroke: color("gray") }
     : { fill: state === "applied" ? shade(hue) : tint(hue), stroke: shade(hue) };
-  const name = isForChild ? (buyer ?? "") : `${zxid} ${buyer ?? ""}`;
+  const word = isMissed ? state : (buyer ?? "");
+  // After a long run, a narrow block has no room for the zxid.
+  const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
   return (
     <At rotate={state === "refused" ? -5 : 0}>
       <rect
@@ -61,7 +64,7 @@ function Block({ sale, width, height }: Size & { readonly sale: Sale }) {
       />
       {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
       {isMissed ? (
-        <Text text={`${isForChild ? "" : zxid} ${state}`.trim()} size={13} hue="bad" />
+        <Text text={name} size={13} hue="bad" />
       ) : (
         <Text
           x={hasHead ? 15 : 0}
@@ -105,6 +108,8 @@ function Awning({ width, hue }: { readonly width: number; readonly hue: Hue }) {
 
 interface BoothProps extends Size {
   readonly booth: Facts;
+  /** The number of the first seat in view, and how many seats are in view. */
+  readonly first: number;
   readonly seats: number;
   /** Whether the viewer can't know what this server holds. */
   readonly isShuttered: boolean;
@@ -113,20 +118,27 @@ interface BoothProps extends Size {
 }
 
 /** Draws a booth with the origin at the top center. */
-export function Booth({ booth, seats, width, height, isShuttered, isCompared }: BoothProps) {
-  const { isForChild, you, nameOf } = useEnvironment();
-  const { id, state, sales, gaps } = booth;
+export function Booth({ booth, first, seats, width, height, isShuttered, isCompared }: BoothProps) {
+  const { isForChild, you, nameOf, nodeOf } = useEnvironment();
+  const isLab = useIsLab();
+  const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
   const isRising = ["election", "discovery", "synchronisation"].includes(state);
   const hue = isDown ? "gray" : leads ? "orange" : isRising ? "purple" : "blue";
   const [left, floor] = [-width / 2, height - COUNTER];
   const pitch = (floor - AWNING - 4) / seats;
-  const levelOf = (seat: number) => floor - (seat - 0.5) * pitch - 1;
-  const block = { width: width - 28, height: pitch - 3 };
+  const levelOf = (seat: number) => floor - (seat - first + 0.5) * pitch - 1;
+  const gutter = first + seats > 100 ? 30 : 22;
+  const blockX = gutter / 2 - 3;
+  const block = { width: width - gutter - 6, height: pitch - 3 };
   const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isDown && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
-  const status = showsSource ? source : isCaughtUp ? "caught up" : (STATUS[state] ?? state);
+  const role = isCaughtUp ? "caught up" : (STATUS[state] ?? state);
+  const status = nodeOf(id)?.status === "paused" ? "paused" : showsSource ? source : role;
+  // In the lab, a gap soon moves out of view, so the counter keeps count.
+  const hasSkipped = isLab && skipped > 0 && !isDown;
+  const isLeftBehind = first > 1 && last < first;
   return (
     <>
       <rect
@@ -161,24 +173,31 @@ export function Booth({ booth, seats, width, height, isShuttered, isCompared }: 
             {Array.from({ length: seats }, (_, i) => (
               <Text
                 key={i}
-                x={left + 11}
-                y={levelOf(i + 1)}
-                text={String(i + 1)}
+                x={left + gutter / 2}
+                y={levelOf(first + i)}
+                text={String(first + i)}
                 size={13}
                 hue="gray"
               />
             ))}
+            {isLeftBehind && (
+              <Text
+                x={blockX}
+                y={levelOf(first + 1)}
+                text={last > 0 ? `behind, at\nseat ${last}` : "nothing\nstored"}
+              />
+            )}
             {gaps
-              .filter((seat) => seat <= seats)
+              .filter((seat) => seat < first + seats)
               .map((seat) => (
-                <At key={seat} x={8} y={levelOf(seat)}>
+                <At key={seat} x={blockX} y={levelOf(seat)}>
                   <Gap {...block} />
                 </At>
               ))}
             {sales
-              .filter(({ seat }) => seat <= seats)
+              .filter(({ seat }) => seat < first + seats && !isLeftBehind)
               .map((sale) => (
-                <At key={sale.seat} x={8} y={levelOf(sale.seat)}>
+                <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
                   <Block sale={sale} {...block} />
                 </At>
               ))}
@@ -193,9 +212,12 @@ export function Booth({ booth, seats, width, height, isShuttered, isCompared }: 
         height={COUNTER}
         rx={4}
         strokeWidth={2}
-        style={{ fill: showsSource ? SCENERY.sun : SCENERY.wood, stroke: EDGE }}
+        style={{
+          fill: hasSkipped ? tint("bad", 0.3) : showsSource ? SCENERY.sun : SCENERY.wood,
+          stroke: EDGE,
+        }}
       />
-      <Text y={floor + COUNTER / 2} text={status} size={13} />
+      <Text y={floor + COUNTER / 2} text={hasSkipped ? `skipped ${skipped}` : status} size={13} />
       {isForChild ? (
         <>
           <Head id={id} x={left + 20} y={10} size={34} />

@@ -55,12 +55,14 @@ function Chair({ seat: { owners, isSkipped } }: { readonly seat: Seat }) {
 
 interface FrontRowProps {
   readonly seats: readonly Seat[];
+  /** The number of the first seat. */
+  readonly first: number;
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws the seats in front of the curtain, with the origin at the top center. */
-export function FrontRow({ seats, width, height }: FrontRowProps) {
+export function FrontRow({ seats, first, width, height }: FrontRowProps) {
   const { isForChild } = useEnvironment();
   const scale = height / 124;
   const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
@@ -96,7 +98,7 @@ export function FrontRow({ seats, width, height }: FrontRowProps) {
             {problem ? (
               <Chip y={height - 12} text={problem} hue="bad" look="solid" size={13} />
             ) : (
-              <Text y={height - 12} text={`Seat ${i + 1}`} size={13} />
+              <Text y={height - 12} text={`Seat ${first + i}`} size={13} />
             )}
           </At>
         );
