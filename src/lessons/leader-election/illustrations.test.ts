@@ -26,3 +26,11 @@ test("descending IDs travel one to six hops, and only the highest comes back", (
 test("a crashed node ends the highest ID’s trip", () => {
   expect(factsAt<Track>("7-a-gap", 1.6, "track").trips["n6"]).toEqual({ hops: 1, fate: "lost" });
 });
+
+test("the lab shows the ring too, with only its latest election", () => {
+  const run = play(scenario, "set algorithm ring; at 5s crash n2; at 6s restart n2", 7.01);
+  expect(figureOf(run, "either-algorithm")).toMatchObject({
+    name: "leader-election/track",
+    facts: { messages: 1 },
+  });
+});

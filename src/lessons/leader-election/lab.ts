@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "The nodes want the one with the highest ID as their [leader](term:leader). The bully algorithm contacts every higher node directly, while the ring algorithm passes candidates around a circle.",
   },
+  picture: "either-algorithm",
   mainSetting: { parameter: "algorithm" },
   window: 4 * SECOND,
   metrics: [

@@ -15,7 +15,7 @@ import {
 import { bully } from "../../protocols/leader-election/bully.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { ELECTOR, type ElectionConfig } from "../../protocols/leader-election/state.ts";
-import { towers, track } from "../../protocols/leader-election/pictures.ts";
+import { eitherAlgorithm, towers, track } from "../../protocols/leader-election/pictures.ts";
 import { cost, leaders } from "../../protocols/leader-election/metrics.ts";
 import { oneLeader, highestWins } from "../../protocols/leader-election/invariants.ts";
 import { ring } from "../../protocols/leader-election/ring.ts";
@@ -98,7 +98,7 @@ export const scenario = lesson({
       : null,
   rules,
   monitors: [highestWins, oneLeader],
-  metrics: [cost, leaders, ...towers, track],
+  metrics: [cost, leaders, ...towers, track, eitherAlgorithm],
   presets,
   faults: { ...DEFAULT_FAULTS, down: 2 },
   renderers: { [ELECTOR]: renderer },

@@ -40,23 +40,34 @@ export interface Towers {
   readonly carried: Readonly<Record<NodeId, number>>;
 }
 
+const RENT_TITLE = "If the rent were due now";
+
+type Counts = Pick<Towers, "messages" | "replies" | "carried">;
+
+function towersOf(
+  world: World,
+  focus: Towers["focus"],
+  title: string,
+  { messages, replies, carried }: Counts,
+): Illustration<Towers> | null {
+  if (isRing(world) || world.nodes.length > MAX_TOWERS) return null;
+  return {
+    type: "illustration",
+    name: "leader-election/towers",
+    title,
+    facts: { focus, members: membersOf(world), rent: RENT, messages, replies, carried },
+  };
+}
+
 const towersMetric = (id: string, focus: Towers["focus"], title: string) =>
   counting({
     id,
     read: () => [],
-    figure: ({ messages, replies, carried }, world): Illustration<Towers> | null =>
-      isRing(world) || world.nodes.length > MAX_TOWERS
-        ? null
-        : {
-            type: "illustration",
-            name: "leader-election/towers",
-            title,
-            facts: { focus, members: membersOf(world), rent: RENT, messages, replies, carried },
-          },
+    figure: (counts, world) => towersOf(world, focus, title, counts),
   });
 
 export const towers = [
-  towersMetric("towers", "rent", "If the rent were due now"),
+  towersMetric("towers", "rent", RENT_TITLE),
   towersMetric("sent", "cost", "What does the election cost?"),
   towersMetric("support", "votes", "What if a leader needed a majority?"),
 ];
@@ -69,7 +80,7 @@ export interface Trip {
 
 interface Trips {
   readonly trips: Readonly<Record<NodeId, Trip>>;
-  /** The number of `Election` messages so far. */
+  /** The number of `Election` messages in the latest election. */
   readonly messages: number;
   /** The latest ID to arrive, and the node that compared it with its own. */
   readonly compared: readonly [candidate: NodeId, receiver: NodeId] | null;
@@ -86,16 +97,25 @@ function ended(state: Trips, id: NodeId, fate: Trip["fate"]): Trips {
   return trip ? { ...state, trips: { ...state.trips, [id]: { ...trip, fate } } } : state;
 }
 
+const NO_TRIPS: Trips = { trips: {}, messages: 0, compared: null };
+
+/** Returns whether an ID has made it around the ring, and no other one is still traveling. */
+function isOver({ trips }: Trips): boolean {
+  const fates = Object.values(trips).map(({ fate }) => fate);
+  return fates.includes("back") && !fates.includes("traveling");
+}
+
 const fits = (world: World): boolean => isRing(world) && world.nodes.length <= MAX_SEATS;
 
 export const track = defineChecks<typeof logEvents, ElectionMessage>().defineMetric<Trips>({
   id: "track",
   current: true,
-  start: () => ({ trips: {}, messages: 0, compared: null }),
+  start: () => NO_TRIPS,
   on: {
     send: {
-      Election(state, { candidate }, { node }, world) {
-        if (!fits(world)) return state;
+      Election(before, { candidate }, { node }, world) {
+        if (!fits(world)) return before;
+        const state = node === candidate && isOver(before) ? NO_TRIPS : before;
         const hops = node === candidate ? 1 : (state.trips[candidate]?.hops ?? 0) + 1;
         const trips = { ...state.trips, [candidate]: { hops, fate: "traveling" } as const };
         return { ...state, trips, messages: state.messages + 1 };
@@ -124,3 +144,13 @@ export const track = defineChecks<typeof logEvents, ElectionMessage>().defineMet
         }
       : null,
 });
+
+/** Shows the lab's algorithm: the track for the ring, and the towers for the bully. */
+export const eitherAlgorithm: typeof track = {
+  ...track,
+  id: "either-algorithm",
+  figure: (state, world) =>
+    isRing(world)
+      ? track.figure!(state, world)
+      : towersOf(world, "rent", RENT_TITLE, { messages: 0, replies: 0, carried: {} }),
+};

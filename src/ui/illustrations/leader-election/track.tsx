@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Emblem,
+  Link,
   Mark,
   SCENERY,
   SURFACE,
@@ -70,7 +71,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const noun = facts.messages === 1 ? "message" : "messages";
   const total = `${facts.messages} ${isForChild ? "passed" : isWide && isTall ? `Election\n${noun}` : noun}`;
   const isBroken = Object.values(trips).some(({ fate }) => fate === "lost");
-  const hasVerdict = compared && !isBroken && isAlone && isTall && !isCrowd && deciding === null;
+  const isCurrent = compared?.every((id) => members[indexOf(id)]!.state !== "down");
+  const hasVerdict =
+    compared && isCurrent && !isBroken && isAlone && isTall && !isCrowd && deciding === null;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -83,9 +86,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         style={{ fill: SURFACE, stroke: SCENERY.sand }}
       />
       {!isCrowd &&
-        members.map(({ id }, i) => (
-          <Arrow key={id} from={placeOf(i + 0.4)} to={placeOf(i + 0.6)} width={seat / 11} />
-        ))}
+        members.map(({ id }, i) => {
+          const ends = { from: placeOf(i + 0.4), to: placeOf(i + 0.6) };
+          return (
+            <g key={id}>
+              <Arrow {...ends} width={seat / 11} />
+              <Link a={id} b={members[(i + 1) % count]!.id} {...ends} isBare />
+            </g>
+          );
+        })}
       {members.map(({ id, rank }, i) => {
         const trip = trips[id];
         if (!trip || (deciding !== null && id !== deciding)) return null;

@@ -45,6 +45,11 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
       bend: (Math.sign(i - j) * depth * (Math.abs(j - i) + 0.2)) / (ids.length - 0.8),
     };
   };
+  /** Returns the fraction of a cable's length at which it meets the partition, or null if it doesn't. */
+  const wallOn = ({ from, to }: { from: Point; to: Point }): number | null => {
+    const share = split < 0 ? 0 : (xOf(split - 0.5) - from[0]) / (to[0] - from[0]);
+    return share > 0 && share < 1 ? share : null;
+  };
   const flying = messages.filter(({ fate }) => fate === "flying");
   const news = flying.filter(({ label }) => label !== "alive");
   const ended = messages.filter(({ fate, label }) => fate !== "flying" && label !== "alive");
@@ -58,8 +63,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
   const shown = [...news, ...traces].map((message) => {
     const cable = cableOf(message.from, message.to);
     const { text, hue } = styleOf(message);
-    const wall = split < 0 ? 0 : (xOf(split - 0.5) - cable.from[0]) / (cable.to[0] - cable.from[0]);
-    const end = wall > 0 && wall < 1 ? wall : message.fate === "lost" ? 0.85 : 1;
+    const end = wallOn(cable) ?? (message.fate === "lost" ? 0.85 : 1);
     const rest = message.fate === "lost" ? end : 0.5;
     const t = message.fate === "flying" ? end * (0.12 + 0.76 * message.progress) : rest;
     const [x, y] = along(cable.from, cable.to, t, cable.bend);
@@ -96,7 +100,7 @@ export function Cables({ ids, messages, xOf, floor, depth, size, split }: Cables
           .filter(({ label }) => label === "alive")
           .map(({ id, from, to, progress }) => {
             const cable = cableOf(from, to);
-            const [x, y] = along(cable.from, cable.to, progress, cable.bend);
+            const [x, y] = along(cable.from, cable.to, progress * (wallOn(cable) ?? 1), cable.bend);
             return <circle key={id} cx={x} cy={y} r={5} style={{ fill: color("warning") }} />;
           })}
         {shown.map(({ message, cable, hue, end }) => (

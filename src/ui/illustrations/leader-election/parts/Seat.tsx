@@ -22,7 +22,7 @@ interface SeatProps {
 
 /** Draws a node of the ring at the origin. A large one has its mascot, and a tiny one is only a dot. */
 export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProps) {
-  const { you, isForChild } = useEnvironment();
+  const { you, isForChild, nodeOf } = useEnvironment();
   const isDown = state === "down";
   const hue = isDown || isHidden ? "gray" : hueOfRank(rank);
   const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;
@@ -57,6 +57,9 @@ export function Seat({ member: { id, rank, state }, radius, isHidden }: SeatProp
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
       {state === "leader" && !isHidden && (
         <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />
+      )}
+      {nodeOf(id)?.status === "paused" && (
+        <Mark kind="waiting" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
       )}
       {isDown &&
         (isForChild ? (

@@ -38,7 +38,7 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
   const [base, mascot] = isWide ? [54, 50] : [50, 30];
   const shelf = (height - base) / rank;
   const timer = nodeOf(id)?.timers.find(({ label }) => TIMEOUTS.includes(label));
-  const status = isHidden ? "?" : statusOf(member);
+  const status = isHidden ? "?" : nodeOf(id)?.status === "paused" ? "paused" : statusOf(member);
   return (
     <Clickable
       subject={{ type: "node", id }}
