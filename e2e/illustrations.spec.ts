@@ -68,6 +68,33 @@ test("a role-play hides what the learner can't know, and takes a choice from the
   await expect(reader.caption).toContainText("She sends the last message now");
 });
 
+test("the opening card lights up its cast in the picture", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/two-generals");
+  await expect(valley(page)).toBeVisible();
+  const glow = valley(page).locator("[class*=spotlight]");
+  await new Reader(page).text.getByText("are the generals").hover();
+  await expect(glow.first()).toBeVisible();
+  await new Reader(page).text.getByText("carry notes along the road").hover();
+  await expect(glow).toHaveCount(0);
+});
+
+test.describe("without the service worker", () => {
+  test.use({ serviceWorkers: "block" });
+
+  test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {
+    await page.route("**/emblems/*", (route) => route.abort());
+    await page.goto("./#/quorum?scene=2.1");
+    const emblem = page.locator("[data-illustration] image").first();
+    await expect(emblem).toHaveCSS("visibility", "hidden");
+    await page.unrouteAll();
+    await expect(async () => {
+      await page.evaluate(() => dispatchEvent(new Event("online")));
+      await expect(emblem).toHaveCSS("visibility", "visible", { timeout: 500 });
+    }).toPass();
+  });
+});
+
 test("a handout has the illustrations", async ({ page }) => {
   await page.goto("./#/teach/handouts");
   await page.getByRole("link", { name: "Two generals" }).click();

@@ -300,7 +300,18 @@ export const LAYERS = [
   {
     name: "illustration test",
     files: /^ui\/illustrations\/[^/]+\.test\.tsx$/,
-    imports: [...FRAMEWORK, "catalog", "lesson tests", "illustration kit", "messages", "lesson"],
+    imports: [
+      ...FRAMEWORK,
+      "catalog",
+      "lesson tests",
+      "illustration kit",
+      "messages",
+      "lesson",
+      "search",
+      "worker",
+      "store",
+      "features",
+    ],
     packages: REACT,
   },
   {

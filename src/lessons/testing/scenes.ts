@@ -91,6 +91,12 @@ export function testScenes(scenario: LessonScenario): void {
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
 
+  test("no metric's figure is hidden by a built-in figure with the same name", () => {
+    const builtIn: readonly string[] = FIGURES;
+    const drawn = scenario.metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
+    expect(drawn.filter((id) => builtIn.includes(id))).toEqual([]);
+  });
+
   testCardAndChild(lesson);
   testPseudocode(scenario, lesson);
 

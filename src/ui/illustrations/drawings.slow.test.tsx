@@ -1,11 +1,16 @@
-/** Draws every illustration at every size, at many moments of its lesson's runs and of a run with faults. */
+/** Draws every illustration at every size, at many moments of its lesson's runs and of runs with faults. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import type { Illustration, LessonScenario } from "#sdk";
+import { SECOND, type Illustration, type LessonScenario } from "#sdk";
 import { play } from "../../lessons/testing/play.ts";
 import { readFigures } from "../../sdk/view/read-metrics.ts";
+import { stressScript } from "../../search/stress.ts";
 import type { Run } from "../../sim/run.ts";
+import { UndoHistory } from "../../sim/undo-history.ts";
+import { Frames } from "../../worker/frames.ts";
+import { travelersOf } from "../features/scenes/figures/travelers.ts";
+import { applyFrame, emptyRun, type Run as ShownRun } from "../store/run.ts";
 import { EnvironmentContext, type Drawing, type Environment } from "./kit/drawing.ts";
 
 const scenarios = import.meta.glob<LessonScenario>("/src/lessons/*/scenario.ts", {
@@ -23,12 +28,12 @@ const MOMENTS = [0, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 1];
 /** Long runs are cut off here, in simulated µs. */
 const LONGEST = 12_000_000;
 
-const environmentFor = (isForChild: boolean): Environment => ({
+const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
   measure: (text, size) => 0.55 * size * text.length,
   measureAsWritten: (text, size) => 0.55 * size * text.length,
   nameOf: (id) => id,
   faceOf: () => (isForChild ? "owl" : undefined),
-  nodeOf: () => undefined,
+  nodeOf: (id) => shown.nodes.get(id),
   isCut: () => isForChild,
   isIntroduced: () => isForChild,
   actionOn: () => null,
@@ -42,16 +47,18 @@ const environmentFor = (isForChild: boolean): Environment => ({
 
 async function expectToDraw(
   { name, facts }: Illustration,
-  time: number,
+  shown: ShownRun,
   where: string,
   isForChild: boolean,
 ): Promise<void> {
   const drawing = await drawings[`./${name}.tsx`]?.();
   if (!drawing) throw new Error(`There is no drawing named “${name}.”`);
   for (const [width, height] of drawing.sizes) {
-    const props = { facts, width, height, time, messages: [], deciding: null };
+    const { time } = shown;
+    const messages = travelersOf(shown, time - SECOND);
+    const props = { facts, width, height, time, messages, deciding: null };
     const markup = renderToStaticMarkup(
-      <EnvironmentContext value={environmentFor(isForChild)}>
+      <EnvironmentContext value={environmentFor(isForChild, shown)}>
         <svg aria-label={drawing.describe(props)}>
           <drawing.Picture {...props} />
         </svg>
@@ -93,7 +100,8 @@ test.each(folders)("%s", async (lesson) => {
         if (figure?.type !== "illustration" || seen.has(JSON.stringify(figure))) continue;
         seen.add(JSON.stringify(figure));
         drawn.add(`./${figure.name}.tsx`);
-        await expectToDraw(figure, run.time, `${label} at ${run.time} µs`, seen.size % 3 === 0);
+        const shown = { ...emptyRun(), time: run.time };
+        await expectToDraw(figure, shown, `${label} at ${run.time} µs`, seen.size % 3 === 0);
       }
     }
   const own = Object.keys(drawings).filter((path) => path.startsWith(`./${lesson}/`));
@@ -101,6 +109,32 @@ test.each(folders)("%s", async (lesson) => {
     own.filter((path) => !drawn.has(path)),
     "drawings that no run uses",
   ).toEqual([]);
+});
+
+/** The number of runs with random settings and faults in which each lab's picture is drawn. */
+const LAB_SEEDS = Number(process.env["NETSPLIT_SEEDS"] ?? 4);
+/** A run with heavy traffic ends after this many steps. */
+const MAX_STEPS = 20_000;
+
+test.each(folders)("the picture in %s's lab can show any run", async (lesson) => {
+  const scenario = await scenarios[`/src/lessons/${lesson}/scenario.ts`]!();
+  const picture = scenario.lab?.picture;
+  if (picture === undefined) return;
+  const start = play(scenario, "seed 1", 0);
+  expect(readFigures(start.scenario, start.world)[picture]?.type).toBe("illustration");
+  for (let seed = 1; seed <= LAB_SEEDS; seed++) {
+    const script = stressScript(scenario, seed).split("\n").slice(1).join("; ");
+    const run = play(scenario, script, 0);
+    const frames = new Frames(run, new UndoHistory(run));
+    let shown = emptyRun();
+    for (let time = 0; time <= 18 * SECOND && run.world.steps < MAX_STEPS; time += 1_230_000) {
+      run.seek(time);
+      shown = applyFrame(shown, frames.make(time === 0, null), 0);
+      const figure = shown.figures[picture];
+      if (figure?.type === "illustration")
+        await expectToDraw(figure, shown, `“${script}” at ${time} µs`, seed % 3 === 0);
+    }
+  }
 });
 
 test("every folder of drawings belongs to a lesson", () => {

@@ -4,7 +4,7 @@ import type { Palette } from "../colors.ts";
 import { headerHeight, nameSize, type Anatomy, type Detail } from "./anatomy.ts";
 import type { Finish } from "./bodies.ts";
 import { lookOf } from "./looks.ts";
-import type { Pen } from "./pen.ts";
+import type { CharacterPen, Pen } from "./pen.ts";
 import { drawHead, type Mood } from "./people.ts";
 
 /** The outline of a right ear, on a head that has a radius of 20 and is centered at the origin. */
@@ -117,7 +117,7 @@ export function drawCharacter(
 }
 
 /** Draws an animal's head, which has a radius of 20, around the origin. */
-export function drawAnimalHead(pen: Pen, animal: Animal, asleep: boolean): void {
+export function drawAnimalHead(pen: CharacterPen, animal: Animal, asleep: boolean): void {
   const features = ANIMALS[animal];
   const { coats, edge, face } = pen.palette;
   const { ears, mouth, eyes, horns, whiskers } = features;

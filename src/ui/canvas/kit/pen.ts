@@ -52,6 +52,17 @@ export function forgetTextWidths(): void {
   widths.clear();
 }
 
+/** The part of a pen that draws people and animals. An illustration has one that draws SVG. */
+export interface CharacterPen extends Pick<Pen, "tint" | "at" | "rect" | "disc" | "oval" | "path"> {
+  readonly ctx: Pick<DrawContext, "save" | "restore" | "scale">;
+  readonly palette: Pick<
+    Palette,
+    "skin" | "hair" | "face" | "coats" | "edge" | "surface" | "shadow"
+  > & {
+    readonly terms: readonly { readonly fill: string }[];
+  };
+}
+
 export class Pen {
   readonly plates: Box[] = [];
   readonly signs: Sign[] = [];

@@ -5,7 +5,7 @@ import { centerOf, type Box } from "../geometry.ts";
 import { mix } from "../rgb.ts";
 import { LINE_HEIGHT } from "./anatomy.ts";
 import { BOB, LOOKS } from "./looks.ts";
-import type { Pen } from "./pen.ts";
+import type { CharacterPen, Pen } from "./pen.ts";
 
 export type Mood = "happy" | "neutral" | "worried" | "sad" | "asleep";
 
@@ -49,7 +49,7 @@ function moodAfter(outcomes: NonNullable<NodeFrame["outcomes"]>, crowd: boolean)
   return share("failed") >= 0.1 || share("served") < 0.3 ? "neutral" : "happy";
 }
 
-function drawBust(pen: Pen, look: number, mood: Mood, shirt?: string): void {
+function drawBust(pen: CharacterPen, look: number, mood: Mood, shirt?: string): void {
   const { edge, skin, hair, terms } = pen.palette;
   const i = look % LOOKS.length;
   const { back, shirt: own } = LOOKS[i]!;
@@ -60,13 +60,13 @@ function drawBust(pen: Pen, look: number, mood: Mood, shirt?: string): void {
 }
 
 /** Draws a person's head without shoulders, centered at (0, -22). */
-export function drawHead(pen: Pen, look: number, mood: Mood): void {
+export function drawHead(pen: CharacterPen, look: number, mood: Mood): void {
   const { edge, hair } = pen.palette;
   if (LOOKS[look]!.back) pen.path(BOB, { fill: hair[look], stroke: edge });
   drawFace(pen, look, mood);
 }
 
-function drawFace(pen: Pen, look: number, mood: Mood): void {
+function drawFace(pen: CharacterPen, look: number, mood: Mood): void {
   const { edge, skin, hair, face, terms, coats } = pen.palette;
   const { front, glasses } = LOOKS[look]!;
   pen.disc(0, -22, 21, { fill: skin[look], stroke: edge });
@@ -84,7 +84,13 @@ function drawFace(pen: Pen, look: number, mood: Mood): void {
 }
 
 /** Draws a user around the origin. `look` selects the person, and `shirt` overrides the color of the shirt. */
-export function drawUser(pen: Pen, look: number, mood: Mood, phone: boolean, shirt?: string): void {
+export function drawUser(
+  pen: CharacterPen,
+  look: number,
+  mood: Mood,
+  phone: boolean,
+  shirt?: string,
+): void {
   const { shadow, surface, edge } = pen.palette;
   pen.oval(0, 38, 34, 5, { fill: shadow });
   pen.at({ x: 0, y: 5 }, 1, () => {

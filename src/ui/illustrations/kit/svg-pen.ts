@@ -2,7 +2,7 @@
 import { createElement, type ReactElement } from "react";
 import { CHARACTER_COLORS } from "../../canvas/colors.ts";
 import type { Box, Point } from "../../canvas/geometry.ts";
-import type { Paint, Pen } from "../../canvas/kit/pen.ts";
+import type { CharacterPen, Paint } from "../../canvas/kit/pen.ts";
 import { color, EDGE, hueOf, mixIn, SHADOW, SURFACE } from "./colors.ts";
 
 const PALETTE = {
@@ -13,8 +13,8 @@ const PALETTE = {
   terms: Array.from({ length: 8 }, (_, i) => ({ fill: color(hueOf(i + 1)) })),
 };
 
-/** Returns the shapes that `draw` makes. Its pen has only the methods and colors that characters need, and no text. */
-export function sketch(draw: (pen: Pen) => void): ReactElement[] {
+/** Returns the shapes that `draw` makes. */
+export function sketch(draw: (pen: CharacterPen) => void): ReactElement[] {
   const shapes: ReactElement[] = [];
   const transforms = [""];
   const add = (
@@ -26,7 +26,7 @@ export function sketch(draw: (pen: Pen) => void): ReactElement[] {
     const style = { fill, stroke, strokeWidth: width };
     shapes.push(createElement(tag, { key: shapes.length, ...geometry, transform, style }));
   };
-  const pen = {
+  const pen: CharacterPen = {
     palette: PALETTE,
     ctx: {
       save: () => transforms.push(""),
@@ -45,6 +45,6 @@ export function sketch(draw: (pen: Pen) => void): ReactElement[] {
       add("ellipse", { cx, cy, rx, ry }, paint),
     path: (d: string, paint: Paint) => add("path", { d }, paint),
   };
-  draw(pen as unknown as Pen);
+  draw(pen);
   return shapes;
 }
