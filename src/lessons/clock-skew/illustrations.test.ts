@@ -30,3 +30,12 @@ test("the wall clock takes over once it passes the remembered time", () => {
     facts: { choice: { times: [{ isLatest: true }, { isLatest: false }, { isLatest: false }] } },
   });
 });
+
+test("none of the latest writes wins while an older one has a higher timestamp", () => {
+  const later = [2, 3, 4].map((second) => `at ${second}s client c2 write x $${second}`).join("; ");
+  const script = `set workload off; rule hybrid-clock off; clock n1 +9s; at 1s client c1 write x $5; ${later}`;
+  const loses = { wins: false };
+  expect(figureOf(play(scenario, script, 5), "plaza")).toMatchObject({
+    facts: { writes: [loses, loses, loses], shops: [{}, { discarded: { lostBy: "c2" } }, {}] },
+  });
+});

@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "Three replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
   },
+  picture: "plaza",
   mainSetting: { rule: "hybrid-clock" },
   traffic: workloadTraffic,
   requests: { "*": ["write x $5", "read x", "write x $800", "read x"] },

@@ -1,8 +1,19 @@
-/** Collects the facts for the picture of two shops: their prices, what they discarded, and how writes were stamped. */
-import { defineChecks, type EventId, type Illustration, type Micros, type NodeId } from "#sdk";
+/** Collects the facts for the pictures of the shops: their prices, what they discarded, and how writes were stamped. */
+import {
+  contextOf,
+  defineChecks,
+  type EventId,
+  type Illustration,
+  type Micros,
+  type NodeId,
+  type NodeState,
+  type World,
+} from "#sdk";
+import type { ClientContext } from "./client.ts";
 import { compare, describeHLC, unpack, type HLC } from "./clock.ts";
+import { afterStep, NOTHING_KNOWN, type Knowledge } from "./lost-updates.ts";
 import type { StoreMessage } from "./messages.ts";
-import { contextOrDisk } from "./selectors.ts";
+import { contextOrDisk, replicasOf } from "./selectors.ts";
 import { isHybrid } from "./state.ts";
 import type { Compared, logEvents, Receipt } from "./text.ts";
 
@@ -12,13 +23,21 @@ export interface Price {
   readonly stamp: string;
 }
 
+interface Discarded extends Price {
+  /** The name of the write, and when the replica discarded it. */
+  readonly name: string | null;
+  readonly at: Micros;
+  /** Its client, if it was written after the price that beat it. */
+  readonly lostBy: NodeId | null;
+}
+
 export interface Shop {
   readonly id: NodeId;
   readonly price: Price | null;
   /** The reading of the hybrid clock, or null if the replica uses only its wall clock. */
   readonly memory: string | null;
-  /** The last price that the replica discarded. It's lost if it was written after the one that beat it. */
-  readonly discarded: (Price & { readonly lostBy: NodeId | null }) | null;
+  /** The last price that the replica discarded. */
+  readonly discarded: Discarded | null;
 }
 
 interface Write {
@@ -39,8 +58,13 @@ export interface Street {
   readonly clients: readonly NodeId[];
   /** What the board under the shops explains. */
   readonly topic: "stamps" | "counter" | "times";
-  /** The latest writes, oldest first. `rank` orders them by timestamp. */
-  readonly writes: readonly (Price & { at: Micros; seconds: number; rank: number })[];
+  /** The latest writes, oldest first. `rank` orders them by timestamp, and one `wins` if no write has a higher one. */
+  readonly writes: readonly (Price & {
+    at: Micros;
+    seconds: number;
+    rank: number;
+    wins: boolean;
+  })[];
   /** The second shop's latest messages. */
   readonly ticks: readonly { label: string; count: number; time: string }[];
   /** The wall clock, memory, and request that the latest write's timestamp was chosen from. */
@@ -51,17 +75,27 @@ export interface Street {
   } | null;
 }
 
+export interface Plaza extends Street {
+  /** The replica that got each client's latest request. */
+  readonly targets: readonly NodeId[];
+}
+
 interface Seen {
+  readonly knowledge: Knowledge;
   readonly event: EventId | null;
   readonly writes: readonly Write[];
   readonly ticks: readonly Tick[];
   readonly receipts: Readonly<Record<NodeId, Receipt>>;
   /** The receive event of the latest write's request. */
   readonly receipt: Receipt | null;
-  readonly discarded: Readonly<Record<NodeId, Shop["discarded"]>>;
+  /** The prices that each replica discarded most recently, oldest first. */
+  readonly discarded: Readonly<Record<NodeId, readonly Discarded[]>>;
 }
 
-const [MAX_WRITES, MAX_TICKS] = [3, 5];
+const [MAX_WRITES, MAX_TICKS, MAX_DISCARDED, MAX_LOSSES] = [3, 5, 8, 20];
+
+/** How long the lab shows a discarded price, in µs. Its metrics cover the same time. */
+const RECENT = 3_000_000;
 
 const priceOf = ({ value, stamp }: Pick<Write, "value" | "stamp">): Price => ({
   value,
@@ -73,7 +107,11 @@ const describeMemory = ({ l, c }: HLC): string =>
   l === 0 ? "nothing" : `${describeHLC({ l, c: 0 })} #${c}`;
 
 /** Notes which of two versions a replica threw away. */
-function afterComparing(seen: Seen, mine: Compared, { node }: { readonly node: NodeId }): Seen {
+function afterComparing(
+  seen: Seen,
+  mine: Compared,
+  { node, time }: { node: NodeId; time: Micros },
+): Seen {
   const { other } = mine;
   const order = other
     ? compare(mine.stamp, other.stamp) || Number(mine.by > other.by) - Number(mine.by < other.by)
@@ -84,7 +122,9 @@ function afterComparing(seen: Seen, mine: Compared, { node }: { readonly node: N
     seen.writes.find((write) => write.value === value && compare(write.stamp, stamp) === 0),
   );
   const lostBy = won && lost && lost.at > won.at ? lost.client : null;
-  return { ...seen, discarded: { ...seen.discarded, [node]: { ...priceOf(loser), lostBy } } };
+  const latest = { ...priceOf(loser), name: mine.dropped, at: time, lostBy };
+  const discarded = [...(seen.discarded[node] ?? []), latest].slice(-MAX_DISCARDED);
+  return { ...seen, discarded: { ...seen.discarded, [node]: discarded } };
 }
 
 function afterWrite(seen: Seen, write: Compared, event: { node: NodeId; time: Micros }): Seen {
@@ -112,9 +152,13 @@ function choiceOf({ receipt, writes }: Seen): Street["choice"] {
   };
 }
 
-/** Creates a picture of two replicas and the clients who use them. */
-function streetOf(id: string, topic: Street["topic"], shops: NodeId[], clients: NodeId[]) {
-  const counted = shops[1];
+/** Creates a metric that follows the writes, and the messages that advance the clock of the replica `counted`. */
+function watch(
+  id: string,
+  counted: NodeId | null,
+  figure: (seen: Seen, world: World) => Illustration<Street> | null,
+  follow: typeof afterStep = (knowledge) => knowledge,
+) {
   return defineChecks<typeof logEvents, StoreMessage>().defineMetric<Seen>({
     id,
     current: true,
@@ -125,6 +169,7 @@ function streetOf(id: string, topic: Street["topic"], shops: NodeId[], clients: 
       receipts: {},
       receipt: null,
       discarded: {},
+      knowledge: NOTHING_KNOWN,
     }),
     on: {
       send(seen, { node, peer, data }) {
@@ -143,41 +188,100 @@ function streetOf(id: string, topic: Street["topic"], shops: NodeId[], clients: 
       },
     },
     // The picture also shows the replicas' state, which any event can change.
-    step: (seen, _, { lastEvent }) => ({ ...seen, event: lastEvent }),
-    read: () => [],
-    figure: (seen, world): Illustration<Street> => ({
-      type: "illustration",
-      name: "clock-skew/street",
-      title: "The later timestamp wins",
-      facts: {
-        topic,
-        clients,
-        shops: shops.map((shop) => {
-          const node = world.nodes.find(({ spec }) => spec.id === shop);
-          const { registers = {}, clock } = node ? contextOrDisk(node) : {};
-          const [version] = Object.values(registers);
-          return {
-            id: shop,
-            price: version ? priceOf({ ...version, stamp: unpack(version.stamp.counter) }) : null,
-            memory: clock && isHybrid(world.settings) ? describeMemory(clock) : null,
-            discarded: seen.discarded[shop] ?? null,
-          };
-        }),
-        writes: seen.writes.map((write) => ({
-          ...priceOf(write),
-          at: write.at,
-          seconds: write.stamp.l / 1_000,
-          rank: seen.writes.toSorted((a, b) => compare(a.stamp, b.stamp)).indexOf(write),
-        })),
-        ticks: seen.ticks.map(({ label, clock }) => ({
-          label,
-          count: clock.c,
-          time: describeHLC({ ...clock, c: 0 }),
-        })),
-        choice: choiceOf(seen),
-      },
+    step: (seen, step, world) => ({
+      ...seen,
+      event: world.lastEvent,
+      knowledge: follow(seen.knowledge, step, world),
     }),
+    read: () => [],
+    figure,
   });
+}
+
+function storedAt(node: NodeState) {
+  const [version] = Object.values(contextOrDisk(node).registers ?? {});
+  return version && { ...version, stamp: unpack(version.stamp.counter) };
+}
+
+function factsOf(
+  seen: Seen,
+  world: World,
+  topic: Street["topic"],
+  shops: readonly NodeId[],
+  clients: readonly NodeId[],
+): Street {
+  const ranked = seen.writes.toSorted((a, b) => compare(a.stamp, b.stamp));
+  const stored = replicasOf(world).flatMap((node) => storedAt(node) ?? []);
+  return {
+    topic,
+    clients,
+    shops: shops.map((id) => {
+      const node = world.node(id);
+      const [version, { clock }] = [storedAt(node), contextOrDisk(node)];
+      return {
+        id,
+        price: version ? priceOf(version) : null,
+        memory: clock && isHybrid(world.settings) ? describeMemory(clock) : null,
+        discarded: seen.discarded[id]?.at(-1) ?? null,
+      };
+    }),
+    writes: seen.writes.map((write) => ({
+      ...priceOf(write),
+      at: write.at,
+      seconds: write.stamp.l / 1_000,
+      rank: ranked.indexOf(write),
+      wins:
+        write === ranked.at(-1) && stored.every(({ stamp }) => compare(stamp, write.stamp) <= 0),
+    })),
+    ticks: seen.ticks.map(({ label, clock }) => ({
+      label,
+      count: clock.c,
+      time: describeHLC({ ...clock, c: 0 }),
+    })),
+    choice: choiceOf(seen),
+  };
+}
+
+const title = "The later timestamp wins";
+
+/** Creates a picture of two replicas and the clients who use them. */
+const streetOf = (id: string, topic: Street["topic"], shops: NodeId[], clients: NodeId[]) =>
+  watch(id, shops[1]!, (seen, world) => ({
+    type: "illustration",
+    name: "clock-skew/street",
+    title,
+    facts: factsOf(seen, world, topic, shops, clients),
+  }));
+
+const [SHOPS, CLIENTS] = [
+  ["n1", "n2", "n3"],
+  ["c1", "c2", "c3"],
+];
+
+/** Draws the lab's picture. A write counts as lost only if the lab's metric counts it too. */
+function plazaOf(seen: Seen, world: World): Illustration<Plaza> | null {
+  if (replicasOf(world).length !== SHOPS.length) return null;
+  const facts = factsOf(seen, world, "stamps", SHOPS, CLIENTS);
+  const losses = seen.knowledge.lost.slice(-MAX_LOSSES);
+  const shops = facts.shops.map((shop) => {
+    const recent = (seen.discarded[shop.id] ?? [])
+      .filter(({ at }) => world.time - at < RECENT)
+      .map((price) => {
+        const loss = losses.find(({ later }) => later === price.name);
+        return { ...price, lostBy: loss?.later.split(" ")[0] ?? null };
+      });
+    // A lost write stays on top of the trash.
+    return { ...shop, discarded: recent.findLast(({ lostBy }) => lostBy) ?? recent.at(-1) ?? null };
+  });
+  const targets = CLIENTS.map(
+    (id, i) => contextOf<ClientContext>(world.node(id))?.target ?? SHOPS[i]!,
+  );
+  return {
+    type: "illustration",
+    name: "clock-skew/plaza",
+    title,
+    facts: { ...facts, shops, targets },
+  };
 }
 
 export const streets = [
@@ -187,4 +291,5 @@ export const streets = [
   streetOf("alice-roams", "stamps", ["n2", "n3"], ["c1"]),
   streetOf("alice-carries", "times", ["n2", "n3"], ["c1"]),
   streetOf("bob-roams", "stamps", ["n2", "n3"], ["c2"]),
+  watch("plaza", null, plazaOf, afterStep),
 ];

@@ -29,7 +29,7 @@ function placesOf({ width, height }: Props) {
   const [half, margin] = [measures.width / 2, isSmall ? 6 : 16];
   const curb = isStrip ? height : height - (isSmall ? 80 : 112);
   const xs = [margin + half, width - margin - half];
-  return { isStrip, isSmall, half, xs, curb, ground: TOP + heightOf(measures) };
+  return { isStrip, isSmall, measures, half, xs, curb, ground: TOP + heightOf(measures) };
 }
 
 /** Draws a client, who is sad if a shop threw away their newer price. */
@@ -128,7 +128,7 @@ function Wire(props: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild } = useEnvironment();
-  const { isStrip, isSmall, xs, half, curb, ground } = placesOf(props);
+  const { isStrip, isSmall, measures, xs, half, curb, ground } = placesOf(props);
   const Board = deciding === null ? BOARDS[facts.topic] : Counter;
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   if (height < ground) return <Stamps facts={facts} width={width} height={height} />;
@@ -164,7 +164,7 @@ function Picture(props: Props) {
       {facts.shops.map((shop, side) => (
         <g key={shop.id}>
           <At x={xs[side]!} y={TOP}>
-            <Shop shop={shop} time={time} isSmall={isSmall} isHidden={isHidden(shop.id)} />
+            <Shop shop={shop} time={time} measures={measures} isHidden={isHidden(shop.id)} />
           </At>
           {!isStrip && (
             <At x={xs[side]! + (2 * side - 1) * (isSmall ? 33 : 64)} y={curb - 7}>

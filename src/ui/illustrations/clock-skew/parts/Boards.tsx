@@ -43,7 +43,8 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
   const from = times.length > 0 ? Math.floor(Math.min(...times) - 0.2) : 0;
   const span = Math.max(5, Math.ceil(Math.max(from, ...times) + 0.2) - from);
   const xOf = (seconds: number) => left + ((right - left) * (seconds - from)) / span;
-  const gap = 7.3 * size;
+  // Each digit of the time makes the labels wider.
+  const gap = (7.3 + 0.8 * (String(Math.floor(Math.max(0, ...times))).length - 1)) * size;
   const place = (xs: number[]) => spread(xs, gap, left + gap / 2 - 8, right - gap / 2 + 10);
   const ranked = writes.toSorted((a, b) => a.rank - b.rank);
   const above = place(writes.map(({ at }) => xOf(at / 1e6)));
@@ -68,11 +69,12 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
           />
         </g>
       ))}
-      {writes.map(({ value, stamp, at, seconds, rank }, i) => {
+      {writes.map((write, i) => {
+        const { value, stamp, at, seconds } = write;
         const [hue, x] = [hueOf(value), xOf(at / 1e6)];
-        const wins = writes.length > 1 && rank === writes.length - 1;
+        const wins = writes.length > 1 && write.wins;
         return (
-          <g key={at}>
+          <g key={`${at} ${value}`}>
             <Arrow from={[x, top]} to={[xOf(seconds), bottom]} hue={hue} width={3} />
             <circle cx={x} cy={top} r={5} style={{ fill: color(hue) }} />
             <Text
@@ -83,7 +85,7 @@ export function Stamps({ facts: { writes }, width, height }: BoardProps) {
               hue={hue}
             />
             <Chip
-              x={below[rank]!}
+              x={below[ranked.indexOf(write)]!}
               y={bottom + size}
               text={wins ? `${stamp} wins` : stamp}
               size={size - (isNarrow ? 0 : 1)}

@@ -24,6 +24,8 @@ const STRIPES = 8;
 export const SHOP = {
   large: { width: 212, clock: 44, fascia: 28, awning: 18, window: 92, sill: 34, digits: 30 },
   small: { width: 134, clock: 30, fascia: 21, awning: 10, window: 62, sill: 24, digits: 20 },
+  medium: { width: 212, clock: 36, fascia: 26, awning: 14, window: 84, sill: 28, digits: 26 },
+  tiny: { width: 108, clock: 26, fascia: 20, awning: 10, window: 58, sill: 24, digits: 17 },
 } as const;
 type Measures = (typeof SHOP)[keyof typeof SHOP];
 
@@ -55,7 +57,7 @@ function Tag({ price, isSmall }: { readonly price: Price; readonly isSmall: bool
         x={2}
         y={-0.42 * h}
         text={price.value}
-        size={isSmall ? 20 : 31}
+        size={(isSmall ? 20 : 31) * Math.min(1, 4.3 / price.value.length)}
         weight={800}
         hue={hue}
       />
@@ -86,15 +88,15 @@ function Television() {
 interface ShopProps {
   readonly shop: Facts;
   readonly time: number;
-  readonly isSmall: boolean;
+  readonly measures: Measures;
   /** Closes the shutters, for a replica whose state the learner can't know. */
   readonly isHidden: boolean;
 }
 
 /** Draws a shop that hangs from its origin. */
-export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: ShopProps) {
-  const { nodeOf, isForChild, you } = useEnvironment();
-  const m = isSmall ? SHOP.small : SHOP.large;
+export function Shop({ shop: { id, price, memory }, time, measures: m, isHidden }: ShopProps) {
+  const { nodeOf, isForChild, you, measure } = useEnvironment();
+  const [isSmall, isTiny] = [m.width < SHOP.large.width, m === SHOP.tiny];
   const { clock, status = "up" } = nodeOf(id) ?? {};
   const reading = clock ? clock.local + ((time - clock.since) * clock.rate) / 1e6 : time;
   const error = Math.round((reading - time) / 1e5) / 10;
@@ -102,7 +104,9 @@ export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: S
   const verdict = isWrong ? `${Math.abs(error)} s ${error > 0 ? "fast" : "slow"}` : "";
   const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
   const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
-  const name = isForChild ? id : isSmall ? id : `Replica ${id}`;
+  const isDown = status === "crashed";
+  const dial = Math.max(4 * m.digits, measure(readout(reading), m.digits, 800) + 10);
+  const name = isForChild || isSmall ? id : `Replica ${id}`;
   const size = isSmall ? 13 : 16;
   return (
     <Clickable
@@ -118,11 +122,11 @@ export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: S
           y={m.clock}
           width={m.width}
           height={height - m.clock}
-          style={{ fill: SCENERY.wall }}
+          style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
         />
         <rect
-          x={-2 * m.digits}
-          width={4 * m.digits}
+          x={-dial / 2}
+          width={dial}
           height={m.clock}
           rx={9}
           style={{ fill: shade(isWrong ? "orange" : "ink") }}
@@ -132,14 +136,14 @@ export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: S
           y={glass - 6}
           width={m.width - 12}
           height={m.window + 6}
-          style={{ fill: isHidden ? SCENERY.metal : SURFACE }}
+          style={{ fill: isHidden || isDown ? SCENERY.metal : SURFACE }}
         />
         {Array.from({ length: STRIPES }, (_, i) => (
           <path
             key={i}
             d={`M${-half - 4 + i * stripe} ${eaves} h${stripe} v${m.awning - 6} q${-stripe / 2} 12 ${-stripe} 0 Z`}
             strokeWidth={1.4}
-            style={{ fill: i % 2 ? SURFACE : tint("blue", 0.55) }}
+            style={{ fill: i % 2 ? SURFACE : tint(isDown ? "gray" : "blue", 0.55) }}
           />
         ))}
       </g>
@@ -166,15 +170,21 @@ export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: S
         size={size}
         hue="orange"
       />
-      <At y={glass + m.window / 2 + 2}>
+      <At y={glass + m.window / 2 + 2} opacity={isDown ? 0.55 : 1}>
         {isHidden ? (
           <Mark kind="unknown" size={34} />
         ) : (
           <>
-            <At x={-0.59 * half - (isSmall ? 5 : 0)} scale={isSmall ? 0.42 : 1}>
-              {isForChild ? <Head id={id} mood="happy" size={54} /> : <Television />}
-            </At>
-            <At x={isSmall ? 18 : 44}>
+            {!isTiny && (
+              <At x={-0.59 * half - (isSmall ? 5 : 0)} scale={isSmall ? 0.42 : 1}>
+                {isForChild ? (
+                  <Head id={id} mood={isDown ? "asleep" : "happy"} size={54} />
+                ) : (
+                  <Television />
+                )}
+              </At>
+            )}
+            <At x={isTiny ? 4 : isSmall ? 18 : 44}>
               {price ? (
                 <Tag price={price} isSmall={isSmall} />
               ) : (
@@ -185,13 +195,19 @@ export function Shop({ shop: { id, price, memory }, time, isSmall, isHidden }: S
         )}
       </At>
       {status !== "up" ? (
-        <Chip y={height - m.sill / 2} text={status} hue="warning" look="solid" size={size} />
+        <Chip
+          y={height - m.sill / 2}
+          text={isDown && isForChild ? "asleep" : status}
+          hue={isDown ? "bad" : "warning"}
+          look="solid"
+          size={size}
+        />
       ) : (
         memory !== null &&
         !isHidden && (
           <Text
             y={height - m.sill / 2}
-            text={`${isSmall ? "memory" : "remembers"} ${memory}`}
+            text={isTiny ? memory : `${isSmall ? "memory" : "remembers"} ${memory}`}
             size={size}
             hue="blue"
           />
