@@ -19,3 +19,9 @@ test("the crashed Rosa doesn’t clear Paula’s second deposit", () => {
     facts: { queue: { peers: [{ clears: 3 }, { ts: 3, clears: 2 }] } },
   });
 });
+
+test("a long run lists positions, because its latest updates don’t add up to a balance", () => {
+  const figure = figureOf(play(scenario, "set workload busy", 12), "lab-banks");
+  const balances = JSON.stringify(figure).match(/"balance":"./g);
+  expect(new Set(balances)).toEqual(new Set(['"balance":"#']));
+});

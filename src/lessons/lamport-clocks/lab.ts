@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "The processes replicate a state machine with Lamport’s totally ordered multicast. Updates are ordered by (timestamp, process ID), which extends [happened-before](term:happened-before).",
   },
+  picture: "lab-banks",
   mainSetting: { rule: "merge-on-receive" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextUpdate"],

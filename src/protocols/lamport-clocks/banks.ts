@@ -8,7 +8,7 @@ import { WAIT_FOR_ALL, type ProcessDisk } from "./state.ts";
 
 export interface Entry extends Update {
   readonly operation: string;
-  /** The balance after this update, or null if it hasn't been applied. */
+  /** The balance after this update (or its position, in a long run), or null if it hasn't been applied. */
   readonly balance: string | null;
 }
 
@@ -20,6 +20,12 @@ export interface Bank {
   readonly error: number;
   /** The applied updates, followed by the queued ones. */
   readonly entries: readonly Entry[];
+  readonly clock: number;
+  /** How many updates have been applied, and how many are queued. */
+  readonly applied: number;
+  readonly waiting: number;
+  /** Whether the latest applied updates aren't in timestamp order. It's set only once there's no balance to show. */
+  readonly isOutOfOrder: boolean;
 }
 
 export interface Queue {
@@ -40,18 +46,29 @@ export interface Banks {
     readonly ts: number;
   }[];
   readonly queue: Queue | null;
+  /** Whether this is the lab's picture, which also shows the clocks. */
+  readonly isLab: boolean;
 }
 
 /** The picture has room for this many processes, and for this many updates of each. */
 const [PROCESSES, MAX_ENTRIES] = [3, 4];
+/** The lab lists only the first queued updates, because those are applied next. */
+const MAX_WAITING = 2;
 
-function entriesOf({ log = [], queue = [] }: Partial<ProcessDisk>): Entry[] {
-  const entries = [...log, ...queue].map((update, i) => ({
+function entriesOf(
+  { applied = 0, log = [], queue = [] }: Partial<ProcessDisk>,
+  maxWaiting?: number,
+): Entry[] {
+  // A long run keeps only its latest updates, which don't add up to the balance.
+  const forgotten = applied - log.length;
+  const balanceAfter = (count: number) =>
+    forgotten > 0 ? `#${forgotten + count}` : formatDollars(valueAfter(log.slice(0, count)));
+  const entries = [...log, ...queue.slice(0, maxWaiting)].map((update, i) => ({
     ts: update.ts,
     origin: update.origin,
     number: update.number,
     operation: operationOf(update),
-    balance: i < log.length ? formatDollars(valueAfter(log.slice(0, i + 1))) : null,
+    balance: i < log.length ? balanceAfter(i + 1) : null,
   }));
   return entries.slice(-MAX_ENTRIES);
 }
@@ -69,19 +86,26 @@ function queueAt(world: World, owner: NodeId): Queue {
   return { owner, entries, peers };
 }
 
-function pictureOf(world: World, title: string, owner?: NodeId): Illustration<Banks> | null {
+function pictureOf(
+  world: World,
+  title: string,
+  { owner, isLab = false }: { owner?: NodeId; isLab?: boolean } = {},
+): Illustration<Banks> | null {
   if (world.nodes.length !== PROCESSES) return null;
   const banks = processesOf(world).map((node): Bank => {
     const disk = contextOrDisk(node);
-    const { applied = 0, log = [] } = disk;
-    // A long run keeps only its latest updates, which don't add up to the balance.
+    const { applied = 0, log = [], clock = 0, queue = [] } = disk;
     const isWhole = applied === log.length;
     return {
       id: node.spec.id,
       isDown: node.status === "crashed",
       balance: isWhole ? formatDollars(valueAfter(log)) : `#${applied}`,
       error: isWhole ? valueAfter(log) - valueAfter(log.toSorted(compare)) : 0,
-      entries: entriesOf(disk),
+      entries: entriesOf(disk, isLab ? MAX_WAITING : undefined),
+      clock,
+      applied,
+      waiting: queue.length,
+      isOutOfOrder: !isWhole && log.some((update, i) => i > 0 && compare(log[i - 1]!, update) > 0),
     };
   });
   const mail = [...world.packets.values()].map((packet) => {
@@ -90,8 +114,8 @@ function pictureOf(world: World, title: string, owner?: NodeId): Illustration<Ba
     return { id: packet.id, operation, ts: message.clock };
   });
   const queue = owner === undefined ? null : queueAt(world, owner);
-  const hasStamps = queue !== null || world.settings.rules[WAIT_FOR_ALL] !== false;
-  const facts = { banks, mail, hasStamps, queue };
+  const hasStamps = isLab || queue !== null || world.settings.rules[WAIT_FOR_ALL] !== false;
+  const facts = { banks, mail, hasStamps, queue, isLab };
   return { type: "illustration", name: "lamport-clocks/banks", title, facts };
 }
 
@@ -102,4 +126,10 @@ export const piggyBanks = figureMetric("banks", (world) =>
 
 /** Shows each balance, and one process's sorted queue. */
 export const sortedQueueAt = (id: NodeId) =>
-  figureMetric("safe", (world) => pictureOf(world, `When is it safe for ${id} to go on?`, id));
+  figureMetric("safe", (world) =>
+    pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id }),
+  );
+
+export const labBanks = figureMetric("lab-banks", (world) =>
+  pictureOf(world, "Same updates, same order?", { isLab: true }),
+);

@@ -8,6 +8,7 @@ import {
   EDGE,
   Envelope,
   FAINT,
+  Link,
   Person,
   SCENERY,
   useEnvironment,
@@ -15,6 +16,7 @@ import {
   type Mood,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../kit/index.ts";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
@@ -47,6 +49,12 @@ function routeOf(props: Props, a: number, b: number): [Point, Point, number] {
   return [[xOf(a) + gap, y], [xOf(b) - gap, y], bend];
 }
 
+const PAIRS = [
+  [0, 1],
+  [1, 2],
+  [0, 2],
+] as const;
+
 function Room(props: Props) {
   const { width, height } = props;
   const { counter, people, xOf } = placesOf(props);
@@ -62,13 +70,28 @@ function Room(props: Props) {
         strokeDasharray="2 7"
         style={{ fill: "none", stroke: FAINT }}
       />
+      {PAIRS.map(([a, b]) => {
+        const [start, end, curve] = routeOf(props, a, b);
+        const { banks } = props.facts;
+        return (
+          <Link
+            key={a + b}
+            a={banks[a]!.id}
+            b={banks[b]!.id}
+            from={start}
+            to={end}
+            bend={curve}
+            isBare
+          />
+        );
+      })}
     </>
   );
 }
 
-function moodOf({ isDown, error, entries }: Bank): Mood {
+function moodOf({ isDown, error, isOutOfOrder, entries }: Bank): Mood {
   if (isDown) return "asleep";
-  if (error !== 0) return "sad";
+  if (error !== 0 || isOutOfOrder) return "sad";
   if (entries.length === 0) return "neutral";
   return entries.some(({ balance }) => balance === null) ? "worried" : "happy";
 }
@@ -78,9 +101,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const { you, isForChild } = useEnvironment();
   const { people, size, counter, piggy, isLarge, isStrip } = placesOf(props);
   const { id, error, isDown } = bank;
-  const { queue, hasStamps } = props.facts;
+  const { queue, hasStamps, isLab } = props.facts;
   const isHidden = you !== null && you !== id;
-  const isWrong = error !== 0 && !isHidden;
+  const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
+  const complaint =
+    error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;
   const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
   return (
     <>
@@ -105,8 +130,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
       </At>
       <Chip
         y={people + size / 2 + 7}
-        text={isWrong ? `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!` : id + state}
-        hue={isWrong ? "bad" : isDown ? "gray" : hueFor(id)}
+        text={isWrong && !isDown ? complaint : id + state}
+        hue={isDown ? "gray" : isWrong ? "bad" : hueFor(id)}
         look="solid"
         size={isLarge ? 16 : 13}
       />
@@ -124,7 +149,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         ))}
       {!isStrip && !queue && (
         <At y={counter + 16}>
-          <Receipt bank={bank} hasStamps={hasStamps} isLarge={isLarge} />
+          <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />
         </At>
       )}
     </>
@@ -141,11 +166,18 @@ function Mail(props: Props) {
     const matters = queue ? message.to === queue.owner : content?.operation;
     return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
   });
-  return flying.toReversed().map(({ id, from, to, progress, operation, ts }) => {
+  const isFirstOnRoute = ({ id, from, to }: Traveler) =>
+    flying.find((one) => one.from === from && one.to === to)?.id === id;
+  // The open slips go on top of the envelopes.
+  const layered = flying
+    .toReversed()
+    .toSorted((a, b) => Number(isFirstOnRoute(a)) - Number(isFirstOnRoute(b)));
+  return layered.map((message) => {
+    const { id, from, to, progress, operation, ts } = message;
     const [a, b] = [indexOf(from), indexOf(to)];
     const [start, end, bend] = routeOf(props, a, b);
     const [x, y] = along(start, end, progress, bend);
-    const isFirst = flying.find((one) => one.from === from && one.to === to)?.id === id;
+    const isFirst = isFirstOnRoute(message);
     const isCrossing = flying.some((one) => one.from === to && one.to === from);
     const passing = isCrossing && !isStrip ? Math.sign(a - b) * (isLarge ? 16 : 12) : 0;
     const tip = Math.sign(b - a);
@@ -183,7 +215,9 @@ function Picture(props: Props) {
           <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />
         </At>
       )}
-      <Mail {...props} />
+      <g pointerEvents="none">
+        <Mail {...props} />
+      </g>
     </>
   );
 }

@@ -82,15 +82,27 @@ export function Slip({ text, ts, hue, isLarge, isWaiting }: SlipProps) {
 
 const TEETH = 10;
 
-/** Draws the receipt that hangs from the origin. It grows by a line for each update. */
+const MAX_LINES = 3;
+
+/** Says which updates the lab's receipt leaves out. */
+function omissionsOf({ applied, waiting, entries }: Bank): string {
+  const hidden = waiting - entries.filter(({ balance }) => balance === null).length;
+  if (hidden > 0) return `${hidden} more waiting`;
+  return applied + waiting > MAX_LINES ? `latest ${MAX_LINES} of ${applied + waiting}` : "";
+}
+
+/** Draws the receipt that hangs from the origin. It grows by a line for each update. In the lab, it starts with the clock. */
 export function Receipt(props: {
   readonly bank: Bank;
   readonly hasStamps: boolean;
+  readonly isLab: boolean;
   readonly isLarge: boolean;
 }) {
-  const { bank, hasStamps, isLarge } = props;
+  const { bank, hasStamps, isLab, isLarge } = props;
   const [half, line, size] = isLarge ? [96, 34, 17] : [57, 24, 13];
-  const entries = bank.entries.slice(-3);
+  const entries = bank.entries.slice(-MAX_LINES);
+  // The lab's numbers grow, and a small receipt has no room for both a timestamp and a balance.
+  const isCramped = isLab && !isLarge;
   const teeth = ` l${-half / TEETH} 5 l${-half / TEETH} -5`.repeat(TEETH);
   return (
     <>
@@ -100,8 +112,18 @@ export function Receipt(props: {
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
       <path d={`M${-half - 2} 0 H${half + 2}`} strokeWidth={5} style={{ stroke: EDGE }} />
+      {isLab && (
+        <Text
+          y={(MAX_LINES + 1) * line + (isLarge ? 23 : 18)}
+          text={omissionsOf(bank)}
+          size={isLarge ? 15 : 13}
+        />
+      )}
       <At y={line / 2 + 3}>
-        {entries.length === bank.entries.length && (
+        {isLab && (
+          <Text text={`counter ${bank.clock}`} size={size + 2} weight={800} hue={hueFor(bank.id)} />
+        )}
+        {!isLab && entries.length === bank.entries.length && (
           <>
             <Text x={10 - half} text="Start" anchor="start" size={size} hue="gray" />
             <Text x={half - 6} text="$100" anchor="end" size={size} hue="gray" />
@@ -118,10 +140,20 @@ export function Receipt(props: {
               hue={hueFor(origin)}
               look={balance === null ? "open" : "solid"}
             />
-            {hasStamps && (
-              <Text x={8} text={isLarge ? `stamp ${ts}` : `${ts}`} size={13} hue={hueFor(origin)} />
+            {hasStamps && !isCramped && (
+              <Text
+                x={isLab ? 3 : 8}
+                text={isLarge ? `stamp ${ts}` : `${ts}`}
+                size={13}
+                hue={hueFor(origin)}
+              />
             )}
-            <Text x={half - 6} text={balance ?? "…"} anchor="end" size={size} />
+            <Text
+              x={half - 6}
+              text={isCramped ? `at ${ts}` : (balance ?? "…")}
+              anchor="end"
+              size={size}
+            />
           </At>
         ))}
       </At>
