@@ -34,3 +34,11 @@ test("conflicting lists each have their own tag", () => {
     rows: [{ text: "milk (0,1,0)" }, { text: "bread (0,0,1)" }],
   });
 });
+
+test("the lab’s picture shows a receive that didn’t merge", () => {
+  const script = "set workload off; rule merge-on-receive off; at 1s fire p nextLetter to q";
+  const receipt = { from: "p", stamp: { p: 1 }, vector: { p: 0, q: 1 } };
+  expect(figureOf(play(scenario, script, 2), "clocks")).toMatchObject({
+    facts: { owners: [{ receipt: null }, { receipt }, { receipt: null }] },
+  });
+});

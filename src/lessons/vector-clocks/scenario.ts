@@ -12,6 +12,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { strongClockCondition } from "../../protocols/vector-clocks/invariants.ts";
 import { processNode, type ProcessConfig } from "../../protocols/vector-clocks/machine.ts";
+import { clocks } from "../../protocols/vector-clocks/clocks.ts";
 import { historyPictures } from "../../protocols/vector-clocks/history.ts";
 import { store } from "../../protocols/vector-clocks/store.ts";
 import { lostItems } from "../../protocols/vector-clocks/metrics.ts";
@@ -90,7 +91,7 @@ export const scenario = lesson({
   parameters,
   rules,
   monitors: [strongClockCondition],
-  metrics: [lostItems, store, ...historyPictures],
+  metrics: [lostItems, store, clocks, ...historyPictures],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3, down: 2 },
   legend,

@@ -19,24 +19,34 @@ export function signOf(u: Vector, v: Vector): "<" | ">" | "=" | "∥" {
 
 export const formatVector = (vector: Vector): string => `(${Object.values(vector).join(",")})`;
 
+interface StampProps {
+  readonly vector: Vector;
+  readonly cell: number;
+  /** The width of an entry, if its digits need more than `cell`. */
+  readonly width?: number;
+  /** Entries that are smaller than this vector's are pale. */
+  readonly other?: Vector | undefined;
+}
+
 /** Draws a vector's three entries, each `cell` wide. A zero is pale. */
-export function Stamp({ vector, cell }: { readonly vector: Vector; readonly cell: number }) {
+export function Stamp({ vector, cell, width = cell, other }: StampProps) {
   const half = 0.58 * cell;
+  const isSolid = (id: string) => vector[id]! >= Math.max(1, other?.[id] ?? 0);
   return Object.entries(vector).map(([id, count], i) => (
-    <g key={id} transform={`translate(${(i - 1) * cell} 0)`}>
+    <g key={id} transform={`translate(${(i - 1) * width} 0)`}>
       <rect
-        x={-cell / 2}
+        x={-width / 2}
         y={-half}
-        width={cell}
+        width={width}
         height={2 * half}
         rx={3}
         strokeWidth={1.2}
-        style={{ fill: count > 0 ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
+        style={{ fill: isSolid(id) ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
       />
       <Text
         text={String(count)}
         size={Math.max(13, 0.76 * cell)}
-        fill={count > 0 ? SURFACE : "var(--ink)"}
+        fill={isSolid(id) ? SURFACE : "var(--ink)"}
       />
     </g>
   ));
