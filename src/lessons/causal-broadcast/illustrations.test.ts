@@ -22,3 +22,11 @@ test("Cat goes alone without the queue", () => {
     facts: { phones: days.map((day) => ({ ticket: { day } })) },
   });
 });
+
+test("the lab’s picture counts the held messages that it has no room for", () => {
+  const questions = [1, 1.1, 1.2].map((second) => `at ${second}s fire ann nextQuestion`).join("; ");
+  const script = `set workload off; set answers nobody; latency all 100ms; cut ann>cat; at 0.5s fire ann nextQuestion; at 0.9s heal; ${questions}`;
+  expect(figureOf(play(scenario, script, 1.5), "lab-phones")).toMatchObject({
+    facts: { phones: [{ chat: [{}, {}, {}] }, {}, { held: [{}, {}], queued: 3 }] },
+  });
+});

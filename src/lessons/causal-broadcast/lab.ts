@@ -8,6 +8,7 @@ export const lab: LabGuide = {
     expert:
       "The members run CBCAST, which implements [causal broadcast](term:causal-broadcast) with vector timestamps and a hold-back queue. They repair losses by periodically exchanging vectors.",
   },
+  picture: "lab-phones",
   mainSetting: { rule: "hold-back-queue" },
   traffic: workloadTraffic,
   start: ["fire ann nextQuestion"],

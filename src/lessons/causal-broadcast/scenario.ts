@@ -14,7 +14,12 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { MEMBER_IDS, parameters, rules } from "../../protocols/causal-broadcast/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { concerts, deliveryRules, phones } from "../../protocols/causal-broadcast/phones.ts";
+import {
+  concerts,
+  deliveryRules,
+  labPhones,
+  phones,
+} from "../../protocols/causal-broadcast/phones.ts";
 import { chats, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
 import { MEMBER, memberNode } from "../../protocols/causal-broadcast/machine.ts";
@@ -67,7 +72,7 @@ export const scenario = lesson({
   rules,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors: [causalDelivery],
-  metrics: [chats, overtaking, races, phones, deliveryRules, concerts],
+  metrics: [chats, overtaking, races, phones, labPhones, deliveryRules, concerts],
   dashboard: ["chats", "overtaking"],
   timers: ["nextQuestion", "thinking", "nextStatus"],
   presets: definePresets(presetTexts, {

@@ -21,7 +21,9 @@ export interface Phone {
   readonly status: "up" | "paused" | "crashed";
   readonly vector: VersionVector | null;
   readonly chat: readonly (Line & { readonly isEarly: boolean })[];
+  /** The first messages in the hold-back queue, and how many it has in all. */
   readonly held: readonly Line[];
+  readonly queued: number;
   readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
 }
 
@@ -43,6 +45,8 @@ export interface Phones {
   }[];
   /** How the last member's phone checks some messages, if the picture is about that. */
   readonly checks: readonly Check[] | null;
+  /** Whether this is the lab's picture, which has too many messages in flight to spell them all out. */
+  readonly isLab?: true;
 }
 
 const members = nodeSelectors<Member, Partial<MemberDisk>>(MEMBER);
@@ -66,6 +70,7 @@ function factsOf({ nodes, packets, settings }: World): Phones {
         isEarly: member ? isOutOfOrder(member, post) : false,
       })),
       held: member?.queue.slice(0, MAX_HELD).map(lineOf) ?? [],
+      queued: member?.queue.length ?? 0,
       ticket: ticket ? { day: ticket.text, isRight: ticket.severity === "good" } : null,
     };
   });
@@ -88,6 +93,17 @@ const pictureOf = (title: string, facts: Phones): Illustration<Phones> => ({
 export const phones = figureMetric("phones", (world) =>
   world.nodes.length === MEMBERS ? pictureOf("Three friends, one plan", factsOf(world)) : null,
 );
+
+/** Shows the phones in the lab, where a chat has more messages than fit. */
+export const labPhones = figureMetric("lab-phones", (world) => {
+  if (world.nodes.length !== MEMBERS) return null;
+  const facts = factsOf(world);
+  return pictureOf("Everyone’s last three messages", {
+    ...facts,
+    phones: facts.phones.map((phone) => ({ ...phone, chat: phone.chat.slice(-3) })),
+    isLab: true,
+  });
+});
 
 /** Checks the messages that the last member most recently held back, or else those on their way to it. */
 export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{

@@ -98,6 +98,7 @@ function Picture({ facts, width, height }: PictureProps<Phones>) {
           <Handset
             phone={facts.phones.at(-1)!}
             hasStamps={facts.hasStamps}
+            hasTray={false}
             width={phone - 6}
             height={height - 8}
           />

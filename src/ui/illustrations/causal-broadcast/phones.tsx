@@ -7,6 +7,8 @@ import {
   Clickable,
   color,
   Emblem,
+  Envelope,
+  Link,
   Mark,
   Person,
   SCENERY,
@@ -19,7 +21,7 @@ import {
 } from "../kit/index.ts";
 import { Gates } from "./parts/Gates.tsx";
 import { Handset, moodOf } from "./parts/Handset.tsx";
-import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
+import { Balloon, entryWidth, hueFor, Stamp } from "./parts/Messages.tsx";
 
 type Props = PictureProps<Phones>;
 
@@ -46,6 +48,12 @@ function routeOf(props: Props, a: number, b: number): [Point, Point, number] {
   return [[xOf(a) + gap, y], [xOf(b) - gap, y], isOuter ? direction * (isLarge ? 24 : 19) : 0];
 }
 
+const PAIRS = [
+  [0, 1],
+  [1, 2],
+  [0, 2],
+] as const;
+
 function Backdrop(props: Props) {
   const { width, height } = props;
   const { xOf, top, size } = placesOf(props);
@@ -60,12 +68,41 @@ function Backdrop(props: Props) {
         strokeDasharray="2 8"
         style={{ fill: "none", stroke: color("gray") }}
       />
+      {PAIRS.map(([a, b]) => {
+        const [start, end, curve] = routeOf(props, a, b);
+        const { phones } = props.facts;
+        return (
+          <Link
+            key={a + b}
+            a={phones[a]!.id}
+            b={phones[b]!.id}
+            from={start}
+            to={end}
+            bend={curve}
+            isBare
+          />
+        );
+      })}
     </>
   );
 }
 
+/** Returns the messages to spell out. In the lab, that's only the oldest post in flight on each link. */
+function openAmong({ messages, facts }: Props): readonly Traveler[] {
+  if (!facts.isLab) return messages;
+  const linkOf = ({ from, to }: Traveler) => [from, to].toSorted().join();
+  const posts = messages.filter(
+    ({ id, fate }) => fate === "flying" && facts.mail.some((one) => one.id === id && one.post),
+  );
+  return posts.filter((post) => post === posts.find((one) => linkOf(one) === linkOf(post)));
+}
+
 /** Draws a message in flight, or a cross where it was lost. Messages in opposite directions pass each other. */
-function Message({ message, ...props }: Props & { readonly message: Traveler }) {
+function Message({
+  message,
+  isOpen,
+  ...props
+}: Props & { readonly message: Traveler; readonly isOpen: boolean }) {
   const { isForChild } = useEnvironment();
   const { phones, mail, hasStamps } = props.facts;
   const { isLarge } = placesOf(props);
@@ -79,14 +116,21 @@ function Message({ message, ...props }: Props & { readonly message: Traveler }) 
   if (fate === "lost" && value !== undefined && phones[b]!.status !== "crashed")
     return (
       <At x={x} y={y}>
-        <Chip text={value} look="gone" size={isLarge ? 16 : 13} />
-        <Mark kind="cross" x={isLarge ? 42 : 36} size={24} />
+        {isOpen && <Chip text={value} look="gone" size={isLarge ? 16 : 13} />}
+        <Mark kind="cross" x={isOpen ? (isLarge ? 42 : 36) : 0} size={isOpen ? 24 : 16} />
       </At>
     );
   const content = mail.find((one) => one.id === id);
   if (fate !== "flying" || !content || (!content.post && phones[b]!.status !== "up")) return null;
+  const hue = content.post ? hueFor(content.post.sender) : "gray";
+  if (!isOpen) return <Envelope x={x} y={y} hue={hue} />;
   const hasStamp = hasStamps && !isForChild;
-  const [width, height] = isLarge ? [88, hasStamp ? 48 : 32] : [64, hasStamp ? 38 : 24];
+  const cell = isLarge ? 19 : 16;
+  const width = Math.max(
+    isLarge ? 88 : 64,
+    hasStamp ? 3 * entryWidth(content.vector, cell) + 5 : 0,
+  );
+  const height = isLarge ? (hasStamp ? 48 : 32) : hasStamp ? 38 : 24;
   const isCrossing = props.messages.some(
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
@@ -109,12 +153,7 @@ function Message({ message, ...props }: Props & { readonly message: Traveler }) 
         width={width + 10}
         height={height + 8}
       >
-        <Balloon
-          width={width}
-          height={height}
-          hue={content.post ? hueFor(content.post.sender) : "gray"}
-          side={-direction}
-        />
+        <Balloon width={width} height={height} hue={hue} side={-direction} />
         <Text
           y={hasStamp ? -0.24 * height : 0}
           text={content.post?.text ?? (isForChild ? "My wall" : "I’ve seen")}
@@ -122,7 +161,7 @@ function Message({ message, ...props }: Props & { readonly message: Traveler }) 
         />
         {hasStamp && (
           <At y={0.23 * height}>
-            <Stamp vector={content.vector} cell={isLarge ? 19 : 16} />
+            <Stamp vector={content.vector} cell={cell} />
           </At>
         )}
       </Clickable>
@@ -137,6 +176,7 @@ function Picture(props: Props) {
   const checks = isForChild ? null : facts.checks;
   const last = facts.phones.at(-1)!;
   const tall = height - top - 7;
+  const open = openAmong(props);
   return (
     <>
       <Backdrop {...props} />
@@ -158,7 +198,13 @@ function Picture(props: Props) {
             />
           </Clickable>
           {(!checks || phone === last) && (
-            <Handset phone={phone} hasStamps={facts.hasStamps} width={width} height={tall} />
+            <Handset
+              phone={phone}
+              hasStamps={facts.hasStamps}
+              hasTray={facts.hasStamps || facts.isLab === true}
+              width={width}
+              height={tall}
+            />
           )}
         </At>
       ))}
@@ -167,9 +213,18 @@ function Picture(props: Props) {
           <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
         </At>
       )}
-      {props.messages.map((message) => (
-        <Message key={message.id} message={message} {...props} />
-      ))}
+      {/* In the lab, a click goes through a message to its link. */}
+      <g pointerEvents={facts.isLab && "none"}>
+        {[...props.messages.filter((one) => !open.includes(one)), ...open].map((message) => (
+          <Message
+            key={message.id}
+            message={message}
+            isOpen={open.includes(message)}
+            {...props}
+            messages={open}
+          />
+        ))}
+      </g>
     </>
   );
 }

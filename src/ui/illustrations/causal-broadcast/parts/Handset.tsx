@@ -13,7 +13,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { Balloon, hueFor, Stamp } from "./Messages.tsx";
+import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
 
 export function moodOf({ status, ticket, held }: Phone): Mood {
   if (status !== "up") return "asleep";
@@ -44,16 +44,18 @@ function Ticket(props: NonNullable<Phone["ticket"]> & { readonly isLarge: boolea
 interface HandsetProps {
   readonly phone: Phone;
   readonly hasStamps: boolean;
+  readonly hasTray: boolean;
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws the tray of held messages, downward from the origin. */
-function Tray({ phone, width, height }: HandsetProps) {
+function Tray({ phone, hasStamps, width, height }: HandsetProps) {
   const { isForChild } = useEnvironment();
   const isLarge = width > 150;
   const row = (height - 22) / 2;
   const isFull = phone.held.length > 0;
+  const name = isForChild ? "Drawer" : isLarge ? "Hold-back queue" : "Held back";
   return (
     <>
       <rect
@@ -69,17 +71,19 @@ function Tray({ phone, width, height }: HandsetProps) {
       />
       <Text
         y={11}
-        text={isForChild ? "Drawer" : isLarge ? "Hold-back queue" : "Held back"}
+        text={phone.queued > phone.held.length ? `${name} (${phone.queued})` : name}
         size={13}
       />
-      {phone.held.map(({ sender, text, vector }, i) => {
-        const hasStamp = isLarge && !isForChild;
+      {phone.held.map((line, i) => {
+        const { sender, text, vector } = line;
+        const hasStamp = hasStamps && isLarge && !isForChild;
+        const shift = 1.5 * (entryWidth(vector, 18) - 18);
         return (
-          <At key={text} y={20 + (i + 0.5) * row}>
+          <At key={keyOf(line)} y={20 + (i + 0.5) * row}>
             <Balloon width={width - 30} height={row - 4} hue={hueFor(sender)} side={-1} isDashed />
-            <Text x={hasStamp ? -30 : 0} text={text} size={isLarge ? 15 : 13} />
+            <Text x={hasStamp ? -30 - shift : 0} text={text} size={isLarge ? 15 : 13} />
             {hasStamp && (
-              <At x={width / 2 - 48}>
+              <At x={width / 2 - 48 - shift}>
                 <Stamp vector={vector} cell={18} />
               </At>
             )}
@@ -93,12 +97,15 @@ function Tray({ phone, width, height }: HandsetProps) {
 /** Draws the phone downward from the middle of its top edge. A ticket covers the empty tray. */
 export function Handset(props: HandsetProps) {
   const { isForChild, you, measure } = useEnvironment();
-  const { phone, hasStamps, width, height } = props;
+  const { phone, hasStamps, hasTray, width, height } = props;
   const { id, status, vector, chat, held, ticket } = phone;
   const isLarge = width > 150;
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
   const hasVector = hasStamps && !isForChild && vector !== null;
   const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
+  const cell = isLarge ? 25 : 18;
+  const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
+  const hasLabel = stampWidth < 0.62 * width;
   const isOff = status !== "up";
   return (
     <>
@@ -119,18 +126,26 @@ export function Handset(props: HandsetProps) {
         width={0.5 * width}
       />
       {hasVector && (
-        <At x={isLarge ? 20 : 18} y={top - row / 2 + 1}>
-          <Text x={isLarge ? -44 : -31} anchor="end" text="seen" size={isLarge ? 15 : 13} />
-          <Stamp vector={vector} cell={isLarge ? 25 : 18} />
+        <At x={hasLabel ? (isLarge ? 20 : 18) : 0} y={top - row / 2 + 1}>
+          {hasLabel && (
+            <Text
+              x={-stampWidth / 2 - (isLarge ? 6.5 : 4)}
+              anchor="end"
+              text="seen"
+              size={isLarge ? 15 : 13}
+            />
+          )}
+          <Stamp vector={vector} cell={cell} />
         </At>
       )}
-      {chat.map(({ sender, text, isEarly }, i) => {
+      {chat.map((line, i) => {
+        const { sender, text, isEarly } = line;
         const words = sender === id ? text : `${sender}: ${text}`;
         const length = Math.min(width - 14, measure(words, size) + 16);
         const side = sender === id ? 1 : -1;
         return (
           <At
-            key={`${sender} ${text}`}
+            key={keyOf(line)}
             x={side * Math.max(0, (width - length) / 2 - 13)}
             y={top + (i + 0.55) * row}
           >
@@ -150,8 +165,7 @@ export function Handset(props: HandsetProps) {
           <Ticket {...ticket} isLarge={isLarge} />
         </At>
       ) : (
-        hasStamps &&
-        height > 190 && (
+        hasTray && (
           <At y={height - tray - 7}>
             <Tray {...props} height={tray} />
           </At>

@@ -6,7 +6,18 @@ const HUES: Readonly<Record<string, Hue>> = { ann: "blue", bob: "purple", cat: "
 
 export const hueFor = (id: string): Hue => HUES[id] ?? "gray";
 
-/** Draws a vector's three entries, each `cell` wide. A zero is pale. */
+const fontOf = (cell: number): number => Math.max(13, 0.72 * cell);
+
+/** Returns the width of each of a vector's entries, which is `cell` unless their digits need more. */
+export function entryWidth(vector: Line["vector"], cell: number): number {
+  const digits = String(Math.max(...Object.values(vector))).length;
+  return Math.max(cell, 0.6 * fontOf(cell) * digits + 4);
+}
+
+/** Identifies a message, even if another one has the same text. */
+export const keyOf = ({ sender, vector }: Line): string => `${sender} ${vector[sender]}`;
+
+/** Draws a vector's three entries. A zero is pale. */
 export function Stamp({
   vector,
   cell,
@@ -14,22 +25,18 @@ export function Stamp({
   readonly vector: Line["vector"];
   readonly cell: number;
 }) {
-  const half = 0.52 * cell;
+  const [half, width] = [0.52 * cell, entryWidth(vector, cell)];
   return Object.entries(vector).map(([id, count], i) => (
-    <g key={id} transform={`translate(${(i - 1) * cell} 0)`}>
+    <g key={id} transform={`translate(${(i - 1) * width} 0)`}>
       <rect
-        x={-cell / 2}
+        x={-width / 2}
         y={-half}
-        width={cell}
+        width={width}
         height={2 * half}
         rx={3}
         style={{ fill: count > 0 ? shade(hueFor(id)) : tint(hueFor(id), 0.22), stroke: SURFACE }}
       />
-      <Text
-        text={String(count)}
-        size={Math.max(13, 0.72 * cell)}
-        fill={count > 0 ? SURFACE : "var(--ink)"}
-      />
+      <Text text={String(count)} size={fontOf(cell)} fill={count > 0 ? SURFACE : "var(--ink)"} />
     </g>
   ));
 }
