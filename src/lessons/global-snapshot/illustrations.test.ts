@@ -21,3 +21,11 @@ test("the recorded balances never occurred", () => {
     facts: { recorded: [100, 90], occurred: false },
   });
 });
+
+test("a marker that waits for an earlier payment isn’t drawn as a coin", () => {
+  const script =
+    "set banks 2; set workload off; latency all 100ms; cut p>q; at 0.5s fire p nextPayment; at 0.9s heal; at 1s fire p nextSnapshot";
+  expect(figureOf(play(scenario, script, 1.2), "lab-town")).toMatchObject({
+    facts: { banks: [{}, { inlets: [{ waiting: [null] }] }] },
+  });
+});

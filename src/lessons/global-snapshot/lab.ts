@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Banks keep paying each other while a snapshot counts their money. In the Chandy–Lamport algorithm, [markers](term:snapshot-marker) tell each bank when to record its state.",
   },
+  picture: "lab-town",
   mainSetting: { rule: "record-channels" },
   traffic: { parameter: "workload", unit: "per second", values: ["off", "0.2", "1", "2", "4"] },
   start: ["fire p nextSnapshot"],

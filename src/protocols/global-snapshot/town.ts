@@ -1,5 +1,12 @@
 /** Collects the facts for the picture of the banks, their channels, and the audit. */
-import { nodeSelectors, ruleOn, type Illustration, type NodeId, type Spacetime } from "#sdk";
+import {
+  nodeSelectors,
+  ruleOn,
+  type Illustration,
+  type NodeId,
+  type Spacetime,
+  type World,
+} from "#sdk";
 import { diagramMetric } from "./figure.ts";
 import { latestNumber, recordedTotal } from "./metrics.ts";
 import { BANK, CAPITAL, inChannels, RECORD_CHANNELS, type Bank } from "./state.ts";
@@ -10,8 +17,8 @@ export interface Inlet {
   readonly state: "idle" | "recording" | "closed";
   /** The coins that were recorded in transit. */
   readonly coins: number;
-  /** The number of messages that arrived early and are waiting for their turn. */
-  readonly waiting: number;
+  /** The messages that arrived early and are waiting for their turn: a payment's amount, or null for a marker. */
+  readonly waiting: readonly (number | null)[];
 }
 
 export interface Branch {
@@ -32,12 +39,14 @@ export interface Town {
     readonly money: number;
   };
   readonly diagram: Spacetime;
+  /** Whether this is the lab's picture, which is too busy to label every event. */
+  readonly isLab: boolean;
 }
 
 const MAX_BANKS = 3;
 const selectors = nodeSelectors<Bank>(BANK);
 
-export const town = diagramMetric("town", (draw, world): Illustration<Town> | null => {
+function pictureOf(draw: () => Spacetime, world: World, isLab: boolean): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
   const { parts, sum, isComplete } = recordedTotal(world, number);
@@ -56,7 +65,9 @@ export const town = diagramMetric("town", (draw, world): Illustration<Town> | nu
           from,
           state: !watched ? "idle" : watched.awaited.includes(from) ? "recording" : "closed",
           coins: part?.coins[from] ?? 0,
-          waiting: channels[from]?.waiting.length ?? 0,
+          waiting:
+            channels[from]?.waiting.map((one) => (one.type === "Payment" ? one.amount : null)) ??
+            [],
         })),
     };
   });
@@ -70,6 +81,9 @@ export const town = diagramMetric("town", (draw, world): Illustration<Town> | nu
     type: "illustration",
     name: "global-snapshot/town",
     title: number > 1 ? `Snapshot ${number}` : "Count every coin exactly once",
-    facts: { banks, audit, diagram: draw() },
+    facts: { banks, audit, diagram: draw(), isLab },
   };
-});
+}
+
+export const town = diagramMetric("town", (draw, world) => pictureOf(draw, world, false));
+export const labTown = diagramMetric("lab-town", (draw, world) => pictureOf(draw, world, true));

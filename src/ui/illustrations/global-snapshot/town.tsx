@@ -1,6 +1,14 @@
 /** Two or three banks, the pipes between them, their photos, and the auditor's paperwork. */
 import type { Town } from "../../../protocols/global-snapshot/town.ts";
-import { At, SCENERY, type Drawing, type PictureProps, type Point } from "../kit/index.ts";
+import {
+  At,
+  Link,
+  SCENERY,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+  type Point,
+} from "../kit/index.ts";
 import { Bank, Photo } from "./parts/Bank.tsx";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
@@ -146,7 +154,14 @@ function Strip({ facts, width, height, time }: Props) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <Diagram diagram={facts.diagram} width={width} height={top} time={time} only={null} />
+      <Diagram
+        diagram={facts.diagram}
+        width={width}
+        height={top}
+        time={time}
+        only={null}
+        hasLabels={!facts.isLab}
+      />
       <At x={width / 2} y={top + 22}>
         <Sum audit={facts.audit} size={16} />
       </At>
@@ -156,6 +171,7 @@ function Strip({ facts, width, height, time }: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
+  const { isCut } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const isNarrow = width < 500;
   const layout = (isNarrow ? NARROW : WIDE)[facts.banks.length > 2 ? 1 : 0]!;
@@ -170,7 +186,8 @@ function Picture(props: Props) {
         receiver,
       ),
       radius,
-      inlet: isHidden(id) ? { ...inlet, state: "idle" as const, waiting: 0 } : inlet,
+      inlet: isHidden(id) ? { ...inlet, state: "idle" as const, waiting: [] } : inlet,
+      isCut: isCut(inlet.from, id),
       messages: messages.filter(
         ({ from, to, fate, label }) =>
           fate === "flying" &&
@@ -194,6 +211,10 @@ function Picture(props: Props) {
       {pipes.map((pipe) => (
         <Pipe key={pipe.name} {...pipe} />
       ))}
+      {Object.entries(layout.routes).map(([pair, [from, to]]) => {
+        const [a, b] = pair.split(" ").map((i) => facts.banks[Number(i)]!.id);
+        return <Link key={pair} a={a!} b={b!} from={from} to={to} isBare />;
+      })}
       {facts.banks.map(({ id, balance, photo }, i) => (
         <g key={id}>
           <At x={layout.banks[i]![0]} y={layout.banks[i]![1]}>
@@ -208,6 +229,7 @@ function Picture(props: Props) {
         <Contents
           key={pipe.name}
           {...pipe}
+          isLab={facts.isLab}
           isAsking={deciding !== null}
           isBrief={isNarrow && facts.banks.length > 2}
         />
@@ -225,6 +247,7 @@ function Picture(props: Props) {
             height={height - desk}
             time={time}
             only={deciding}
+            hasLabels={!facts.isLab}
           />
         </At>
       )}

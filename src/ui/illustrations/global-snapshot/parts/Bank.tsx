@@ -73,7 +73,7 @@ export function Bank({ id, balance, scale }: BankProps) {
       <At scale={scale}>
         {isForChild ? (
           <>
-            <Person id={id} y={-36} size={66} mood="happy" />
+            <Person id={id} y={-36} size={66} mood={isDown ? "asleep" : "happy"} />
             <path
               d="M-38 -14 H38 Q66 52 36 54 H-36 Q-66 52 -38 -14 Z"
               {...OUTLINE}
@@ -111,7 +111,7 @@ export function Bank({ id, balance, scale }: BankProps) {
       />
       <Chip
         y={54 * scale + 9}
-        text={you === id ? "You" : isDown ? "crashed" : id}
+        text={you === id ? "You" : isDown ? (isForChild ? "asleep" : "crashed") : id}
         hue={isDown ? "bad" : "blue"}
         look="solid"
         size={scale < 0.8 ? 13 : 15}

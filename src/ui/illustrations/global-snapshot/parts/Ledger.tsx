@@ -21,7 +21,9 @@ export function Sum({ audit, size }: { readonly audit: Town["audit"]; readonly s
   const { measure } = useEnvironment();
   const extra = (total ?? money) - money;
   const hue = total === null ? "purple" : extra === 0 ? "good" : "bad";
-  const error = extra < 0 ? `${-extra} coins are missing!` : `${extra} coins too many!`;
+  const [missing, surplus] =
+    Math.abs(extra) === 1 ? ["is missing", "too many"] : ["coins are missing", "coins too many"];
+  const error = `${Math.abs(extra)} ${extra < 0 ? missing : surplus}!`;
   const verdict = total === null ? `should be ${money}` : extra === 0 ? "All there!" : error;
   return (
     <>
@@ -48,21 +50,23 @@ interface DiagramProps {
   readonly time: number;
   /** Draws only this bank's own events. */
   readonly only: string | null;
+  readonly hasLabels: boolean;
 }
 
 /** Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded. */
-export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
+export function Diagram({ diagram, width, height, time, only, hasLabels }: DiagramProps) {
   const { processes, events, messages, from } = diagram;
   const { isForChild } = useEnvironment();
   const isNarrow = width < 500;
   const [left, right, size] = isNarrow ? [58, width - 16, 13] : [78, width - 30, 14];
-  const to = Math.max(diagram.to, ...events.map(({ at }) => at));
+  const to = Math.max(diagram.to, from + 1, ...events.map(({ at }) => at));
   const xOf = (at: number) => left + (right - left) * Math.min(1, (at - from) / (to - from));
   const trackOf = (id: string) => processes.findIndex((one) => one.id === id);
   const yOf = (id: string) => 26 + (trackOf(id) * (height - 52)) / (processes.length - 1);
   // An event that follows a recording at the same instant is drawn a little later, to keep their order visible.
   const pointOf = (event: (typeof events)[number]): Point => {
     const follows =
+      hasLabels &&
       !event.cut &&
       events.some(({ cut, node, at }) => cut && node === event.node && at === event.at);
     return [xOf(event.at) + (follows ? CLEARANCE : 0), yOf(event.node)];
@@ -76,7 +80,8 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
     .join(" ");
   const [nameX, nameY] = cut.length === 2 ? along(cut[0]!, cut[1]!, 0.25) : [0, 0];
   // A cut that leans far to the left would run through its own name.
-  const hasName = cut.length === 2 && cut[0]![0] - cut[1]![0] < cut[1]![1] - cut[0]![1];
+  const hasName =
+    hasLabels && cut.length === 2 && cut[0]![0] - cut[1]![0] < cut[1]![1] - cut[0]![1];
   // The arrows that cross the cut go on top, with their labels.
   const layered = [
     ...messages.filter(({ crosses }) => !crosses),
@@ -134,7 +139,7 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
               width={control ? 1.6 : crosses ? 4.5 : 2.8}
               isDashed={control === true}
               isLost={receipt === null && (message.progress ?? 1) < 1}
-              label={label && receipt !== null ? label : undefined}
+              label={hasLabels && label && receipt !== null ? label : undefined}
             />
           );
         })}
@@ -151,7 +156,7 @@ export function Diagram({ diagram, width, height, time, only }: DiagramProps) {
                 r={event.cut ? 6 : 4}
                 style={{ fill: color(event.cut ? "purple" : "warning") }}
               />
-              {event.cut ? (
+              {!hasLabels ? null : event.cut ? (
                 <Chip
                   x={x}
                   y={y + (isLast ? 13 : -13)}

@@ -55,10 +55,11 @@ interface PipeProps {
   readonly to: Point;
   readonly inlet: Inlet;
   readonly radius: number;
+  readonly isCut: boolean;
 }
 
-/** Draws an empty pipe, in the color of its state. */
-export function Pipe({ from, to, inlet, radius }: PipeProps) {
+/** Draws an empty pipe, in the color of its state. Its walls are red while it's cut. */
+export function Pipe({ from, to, inlet, radius, isCut }: PipeProps) {
   const angle = (180 / Math.PI) * Math.atan2(to[1] - from[1], to[0] - from[0]);
   const d = `M${from.join(" ")} L${to.join(" ")}`;
   const isIdle = inlet.state === "idle";
@@ -66,8 +67,8 @@ export function Pipe({ from, to, inlet, radius }: PipeProps) {
     <>
       <path
         d={d}
-        strokeWidth={1.7 * radius + 4}
-        style={{ stroke: isIdle ? EDGE : color(HUES[inlet.state]) }}
+        strokeWidth={1.7 * radius + (isCut ? 7 : 4)}
+        style={{ stroke: isCut ? color("bad") : isIdle ? EDGE : color(HUES[inlet.state]) }}
       />
       <path
         d={d}
@@ -92,10 +93,13 @@ interface ContentsProps extends PipeProps {
   readonly isBrief: boolean;
   /** Leaves out the count, which a role-play may be asking for. */
   readonly isAsking: boolean;
+  /** Counts the waiting messages beside the pipe, where the lab's traffic can't cover them. */
+  readonly isLab: boolean;
 }
 
 /** Draws what's in a pipe, and beside its mouth, what the receiver has recorded for it. */
-export function Contents({ from, to, inlet, radius, messages, isBrief, isAsking }: ContentsProps) {
+export function Contents(props: ContentsProps) {
+  const { from, to, inlet, radius, messages, isBrief, isAsking, isLab } = props;
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   const edge = (0.5 * radius) / length;
   const { state, coins, waiting } = inlet;
@@ -107,50 +111,64 @@ export function Contents({ from, to, inlet, radius, messages, isBrief, isAsking 
     t,
     (radius + (isLevel ? 12 : isBrief ? 20 : 36)) / (4 * t * (1 - t)),
   );
-  const word = state === "closed" ? "closed" : "recording";
+  const [first] = waiting;
+  const rolling = messages.map(({ id, label, progress }) => ({
+    key: String(id),
+    amount: label.startsWith("pay") ? label.replace("pay ", "") : null,
+    position: edge + (1 - 2 * edge) * progress,
+  }));
+  const items =
+    first === undefined ? rolling : [{ key: "waiting", amount: first, position: 1 }, ...rolling];
+  const isCovered = (i: number) =>
+    items
+      .slice(i + 1)
+      .some(({ position }) => Math.abs(position - items[i]!.position) * length < radius + 9);
+  const brief = `${isAsking ? "" : coins}${state === "closed" ? " ✓" : "…"}`;
+  const full = isAsking ? state : `${state}: ${coins}`;
+  const size = isBrief ? 13 : 14;
+  const waits = { hue: "warning", look: "solid" } as const;
   return (
-    <>
-      {waiting > 0 && (
-        <At x={to[0]} y={to[1]}>
-          <Coin text="10" radius={radius} />
-          <Chip
-            x={from[0] < to[0] ? -12 : 12}
-            y={-radius - 12}
-            text="waits"
-            hue="warning"
-            look="solid"
-            size={13}
-          />
-        </At>
-      )}
-      {messages.map(({ id, label, progress }) => {
-        const [left, top] = along(from, to, edge + (1 - 2 * edge) * progress);
+    <g pointerEvents="none">
+      {items.map(({ key, amount, position }, i) => {
+        const [left, top] = along(from, to, position);
         return (
-          <At key={id} x={left} y={top}>
-            {label.startsWith("pay") ? (
-              <Coin text={label.replace("pay ", "")} radius={radius} />
-            ) : (
+          <At key={key} x={left} y={top}>
+            {amount === null ? (
               <Marker radius={radius} />
+            ) : (
+              <Coin text={isCovered(i) ? "" : String(amount)} radius={radius} />
             )}
           </At>
         );
       })}
-      {state !== "idle" && waiting === 0 && (
+      {waiting.length === 0 ? (
+        state !== "idle" && (
+          <Chip
+            x={x}
+            y={y}
+            text={isBrief ? brief : full}
+            hue={HUES[state]}
+            look={coins > 0 ? "solid" : "soft"}
+            size={size}
+          />
+        )
+      ) : isLab ? (
         <Chip
           x={x}
           y={y}
-          text={
-            isAsking && !isBrief
-              ? word
-              : isBrief
-                ? `${isAsking ? "" : coins}${state === "closed" ? " ✓" : "…"}`
-                : `${word}: ${coins}`
-          }
-          hue={HUES[state]}
-          look={coins > 0 ? "solid" : "soft"}
-          size={isBrief ? 13 : 14}
+          text={isBrief ? "wait" : `${waiting.length} waiting`}
+          size={size}
+          {...waits}
+        />
+      ) : (
+        <Chip
+          x={to[0] + (from[0] < to[0] ? -12 : 12)}
+          y={to[1] - radius - 12}
+          text="waits"
+          size={13}
+          {...waits}
         />
       )}
-    </>
+    </g>
   );
 }
