@@ -59,3 +59,18 @@ test.each(Object.entries(ALLOWED))("the table of levels is right about %s", (lev
   });
   expect(found.map(([name]) => name)).toEqual(allowed);
 });
+
+const QUIET = "set workload off; latency all 100ms; at 1s client ann admit";
+
+test("a crash of the database aborts an uncommitted write", () => {
+  expect(figureOf(play(scenario, `${QUIET}; at 1.35s crash db`, 1.5), "lab-ward")).toMatchObject({
+    facts: { doctors: [{ write: { patients: 6 }, outcome: "aborted" }, {}] },
+  });
+});
+
+test("a new transaction doesn’t inherit the reads of one whose rollback was lost", () => {
+  const script = `${QUIET}; at 1.15s cut ann-db; at 3s heal; at 3.5s client ann admit`;
+  expect(figureOf(play(scenario, script, 3.65), "lab-ward")).toMatchObject({
+    facts: { doctors: [{ reads: [{ patients: 5 }] }, {}] },
+  });
+});

@@ -6,6 +6,7 @@ export const lab: LabGuide = {
     student:
       "Two doctors run concurrent transactions on one database. The [isolation level](term:isolation-level) decides what each transaction can see of the other, and which anomalies can occur.",
   },
+  picture: "lab-ward",
   mainSetting: { parameter: "isolation" },
   traffic: workloadTraffic,
   requests: { "*": ["admit", "sign-off", "count", "sign-on", "icu-list", "icu-admit"] },

@@ -27,6 +27,7 @@ interface Step {
 
 /** A doctor's latest transaction. */
 export interface Attempt {
+  readonly number: number;
   /** What each read returned. */
   readonly reads: readonly Values[];
   readonly write: Values | null;
@@ -46,6 +47,8 @@ export interface Ward {
   readonly steps: readonly Step[];
   /** The doctors who must go first, because they read a row before the other one wrote it. Null if not shown. */
   readonly precede: readonly NodeId[] | null;
+  /** Whether to show all of the tables at the same time, because the lab's doctors keep switching among them. */
+  readonly showsAll?: true;
 }
 
 interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
@@ -56,7 +59,7 @@ interface Seen extends Pick<Ward, "table" | "admitted" | "steps"> {
 
 const stores = nodeSelectors<Database>("database");
 const clients = nodeSelectors<Doctor>("client");
-const FRESH: Attempt = { reads: [], write: null, outcome: "running" };
+const FRESH: Attempt = { number: 0, reads: [], write: null, outcome: "running" };
 const MAX_STEPS = 6;
 
 function tableOf(values: Values): Table {
@@ -65,18 +68,36 @@ function tableOf(values: Values): Table {
 }
 
 /** Appends a step to the schedule, and updates its doctor's transaction. */
-function after(seen: Seen, step: Step, change: (attempt: Attempt) => Partial<Attempt>): Seen {
+function after(
+  seen: Seen,
+  world: World,
+  step: Step,
+  change: (attempt: Attempt) => Partial<Attempt>,
+): Seen {
   if (!DOCTORS.includes(step.by)) return seen;
   const last = seen.attempts[step.by];
-  const attempt = last?.outcome === "running" ? last : FRESH;
+  // A transaction can end without a commit or an abort, such as when its rollback is lost.
+  const number = stores.contextOrDisk(stores.one(world)).last?.[step.by]?.number ?? 0;
+  const attempt =
+    last?.outcome === "running" && last.number === number ? last : { ...FRESH, number };
   const attempts = { ...seen.attempts, [step.by]: { ...attempt, ...change(attempt) } };
   return { ...seen, attempts, steps: [...seen.steps, step].slice(-MAX_STEPS) };
 }
 
 const aborts =
   (text: string) =>
-  (seen: Seen, { by }: { readonly by: NodeId }) =>
-    after(seen, { by, kind: "abort", text }, () => ({ outcome: "aborted" }));
+  (seen: Seen, { by }: { readonly by: NodeId }, _: unknown, world: World) =>
+    after(seen, world, { by, kind: "abort", text }, () => ({ outcome: "aborted" }));
+
+/** A crash of the database rolls back the running transactions. */
+function afterCrash(seen: Seen, { node }: { readonly node: NodeId }): Seen {
+  if (DOCTORS.includes(node)) return seen;
+  const attempts = Object.entries(seen.attempts).map(([id, attempt]): [NodeId, Attempt] => [
+    id,
+    attempt.outcome === "running" ? { ...attempt, outcome: "aborted" } : attempt,
+  ]);
+  return { ...seen, attempts: Object.fromEntries(attempts) };
+}
 
 function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
   const { settings } = world;
@@ -113,7 +134,7 @@ function factsOf(seen: Seen, world: World, showsGraph: boolean): Ward {
   };
 }
 
-const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<Ward>) =>
+const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<Ward> | null) =>
   defineChecks<typeof logEvents>().defineMetric<Seen>({
     id,
     start: () => ({
@@ -125,23 +146,27 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
       event: null,
     }),
     on: {
+      crash: afterCrash,
       log: {
-        read: (seen, { by, rows }) =>
+        read: (seen, { by, rows }, _, world) =>
           after(
             { ...seen, table: tableOf(rows) },
+            world,
             { by, kind: "read", text: describeRead(rows) },
             ({ reads }) => ({ reads: [...reads.slice(-1), rows] }),
           ),
-        wrote: (seen, { by, writes }) =>
+        wrote: (seen, { by, writes }, _, world) =>
           after(
             { ...seen, table: tableOf(writes) },
+            world,
             { by, kind: "write", text: describeWrite(writes) },
             () => ({ write: writes }),
           ),
-        committed: (seen, { by, writes }, _, { settings }) =>
+        committed: (seen, { by, writes }, _, world) =>
           after(
             { ...seen, admitted: seen.admitted + Number("patients" in writes) },
-            hasDocuments(settings)
+            world,
+            hasDocuments(world.settings)
               ? { by, kind: "write", text: describeWrite(writes) }
               : { by, kind: "commit", text: "commit" },
             () => ({ outcome: "committed" }),
@@ -168,6 +193,12 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
 
 export const ward = wardOf("ward", (seen, world) => {
   const facts = factsOf(seen, world, false);
+  return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
+});
+
+export const labWard = wardOf("lab-ward", (seen, world) => {
+  if (clients.all(world).length === 0) return null;
+  const facts: Ward = { ...factsOf(seen, world, false), table: "count", showsAll: true };
   return { type: "illustration", name: "isolation/ward", title: facts.level, facts };
 });
 

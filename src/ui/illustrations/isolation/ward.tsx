@@ -83,7 +83,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const layout = layoutOf(props);
   const { id } = facts.doctors[side]!;
   const { size, doctor } = layout;
-  const isAway = facts.table === "on call" && facts.rows[id] === "off";
+  const isAway = (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
   const isDown = nodeOf(id)?.status === "crashed";
   return (
     <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>

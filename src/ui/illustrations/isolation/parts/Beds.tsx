@@ -17,19 +17,30 @@ import {
 
 const MAX_BEDS = 9;
 
+/** Returns whether the picture shows that no doctor is on call. */
+const isAbandoned = ({ table, showsAll, rows, doctors }: Ward): boolean =>
+  (showsAll ?? table === "on call") && doctors.every(({ id }) => rows[id] !== "on");
+
+/** Returns the indexes of the latest patients, who are the ones that fit. */
+function latestOf({ rows, admitted }: Ward): number[] {
+  const total = Math.max(Number(rows["patients"]), admitted);
+  const length = Math.min(MAX_BEDS, total);
+  return Array.from({ length }, (_, i) => total - length + i);
+}
+
 /** Says how the data compares with the real ward. */
-export function verdictOf({ table, rows, admitted, doctors }: Ward): {
+export function verdictOf(facts: Ward): {
   text: string;
   isBad: boolean;
 } {
+  const { table, rows, admitted, doctors } = facts;
+  if (isAbandoned(facts)) return { text: "No doctor on call!", isBad: true };
   const count = Number(rows["patients"]);
   const onCall = doctors.filter(({ id }) => rows[id] === "on").length;
   if (table === "ICU") return { text: "Intensive care", isBad: false };
-  if (table === "count")
-    return { text: `${admitted} patients, ${count} dinners`, isBad: admitted !== count };
-  return onCall === 0
-    ? { text: "No doctor on call!", isBad: true }
-    : { text: `${onCall} on call`, isBad: false };
+  if (table === "on call") return { text: `${onCall} on call`, isBad: false };
+  const note = admitted > MAX_BEDS ? ` (latest ${MAX_BEDS} shown)` : "";
+  return { text: `${admitted} patients, ${count} dinners${note}`, isBad: admitted !== count };
 }
 
 /** Draws a bed, seen from its foot. It's empty without a mood. */
@@ -61,16 +72,16 @@ function Bed({ look, mood }: { readonly look: number; readonly mood: Mood | null
 /** Draws the dog with the treats that he has really had. A ring marks each one that the list has wrong. */
 function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
   const count = Number(facts.rows["patients"]);
-  const length = facts.table === "count" ? Math.min(MAX_BEDS, Math.max(count, facts.admitted)) : 0;
-  const isAlone = facts.table === "on call" && verdictOf(facts).isBad;
+  const isAlone = isAbandoned(facts);
+  const treats = facts.table === "count" && !isAlone ? latestOf(facts) : [];
   return (
-    <At x={-0.35 * step * length}>
+    <At x={-0.35 * step * treats.length}>
       <Emblem name="dog-face" size={0.85 * step} />
       {isAlone && (
         <Text x={0.6 * step} anchor="start" text="Awoooo!" size={0.3 * step + 3} hue="bad" />
       )}
-      {Array.from({ length }, (_, i) => (
-        <At key={i} x={(i + 1.3) * 0.7 * step}>
+      {treats.map((i, place) => (
+        <At key={place} x={(place + 1.3) * 0.7 * step}>
           {i < facts.admitted && <Emblem name="meat-on-bone" size={0.5 * step} />}
           {i >= Math.min(count, facts.admitted) && (
             <circle
@@ -90,17 +101,17 @@ function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
 export function Beds({ facts, width }: { readonly facts: Ward; readonly width: number }) {
   const { table, rows, admitted } = facts;
   const count = Number(rows["patients"]);
-  const length = table === "ICU" ? 2 : Math.min(MAX_BEDS, Math.max(count, admitted));
+  const patients = table === "ICU" ? [0, 1] : latestOf(facts);
+  const { length } = patients;
   const step = Math.min(width < 500 ? 50 : 80, (width - 10) / length);
   if (useEnvironment().isForChild) return <Dog facts={facts} step={step} />;
-  const isAbandoned = table === "on call" && verdictOf(facts).isBad;
-  return Array.from({ length }, (_, i) => {
+  return patients.map((i, place) => {
     const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;
     const isHungry = table === "count" && i >= count;
     const isThere = name ? Boolean(rows[name]) : i < admitted;
     const hasDinner = table === "count" && i < count;
     return (
-      <At key={i} x={(i - (length - 1) / 2) * step}>
+      <At key={i} x={(place - (length - 1) / 2) * step}>
         <At scale={step / 76}>
           {table === "count" && (isHungry || !isThere) && (
             <rect
@@ -113,7 +124,10 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
               style={{ fill: tint("bad", 0.25), stroke: color("bad") }}
             />
           )}
-          <Bed look={i + 2} mood={!isThere ? null : isHungry || isAbandoned ? "sad" : "happy"} />
+          <Bed
+            look={i + 2}
+            mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
+          />
           {hasDinner && <Emblem name="pot-of-food" y={16} size={32} />}
         </At>
         {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}

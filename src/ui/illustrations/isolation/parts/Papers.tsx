@@ -2,9 +2,11 @@
 import type { Values } from "../../../../protocols/isolation/store.ts";
 import type { Attempt, Ward } from "../../../../protocols/isolation/ward.ts";
 import {
+  At,
   Clickable,
   color,
   EDGE,
+  Mark,
   SCENERY,
   SURFACE,
   Text,
@@ -30,6 +32,32 @@ export function rowsIn({ table, rows, doctors }: Ward): Values {
   return Object.fromEntries(keys.flatMap((key) => (rows[key] ? [[key, rows[key]]] : [])));
 }
 
+const HEADINGS = { count: "patients", "on call": "on call", ICU: "in the ICU" };
+
+/** Lists all three tables, downward from the origin. */
+function Tables({
+  facts: { rows, doctors },
+  height,
+  size,
+}: {
+  readonly facts: Ward;
+  readonly height: number;
+  readonly size: number;
+}) {
+  const onCall = doctors.map(({ id }) => id).filter((id) => rows[id] === "on");
+  const tables = [
+    [HEADINGS.count, String(rows["patients"])],
+    [HEADINGS["on call"], onCall.join(", ") || "no one"],
+    [HEADINGS.ICU, ["Kim", "Lee"].filter((name) => rows[name]).join(", ")],
+  ] as const;
+  return tables.map(([heading, text], i) => (
+    <At key={heading} y={(height * i) / 3}>
+      <Text y={0.09 * height} text={heading} size={Math.max(13, size - 3)} hue="gray" />
+      <Text y={0.24 * height} text={text} size={size > 13 ? 22 : 13} weight={800} />
+    </At>
+  ));
+}
+
 /** Draws the database as a whiteboard or, for a child, a fridge. It hangs from its origin. */
 export function Whiteboard({
   facts,
@@ -40,10 +68,10 @@ export function Whiteboard({
   readonly width: number;
   readonly height: number;
 }) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
+  const isDown = nodeOf("db")?.status === "crashed";
   const { table, oldCount } = facts;
   const size = width < 130 ? 13 : 17;
-  const heading = { count: "patients", "on call": "on call", ICU: "in the ICU" }[table];
   const hasOld = table === "count" && oldCount !== null;
   const box = { x: -width / 2, y: 0, width, height };
   return (
@@ -60,7 +88,7 @@ export function Whiteboard({
         width={width - 12}
         height={height - 1.7 * size - 6}
         rx={3}
-        style={{ fill: SURFACE }}
+        style={{ fill: isDown ? SCENERY.stone : SURFACE }}
       />
       {isForChild && (
         <path
@@ -69,15 +97,32 @@ export function Whiteboard({
           style={{ stroke: EDGE }}
         />
       )}
-      <Text y={0.9 * size} text={you === "db" ? "You" : "db"} size={size} weight={800} />
-      <Text y={2.6 * size} text={heading} size={size} hue="gray" />
       <Text
-        y={(height + 3 * size) / 2 - (hasOld ? 0.8 * size : 2)}
-        text={wordsFor(rowsIn(facts)).replace(", ", "\n")}
-        size={table === "count" ? 0.34 * height : 1.4 * size}
+        y={0.9 * size}
+        text={you === "db" ? "You" : isDown ? (isForChild ? "stuck shut" : "crashed") : "db"}
+        size={size}
         weight={800}
+        hue={isDown ? "bad" : undefined}
       />
-      {hasOld && <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />}
+      {isDown && <Mark kind="cross" x={width / 2} y={6} size={1.5 * size} />}
+      {facts.showsAll ? (
+        <At y={1.7 * size} opacity={isDown ? 0.55 : 1}>
+          <Tables facts={facts} height={height - 1.7 * size - 6} size={size} />
+        </At>
+      ) : (
+        <>
+          <Text y={2.6 * size} text={HEADINGS[table]} size={size} hue="gray" />
+          <Text
+            y={(height + 3 * size) / 2 - (hasOld ? 0.8 * size : 2)}
+            text={wordsFor(rowsIn(facts)).replace(", ", "\n")}
+            size={table === "count" ? 0.34 * height : 1.4 * size}
+            weight={800}
+          />
+          {hasOld && (
+            <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+          )}
+        </>
+      )}
     </Clickable>
   );
 }
