@@ -28,3 +28,9 @@ test("the chain of nights forces Bob to attack without a plan", () => {
     },
   });
 });
+
+test("night falls even while Alice is down", () => {
+  expect(figureOf(play(scenario, "at 2.7s crash g1", 3.5), "valley")).toMatchObject({
+    facts: { night: 2, attackers: null },
+  });
+});

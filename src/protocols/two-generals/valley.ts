@@ -2,7 +2,7 @@
 import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
 import type { Letter } from "./machine.ts";
 import { atDawn, BEFORE_DAWN, type Dawn } from "./outcome.ts";
-import { dawnOf, duskOf } from "./schedule.ts";
+import { dawnOf, duskOf, nightAt } from "./schedule.ts";
 import type { logEvents } from "./text.ts";
 
 export interface Capture {
@@ -43,6 +43,14 @@ export const valley = defineChecks<typeof logEvents>().defineMetric<Tonight>({
         ...(night !== state.night && { captures: [] }),
       })),
     },
+  },
+  // A night normally begins with the plan, but it also begins while the first general is down.
+  step(state, _, { nodes, time, settings }) {
+    const night = nightAt(time, settings);
+    const hasBegun = night > state.night && time >= duskOf(night, settings);
+    return hasBegun && nodes[0]!.status === "crashed"
+      ? { ...state, night, captures: [], attackers: null }
+      : state;
   },
   read: () => [],
   figure: ({ night, captures, attackers }, { nodes, settings }): Illustration<Valley> => ({

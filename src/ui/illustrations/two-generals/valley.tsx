@@ -111,7 +111,8 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   const isHidden = props.deciding !== null && props.deciding !== id;
   const known = nodeOf(id)?.view.rows?.[0];
   const size = props.width < 500 ? 50 : 74;
-  const isAway = isForChild && props.facts.attackers?.includes(id) === true;
+  const isDown = nodeOf(id)?.status === "crashed";
+  const isAway = isForChild && !isDown && props.facts.attackers?.includes(id) === true;
   if (isAway) return null;
   return (
     <At x={camps[side]!} y={road - size / 2 + 8}>
@@ -122,7 +123,15 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
         width={size}
         height={size}
       >
-        <Person id={id} size={size} mood={isHidden ? "neutral" : undefined} />
+        <At opacity={isDown ? 0.55 : 1}>
+          <Person
+            id={id}
+            size={size}
+            shirt={isDown ? "gray" : undefined}
+            mood={isHidden ? "neutral" : undefined}
+          />
+        </At>
+        {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
       </Clickable>
       {isHidden ? (
         <Mark kind="unknown" y={-size / 2 - 12} size={26} />
@@ -133,11 +142,20 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
       <Chip
         y={size / 2 + 1}
         text={you === id ? `${id} (you)` : id}
-        hue={HUES[side]}
+        hue={isDown ? "gray" : HUES[side]}
         look="solid"
         size={13}
       />
-      {known?.text && !isHidden && (
+      {isDown && (
+        <Chip
+          y={size / 2 + 24}
+          text={isForChild ? "asleep" : "crashed"}
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
+      {known?.text && !isHidden && !isDown && (
         <Chip
           y={size / 2 + 24}
           text={known.text}
@@ -179,7 +197,7 @@ function Road(props: PictureProps<Valley>) {
         width={length}
         height={34}
       >
-        {isCut(a, b) && (
+        {(isCut(a, b) || isCut(b, a)) && (
           <At x={width / 2} y={road + 6} scale={scale}>
             <Roadblock />
           </At>
