@@ -62,7 +62,20 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     { name: "components", test: (id) => COMPONENTS.includes(id) },
     { name: "page", test: (id) => id === MAIN },
     { name: "canvas", test: (id) => id === CANVAS },
-    { name: "illustration-kit", test: /\/src\/ui\/illustrations\/kit\// },
+    {
+      name: "illustration-kit",
+      test: /\/src\/ui\/illustrations\/kit\/|\/Illustrated\.module\.css/,
+    },
+    // The Raft lessons share these small modules, and Raft replication has the largest first visit.
+    {
+      name: "raft-parts",
+      test: /\/illustrations\/raft-replication\/parts\/(lab|traffic|Skyline)\./,
+    },
+    {
+      name: "raft-logs",
+      test: /\/protocols\/raft\/(tour|progress|invariants\/log-safety)\.ts/,
+      includeDependenciesRecursively: false,
+    },
     { name: "offline", test: (id) => id === source("ui/features/offline/start-offline.ts") },
   ];
   return list.map((group, i) => ({ ...group, priority: list.length - i }));

@@ -93,7 +93,7 @@ export function testScenes(scenario: LessonScenario): void {
 
   test("no metric's figure is hidden by a built-in figure with the same name", () => {
     const builtIn: readonly string[] = FIGURES;
-    const drawn = scenario.metrics.flatMap(({ id, figure }) => (figure ? [id] : []));
+    const drawn = scenario.metrics.flatMap((metric) => (metric.figure ? [metric.id] : []));
     expect(drawn.filter((id) => builtIn.includes(id))).toEqual([]);
   });
 

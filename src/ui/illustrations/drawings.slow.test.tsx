@@ -42,6 +42,8 @@ const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
     return name;
   },
   isForChild,
+  // Only the lab's runs are drawn with their nodes.
+  isLab: shown.nodes.size > 0,
   you: null,
 });
 

@@ -34,7 +34,7 @@ export function LabPicture() {
         figure={figure}
         run={run}
         since={run.time - LINGER * manifest.pace}
-        actionOn={actionOn}
+        overrides={{ isLab: true, actionOn }}
       />
     </div>
   );

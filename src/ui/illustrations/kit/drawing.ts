@@ -71,6 +71,8 @@ export interface Environment {
   emblemUrl(this: void, name: string): string;
   /** Whether the picture is part of the child's story. */
   readonly isForChild: boolean;
+  /** Whether the picture has taken the canvas's place in the lab. */
+  readonly isLab: boolean;
   /** The learner's node, throughout a role-play. */
   readonly you: string | null;
   /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */

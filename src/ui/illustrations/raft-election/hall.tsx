@@ -125,9 +125,7 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you, actionOn, isCut } = useEnvironment();
-  // An exercise offers moves on nodes or on links, and the lab offers both.
-  const isLab = !!actionOn(ALICE) && !!actionOn({ type: "link", from: "n1", to: "n2" });
+  const { you, isCut, isLab } = useEnvironment();
   const layout = layOut(facts, width, height, (id) => isLab && isCut("c1", id));
   const { seated, floor, isWide, arc, xOf } = layout;
   const { front, longest } = facts;

@@ -12,7 +12,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Cuts, useCuts, useIsLab } from "../raft-replication/parts/lab.tsx";
+import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
 import { hueOfMessage, isReply, messageAt, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Bench } from "./parts/Bench.tsx";
@@ -38,7 +38,8 @@ function Benches({
   isCounted: boolean;
 }) {
   const down = facts.members.filter(({ role }) => role === "down").map(({ id }) => id);
-  const isLeaderless = useIsLab() && facts.members.every(({ role }) => role !== "leader");
+  const isLeaderless =
+    useEnvironment().isLab && facts.members.every(({ role }) => role !== "leader");
   const room = width / facts.councils.length;
   return facts.councils.map((council, i) => (
     <At key={`${council.owner} ${council.age === "old"}`} x={(i + 0.5) * room} y={y}>
@@ -123,7 +124,7 @@ function Picture(props: PictureProps<Assembly>) {
   const { width, height, deciding } = props;
   const { isCut, isForChild } = useEnvironment();
   const isWide = width > 500;
-  const isLab = useIsLab();
+  const { isLab } = useEnvironment();
   // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
   const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
   const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));

@@ -13,7 +13,6 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { useIsLab } from "../raft-replication/parts/lab.tsx";
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
 import { Board, Checklist, Hourglass } from "./parts/Board.tsx";
@@ -165,8 +164,7 @@ function Links({
   messages,
   deciding,
 }: { plan: Plan } & Pick<PictureProps<Airport>, "facts" | "messages" | "deciding">) {
-  const { actionOn, isCut, isForChild } = useEnvironment();
-  const isLab = useIsLab();
+  const { actionOn, isCut, isForChild, isLab } = useEnvironment();
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
   const isOn = (one: Traveler, id: string) => one.from === id || one.to === id;
   const isBrief = plan === NARROW || isForChild;

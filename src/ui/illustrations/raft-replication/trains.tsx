@@ -14,7 +14,7 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
-import { Cuts, useCuts, useIsLab } from "./parts/lab.tsx";
+import { Cuts, useCuts } from "./parts/lab.tsx";
 import { endOf, Row, tailOf, type Layout } from "./parts/Row.tsx";
 import { Banner, describeTour } from "./parts/Skyline.tsx";
 import { hueOfMessage, messageAt } from "./parts/traffic.ts";
@@ -106,7 +106,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const { isForChild, isCut } = useEnvironment();
   const { trains } = facts;
   const ids = trains.map(({ id }) => id);
-  const isLab = useIsLab();
+  const { isLab } = useEnvironment();
   const cuts = useCuts(
     ids,
     facts.clients.map(({ id }) => id),

@@ -19,7 +19,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Cuts, LabNode, useCuts, useIsLab } from "../raft-replication/parts/lab.tsx";
+import { Cuts, LabNode, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 
@@ -117,7 +117,7 @@ function Proposal({
 function Picture({ facts, width, height, messages, deciding }: PictureProps<BoxOffice>) {
   const { isForChild, isCut } = useEnvironment();
   const { booths, first } = facts;
-  const isLab = useIsLab();
+  const { isLab } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
     CLIENTS,

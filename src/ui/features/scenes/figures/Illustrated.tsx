@@ -21,8 +21,8 @@ interface IllustratedProps {
   readonly run: Run;
   /** The picture also gets the messages that ended after this time, in simulated µs. Defaults to the step's start. */
   readonly since?: number;
-  /** Overrides what a click does. By default, it makes a move in the open exercise or role-play. */
-  readonly actionOn?: Environment["actionOn"];
+  /** Replaces parts of the environment, whose defaults are for a lesson. */
+  readonly overrides?: Partial<Environment>;
 }
 
 const components = new Map(
@@ -53,7 +53,7 @@ function Frame({
   figure,
   run,
   since,
-  actionOn,
+  overrides,
 }: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
   const [environment, deciding] = usePageEnvironment(run);
@@ -82,7 +82,7 @@ function Frame({
         width={Math.floor(width * scale)}
         height={Math.floor(height * scale)}
       >
-        <EnvironmentContext value={actionOn ? { ...environment, actionOn } : environment}>
+        <EnvironmentContext value={{ ...environment, ...overrides }}>
           <drawing.Picture {...props} />
         </EnvironmentContext>
       </svg>

@@ -94,6 +94,7 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
       siteUrl(`emblems/${(isForChild && manifest?.childNames?.[`emblem ${name}`]) || name}.svg`),
     isIntroduced: (id) => staged?.light?.introduces === true && staged.light.nodes.includes(id),
     isForChild,
+    isLab: false,
     you,
     isCut: (from, to) => run.network.cut.some((link) => link.from === from && link.to === to),
     actionOn,

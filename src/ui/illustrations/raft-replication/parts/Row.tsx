@@ -11,7 +11,6 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { useIsLab } from "./lab.tsx";
 import { Car, Engine, Track } from "./Stock.tsx";
 import { hueOfMessage, isReply, wordFor } from "./traffic.ts";
 
@@ -112,7 +111,7 @@ export function Row(props: RowProps) {
   const leader = hub?.role === "leader" && deciding === null ? hub : undefined;
   const isUnknown = deciding !== null && deciding !== train.id;
   const width = pitch - (isWide ? 7 : 3);
-  const isLeftBehind = useIsLab() && first > 1 && endOf(train) < first;
+  const isLeftBehind = useEnvironment().isLab && first > 1 && endOf(train) < first;
   const compacted = train.baseIndex - first + 1;
   const isChecking = yard.focus === "check" && deciding === null;
   const checked =

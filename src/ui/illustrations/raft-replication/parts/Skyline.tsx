@@ -15,7 +15,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { LabNode, useIsLab } from "./lab.tsx";
+import { LabNode } from "./lab.tsx";
 
 /** Each city's emblem, and that of the place that stands in for it in the child's story. */
 const LANDMARKS: Readonly<Record<string, readonly [string, string]>> = {
@@ -198,7 +198,7 @@ export function Bandmate({
 export function Banner(props: Omit<SkylineProps, "from">) {
   const { tour, width, height } = props;
   const isWide = width > 500;
-  const isLab = useIsLab();
+  const { isLab } = useEnvironment();
   const clients = tour.clients.filter(({ says }, i) => isLab || i === 0 || says !== null);
   return (
     <>

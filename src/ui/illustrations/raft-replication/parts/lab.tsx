@@ -2,29 +2,25 @@
 import type { ComponentProps } from "react";
 import { Chip, Clickable, useEnvironment } from "../../kit/index.ts";
 
-/** Returns whether the picture is in the lab. An exercise offers moves on nodes or on links, but not on both. */
-export function useIsLab(): boolean {
-  const { actionOn } = useEnvironment();
-  return Boolean(
-    actionOn({ type: "node", id: "n1" }) && actionOn({ type: "link", from: "n1", to: "n2" }),
-  );
-}
-
 type LabNodeProps = Omit<ComponentProps<typeof Clickable>, "subject"> & { readonly id: string };
 
 /** Makes a node clickable only in the lab. */
 export function LabNode({ id, ...area }: LabNodeProps) {
-  return useIsLab() ? <Clickable subject={{ type: "node", id }} {...area} /> : area.children;
+  return useEnvironment().isLab ? (
+    <Clickable subject={{ type: "node", id }} {...area} />
+  ) : (
+    area.children
+  );
 }
 
 /** Returns a few words about the partition or the cut links, or null if there are none or this isn't the lab. */
 export function useCuts(servers: readonly string[], clients: readonly string[]): string | null {
-  const { isCut } = useEnvironment();
+  const { isCut, isLab } = useEnvironment();
   const isBroken = (a: string, b: string) => isCut(a, b) || isCut(b, a);
   const ids = [...servers, ...clients];
   const links = servers.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
   const cut = links.filter(([a, b]) => isBroken(a, b));
-  if (!useIsLab() || cut.length === 0) return null;
+  if (!isLab || cut.length === 0) return null;
   const far = ids.filter((id) => isBroken(ids[0]!, id));
   if (links.every(([a, b]) => isBroken(a, b) === (far.includes(a) !== far.includes(b))))
     return `Partition: ${ids.filter((id) => !far.includes(id)).join(", ")} | ${far.join(", ")}`;

@@ -19,7 +19,6 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
-import { useIsLab } from "../../raft-replication/parts/lab.tsx";
 
 const [AWNING, COUNTER, STRIPES] = [34, 24, 7];
 
@@ -119,8 +118,7 @@ interface BoothProps extends Size {
 
 /** Draws a booth with the origin at the top center. */
 export function Booth({ booth, first, seats, width, height, isShuttered, isCompared }: BoothProps) {
-  const { isForChild, you, nameOf, nodeOf } = useEnvironment();
-  const isLab = useIsLab();
+  const { isForChild, you, nameOf, nodeOf, isLab } = useEnvironment();
   const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
   const isRising = ["election", "discovery", "synchronisation"].includes(state);
