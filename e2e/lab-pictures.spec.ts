@@ -93,6 +93,8 @@ test.describe("on a small phone", () => {
   test("a tap crashes a node", async ({ page }) => {
     const lab = await openPicture(page, "two-generals");
     await expect(lab.button("Show network")).toBeInViewport({ ratio: 1 });
+    await expectLegibleCloseUps(page, "on a small phone");
+    await expect(lab.button("More tools")).toBeInViewport({ ratio: 0.99 });
     await picture(page).getByRole("button", { name: "Crash Bob" }).tap();
     await expect.poll(() => statusOf(lab, "g2")).toBe("crashed");
   });

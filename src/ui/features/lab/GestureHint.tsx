@@ -12,45 +12,43 @@ interface GestureHintProps {
 }
 
 /**
- * A one-line hint that explains the mouse or touch gestures for the canvas. It fades once the user has tried them all.
+ * A one-line hint that explains the mouse or touch gestures for the canvas or the picture. It fades once the user has
+ * tried them all.
  */
 export function GestureHint({ touch, showsLinks, showsPicture }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);
   const child = usePage((page) => page.level === "five");
   const click = touch ? "Tap" : "Click";
-  if (showsPicture)
-    return (
-      <p className={styles.hint} data-gesture-hint>
-        <span>{click} anything with a dashed outline </span>
-        <span>To {child ? "draw a wall" : "split the network"}, switch views</span>
-      </p>
-    );
   const words = child
     ? {
         crash: `${click} someone for a nap`,
-        cut: `${click} a line to snip it`,
-        partition: "Draw a wall",
+        cut: `${click} a ${showsPicture ? "dot" : "line"} to snip it`,
+        partition: showsPicture ? "To draw a wall, switch views" : "Draw a wall",
       }
     : {
         crash: `${click} a ${hasClients ? "server" : "node"} to crash it`,
-        cut: `${click} a link to cut it`,
-        partition: touch ? "Draw a line to split" : "Draw a line to split the network",
+        cut: showsPicture
+          ? `${click} a dot to cut${touch ? "" : " a link"}`
+          : `${click} a link to cut it`,
+        partition: showsPicture
+          ? "To split the network, switch views"
+          : `Draw a line to split${touch ? "" : " the network"}`,
       };
   const tips: readonly (readonly [Gesture, string])[] = [
     ["crash", words.crash],
-    ...(showsLinks ? [["cut", words.cut] as const] : []),
+    ...(showsLinks || showsPicture ? [["cut", words.cut] as const] : []),
     ["partition", words.partition],
   ];
   const isDone = tips.every(([gesture]) => used.includes(gesture));
   return (
     <p className={styles.hint} data-gesture-hint data-done={isDone}>
       {tips.map(([gesture, text]) => (
-        <span key={gesture} data-used={used.includes(gesture)}>
+        <span key={gesture} data-gesture={gesture} data-used={used.includes(gesture)}>
           {text}{" "}
         </span>
       ))}
-      <span>{touch ? "Hold for more" : "Right-click for more"}</span>
+      {!showsPicture && <span>{touch ? "Hold for more" : "Right-click for more"}</span>}
     </p>
   );
 }

@@ -25,6 +25,7 @@ export function LabPicture() {
       label: description.charAt(0).toUpperCase() + description.slice(1),
       run: () =>
         void lab.interventions.tryIntervene(line).then((done) => done && recordGesture(line)),
+      handle: subject.type === "link" && <circle r={4.5} className={styles.dot} />,
       openMenu: (at) => lab.selection.openMenu(subject, at),
     };
   };

@@ -107,7 +107,8 @@ const HEADER = 24;
 export function Machine(props: MachineProps) {
   const { x = 0, y = 0, id, kind = "server", width = 64, height = 52, children } = props;
   const environment = useEnvironment();
-  const isDown = props.isDown ?? environment.nodeOf(id)?.status === "crashed";
+  const status = environment.nodeOf(id)?.status;
+  const isDown = props.isDown ?? status === "crashed";
   const hue = isDown ? "gray" : (props.hue ?? (props.isLeader ? "orange" : "blue"));
   const [right, low, top] = [width / 2, height / 2, -height / 2];
   const middle = top + HEADER / 2;
@@ -154,7 +155,9 @@ export function Machine(props: MachineProps) {
         </At>
       </Clickable>
       {props.isLeader && !isDown && <Crown y={top - 8} size={26} />}
-      {isDown && <Mark kind="cross" x={right} y={top} />}
+      {(isDown || status === "paused") && (
+        <Mark kind={isDown ? "cross" : "waiting"} x={right} y={top} />
+      )}
       {environment.you === id && <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />}
     </At>
   );

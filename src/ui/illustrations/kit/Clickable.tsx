@@ -1,5 +1,6 @@
 /** The parts of a picture that the learner can click, in an exercise, a role-play, or the lab. */
 import type { KeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
+import { At } from "./At.tsx";
 import { useEnvironment, type Subject } from "./drawing.ts";
 import styles from "./kit.module.css";
 
@@ -57,6 +58,11 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
         <rect {...area} rx={10} className={styles.target}>
           <title>{action.label}</title>
         </rect>
+      )}
+      {action?.handle && (
+        <At x={area.x + area.width / 2} y={area.y + area.height / 2}>
+          {action.handle}
+        </At>
       )}
       {children}
     </g>

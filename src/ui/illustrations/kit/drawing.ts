@@ -51,6 +51,8 @@ export type Subject =
 interface Action {
   readonly label: string;
   run(at: { x: number; y: number }): void;
+  /** Drawn at the center of the clickable area, under its contents. */
+  readonly handle?: ReactNode;
   /** Handles a right-click. */
   openMenu?(at: { x: number; y: number }): void;
 }
