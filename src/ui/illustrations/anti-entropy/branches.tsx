@@ -1,7 +1,9 @@
 /** The lab's replicas, each with Fay's and Max's rows, and the two clients. */
+import type { ComponentProps } from "react";
 import type { Branches, Copy } from "../../../protocols/anti-entropy/shop.ts";
 import {
   At,
+  Bubble,
   Chip,
   Clickable,
   hueOf,
@@ -46,6 +48,22 @@ const verdictOf = ({ differing }: Branches): string =>
 
 const addressIn = (copy: Copy | null): string => (copy ? (copy.value ?? "deleted") : "no row");
 
+/** Draws a client's speech bubble, with Max's name in place of a command about his row. */
+function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
+  const node = useEnvironment().nodeOf(id);
+  const said = node?.waitingSince ? node.view.caption : node?.outcomes?.latest.text;
+  const { note, service } = (!node?.waitingSince && node?.outcomes?.latest) || {};
+  const isDeleted = said === "Done" && note === "delete m";
+  const text = (isDeleted ? "Max deleted" : said)
+    ?.replace(/^read m …$/, "Where’s Max?")
+    .replace(/^write m .*/, "Moving Max…")
+    .replace(/^delete m …$/, "Deleting Max…")
+    .replace(/^Read m = /, "Max: ");
+  if (!text || text === said || node?.status === "crashed") return <Speech id={id} {...bubble} />;
+  const hue = service === "served" ? "good" : service || node?.overdue ? "warning" : undefined;
+  return <Bubble {...bubble} text={note && !isDeleted ? `${text}\n${note}` : text} hue={hue} />;
+}
+
 function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
   const { isCut, nodeOf } = useEnvironment();
   const isWide = width > 500;
@@ -56,7 +74,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
   const endOf = (id: string, other: string): Point => {
     if (CLIENTS.includes(id)) return mirror([client[0], client[1] - person / 2 - 6], id);
     if (id === "n3") {
-      const [dx, y] = CLIENTS.includes(other) ? [right, third] : [right / 3, third - low];
+      const [dx, y] = CLIENTS.includes(other)
+        ? [right, isWide ? third : third - low / 2]
+        : [right / 3, third - low];
       return mirror([width / 2 - dx, y], other);
     }
     if (CLIENTS.includes(other)) return mirror([client[0], first[1] + low], id);
@@ -71,6 +91,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
     isCut(a, b) ||
     isCut(b, a) ||
     flying.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
+  /** Lifts a client's link to the far replica over the third replica. */
+  const bendOf = (a: string, b: string): number =>
+    (isWide ? 24 : 14) * (a + b === "n1c2" ? 1 : a + b === "n2c1" ? -1 : 0);
   const floor = first[1] + low + 22;
   return (
     <g>
@@ -89,6 +112,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
               b={b}
               from={endOf(a, b)}
               to={endOf(b, a)}
+              bend={bendOf(a, b)}
               messages={flying}
               hasLabel={
                 isWide && !CLIENTS.includes(b) && flying.every(({ label }) => label.length < 10)
@@ -114,26 +138,23 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
       {facts.branches.map(({ id, fay, max }) => {
         const [x, y] = id === "n3" ? [width / 2, third] : mirror(first, id);
         return (
-          <g key={id}>
-            <Machine id={id} x={x} y={y} width={box[0]} height={box[1]}>
-              <At y={-9}>
-                <Record
-                  copy={fay}
-                  isHidden={false}
-                  width={box[0] - (isWide ? 20 : 12)}
-                  height={box[1] - (isWide ? 68 : 64)}
-                />
-              </At>
-              <Chip
-                y={low - 27}
-                text={`Max: ${addressIn(max)}`}
-                hue={max?.checksums ? "bad" : max?.value ? hueOf(max.value) : "gray"}
-                look={max ? "soft" : "open"}
-                size={13}
+          <Machine key={id} id={id} x={x} y={y} width={box[0]} height={box[1]}>
+            <At y={-9}>
+              <Record
+                copy={fay}
+                isHidden={false}
+                width={box[0] - (isWide ? 20 : 12)}
+                height={box[1] - (isWide ? 68 : 64)}
               />
-            </Machine>
-            {nodeOf(id)?.status === "paused" && <Mark kind="waiting" x={x + right} y={y - low} />}
-          </g>
+            </At>
+            <Chip
+              y={low - 27}
+              text={`Max: ${addressIn(max)}`}
+              hue={max?.checksums ? "bad" : max?.value ? hueOf(max.value) : "gray"}
+              look={max ? "soft" : "open"}
+              size={13}
+            />
+          </Machine>
         );
       })}
       {CLIENTS.map((id, i) => {
@@ -152,7 +173,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
             </Clickable>
             {nodeOf(id)?.status === "crashed" && <Mark kind="cross" y={person / 2} />}
             <Text x={inward * (person / 2 + 19)} y={person / 4} text={id} />
-            <Speech
+            <Words
               id={id}
               y={person / 2 + 4}
               side="below"
