@@ -79,7 +79,7 @@ interface MailProps {
 
 export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   const { isCut, actionOn, you } = useEnvironment();
-  const { seated, isWide, width, top, floor, xOf, step } = layout;
+  const { seated, isWide, width, top, floor, xOf, seatOf, step } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
   // A partition is a wall between two seats that no link crosses.
@@ -88,13 +88,13 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   );
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
   const cut = links.filter(([a, b]) => isSevered(a, b));
-  // The lab has every link between servers, and any cut link of Alice's that the wall doesn't explain.
+  // The lab has every link between servers and any cut link of Alice's, except for those that cross the wall.
   const alices = ids
     .slice(0, wall < 0 ? undefined : wall)
     .flatMap((id) => (isCut("c1", id) || isCut(id, "c1") ? [["c1", id] as const] : []));
   // A lesson has intact links only in an exercise, until the learner has cut one.
   const pairs = isLab
-    ? [...links, ...alices]
+    ? [...links.filter(([a, b]) => seatOf(a) >= wall || seatOf(b) < wall), ...alices]
     : wall >= 0
       ? []
       : cut.length > 0
