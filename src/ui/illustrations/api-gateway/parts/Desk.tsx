@@ -64,12 +64,13 @@ function Lists({ facts: { keys, visits, bursts }, width, height }: Props) {
 }
 
 /** Draws a dot for each request that each version answered or failed, or a smaller number in the same proportion. */
-function Versions({ facts: { booths, canary }, width, height }: Props) {
+function Versions({ facts: { booths, canary, isLab }, width, height }: Props) {
   const pitch = (0.44 * width) / PER_ROW;
   return booths.slice(1).map(({ id, ok, failed }, i) => {
     const share = i === 0 ? 100 - canary! : canary!;
     const size = width > 500 ? 17 : 13;
     const dots = Math.min(ok + failed, MOST_DOTS);
+    const isEmpty = isLab && dots === 0;
     return (
       <At key={id} x={width * (0.25 + 0.5 * i)}>
         <Text
@@ -87,9 +88,9 @@ function Versions({ facts: { booths, canary }, width, height }: Props) {
           />
         ))}
         <Chip
-          y={0.84 * height}
-          text={`${failed} of ${ok + failed} failed`}
-          hue={failed > 0 ? "bad" : "good"}
+          y={(isEmpty ? 0.55 : 0.84) * height}
+          text={isEmpty ? "no results yet" : `${failed} of ${ok + failed} failed`}
+          hue={isEmpty ? "gray" : failed > 0 ? "bad" : "good"}
           size={size}
         />
       </At>
