@@ -126,10 +126,14 @@ function Picture(picture: PictureProps<Banks>) {
   ]);
   const letters = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
   const reader = you ?? banks.at(letters.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
+  // The labels of two letters that pass each other would overlap.
+  const isPassing = (one: Traveler): boolean =>
+    isLab && letters.some(({ from, to }) => from === one.to && to === one.from);
   const isNamed = (one: Traveler): boolean =>
     one.fate === "flying" && one.progress < 0.35
       ? false
-      : letters.length <= FEW || (one.to === reader && !clients.includes(one.from));
+      : (letters.length <= FEW && !isPassing(one)) ||
+        (one.to === reader && !clients.includes(one.from));
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
