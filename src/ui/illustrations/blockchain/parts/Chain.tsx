@@ -36,12 +36,12 @@ function rowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
 
 /**
  * Returns each block's row in the lab. After many forks, `rowsOf` would leave the surviving branch in any row, so here the
- * blocks that nodes follow pick first, and a branch moves to the middle when it wins.
+ * secret and followed blocks pick first, and a branch moves to the middle when it wins.
  */
 function labRowsOf({ blocks, customer }: Town): ReadonlyMap<string, number> {
   const rows = new Map<string, number>();
   const taken = new Set<string>();
-  const rank = ({ state }: Block): number => (state === undefined ? 0 : state === "open" ? 1 : 2);
+  const rank = ({ state }: Block): number => (state === "open" ? 0 : state === undefined ? 1 : 2);
   const byId = new Map(blocks.map((block) => [block.id, block]));
   for (const { id, parent, height, by, state } of blocks.toSorted(
     (a, b) => rank(a) - rank(b) || a.height - b.height,
@@ -93,7 +93,12 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
         other.height > height &&
         (other.height - height) * pitch < 125,
     );
-  const behind = facts.miners.filter(({ tip }) => tip.height < first).map(({ id }) => id);
+  const missing = facts.miners.filter(
+    ({ id, tip }) =>
+      tip.height < first ||
+      facts.blocks.some((block) => block.followers.includes(id) && !rows.has(block.id)),
+  );
+  const reason = missing.every(({ tip }) => tip.height < first) ? "‹ Far behind" : "Not shown";
   const emptyRow = [RIVAL, MAIN, SECRET].find((row) =>
     shown.every(({ id }) => rows.get(id) !== row),
   );
@@ -114,12 +119,12 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
           />
         );
       })}
-      {isLab && behind.length > 0 && emptyRow !== undefined && (
+      {isLab && missing.length > 0 && (emptyRow !== undefined || width > 500) && (
         <Chip
           x={6}
-          y={heights[emptyRow]!}
+          y={emptyRow === undefined ? 19 : heights[emptyRow]!}
           anchor="start"
-          text={`‹ Far behind: ${behind.join(" ")}`}
+          text={`${reason}: ${missing.map(({ id }) => id).join(" ")}`}
           size={13}
         />
       )}
