@@ -26,13 +26,14 @@ interface ClientProps {
   readonly isLab: boolean;
 }
 
-function wordsOn({ isUpload, isCover, outcome }: Screen) {
+function wordsOn({ isUpload, isCover, photo, outcome }: Screen, isLab: boolean) {
   if (outcome === null) return { text: isUpload ? "Saving…" : "Wait…", hue: "gray" } as const;
   if (outcome === "unknown") return { text: "Gave up", hue: "warning" } as const;
   if (outcome !== "ok") return { text: "Failed", hue: "bad" } as const;
-  return isUpload
-    ? ({ text: "Saved", hue: "good" } as const)
-    : ({ text: isCover ? "Cover" : "Done", hue: "blue" } as const);
+  if (isUpload) return { text: "Saved", hue: "good" } as const;
+  // Only the lesson explains that x is the album's cover.
+  if (isLab) return { text: isCover || photo ? "Read" : "Done", hue: "blue" } as const;
+  return { text: isCover ? "Cover" : "Done", hue: "blue" } as const;
 }
 
 /** Draws a client beside a phone that shows their latest request. */
@@ -76,7 +77,7 @@ export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
       {screen && (
         <Chip
           y={size / 2 - 0.17 * size}
-          {...wordsOn(screen)}
+          {...wordsOn(screen, isLab)}
           look={screen.outcome ? "solid" : "open"}
           size={13}
         />
