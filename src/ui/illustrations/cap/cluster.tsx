@@ -1,8 +1,10 @@
 /** The lab's picture: every replica and link, the majority that each client's request has, and how its requests went. */
+import type { ComponentProps } from "react";
 import type { Cluster } from "../../../protocols/replicated-store/pictures.ts";
 import {
   along,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
@@ -102,6 +104,15 @@ function Replica({ id, layout: { body, size } }: { id: string; layout: Layout })
       })}
     </Machine>
   );
+}
+
+/** Draws a client's speech bubble, with plain words in place of a pending command about y. */
+function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
+  const node = useEnvironment().nodeOf(id);
+  const command = /^(?:read|write) y(.*) …$/.exec(node?.view.caption ?? "");
+  if (!command || node?.status === "crashed") return <Speech id={id} {...bubble} />;
+  const text = command[1] ? `Saving y =${command[1]}…` : "Reading y…";
+  return <Bubble {...bubble} text={text} hue={node?.overdue ? "warning" : undefined} />;
 }
 
 /** Draws how each client's latest requests turned out, oldest first. */
@@ -213,9 +224,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Cluster>) {
           </Clickable>
           <Chip y={person / 2 + (isWide ? 12 : 8)} text={id} size={13} />
           {isWide ? (
-            <Speech id={id} y={-person / 2 - 2} max={98} size={size} />
+            <Words id={id} y={-person / 2 - 2} max={98} size={size} />
           ) : (
-            <Speech
+            <Words
               id={id}
               x={i === 0 ? 19 : -19}
               y={-4}
