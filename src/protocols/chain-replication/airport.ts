@@ -200,7 +200,7 @@ const airportOf = (id: string, isLab: boolean) =>
       return {
         type: "illustration",
         name: "chain-replication/airport",
-        title: `Which gate is the flight at?${isLab ? " (belt not shown)" : ""}`,
+        title: isLab ? "Gates (baggage belts not shown)" : "Which gate is the flight at?",
         facts: { ...airportIn(world, isLab ? heard.slice(-1) : heard, isLab), gates },
       };
     },

@@ -1,4 +1,5 @@
 /** The lesson's main scene: a chain of departure boards, above the gates that they send Bob to. */
+import type { ComponentProps } from "react";
 import type { Airport } from "../../../protocols/chain-replication/airport.ts";
 import {
   along,
@@ -90,6 +91,15 @@ function Master({ chain, width }: MasterProps) {
   );
 }
 
+/** Draws a client's speech bubble, with plain words in place of a pending command about the belt. */
+function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
+  const node = useEnvironment().nodeOf(id);
+  const command = /^(?:read|write) belt(.*) …$/.exec(node?.view.caption ?? "");
+  if (!command || node?.status === "crashed") return <Speech id={id} {...bubble} />;
+  const text = command[1] ? `Saving belt${command[1]}…` : "Which belt?";
+  return <Bubble {...bubble} text={text} hue={node?.overdue ? "warning" : undefined} />;
+}
+
 interface LabClientsProps {
   readonly alice: Point;
   readonly bob: Point;
@@ -117,8 +127,8 @@ function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
         width={0.9 * person}
         {...area}
       />
-      <Speech id="c1" x={alice[0]} y={top} shift={0.5 * person} size={13} max={2 * person} />
-      <Speech
+      <Words id="c1" x={alice[0]} y={top} shift={0.5 * person} size={13} max={2 * person} />
+      <Words
         id="c2"
         x={bob[0] + (isOnRight ? -0.4 : 0.4) * person}
         y={bob[1] + 8}
