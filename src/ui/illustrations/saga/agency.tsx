@@ -9,6 +9,7 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { topOfCopy } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Receipt, Traveler } from "./parts/Office.tsx";
 import { Legs, Service, Step } from "./parts/Stops.tsx";
@@ -40,7 +41,8 @@ function Backdrop(props: PictureProps<Agency>) {
 /** Draws an agent's wires. Of the messages that have ended, only the latest stays. A node that is deciding can't see losses. */
 function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: number }) {
   const { facts, deciding } = props;
-  const { desks, clients, deskTop, deskWidth, person, roof, xOf, isNarrow } = layoutOf(props);
+  const { desks, clients, deskTop, deskWidth, person, roof, ground, scale, xOf, isNarrow } =
+    layoutOf(props);
   const { id, client } = facts.agents[side]!;
   const own = props.messages.filter(
     ({ from, to, fate }) =>
@@ -55,10 +57,13 @@ function Wires({ side, ...props }: PictureProps<Agency> & { readonly side: numbe
   const [desk, level] = [desks[side]!, deskTop + 10];
   const wires = facts.stops.slice(0, side === 0 || facts.isLab ? undefined : 1).map((stop, i) => {
     const spread = (0.8 * deskWidth * (i + 0.5)) / facts.stops.length - 0.4 * deskWidth;
-    const from: Point = [desk + spread, deskTop + DESK_HEIGHT + 2];
-    // In the lab, this keeps the buttons of the two agents' wires apart.
-    const offset = facts.isLab ? (isNarrow ? 20 * inward : 0) : 0.3 * side * deskWidth;
-    const to: Point = [xOf(i) + offset, roof];
+    // In the lab, a wire ends at the traveler's own copy, and it starts where the two agents' buttons stay apart.
+    const start = facts.isLab ? -inward * (isNarrow ? 2 : 14) : spread;
+    const from: Point = [desk + start, deskTop + DESK_HEIGHT + 2];
+    const [x, y] = topOfCopy(i, side, scale);
+    const to: Point = facts.isLab
+      ? [xOf(i) + x, ground + y]
+      : [xOf(i) + 0.3 * side * deskWidth, roof];
     const lost = latest?.fate === "lost" && [latest.from, latest.to].includes(stop.id) && latest;
     return { stop: stop.id, from, to, lost };
   });

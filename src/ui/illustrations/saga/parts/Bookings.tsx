@@ -1,5 +1,15 @@
 /** What each service sells. A traveler who has booked it is sitting inside. */
-import { At, color, EDGE, Emblem, Head, SCENERY, SURFACE, tint } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Head,
+  SCENERY,
+  SURFACE,
+  tint,
+  type Point,
+} from "../../kit/index.ts";
 
 const SEAT = "M-8 -10 L-5 7 H9 M-3 7 V14 M7 7 V14";
 const BED = "M-13 -7 V11 M-13 5 H13 V11 M-8 0 H-4";
@@ -119,6 +129,16 @@ function Show({ guest }: SeatProps) {
 const SHAPES = [Plane, Hotel, Car, Tour, Show];
 /** The most copies of one booking that fit. */
 const MAX_COPIES = 3;
+/** The height of each shape at its center. */
+const HEIGHTS = [68, 97, 78, 50, 94];
+/** Two copies shrink to this scale, and each stands this far from the center. */
+const PAIR = { scale: 0.62, offset: 45 };
+
+/** Returns the top of the left (0) or right (1) of a step's two copies, relative to the origin of its `Booking`. */
+export const topOfCopy = (index: number, side: number, scale: number): Point => [
+  (side ? 1 : -1) * PAIR.offset * scale,
+  -HEIGHTS[index]! * PAIR.scale * scale,
+];
 
 interface BookingProps {
   /** The step's position in the saga. */
@@ -135,9 +155,9 @@ export function Booking({ index, guests, scale }: BookingProps) {
   return Array.from({ length: count }, (_, i) => (
     <At
       key={i}
-      x={i === 2 || count === 1 ? 0 : (i ? 45 : -45) * scale}
+      x={i === 2 || count === 1 ? 0 : (i ? 1 : -1) * PAIR.offset * scale}
       y={i === 2 ? -48 * scale : 0}
-      scale={count > 1 ? 0.62 * scale : scale}
+      scale={count > 1 ? PAIR.scale * scale : scale}
     >
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <Shape guest={guests[i]} />
