@@ -8,6 +8,7 @@ import {
   Clickable,
   Emblem,
   Envelope,
+  FAINT,
   Link,
   Machine,
   Mark,
@@ -72,7 +73,7 @@ function layOut({ facts, width }: Props) {
 function Counters(props: Props) {
   const { facts, width } = props;
   const { isCut, nodeOf } = useEnvironment();
-  const { top, booth, lines, columns, step, pitch, xOf } = layOut(props);
+  const { top, booth, lines, columns, step, aisle, pitch, xOf } = layOut(props);
   const isWide = width > 500;
   const boothWidth = pitch - (isWide ? 20 : 8);
   return facts.counters.map((counter) => {
@@ -83,6 +84,7 @@ function Counters(props: Props) {
     const listed = ranges.slice(0, ranges.length > lines ? lines - 1 : lines);
     return (
       <At key={id} x={xOf(id)} y={top}>
+        <path d={`M0 ${booth} V${aisle - top}`} strokeWidth={2} style={{ stroke: FAINT }} />
         <Clickable
           subject={{ type: "node", id }}
           x={-boothWidth / 2 - 3}
@@ -133,7 +135,7 @@ function Counters(props: Props) {
   });
 }
 
-/** Draws the cut links, and the messages in flight. The crowds stand for the website's messages. */
+/** Draws the clients' links to the shards, any other link that's cut, and the messages in flight. The crowds stand for the website's messages. */
 function Network(props: Props) {
   const { facts, messages } = props;
   const { isCut } = useEnvironment();
@@ -147,6 +149,12 @@ function Network(props: Props) {
   const ids = [...facts.counters.map(({ id }) => id), ...MACHINES.map(([id]) => id), ...CLIENTS];
   return (
     <>
+      {ids.flatMap((a, i) =>
+        ids
+          .slice(i + 1)
+          .filter((b) => (isShard(a) && CLIENTS.includes(b)) || isCut(a, b) || isCut(b, a))
+          .map((b) => <Link key={a + b} a={a} b={b} {...pathOf(a, b)} />),
+      )}
       {messages
         .filter(({ fate, from, to }) => fate === "flying" && from !== "web" && to !== "web")
         .map(({ id, from, to, progress }) => {
@@ -160,12 +168,6 @@ function Network(props: Props) {
             </g>
           );
         })}
-      {ids.flatMap((a, i) =>
-        ids
-          .slice(i + 1)
-          .filter((b) => isCut(a, b) || isCut(b, a))
-          .map((b) => <Link key={a + b} a={a} b={b} {...pathOf(a, b)} />),
-      )}
     </>
   );
 }
