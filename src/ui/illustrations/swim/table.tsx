@@ -47,6 +47,54 @@ function placesOf({ facts, width, height }: PictureProps<Table>) {
   return { isNarrow, seats, depth, isFar, xOf, pathOf };
 }
 
+/** Maps each player to the first of the players that it's connected to, directly or through others. */
+function sidesOf(seats: readonly string[], isCut: (from: string, to: string) => boolean) {
+  const sides = new Map<string, string>();
+  const visit = (id: string, side: string): void => {
+    if (sides.has(id)) return;
+    sides.set(id, side);
+    for (const other of seats) if (!isCut(id, other) || !isCut(other, id)) visit(other, side);
+  };
+  for (const id of seats) visit(id, id);
+  return sides;
+}
+
+/** Draws a wall on the table between any two adjacent seats that a partition separates. */
+function Walls({
+  sides,
+  ...props
+}: PictureProps<Table> & { readonly sides: ReadonlyMap<string, string> }) {
+  const { width, height } = props;
+  const { isNarrow, seats, depth, isFar, xOf } = placesOf(props);
+  const pitch = width / Math.ceil(seats.length / 2);
+  const walls = seats.flatMap((a, i) =>
+    seats.slice(i + 1).flatMap((b, gap) => {
+      if (sides.get(a) === sides.get(b)) return [];
+      const [left, right] = [xOf(a) - pitch / 2, xOf(a) + pitch / 2];
+      if (xOf(a) === xOf(b))
+        return `M${Math.max(8, left)} ${height / 2} H${Math.min(width - 8, right)}`;
+      const isNext = gap === 0 && isFar(a) === isFar(b);
+      return isNext ? `M${right} ${height / 2} V${isFar(a) ? depth : height - depth}` : [];
+    }),
+  );
+  if (walls.length === 0) return null;
+  return (
+    <>
+      <path d={walls.join(" ")} strokeWidth={6} style={{ fill: "none", stroke: color("bad") }} />
+      {!isNarrow && (
+        <Chip
+          x={width - 60}
+          y={height - depth - 26}
+          text="partition"
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
+    </>
+  );
+}
+
 function Picture(props: PictureProps<Table>) {
   const { facts, width, height, time, deciding } = props;
   const { isCut, isForChild } = useEnvironment();
@@ -54,10 +102,17 @@ function Picture(props: PictureProps<Table>) {
   const pairs = seats.flatMap((a, i) => seats.slice(i + 1).map((b) => [a, b] as const));
   const isBroken = (a: string, b: string) => isCut(a, b) || (facts.isLab && isCut(b, a));
   const cuts = deciding === null ? pairs.filter(([a, b]) => isBroken(a, b)) : [];
-  // There's no room for every link, so the lab offers the ones that go straight across the table.
-  const links = facts.isLab ? pairs.filter(([a, b]) => isBroken(a, b) || xOf(a) === xOf(b)) : cuts;
+  const sides = sidesOf(seats, isCut);
+  // There's no room for every link, so the lab offers the ones that go straight across the table. Walls stand for a partition's cuts.
+  const links = facts.isLab
+    ? pairs.filter(
+        ([a, b]) => sides.get(a) === sides.get(b) && (isBroken(a, b) || xOf(a) === xOf(b)),
+      )
+    : cuts;
   const isSplit =
-    cuts.length > 0 && pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
+    !facts.isLab &&
+    cuts.length > 0 &&
+    pairs.every(([a, b]) => isCut(a, b) === (isFar(a) !== isFar(b)));
   const crack = Array.from({ length: 25 }, (_, i) => [
     8 + ((width - 16) * i) / 24,
     height / 2 + (i % 2 ? 7 : -7),
@@ -94,6 +149,7 @@ function Picture(props: PictureProps<Table>) {
       </At>
       {facts.isLab && (
         <g pointerEvents="none">
+          <Walls {...props} sides={sides} />
           <Traffic {...props} pathOf={pathOf} />
           {!isNarrow &&
             LEGEND.map((kind, i) => (

@@ -26,6 +26,9 @@ const hueOfMessage = (label: string): Hue =>
 const hueOfNews = (news: string): Hue =>
   HUES[news.includes("alive") ? "alive" : news.includes("out") ? "confirm" : "suspect"];
 
+/** An indirect probe takes a ping-req, a ping, and two acks. */
+const DETOUR_LENGTH = 4;
+
 /** Keeps a label inside the picture. */
 const inside = (x: number, width: number): number => Math.max(74, Math.min(width - 74, x));
 
@@ -59,7 +62,10 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
   const { you, isCut } = useEnvironment();
   const touches = (id: string | null, { from, to }: Pick<Hop, "from" | "to">) =>
     id === null || from === id || to === id;
-  const known = facts.hops.filter((hop) => hop.from !== hop.to && touches(deciding, hop));
+  // The lab has other traffic, so it shows only the last two hops of a piece of news.
+  const known = facts.hops
+    .filter((hop) => hop.from !== hop.to && touches(deciding, hop))
+    .slice(facts.isLab ? -2 : 0);
   const isHop = ({ from, to }: Traveler) =>
     known.some((hop) => hop.fate === "flying" && hop.from === from && hop.to === to);
   const isWatched = ({ from, to, label }: Traveler) =>
@@ -136,19 +142,40 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
   );
 }
 
-/** Draws a thin arrow for the latest message in each direction, for the lab. */
-export function Traffic({ messages, pathOf }: MessagesProps) {
-  const latest = new Map(messages.map((one) => [`${one.from} ${one.to}`, one]));
-  return [...latest].map(([key, { from, to, label, fate, progress }]) => (
-    <Arrow
-      key={key}
-      {...pathOf(from, to)}
-      hue={hueOfMessage(label)}
-      width={1.5}
-      isLost={fate === "lost"}
-      progress={fate === "lost" ? Math.max(0.3, 0.85 * progress) : progress}
-    />
-  ));
+/** Returns the messages of one recent indirect probe, through one helper, or else the latest lost message. */
+function troubleIn(messages: readonly Traveler[]): readonly Traveler[] {
+  const losses = messages.filter(({ fate }) => fate === "lost");
+  const request = messages.find(({ label, fate }) => label.includes("for me") && fate !== "lost");
+  if (!request) return losses.slice(-1);
+  const { from: prober, to: helper } = request;
+  const target = request.label.split(" ")[1];
+  const detour = messages.filter(
+    ({ id, from, to }) =>
+      id >= request.id &&
+      [from, to].includes(helper) &&
+      [from, to].some((end) => end === prober || end === target),
+  );
+  return [
+    ...losses.filter(({ from, to }) => from === prober && to === target).slice(-1),
+    ...detour.slice(0, DETOUR_LENGTH),
+  ];
+}
+
+/** Draws the lab's messages: arrows for one probe that's in trouble, and an envelope for any other message in flight. */
+export function Traffic({ messages, width, pathOf }: MessagesProps) {
+  const trouble = troubleIn(messages);
+  return messages.map((message) => {
+    const { id, from, to, label, fate, progress } = message;
+    const [path, hue] = [pathOf(from, to), hueOfMessage(label)];
+    if (trouble.includes(message)) {
+      const isLost = fate === "lost";
+      const length = isLost ? Math.max(0.3, 0.85 * progress) : progress;
+      return <Arrow key={id} {...path} hue={hue} width={3} isLost={isLost} progress={length} />;
+    }
+    if (fate !== "flying") return null;
+    const [x, y] = along(path.from, path.to, progress, path.bend);
+    return <Envelope key={id} x={x} y={y} hue={hue} size={width < 500 ? 14 : 20} />;
+  });
 }
 
 function Label({ hop, path, width }: Omit<FlightProps, "isNamed"> & { readonly hop: Hop }) {
