@@ -40,3 +40,9 @@ test("the lab shows the latest blocks, and an overwritten photo only for a while
   const { facts } = figureOf(play(scenario, "seed 1", 10), "lab-album") as Illustration<Album>;
   expect(facts.first).toBeGreaterThan(0);
 });
+
+test("the lab follows a new primary that overwrites earlier blocks", () => {
+  const script = "at 1s rule fencing off; at 3s cut n1-n2; at 3s cut n1-n3; at 10s heal";
+  const { facts } = figureOf(play(scenario, script, 13), "lab-album") as Illustration<Album>;
+  expect(facts.blocks.at(-1)).toMatchObject({ epoch: 2 });
+});

@@ -36,6 +36,8 @@ interface Writes {
   readonly erased: Snapshot | null;
   readonly rejectedAt: Micros;
   readonly erasedAt: Micros;
+  /** The number of the block that was written last. With two primaries, it may not be the highest. */
+  readonly written: number;
 }
 
 export interface Keeper {
@@ -49,7 +51,7 @@ export interface Keeper {
 
 export interface Album extends Pick<Writes, "rejected" | "erased"> {
   readonly keepers: readonly Keeper[];
-  /** A few blocks, starting at the index `first`. The lab shows the latest ones. */
+  /** A few blocks, starting at the index `first`. In the lab, they end at the latest write. */
   readonly blocks: readonly (Snapshot | null)[];
   /** The lowest epoch that the disk accepts, or null if it doesn't check. */
   readonly fence: Epoch | null;
@@ -61,7 +63,14 @@ const albumOf = (id: string, isLab: boolean) =>
   defineMetric<Writes>({
     id,
     current: true,
-    start: () => ({ recent: [], rejected: null, erased: null, rejectedAt: 0, erasedAt: 0 }),
+    start: () => ({
+      recent: [],
+      rejected: null,
+      erased: null,
+      rejectedAt: 0,
+      erasedAt: 0,
+      written: 0,
+    }),
     on: {
       send: {
         Write: (state, { epoch, value, client, op }) => ({
@@ -80,15 +89,17 @@ const albumOf = (id: string, isLab: boolean) =>
                 rejectedAt: time,
               }
             : state,
-        overwrote: (state, { whose, lost }, { time }) => ({
+        stored: (state, { block }) => ({ ...state, written: block }),
+        overwrote: (state, { whose, lost, block }, { time }) => ({
           ...state,
+          written: block,
           erasedAt: time,
           erased: state.recent.find(({ client, op }) => client === whose && op === lost) ?? null,
         }),
       },
     },
     read: () => [],
-    figure({ rejected, erased, rejectedAt, erasedAt }, world): Illustration<Album> | null {
+    figure({ rejected, erased, rejectedAt, erasedAt, written }, world): Illustration<Album> | null {
       const all = servers.all(world);
       if (all.length !== SERVERS) return null;
       const keepers = all.map((node): Keeper => {
@@ -103,7 +114,7 @@ const albumOf = (id: string, isLab: boolean) =>
           votes: server && (isRunning || role === "primary") ? server.votes : [],
         };
       });
-      const first = isLab ? Math.max(0, blocksOf(world).length - BLOCKS) : 0;
+      const first = isLab ? Math.max(0, written - BLOCKS) : 0;
       const blocks = Array.from({ length: BLOCKS }, (_, i) => {
         const entry = blocksOf(world)[first + i];
         return entry
@@ -116,7 +127,7 @@ const albumOf = (id: string, isLab: boolean) =>
       return {
         type: "illustration",
         name: "split-brain/album",
-        title: `Who can write to the album?${isLab ? ` (latest ${BLOCKS} blocks)` : ""}`,
+        title: `Who can write to the album?${isLab ? ` (${BLOCKS} blocks, up to the latest write)` : ""}`,
         facts: {
           keepers,
           blocks,
