@@ -22,6 +22,7 @@ test("the crashed Rosa doesn’t clear Paula’s second deposit", () => {
 
 test("a long run lists positions, because its latest updates don’t add up to a balance", () => {
   const figure = figureOf(play(scenario, "set workload busy", 12), "lab-banks");
-  const balances = JSON.stringify(figure).match(/"balance":"./g);
-  expect(new Set(balances)).toEqual(new Set(['"balance":"#']));
+  const balances = JSON.stringify(figure).match(/(?<="balance":")[^"]+/g)!;
+  expect(balances.length).toBeGreaterThan(3);
+  for (const balance of balances) expect(balance).toMatch(/^\d+(st|nd|rd|th| updates)$/);
 });

@@ -15,6 +15,7 @@ export interface Entry extends Update {
 export interface Bank {
   readonly id: NodeId;
   readonly isDown: boolean;
+  /** The balance, or in a long run, a count such as `144 updates`. */
   readonly balance: string;
   /** How many dollars the balance is above what timestamp order would give. */
   readonly error: number;
@@ -55,6 +56,11 @@ const [PROCESSES, MAX_ENTRIES] = [3, 4];
 /** The lab lists only the first queued updates, because those are applied next. */
 const MAX_WAITING = 2;
 
+function ordinalOf(n: number): string {
+  const isTeen = Math.floor(n / 10) % 10 === 1;
+  return `${n}${isTeen ? "th" : (["th", "st", "nd", "rd"][n % 10] ?? "th")}`;
+}
+
 function entriesOf(
   { applied = 0, log = [], queue = [] }: Partial<ProcessDisk>,
   maxWaiting?: number,
@@ -62,7 +68,7 @@ function entriesOf(
   // A long run keeps only its latest updates, which don't add up to the balance.
   const forgotten = applied - log.length;
   const balanceAfter = (count: number) =>
-    forgotten > 0 ? `#${forgotten + count}` : formatDollars(valueAfter(log.slice(0, count)));
+    forgotten > 0 ? ordinalOf(forgotten + count) : formatDollars(valueAfter(log.slice(0, count)));
   const entries = [...log, ...queue.slice(0, maxWaiting)].map((update, i) => ({
     ts: update.ts,
     origin: update.origin,
@@ -99,7 +105,7 @@ function pictureOf(
     return {
       id: node.spec.id,
       isDown: node.status === "crashed",
-      balance: isWhole ? formatDollars(valueAfter(log)) : `#${applied}`,
+      balance: isWhole ? formatDollars(valueAfter(log)) : `${applied} updates`,
       error: isWhole ? valueAfter(log) - valueAfter(log.toSorted(compare)) : 0,
       entries: entriesOf(disk, isLab ? MAX_WAITING : undefined),
       clock,

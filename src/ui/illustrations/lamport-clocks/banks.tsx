@@ -89,11 +89,17 @@ function Room(props: Props) {
   );
 }
 
-function moodOf({ isDown, error, isOutOfOrder, entries }: Bank): Mood {
+/** In the lab, this many queued updates are normal, as long as everyone is up. */
+const USUAL_WAITING = 3;
+
+function moodOf(bank: Bank, { isLab, banks }: Banks): Mood {
+  const { isDown, error, isOutOfOrder, entries, waiting } = bank;
   if (isDown) return "asleep";
   if (error !== 0 || isOutOfOrder) return "sad";
   if (entries.length === 0) return "neutral";
-  return entries.some(({ balance }) => balance === null) ? "worried" : "happy";
+  if (entries.every(({ balance }) => balance !== null)) return "happy";
+  const isRoutine = isLab && waiting <= USUAL_WAITING && !banks.some((one) => one.isDown);
+  return isRoutine ? "neutral" : "worried";
 }
 
 /** Draws a person with their piggy bank. In a role-play, only the learner's own balance is known. */
@@ -121,7 +127,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
             id={id}
             size={size}
             shirt={hueFor(id)}
-            mood={isHidden ? "neutral" : moodOf(bank)}
+            mood={isHidden ? "neutral" : moodOf(bank, props.facts)}
           />
         </Clickable>
       </At>

@@ -14,13 +14,14 @@ import {
 } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 
-/** Draws a piggy bank, about 130 by 90 units at full scale. It cracks if its balance is wrong. */
+/** Draws a piggy bank, about 130 by 90 units at full scale. It cracks if its balance is wrong. A unit goes on a second line. */
 export function Piggy(props: {
   readonly text: string;
   readonly scale: number;
   readonly isCracked: boolean;
 }) {
-  const { text, scale, isCracked } = props;
+  const { scale, isCracked } = props;
+  const [amount, unit] = props.text.split(" ");
   return (
     <>
       <At scale={scale}>
@@ -44,12 +45,13 @@ export function Piggy(props: {
       </At>
       <Text
         x={-4 * scale}
-        y={2 * scale}
-        text={text}
+        y={(unit ? -7 : 2) * scale}
+        text={amount!}
         size={Math.max(16, 28 * scale)}
         weight={800}
         hue={isCracked ? "bad" : undefined}
       />
+      {unit && <Text x={-4 * scale} y={17 * scale} text={unit} size={13} />}
     </>
   );
 }
@@ -152,7 +154,7 @@ export function Receipt(props: {
               x={half - 6}
               text={isCramped ? `at ${ts}` : (balance ?? "…")}
               anchor="end"
-              size={size}
+              size={balance === null || balance.includes("$") ? size : 13}
             />
           </At>
         ))}
