@@ -78,7 +78,8 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
               key={id + one}
               {...{ a: id, b: one, ...mail }}
               from={[columnOf(i) + shift, personY - person / 2]}
-              to={[xOf(one) + shift / 2, ground]}
+              // Each client has its own spot at the counter, so that the buttons of crossing links stay apart.
+              to={[xOf(one) + 40 * scale * (i - (customers.length - 1) / 2), ground]}
             />
           )),
       )}
