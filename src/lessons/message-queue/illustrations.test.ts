@@ -42,3 +42,9 @@ test("a worker that crashes while it's idle doesn't drop an old job again", () =
   expect(labAt(script, 1.8)?.facts.desks).toMatchObject([{ work: "dropped" }]);
   expect(labAt(script, 3.2)?.facts.desks).toMatchObject([{ work: "idle" }]);
 });
+
+test("the lab shows a job that was lost after a long wait in heavy traffic", () => {
+  const script =
+    "at 3s crash w1; at 4s set workload rush; at 11s rule ack-after-work off; at 13s crash w2";
+  expect(labAt(script, 15)?.facts.fans.map(({ state }) => state)).toContain("lost");
+});

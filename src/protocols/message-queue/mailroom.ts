@@ -70,7 +70,7 @@ const [MAX_FANS, MAX_DESKS, MAX_DEAD] = [60, 3, 2];
 /** The lab shows this many of the fans who got in, and of the fans whose jobs were lost or set aside. */
 const LAB_FANS = 3;
 /** In the lab, a fan whose job was lost or set aside leaves after about this many newer orders. */
-const LAB_ORDERS = 24;
+const LAB_ORDERS = 48;
 
 const { defineMetric } = defineChecks<typeof logEvents, QueueMessage>();
 const workers = nodeSelectors<WorkerContext>(WORKER);
