@@ -173,7 +173,7 @@ function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
   const [a, b] = facts.generals as [string, string];
-  const { isCut } = useEnvironment();
+  const { isCut, isLab } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
   /** Returns the position of the `i`th of `count` copies, which all stay clear of the generals. */
@@ -230,7 +230,7 @@ function Road(props: PictureProps<Valley>) {
       {runner ? (
         <Chip
           x={
-            width < 500
+            width < 500 || isLab
               ? width / 2
               : xOf(
                   sideOf(runner.from),
