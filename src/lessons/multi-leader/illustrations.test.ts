@@ -27,3 +27,10 @@ test("the lab's picture follows Alice to the next leader, and has no room for te
   });
   expect(figureOf(play(scenario, "set leaders 10", 0), "busy-ocean")).toBeNull();
 });
+
+test("the lab knows whose last answer was about the row that it doesn't draw", () => {
+  const script = "set workload off; at 1s client c1 write y Oslo; at 1s client c2 write x Rome";
+  expect(figureOf(play(scenario, script, 2), "busy-ocean")).toHaveProperty("facts.offTopic", [
+    "c1",
+  ]);
+});

@@ -115,6 +115,7 @@ function namesOf(ids: readonly string[]) {
       "Last write wins": "Later card wins",
       concurrent: "crossed",
       "Each has a write that the other lacks": "The postcards crossed in the mail",
+      "Each leader’s row x (row y isn’t shown)": "One line from each house’s calendar",
       dropped: "erased",
       Merged: "Together",
       Concurrent: "They crossed",

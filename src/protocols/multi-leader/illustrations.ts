@@ -45,6 +45,8 @@ export interface Ocean {
   readonly flights: Readonly<Record<NodeId, Flight>>;
   /** In the lab, the leader that each client last sent a request to. */
   readonly targets?: Readonly<Record<NodeId, NodeId>>;
+  /** In the lab, the idle clients whose last answer was about row y, which isn't drawn. */
+  readonly offTopic?: readonly NodeId[];
 }
 
 interface Seen {
@@ -138,10 +140,15 @@ export const busyOcean: typeof ocean = {
     const targets = clients
       .contexts(world)
       .flatMap(({ id, operation, target }) => (operation ? [[id, target] as const] : []));
+    const offTopic = clients
+      .contexts(world)
+      .filter(({ id }) => world.node(id).stateName === "idle")
+      .filter(({ last }) => last?.outcome === "ok" && last.operation.key !== "x")
+      .map(({ id }) => id);
     return {
       ...figure,
       title: "Each leader’s row x (row y isn’t shown)",
-      facts: { ...figure.facts, targets: Object.fromEntries(targets) },
+      facts: { ...figure.facts, targets: Object.fromEntries(targets), offTopic },
     };
   },
 };

@@ -8,6 +8,7 @@ import {
   Person,
   SCENERY,
   Speech,
+  useEnvironment,
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
@@ -46,7 +47,8 @@ const NARROW = {
 } as const;
 
 export function Busy({ facts, width, height, time, messages }: PictureProps<Ocean>) {
-  const { sites, rule, targets } = facts;
+  const { sites, rule, targets, offTopic } = facts;
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const { coast, scale, person, island, ...places } = isWide ? WIDE : NARROW;
   const placeOf = ([[x, y], middle]: readonly [Point, Point], i: number): Point =>
@@ -115,6 +117,8 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
         const [id, [x, y]] = [`c${i + 1}`, placeOf(places.people, i)];
         const inward = i === 1 ? -1 : 1;
         const isBeside = isWide || i === 2;
+        // A child's bubble doesn't name the row, so an answer about y would seem to contradict the calendars.
+        const isQuiet = isForChild && offTopic?.includes(id);
         return (
           <At key={id} x={x} y={y}>
             <Clickable
@@ -133,7 +137,7 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
               text={id}
               size={13}
             />
-            {isBeside ? (
+            {isQuiet ? null : isBeside ? (
               <Speech
                 id={id}
                 x={0.4 * person * inward}
