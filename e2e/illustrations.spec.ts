@@ -84,7 +84,7 @@ test.describe("without the service worker", () => {
 
   test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {
     await page.route("**/emblems/*", (route) => route.abort());
-    await page.goto("./#/quorum?scene=2.1");
+    await page.goto("./#/raft-replication");
     const emblem = page.locator("[data-illustration] image").first();
     await expect(emblem).toHaveCSS("visibility", "hidden");
     await page.unrouteAll();

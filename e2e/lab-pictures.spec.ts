@@ -43,10 +43,13 @@ for (const lesson of ILLUSTRATED)
     await target.press("Enter");
     await expect.poll(() => statusOf(lab, id)).toBe("crashed");
     await expect.poll(withoutLabels).not.toBe(before);
-    for (const seconds of MOMENTS) {
-      await lab.goTo(seconds);
-      for (const screen of ["laptop", "phone"] as const) {
-        await page.setViewportSize(SCREENS[screen]);
+    for (const screen of ["laptop", "phone"] as const) {
+      await page.setViewportSize(SCREENS[screen]);
+      // The page changes its layout after the window has changed.
+      await expect(lab.button("Present")).toHaveCount(screen === "laptop" ? 1 : 0);
+      for (const seconds of MOMENTS) {
+        await lab.goTo(seconds);
+        await expect(picture(page)).toHaveCount(1);
         await expectLegibleCloseUps(page, `on a ${screen} at ${seconds} s`);
       }
     }
@@ -64,7 +67,7 @@ test("the picture and the network show the same run", async ({ page }) => {
   await expect(picture(page).getByRole("button", { name: "Heal Alice–Bob" })).toBeVisible();
   await lab.button("Show network").click();
   await expect(picture(page).filter({ has: page.locator("[role=button]") })).toHaveCount(0);
-  await expect(lab.link("g1", "g2")).toHaveAccessibleName(/heal/i);
+  await expect(lab.link("g1", "g2")).toHaveAccessibleName("Link Alice to Bob, cut");
 });
 
 test("a right-click in the picture opens the node's menu", async ({ page }) => {
