@@ -15,11 +15,15 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Face } from "./parts/Face.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
 
 const [HEADER, MARGIN] = [40, 6];
-/** The most fans that have room for their names. */
+/** The most fans that have room for their names and phones. */
 const MAX_NAMED = 20;
+
+/** The label of a request for news, which is drawn as a dot because it carries none. */
+const ASK = "any news?";
 
 const tallyOf = ({ city, informed, fans }: Field): string =>
   city === null ? "No news" : `${informed} of ${fans.length} know: ${city}`;
@@ -28,6 +32,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Field>) {
   const { isForChild, nodeOf } = useEnvironment();
   const { fans, city, sides, spreading } = facts;
   const hasNames = fans.length <= MAX_NAMED;
+  const Figure = hasNames ? FanWithPhone : Face;
   const rows = Math.round(Math.sqrt(fans.length / 1.6));
   const columns = Math.ceil(fans.length / rows);
   const [across, down] = [(width - 2 * MARGIN) / columns, (height - HEADER - MARGIN) / rows];
@@ -60,20 +65,21 @@ function Picture({ facts, width, height, messages }: PictureProps<Field>) {
         rx={14}
         style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
       />
-      <Chip x={10} y={20} anchor="start" text={tallyOf(facts)} hue={hue} look="solid" size={font} />
+      <Chip x={10} y={20} anchor="start" text={tallyOf(facts)} hue={hue} size={font} />
       <Chip
         x={width - 10}
         y={20}
         anchor="end"
         text={`${spreading} spreading it`}
         hue={spreading > 0 ? hue : "gray"}
+        look={spreading > 0 ? "solid" : "soft"}
         size={font}
       />
       {fans.map((fan) => {
         const [x, y] = placeOf(fan.id);
         return (
           <At key={fan.id} x={x} y={y}>
-            <FanWithPhone fan={fan} audience={facts} size={size} hasName={hasNames} />
+            <Figure fan={fan} audience={facts} size={size} />
             {nodeOf(fan.id)?.status === "paused" && <Mark kind="waiting" x={0.45 * size} />}
           </At>
         );
@@ -86,10 +92,22 @@ function Picture({ facts, width, height, messages }: PictureProps<Field>) {
           style={{ fill: "none", stroke: color("bad") }}
         />
         {messages
-          .filter(({ fate, label }) => fate === "flying" && cities.has(label))
+          .filter(({ fate, label }) => fate === "flying" && (cities.has(label) || label === ASK))
           .map(({ id, from, to, label, progress }) => {
             const [x, y] = along(placeOf(from), placeOf(to), progress);
-            return <Envelope key={id} x={x} y={y} hue={hueOf(label)} size={font + 2} />;
+            if (label === ASK)
+              return (
+                <circle key={id} cx={x} cy={y} r={font / 5} style={{ fill: color("orange") }} />
+              );
+            return (
+              <Envelope
+                key={id}
+                x={x}
+                y={y}
+                hue={hueOf(label)}
+                size={hasNames ? font + 2 : 0.36 * size}
+              />
+            );
           })}
       </g>
       {facts.cuts.map(([a, b]) => (

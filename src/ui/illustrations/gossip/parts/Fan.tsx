@@ -35,11 +35,10 @@ interface FanProps {
   readonly size: number;
   /** Hides the fan's state, which the learner's node can't know. */
   readonly isHidden?: boolean;
-  readonly hasName?: boolean;
 }
 
 /** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
-export function FanWithPhone({ fan, audience, size, isHidden = false, hasName = true }: FanProps) {
+export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps) {
   const { you } = useEnvironment();
   const { id, news } = fan;
   const state = isHidden ? "susceptible" : fan.state;
@@ -53,7 +52,7 @@ export function FanWithPhone({ fan, audience, size, isHidden = false, hasName = 
       x={-0.62 * size}
       y={-0.6 * size}
       width={1.24 * size}
-      height={1.1 * size + (hasName ? 18 : 2)}
+      height={1.1 * size + 18}
     >
       <ellipse cy={size / 2} rx={size / 2} ry={size / 9} style={{ fill: SHADOW }} />
       <At scale={isTelling ? 1 : 0}>
@@ -83,15 +82,13 @@ export function FanWithPhone({ fan, audience, size, isHidden = false, hasName = 
       </At>
       {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
       {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
-      {hasName && (
-        <Chip
-          y={size / 2 + 6}
-          text={you === id ? "You" : id}
-          hue={mood === "sad" ? "bad" : hue}
-          look={look}
-          size={13}
-        />
-      )}
+      <Chip
+        y={size / 2 + 6}
+        text={you === id ? "You" : id}
+        hue={mood === "sad" ? "bad" : hue}
+        look={look}
+        size={13}
+      />
     </Clickable>
   );
 }
