@@ -82,8 +82,10 @@ export function Busy({ facts: { replicas }, width, height, messages }: PicturePr
         }),
       )}
       {replicas.map(({ id, client, copy, held }) => {
+        const { outcomes, waitingSince } = nodeOf(client) ?? {};
+        const answer = waitingSince ? undefined : outcomes?.latest;
         // A text has no spaces at which a bubble could wrap it.
-        const isTooLong = /\S{14}/.test(nodeOf(client)?.outcomes?.latest.text ?? "");
+        const isTooLong = /\S{14}/.test(answer?.text ?? "");
         return (
           <At key={id} x={xOf(id)}>
             <Link
@@ -135,7 +137,10 @@ export function Busy({ facts: { replicas }, width, height, messages }: PicturePr
                 size={bubble.size}
               />
             </At>
-            {isTooLong && !nodeOf(client)?.waitingSince ? (
+            {answer?.service === "failed" ? (
+              // The usual bubble would add the request as a raw command.
+              <Bubble {...bubble} text={answer.text} hue="bad" />
+            ) : isTooLong ? (
               <Bubble {...bubble} text="I see the text" hue="good" />
             ) : (
               <Speech id={client} {...bubble} />
