@@ -1,10 +1,10 @@
 /** Collects the facts for the picture of the bank: its handlers, its ledger, and the path to the projection. */
 import { defineChecks, nodeSelectors, type Illustration, type NodeId, type World } from "#sdk";
-import { balanceOf, type AccountEvent } from "./account.ts";
+import type { AccountEvent } from "./account.ts";
 import type { Handler } from "./handler.ts";
 import { HANDLER, QUEUE, STORE, VIEW, type Message } from "./messages.ts";
 import type { Projected } from "./projection.ts";
-import { logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
+import { balanceAt, logOf, projectedIn, projectionMatches, queuedIn } from "./selectors.ts";
 import type { Stored } from "./store.ts";
 import type { logEvents } from "./text.ts";
 
@@ -145,7 +145,7 @@ function pipelineIn(world: World, showsOutbox: boolean): Pipeline {
 }
 
 function linesOf(log: readonly AccountEvent[]): Line[] {
-  let balance = balanceOf(log.slice(0, -MAX_LINES));
+  let balance = balanceAt(log, Math.max(0, log.length - MAX_LINES));
   return log.slice(-MAX_LINES).map(({ version, amount }) => {
     balance += amount;
     return { version, amount, balance };

@@ -1,6 +1,6 @@
 /** Reads the nodes' disks for the invariants and metrics. */
 import type { World } from "#sdk";
-import { balanceOf } from "./account.ts";
+import type { AccountEvent } from "./account.ts";
 import { QUEUE, STORE, VIEW } from "./messages.ts";
 import type { Projected } from "./projection.ts";
 import type { Queue } from "./queue.ts";
@@ -14,11 +14,24 @@ export function projectedIn(world: World): Pick<Projected, "balance" | "version"
   return { balance, version };
 }
 
+const balances = new WeakMap<readonly AccountEvent[], readonly number[]>();
+
+/** Returns the balance after the first `version` events. It adds up a log only once, however often it's called. */
+export function balanceAt(log: readonly AccountEvent[], version: number): number {
+  let sums = balances.get(log);
+  if (!sums) {
+    let sum = 0;
+    sums = log.map(({ amount }) => (sum += amount));
+    balances.set(log, sums);
+  }
+  return sums[version - 1] ?? 0;
+}
+
 /** Returns whether the projection equals the fold of the log up to the projection's own version. */
 export function projectionMatches(world: World): boolean {
   const { balance, version } = projectedIn(world);
   const log = logOf(world);
-  return version <= log.length && balance === balanceOf(log.slice(0, version));
+  return version <= log.length && balance === balanceAt(log, version);
 }
 
 /** Returns the number of events in the log that the projection hasn't applied yet. */
