@@ -58,7 +58,7 @@ function Rooms({ width, height }: PictureProps<Climbers>) {
 
 function Picture(props: PictureProps<Climbers>) {
   const { facts, width, height, time, messages } = props;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
   const { size, font, spots } = width > 500 ? WIDE : NARROW;
   const { climbers } = facts;
   const placeOf = (id: string): Point => spots[climbers.findIndex((one) => one.id === id)]!.at;
@@ -68,6 +68,8 @@ function Picture(props: PictureProps<Climbers>) {
     return along(from, to, (0.85 * size) / Math.hypot(to[0] - from[0], to[1] - from[1]));
   };
   const suspects = climbers.flatMap(suspectsOf);
+  const suspicionOf = (peer: string) =>
+    isForChild && isLab ? `${peer} asleep?` : `suspects ${peer}`;
   const rescues = {
     crashed: { text: isForChild ? "Good guess!" : "Rescue!", hue: "good" },
     paused: { text: "Only paused!", hue: "bad" },
@@ -131,7 +133,7 @@ function Picture(props: PictureProps<Climbers>) {
                 <Chip
                   x={1.3 * font}
                   anchor="start"
-                  text={`${isSuspected ? "suspects" : "trusts"} ${peer}`}
+                  text={isSuspected ? suspicionOf(peer) : `trusts ${peer}`}
                   hue={isSuspected ? "orange" : "green"}
                   look={isSuspected ? "solid" : "soft"}
                   size={font}
