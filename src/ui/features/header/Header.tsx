@@ -21,7 +21,7 @@ const PLACES = [
 /** The label of this platform's command key. */
 const MODIFIER = /Mac|iPhone|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl";
 
-/** The lab's header. On a phone, the site-wide buttons move under “More tools”. */
+/** The lab's header. The site-wide buttons appear with “More tools,” and on a phone they move under it. */
 export function Header({ phone }: { readonly phone: boolean }) {
   const lab = useLab();
   const recording = useRecording();
@@ -72,7 +72,7 @@ export function Header({ phone }: { readonly phone: boolean }) {
           </Button>
         )}
         <ShareButton phone={phone} />
-        {!phone && <ThemeButton />}
+        {!phone && moreTools && <ThemeButton />}
       </div>
     </header>
   );

@@ -280,7 +280,7 @@ export default {
   ],
   describe: ({ facts: { copies, mode } }) =>
     [
-      `The store is in ${mode} mode.`,
+      `The database is in ${mode} mode.`,
       ...copies.map(({ id, values }) => `For x, ${id} has ${values.join(" and ") || "nothing"}.`),
     ].join(" "),
   Picture,

@@ -18,7 +18,7 @@ import { Photo } from "./parts/Photo.tsx";
 
 const CLIENTS = ["c1", "c2"];
 const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
-/** A report that has come this far counts as being in the operator's hands. */
+/** A report that has come this far has reached the operator. */
 const ARRIVING = 0.7;
 
 function layoutOf(width: number, height: number) {

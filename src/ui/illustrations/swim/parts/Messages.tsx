@@ -143,7 +143,7 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
 }
 
 /** Returns the messages of one recent indirect probe, through one helper, or else the latest lost message. */
-function troubleIn(messages: readonly Traveler[]): readonly Traveler[] {
+function failingProbeIn(messages: readonly Traveler[]): readonly Traveler[] {
   const losses = messages.filter(({ fate }) => fate === "lost");
   const request = messages.find(({ label, fate }) => label.includes("for me") && fate !== "lost");
   if (!request) return losses.slice(-1);
@@ -161,13 +161,13 @@ function troubleIn(messages: readonly Traveler[]): readonly Traveler[] {
   ];
 }
 
-/** Draws the lab's messages: arrows for one probe that's in trouble, and an envelope for any other message in flight. */
+/** Draws the lab's messages: arrows for one probe that is failing, and an envelope for any other message in flight. */
 export function Traffic({ messages, width, pathOf }: MessagesProps) {
-  const trouble = troubleIn(messages);
+  const failing = failingProbeIn(messages);
   return messages.map((message) => {
     const { id, from, to, label, fate, progress } = message;
     const [path, hue] = [pathOf(from, to), hueOfMessage(label)];
-    if (trouble.includes(message)) {
+    if (failing.includes(message)) {
       const isLost = fate === "lost";
       const length = isLost ? Math.max(0.3, 0.85 * progress) : progress;
       return <Arrow key={id} {...path} hue={hue} width={3} isLost={isLost} progress={length} />;
