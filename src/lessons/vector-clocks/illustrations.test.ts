@@ -38,7 +38,7 @@ test("conflicting lists each have their own tag", () => {
 test("the lab’s picture shows a receive that didn’t merge", () => {
   const script = "set workload off; rule merge-on-receive off; at 1s fire p nextLetter to q";
   const receipt = { from: "p", stamp: { p: 1 }, vector: { p: 0, q: 1 } };
-  expect(figureOf(play(scenario, script, 2), "clocks")).toMatchObject({
+  expect(figureOf(play(scenario, script, 2), "live-clocks")).toMatchObject({
     facts: { owners: [{ receipt: null }, { receipt }, { receipt: null }] },
   });
 });

@@ -6,7 +6,7 @@ export const lab: LabGuide = {
     student:
       "Each process keeps a [vector clock](term:vector-clock) with one counter per process. Comparing two vectors shows whether one event happened before the other or they’re [concurrent](term:concurrent).",
   },
-  picture: "clocks",
+  picture: "live-clocks",
   mainSetting: { rule: "merge-on-receive" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextLetter to q"],

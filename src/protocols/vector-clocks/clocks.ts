@@ -23,7 +23,7 @@ const processes = nodeSelectors<Process, Partial<ProcessDisk>>("process");
 export const clocks = defineChecks<typeof logEvents>().defineMetric<
   Readonly<Record<NodeId, Receipt | null>>
 >({
-  id: "clocks",
+  id: "live-clocks",
   current: true,
   start: () => ({}),
   on: {
