@@ -1,10 +1,10 @@
 /** Compares simulated searches with Dean and Barroso's formula, 1 − (1 − p)ⁿ. The reference's table used five seeds. */
 import { expect, test } from "vitest";
-import { SECOND } from "#sdk";
+import { SECOND, type Illustration } from "#sdk";
 import { Run } from "../../sim/run.ts";
 import { parseScript } from "../../sim/script.ts";
 import { scriptSchemaOf } from "../../sim/script-schema.ts";
-import { latency, searches } from "../../protocols/scatter-gather/metrics.ts";
+import { latency, searches, type Readers } from "../../protocols/scatter-gather/metrics.ts";
 import { scenario } from "./scenario.ts";
 
 const runs = import.meta.glob<string>("./runs/*.txt", {
@@ -54,10 +54,11 @@ test.each([
 ])("the figure of %s matches its caption", (name, seconds, cells) => {
   const run = runOf(runs[`./runs/${name}.txt`]!);
   run.seek(seconds * SECOND);
-  const dots = JSON.stringify(searches.figure!(contextOf(run), run.world));
-  expect(dots).toContain("200 searches");
+  const { facts } = searches.figure!(contextOf(run), run.world) as Illustration<Readers>;
+  expect(facts.times).toHaveLength(200);
+  const shown = [facts.slow, facts.extra].flatMap((share) => (share === null ? [] : `${share}%`));
   // The cells alternate between a measured value and the formula's, which only the bar chart shows.
-  expect(dots.match(/[\d.]+%/g)).toEqual(cells.filter((_, i) => i % 2 === 0));
+  expect(shown).toEqual(cells.filter((_, i) => i % 2 === 0));
   const bars = latency.figure!(contextOf(run), run.world);
   expect(bars?.type === "bars" && bars.below?.match(/[\d.]+%/g)).toEqual(cells);
 });
