@@ -295,7 +295,7 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   const copy = reader.text.getByRole("button", { name: "booking reaches C" });
   const timeline = page.getByRole("slider", { name: "Time" });
   const cutAndFinish = async (): Promise<void> => {
-    await page.locator("[data-link=n1-n3]").click();
+    await lab.button("Link from A to C: cut link").click();
     await expect(reader.text).toContainText("You cut the link between A and C.");
     const { width, height } = (await timeline.boundingBox())!;
     await timeline.dragTo(timeline, {
