@@ -183,6 +183,7 @@ function LabOverlay({
         {/* Double the limit, because `links` lists each link once per direction. */}
         <GestureHint
           touch={touch}
+          narrow={phone}
           showsPicture={showsPicture}
           showsLinks={links !== "all" && links.length <= 2 * MANY_LINKS}
         />

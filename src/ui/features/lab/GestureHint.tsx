@@ -5,6 +5,8 @@ import styles from "./GestureHint.module.css";
 
 interface GestureHintProps {
   readonly touch: boolean;
+  /** Whether the hint must fit on two lines of a phone's screen. */
+  readonly narrow: boolean;
   /** Whether the canvas draws the links between nodes. It doesn't when there are too many. */
   readonly showsLinks: boolean;
   /** Whether an illustration has taken the canvas's place. */
@@ -15,7 +17,7 @@ interface GestureHintProps {
  * A one-line hint that explains the mouse or touch gestures for the canvas or the picture. It fades once the user has
  * tried them all.
  */
-export function GestureHint({ touch, showsLinks, showsPicture }: GestureHintProps) {
+export function GestureHint({ touch, narrow, showsLinks, showsPicture }: GestureHintProps) {
   const used = useStore(gesturesUsed);
   const hasClients = usePage((page) => page.manifest?.lab?.requests !== undefined);
   const child = usePage((page) => page.level === "five");
@@ -29,11 +31,11 @@ export function GestureHint({ touch, showsLinks, showsPicture }: GestureHintProp
     : {
         crash: `${click} a ${hasClients ? "server" : "node"} to crash it`,
         cut: showsPicture
-          ? `${click} a dot to cut${touch ? "" : " a link"}`
+          ? `${click} a dot to cut${narrow ? "" : " a link"}`
           : `${click} a link to cut it`,
         partition: showsPicture
           ? "To split the network, switch views"
-          : `Draw a line to split${touch ? "" : " the network"}`,
+          : `Draw a line to split${touch || narrow ? "" : " the network"}`,
       };
   const tips: readonly (readonly [Gesture, string])[] = [
     ["crash", words.crash],
