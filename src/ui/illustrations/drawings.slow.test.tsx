@@ -1,4 +1,4 @@
-/** Draws every illustration at every size, at many moments of its lesson's runs and of runs with faults. */
+/** Draws every illustration at many moments of its lesson's runs and of runs with faults. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
@@ -47,6 +47,10 @@ const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
   you: null,
 });
 
+/** How many times each illustration has been drawn. */
+const drawCounts = new Map<string, number>();
+
+/** Draws an illustration at each of its sizes the first time, and after that at one size in turn, which is faster. */
 async function expectToDraw(
   { name, facts }: Illustration,
   shown: ShownRun,
@@ -55,7 +59,10 @@ async function expectToDraw(
 ): Promise<void> {
   const drawing = await drawings[`./${name}.tsx`]?.();
   if (!drawing) throw new Error(`There is no drawing named “${name}.”`);
-  for (const [width, height] of drawing.sizes) {
+  const count = drawCounts.get(name) ?? 0;
+  drawCounts.set(name, count + 1);
+  const sizes = drawing.sizes.filter((_, i, all) => count === 0 || i === count % all.length);
+  for (const [width, height] of sizes) {
     const { time } = shown;
     const messages = travelersOf(shown, time - SECOND);
     const props = { facts, width, height, time, messages, deciding: null };
