@@ -1,14 +1,12 @@
 /** Tests the illustrations that can take the canvas's place in a lab. */
-import { readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
 import { axeViolations } from "./pages/scan.ts";
 
-const ILLUSTRATED = LESSONS.filter((id) =>
-  /^ +picture: /m.test(readFileSync(`src/lessons/${id}/lab.ts`, "utf8")),
-);
+const ILLUSTRATED = LESSONS.filter((id) => existsSync(`src/ui/illustrations/${id}`));
 
 /** The moments at which a picture is measured, in simulated seconds. A node crashes at 4 s. */
 const MOMENTS = [3.37, 9.4, 20];

@@ -128,7 +128,8 @@ const MAX_STEPS = 20_000;
 test.each(folders)("the picture in %s's lab can show any run", async (lesson) => {
   const scenario = await scenarios[`/src/lessons/${lesson}/scenario.ts`]!();
   const picture = scenario.lab?.picture;
-  if (picture === undefined) return;
+  if (picture === undefined)
+    throw new Error("This lesson has drawings, but its lab has no picture.");
   const start = play(scenario, "seed 1", 0);
   expect(readFigures(start.scenario, start.world)[picture]?.type).toBe("illustration");
   for (let seed = 1; seed <= LAB_SEEDS; seed++) {
