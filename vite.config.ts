@@ -4,6 +4,7 @@ import { defineConfig } from "vitest/config";
 import { chunks } from "./tools/vite/chunks.ts";
 import { compileHints } from "./tools/vite/compile-hints.ts";
 import { contentSecurityPolicy } from "./tools/vite/content-security-policy.ts";
+import { drawings } from "./tools/vite/drawings.ts";
 import { licenses } from "./tools/vite/licenses.ts";
 import { namedJsx } from "./tools/vite/named-jsx.ts";
 import { noSkips } from "./tools/vite/no-skips.ts";
@@ -34,6 +35,7 @@ export default defineConfig({
   appType: "mpa",
   plugins: [
     texts(),
+    drawings(),
     namedJsx(),
     react({ include: /\.(mdx|[jt]sx?)$/ }),
     contentSecurityPolicy(),

@@ -1,13 +1,14 @@
 /** Decides how the code is split into files, and how a lazy file is loaded. docs/internals.md explains the result. */
 import { relative, resolve } from "node:path";
 import type { Plugin, Rolldown } from "vite";
-import { digest, staticFiles } from "./bundle-graph.ts";
+import { chunkWith, digest, staticFiles } from "./bundle-graph.ts";
 
 const source = (path: string): string => resolve("src", path).replaceAll("\\", "/");
 
 const PRELOAD_HELPER = "\0vite/preload-helper.js";
 const MAIN = source("ui/app/main.tsx");
 const CANVAS = source("ui/app/scenes/SceneCanvas.tsx");
+const ILLUSTRATED = "ui/features/scenes/figures/Illustrated.tsx";
 /** The other lazy parts that a lab opens with. */
 const FIRST_SCREEN = ["LabLayout.tsx", "CanvasView.tsx"].map((path) => source(`ui/app/${path}`));
 const SIMULATOR = ["worker/host.ts", "worker/scenarios.ts"].map(source);
@@ -23,7 +24,8 @@ const FRAMEWORK = /\/src\/(sim|sdk|checker\/online|checker(?=\/\w+\.ts))\//;
 const PAGE_ONLY = /\/node_modules\/|\/src\/(ui|lessons)\//;
 /** Matches the simulation's layers, where importing a module has no effect except to define its exports. */
 const PURE = /\/src\/(sim|checker|sdk|protocols|sandbox|search|recordings)\//;
-const LESSON_FILE = /\/src\/lessons\/([^/]+)\/(lesson|scenario|reference|source)\.\w+$/;
+const LESSON_FILE =
+  /\/src\/lessons\/([^/]+)\/(lesson|scenario|reference|source|final-challenge)\.\w+$/;
 
 /** Returns a test for whether `roots` import a module statically. It doesn't look inside packages. */
 function importedBy(...roots: string[]) {
@@ -76,6 +78,12 @@ function groups(): Rolldown.CodeSplittingGroup[] {
       test: /\/protocols\/raft\/(tour|progress|invariants\/log-safety)\.ts/,
       includeDependenciesRecursively: false,
     },
+    // The lessons that check for fresh reads also use the SQL store, and content delivery has a large first visit.
+    {
+      name: "sql-store",
+      test: /\/sandbox\/(stores\/(aging|log-store|mounted|operations|quorum-read|sql|sql-view|store|table|views)|measure\/fresh-reads)\.ts/,
+      includeDependenciesRecursively: false,
+    },
     { name: "offline", test: (id) => id === source("ui/features/offline/start-offline.ts") },
   ];
   return list.map((group, i) => ({ ...group, priority: list.length - i }));
@@ -108,7 +116,10 @@ export function chunks(): Plugin {
           // Vite also lists the chunk itself, and files that the importer has already loaded.
           resolveDependencies(file, imports, { hostId, hostType }) {
             if (hostType === "html") return imports;
-            const loaded = staticFiles(bundle, [hostId]);
+            // A lesson's text has the loaders of its drawings, but only `Illustrated` calls them.
+            const host = bundle[hostId];
+            const isText = host?.type === "chunk" && host.facadeModuleId?.endsWith("/lesson.md");
+            const loaded = staticFiles(bundle, [isText ? chunkWith(bundle, ILLUSTRATED) : hostId]);
             return imports.filter((name) => name !== file && bundle[name] && !loaded.has(name));
           },
         },

@@ -146,17 +146,17 @@ export function emblemsNamedBy(file?: EmittedFile & { readonly code?: string }):
   return [...new Set(words)].map((name) => `emblems/${name}.svg`);
 }
 
-/** Returns the chunk of every drawing that a chunk of simulation code names as an illustration. */
+/** Returns the chunks for every drawing that a chunk of simulation code names as an illustration. */
 export function drawingsNamedBy(
   file: (EmittedFile & { readonly code?: string }) | undefined,
-  drawings: ReadonlyMap<string, string>,
+  drawings: ReadonlyMap<string, readonly string[]>,
 ): string[] {
   if (!file?.moduleIds?.some((id) => /[\\/]src[\\/](protocols|lessons[\\/].*scenario)/.test(id)))
     return [];
   const names = [...(file.code ?? "").matchAll(/(?<=["'`])[a-z\d-]+\/[a-z\d-]+(?=["'`])/g)].map(
     String,
   );
-  return [...new Set(names)].flatMap((name) => drawings.get(name) ?? []);
+  return [...new Set(names.flatMap((name) => drawings.get(name) ?? []))];
 }
 
 function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
@@ -169,11 +169,15 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
   const practice = chunkWith(bundle, PRACTICE.page);
   const lab = chunkWith(bundle, LAB.page);
   const engine = [...contents.keys()].filter((path) => path.endsWith(".lzma"));
+  const lessons = lessonChunks(bundle);
+  // A drawing also needs the text of its lesson, which has its loader.
   const drawings = new Map(
     chunksOf(bundle).flatMap(({ moduleIds, fileName }) =>
       moduleIds.flatMap((id) => {
-        const name = /\/src\/ui\/illustrations\/([^/]+\/[^/]+)\.tsx$/.exec(id)?.[1];
-        return name === undefined ? [] : [[name, fileName] as const];
+        const [, lesson = "", name] =
+          /\/src\/ui\/illustrations\/([^/]+)\/([^/]+)\.tsx$/.exec(id) ?? [];
+        const text = lessons.get(lesson)?.text;
+        return text === undefined ? [] : [[`${lesson}/${name}`, [fileName, text]] as const];
       }),
     ),
   );
@@ -193,10 +197,7 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
       ...needs(path),
     ]),
     lessons: Object.fromEntries(
-      [...lessonChunks(bundle)].map(([id, { text, scenarios }]) => [
-        id,
-        indexesOf([text, ...scenarios]),
-      ]),
+      [...lessons].map(([id, { text, scenarios }]) => [id, indexesOf([text, ...scenarios])]),
     ),
     lessonParts: parts(LESSON_PARTS),
   };

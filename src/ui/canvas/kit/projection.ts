@@ -1,5 +1,4 @@
 /** Fits a world map to nodes that the layout has already placed. */
-import { mean, sum } from "d3";
 import type { Box, Point } from "../geometry.ts";
 
 /** A place on Earth, in degrees east and north. */
@@ -38,9 +37,14 @@ export function fitProjection(
 ): Projection {
   const fitAxis = (axis: "x" | "y", size: number, least: number, most: number) => {
     const pairs = seats.map(({ place, at }) => ({ from: flatten(place)[axis], to: at[axis] }));
-    const [from, to] = [mean(pairs, (pair) => pair.from)!, mean(pairs, (pair) => pair.to)!];
-    const variance = sum(pairs, (pair) => (pair.from - from) ** 2);
-    const best = sum(pairs, (pair) => (pair.from - from) * (pair.to - to)) / (variance || 1);
+    const sum = (term: (pair: (typeof pairs)[number]) => number) =>
+      pairs.reduce((total, pair) => total + term(pair), 0);
+    const [from, to] = [
+      sum((pair) => pair.from) / pairs.length,
+      sum((pair) => pair.to) / pairs.length,
+    ];
+    const variance = sum((pair) => (pair.from - from) ** 2);
+    const best = sum((pair) => (pair.from - from) * (pair.to - to)) / (variance || 1);
     const low = Math.min(...pairs.map((pair) => pair.from));
     const high = Math.max(...pairs.map((pair) => pair.from));
     const scale = Math.min(clamp(best, least, most), (size - 2 * MARGIN) / (high - low));

@@ -2,7 +2,7 @@
  * The world map behind nodes that have a city. It's fitted to the layout, so it never moves a node or costs it any
  * detail. The canvas loads this module with the first scene that needs it.
  */
-import { group, least, polygonHull, range } from "d3";
+import { polygonHull } from "d3";
 import { channelsOf, mix } from "../rgb.ts";
 import type { NodeInfo } from "../../../worker/messages/manifest.ts";
 import {
@@ -46,6 +46,17 @@ const COASTS = LAND.map((outline) => {
     latitude: (latitude += steps[i + 1]!),
   }));
 });
+
+// The map avoids D3's array helpers, whose chunk would add 1.6 kB to the first visit of a lesson with a map.
+function range(start: number, stop: number, step = 1): number[] {
+  return Array.from({ length: Math.ceil((stop - start) / step) }, (_, i) => start + i * step);
+}
+
+function group<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map(items.map((item) => [keyOf(item), [] as T[]]));
+  for (const item of items) groups.get(keyOf(item))!.push(item);
+  return groups;
+}
 
 export class WorldMap {
   private readonly project: Projection;
@@ -94,7 +105,7 @@ export class WorldMap {
     for (const { pin, members } of this.regions) {
       const corners = members.flatMap(({ solid }) => cornersOf(solid));
       const rim = [...corners, pin].flatMap((corner) =>
-        range(24).map((i) => pointOnCircle({ ...corner, r: 13 * scale }, i / 24)),
+        range(0, 24).map((i) => pointOnCircle({ ...corner, r: 13 * scale }, i / 24)),
       );
       ctx.beginPath();
       const hull = polygonHull(rim.map(({ x, y }) => [x, y]))!;
@@ -119,7 +130,7 @@ export class WorldMap {
     const style = { size: 14 * scale, color: pen.palette.ink2, plate: true };
     const taken = [...labels, ...[...positions.values()].map(({ footprint }) => footprint)];
     const lines = [
-      ...shown.flatMap((path) => range(41).map((i) => pointOn(path, i / 40))),
+      ...shown.flatMap((path) => range(0, 41).map((i) => pointOn(path, i / 40))),
       ...(boundary?.lines.flat() ?? []),
     ];
     for (const region of this.regions) {
@@ -140,8 +151,10 @@ export class WorldMap {
             !taken.some((other) => boxesOverlap(other, box)) &&
             lines.every((point) => distanceToBox(point, box) > 12),
         );
-      const best = least(free, (box) => distance(centerOf(box), pin));
-      if (!best) continue;
+      if (free.length === 0) continue;
+      const best = free.reduce((a, b) =>
+        distance(centerOf(b), pin) < distance(centerOf(a), pin) ? b : a,
+      );
       taken.push(grow(best, 4));
       pen.text(name, centerOf(best).x, centerOf(best).y, style);
     }

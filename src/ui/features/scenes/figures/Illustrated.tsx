@@ -1,4 +1,5 @@
 import { createElement, useLayoutEffect, useRef, useState, type ReactNode } from "react";
+import { drawingLoadersOf } from "../../../../lessons/catalog/lesson-scenes.ts";
 import type { Illustration } from "../../../../worker/messages/frame.ts";
 import { ChildWords } from "../../../components/ChildWords.tsx";
 import { usePage } from "../../../components/lab-context.ts";
@@ -10,7 +11,6 @@ import {
   type Size,
 } from "../../../illustrations/kit/drawing.ts";
 import type { Run } from "../../../store/run.ts";
-import { drawingLoaders } from "./drawings.ts";
 import styles from "./Illustrated.module.css";
 import { fitSize } from "./illustration-size.ts";
 import { travelersOf } from "./travelers.ts";
@@ -25,27 +25,31 @@ interface IllustratedProps {
   readonly overrides?: Partial<Environment>;
 }
 
-const components = new Map(
-  [...drawingLoaders].map(([name, load]) => [
-    name,
-    lazy(async () => {
-      const drawing = await load();
-      return { default: (props: IllustratedProps) => <Frame drawing={drawing} {...props} /> };
-    }),
-  ]),
-);
+function lazyDrawing(name: string) {
+  return lazy(async () => {
+    const load = (await drawingLoadersOf(name.split("/")[0]!)).get(name);
+    if (!load) throw new Error(`There is no illustration named “${name}.”`);
+    const drawing = (await load()) as Drawing<unknown>;
+    return { default: (props: IllustratedProps) => <Frame drawing={drawing} {...props} /> };
+  });
+}
+
+const components = new Map<string, ReturnType<typeof lazyDrawing>>();
+
+function componentFor(name: string) {
+  if (!components.has(name)) components.set(name, lazyDrawing(name));
+  return components.get(name)!;
+}
 
 /** Loads the drawings in a lesson's folder. Rejects if one is lost. */
 export async function preloadDrawings(lesson: string): Promise<void> {
-  const own = [...components].filter(([name]) => name.startsWith(`${lesson}/`));
-  await Promise.all(own.map(([, component]) => component.fetch()));
+  const names = [...(await drawingLoadersOf(lesson)).keys()];
+  await Promise.all(names.map((name) => componentFor(name).fetch()));
 }
 
 /** Shows an illustration with its title. It suspends until the drawing has loaded, and throws if there is none. */
 export function Illustrated(props: IllustratedProps): ReactNode {
-  const component = components.get(props.figure.name);
-  if (!component) throw new Error(`There is no illustration named “${props.figure.name}.”`);
-  return <ChildWords>{createElement(component, props)}</ChildWords>;
+  return <ChildWords>{createElement(componentFor(props.figure.name), props)}</ChildWords>;
 }
 
 function Frame({
@@ -57,7 +61,9 @@ function Frame({
 }: IllustratedProps & { readonly drawing: Drawing<unknown> }) {
   const [ref, room] = useRoom();
   const [environment, deciding] = usePageEnvironment(run);
-  const stepStart = usePage((page) => page.staged?.since);
+  const stepStart = usePage(({ staged }) =>
+    staged?.linger ? run.time - staged.linger : staged?.since,
+  );
   const { size, scale } = fitSize(drawing.sizes, room);
   const [width, height] = size;
   const { facts } = figure;
