@@ -35,6 +35,7 @@ const environmentFor = (isForChild: boolean, shown: ShownRun): Environment => ({
   faceOf: () => (isForChild ? "owl" : undefined),
   nodeOf: (id) => shown.nodes.get(id),
   isCut: () => isForChild,
+  isCutEitherWay: () => isForChild,
   isIntroduced: () => isForChild,
   actionOn: () => null,
   emblemUrl(name) {

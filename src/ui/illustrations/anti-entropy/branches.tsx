@@ -65,7 +65,7 @@ function Words({ id, ...bubble }: ComponentProps<typeof Speech>) {
 }
 
 function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
-  const { isCut, nodeOf } = useEnvironment();
+  const { isCutEitherWay, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { box, first, third, client, person } = isWide ? WIDE : NARROW;
   const [right, low] = [box[0] / 2, box[1] / 2];
@@ -88,8 +88,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
   const isDrawn = (a: string, b: string) =>
     !CLIENTS.includes(b) ||
     a[1] === b[1] ||
-    isCut(a, b) ||
-    isCut(b, a) ||
+    isCutEitherWay(a, b) ||
     flying.some(({ from, to }) => [from, to].includes(a) && [from, to].includes(b));
   /** Lifts a client's link to the far replica over the third replica. */
   const bendOf = (a: string, b: string): number =>

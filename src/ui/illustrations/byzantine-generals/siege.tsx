@@ -171,13 +171,13 @@ function bendOf(distance: number, lieutenants: number, width: number): number {
 
 /** Draws the links that are cut. In a small army, it also draws those that the learner can cut. */
 function Links({ places }: { readonly places: ReadonlyMap<string, Point> }) {
-  const { actionOn, isCut } = useEnvironment();
+  const { actionOn, isCutEitherWay } = useEnvironment();
   const generals = [...places];
   const isSmall = generals.length - 1 <= FEW;
   return generals.flatMap(([a, from], i) =>
     generals.slice(i + 1).map(([b, to], between) => {
       const isShown =
-        isCut(a, b) || isCut(b, a) || (isSmall && actionOn({ type: "link", from: a, to: b }));
+        isCutEitherWay(a, b) || (isSmall && actionOn({ type: "link", from: a, to: b }));
       // A link between lieutenants arches over those in between.
       const bend = i === 0 ? 0 : 26 * between;
       return isShown && <Link key={a + b} {...{ a, b, from, to, bend }} />;

@@ -114,8 +114,8 @@ function Counter({ facts, width, deciding }: Props) {
 
 /** Draws a link that is cut or can be cut. Its button is near `from`, because the links cross in the middle. */
 function Wire({ a, b, from, to }: { a: string; b: string; from: Point; to: Point }) {
-  const { actionOn, isCut } = useEnvironment();
-  const cut = isCut(a, b) || isCut(b, a);
+  const { actionOn, isCutEitherWay } = useEnvironment();
+  const cut = isCutEitherWay(a, b);
   if (!cut && !actionOn({ type: "link", from: a, to: b })) return null;
   const joint = along(from, to, a === "cache" ? 1 : 0.56);
   return (

@@ -140,7 +140,7 @@ function LabClients({ alice, bob, person, width, height }: LabClientsProps) {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Airport>) {
-  const { isCut, actionOn, isForChild, nodeOf } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, isForChild, nodeOf } = useEnvironment();
   const { boards, chain, plane, directions, isCraq, isLab } = facts;
   const { row, hall, floor, person, hasStaff } = layoutOf(width, height);
   const isLarge = height > 400;
@@ -179,7 +179,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const overdue = members.every(isSilent)
     ? undefined
     : members.find((one) => isSilent(one) && one.timeout);
-  const isSevered = (a: string, b: string) => isCut(a, b) || isCut(b, a);
   const isLeaseEnding = (one: Airport["boards"][number]) =>
     isSilent(one) || (isLab && (nodeOf(MASTER)?.status !== "up" || isCut(MASTER, one.id)));
   /** Keeps a client from smiling about an earlier answer while they wait. The lab uses the canvas's moods. */
@@ -378,7 +377,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           (one) => (one.from === client || one.to === client) && one.fate !== "lost",
         );
         const server = message && (message.from === client ? message.to : message.from);
-        const wired = boards.filter(({ id }) => id === server || (isLab && isSevered(client, id)));
+        const wired = boards.filter(
+          ({ id }) => id === server || (isLab && isCutEitherWay(client, id)),
+        );
         if (wired.length === 0) return null;
         // Alice's old message makes way for Bob's.
         if (client === "c1" && message?.fate === "arrived" && known.some(({ to }) => to === "c2"))

@@ -76,7 +76,7 @@ function Plates(props: Props) {
 /** Draws the cut links, and the messages in flight to and from the front row. */
 function Network(props: Props) {
   const { facts, messages } = props;
-  const { isCut } = useEnvironment();
+  const { isCutEitherWay } = useEnvironment();
   const { chef, top, bottom, front, person, xOf, isServer } = layOut(props);
   const pathOf = (a: string, b: string) => {
     const endOf = (id: string): Point => [
@@ -110,7 +110,7 @@ function Network(props: Props) {
       {ids.flatMap((a, i) =>
         ids
           .slice(i + 1)
-          .filter((b) => isCut(a, b) || isCut(b, a))
+          .filter((b) => isCutEitherWay(a, b))
           .map((b) => <Link key={a + b} a={a} b={b} {...pathOf(a, b)} />),
       )}
     </>

@@ -49,8 +49,9 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
       action.run(centerOf(event));
     },
   };
+  const [x, y] = [area.x + area.width / 2, area.y + area.height / 2];
   return (
-    <g data-subject={Object.values(subject).join(" ")} {...button}>
+    <g data-subject={Object.values(subject).join(" ")} data-center={`${x} ${y}`} {...button}>
       {subject.type === "node" && isIntroduced(subject.id) && (
         <rect {...area} rx={14} className={styles.spotlight} />
       )}
@@ -60,11 +61,20 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
         </rect>
       )}
       {action?.handle && (
-        <At x={area.x + area.width / 2} y={area.y + area.height / 2}>
+        <At x={x} y={y}>
           {action.handle}
         </At>
       )}
       {children}
     </g>
   );
+}
+
+/** Makes a node clickable in the lab, but not in the lesson's exercises. */
+export function LabNode({
+  id,
+  ...area
+}: Omit<ClickableProps, "subject"> & { readonly id: string }) {
+  const { isLab } = useEnvironment();
+  return isLab ? <Clickable subject={{ type: "node", id }} {...area} /> : area.children;
 }

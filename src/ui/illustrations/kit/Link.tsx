@@ -42,8 +42,8 @@ function withHeading(label: string, start: Point, end: Point): string {
  */
 export function Link(props: LinkProps) {
   const { a, b, from, to, bend = 0, messages = [], hasLabel = true } = props;
-  const { isCut, measure } = useEnvironment();
-  const cut = isCut(a, b) || isCut(b, a);
+  const { isCutEitherWay, measure } = useEnvironment();
+  const cut = isCutEitherWay(a, b);
   const own = messages.filter(
     (one) => (one.from === a && one.to === b) || (one.from === b && one.to === a),
   );

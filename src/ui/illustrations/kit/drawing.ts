@@ -79,6 +79,8 @@ export interface Environment {
   readonly you: string | null;
   /** Returns whether this direction of a link delivers nothing, because of a cut or a partition. */
   isCut(this: void, from: string, to: string): boolean;
+  /** Returns whether at least one direction of a link is cut. */
+  isCutEitherWay(this: void, a: string, b: string): boolean;
   /** Returns what a click on the subject does right now, if anything. */
   actionOn(this: void, subject: Subject): Action | null;
 }

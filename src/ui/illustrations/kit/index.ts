@@ -2,7 +2,7 @@
 export { along, Arrow, type Point } from "./Arrow.tsx";
 export { At } from "./At.tsx";
 export { Head, Machine, Person, Speech, type Mood } from "./Characters.tsx";
-export { Clickable } from "./Clickable.tsx";
+export { Clickable, LabNode } from "./Clickable.tsx";
 export {
   color,
   EDGE,

@@ -146,7 +146,7 @@ function Customers({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { nodeOf, you, isCut } = useEnvironment();
+  const { nodeOf, you, isCutEitherWay } = useEnvironment();
   const { threads, stalls, hasBus, bulkhead, timeout, isLab } = facts;
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
@@ -170,7 +170,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const halted = { up: null, paused: "Frozen", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
-  const isSevered = (id: string) => !hasBus && (isCut("shop", id) || isCut(id, "shop"));
+  const isSevered = (id: string) => !hasBus && isCutEitherWay("shop", id);
   const pages = threads.filter((thread) => thread?.service === "recs").length;
   // In steady traffic, a message's label would only flicker.
   const flying = messages.filter(({ fate }) => fate === "flying" && !isLab);

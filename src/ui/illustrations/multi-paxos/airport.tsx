@@ -184,7 +184,7 @@ function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
 
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut } = useEnvironment();
+  const { isForChild, isCut, isCutEitherWay } = useEnvironment();
   const layout = layoutOf(props);
   const { isWide, isStrip, isCrowded, terminal, server, left, right, span, top, bottom, yOf } =
     layout;
@@ -207,7 +207,7 @@ function Picture(props: PictureProps<Airport>) {
     );
   // The clients' links aren't drawn, so the lab lists the servers that each client can't reach.
   const unreachable = (isLab ? CLIENTS : []).map((client) =>
-    desks.map(({ id }) => id).filter((id) => isCut(client, id) || isCut(id, client)),
+    desks.map(({ id }) => id).filter((id) => isCutEitherWay(client, id)),
   );
   const hasHeadline = (!isWide || isCrowded) && unreachable.flat().length === 0;
   const headline = hasHeadline ? internal.at(-1) : undefined;

@@ -110,7 +110,7 @@ function Letter({
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time, deciding } = picture;
   const { banks, clients, isSplit, isLab } = facts;
-  const { isCut, you } = useEnvironment();
+  const { isCutEitherWay, you } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
   const { person } = layout;
@@ -173,7 +173,7 @@ function Picture(picture: PictureProps<Banks>) {
       {isLab &&
         clients.flatMap((a) =>
           banks
-            .filter(({ id }) => isCut(a, id) || isCut(id, a))
+            .filter(({ id }) => isCutEitherWay(a, id))
             .map(({ id: b }) => (
               <Link key={a + b} a={a} b={b} from={doors.get(a)!} to={doors.get(b)!} />
             )),

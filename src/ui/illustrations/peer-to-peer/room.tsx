@@ -79,7 +79,7 @@ function Transfers({ uploads, ids, layout, time }: TransfersProps) {
 }
 
 function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
-  const { actionOn, isCut, you } = useEnvironment();
+  const { actionOn, isCut, isCutEitherWay, you } = useEnvironment();
   const { desks, ledger, focus, kickoff } = room;
   const layout = layOut(width, height, desks.length);
   const { isShort, isWide, floor } = layout;
@@ -118,8 +118,7 @@ function Picture({ facts: room, width, height, time }: PictureProps<Room>) {
       {desks.flatMap(({ id: a }, i) =>
         desks.map(({ id: b }, j) =>
           i < j &&
-          (isCut(a, b) ||
-            isCut(b, a) ||
+          (isCutEitherWay(a, b) ||
             (j - i <= maxSpan && actionOn({ type: "link", from: a, to: b }))) ? (
             <Link key={a + b} a={a} b={b} {...arcOf(layout, i, j)} />
           ) : null,

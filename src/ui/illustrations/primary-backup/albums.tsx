@@ -43,12 +43,13 @@ function layoutOf(width: number, height: number) {
 
 /** Returns the photo that a message carries, if it has exactly one. */
 const photoIn = ({ label }: Traveler) =>
-  /^(?:upload |write y |Update: )(\w+)$/.exec(label)?.[1] ??
+  /^(?:upload |Update: )(\w+)$/.exec(label)?.[1] ??
   /^(?!Ping|Pong)[A-Z][a-z]+\d*$/.exec(label)?.[0];
 
 const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^done$/, "Saved"],
   [/^get cover$/, "cover?"],
+  [/^get back cover$/, "back?"],
   [/^(?:sealed, )?has (\d+).*/, "has $1"],
   [/^Seal, epoch (\d+)/, "seal e$1"],
   [/^refused.* (\d+)$/, "no: e$1"],
@@ -141,7 +142,7 @@ function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): 
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCut, nodeOf } = useEnvironment();
+  const { isForChild, isCutEitherWay, nodeOf } = useEnvironment();
   const { isTall, floor, phone, row, seat, phoneX, left, book, bulge } = layoutOf(width, height);
   const { albums, screens, saved, step, isLab } = facts;
   const right = left + book.width + 2;
@@ -200,7 +201,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ))}
       {isTall && (
         <At x={phoneX} y={row(2)}>
-          <Operator size={phone} time={time} isLab={isLab} />
+          <Operator size={phone} time={time} />
         </At>
       )}
       {albums.flatMap((a, i) =>
@@ -229,7 +230,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         albums.map((album, j) => {
           const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
           const isWatched = id === "op" && album.isPrimary && !(j === 0 && isCrossed);
-          const isNeeded = isLab && (album.isPrimary || isCut(id, album.id) || isCut(album.id, id));
+          const isNeeded = isLab && (album.isPrimary || isCutEitherWay(id, album.id));
           if (calls.length === 0 && !isWatched && !isNeeded) return null;
           return (
             <Wire

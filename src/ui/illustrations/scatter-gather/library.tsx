@@ -139,7 +139,7 @@ function ManyLeaves({
   messages,
   desk,
 }: LeavesProps) {
-  const { nodeOf, isCut } = useEnvironment();
+  const { nodeOf, isCutEitherWay } = useEnvironment();
   const [cell, row] = [(width - 20) / COLUMNS, 0.088 * height];
   const placeOf = (i: number): Point => [
     10 + ((i % COLUMNS) + 0.5) * cell,
@@ -177,9 +177,7 @@ function ManyLeaves({
         const place = { x: placeOf(i)[0], y: placeOf(i)[1], size: 0.8 * cell };
         return (
           <g key={id}>
-            {(isCut("root", id) || isCut(id, "root")) && (
-              <Link a="root" b={id} from={desk} to={placeOf(i)} />
-            )}
+            {isCutEitherWay("root", id) && <Link a="root" b={id} from={desk} to={placeOf(i)} />}
             <g pointerEvents="none">
               {nodeOf(id)?.status === "crashed" && <Mark kind="cross" {...place} />}
               {nodeOf(id)?.status === "paused" && <Emblem name="zzz" {...place} />}

@@ -72,7 +72,7 @@ function layOut({ facts, width }: Props) {
 
 function Counters(props: Props) {
   const { facts, width } = props;
-  const { isCut, nodeOf } = useEnvironment();
+  const { isCutEitherWay, nodeOf } = useEnvironment();
   const { top, booth, lines, columns, step, aisle, pitch, xOf } = layOut(props);
   const isWide = width > 500;
   const boothWidth = pitch - (isWide ? 20 : 8);
@@ -80,7 +80,7 @@ function Counters(props: Props) {
     const { id, percent, isHot, ranges } = counter;
     const status = nodeOf(id)?.status ?? "up";
     const isDown = status === "crashed";
-    const isStuck = status !== "up" || isCut("web", id) || isCut(id, "web");
+    const isStuck = status !== "up" || isCutEitherWay("web", id);
     const listed = ranges.slice(0, ranges.length > lines ? lines - 1 : lines);
     return (
       <At key={id} x={xOf(id)} y={top}>
@@ -138,7 +138,7 @@ function Counters(props: Props) {
 /** Draws the clients' links to the shards, any other link that's cut, and the messages in flight. The crowds stand for the website's messages. */
 function Network(props: Props) {
   const { facts, messages } = props;
-  const { isCut } = useEnvironment();
+  const { isCutEitherWay } = useEnvironment();
   const { aisle, front, person, xOf, isShard } = layOut(props);
   const endOf = (id: string): Point => [xOf(id), isShard(id) ? aisle : front - person / 2 - 6];
   const pathOf = (a: string, b: string) => {
@@ -152,7 +152,7 @@ function Network(props: Props) {
       {ids.flatMap((a, i) =>
         ids
           .slice(i + 1)
-          .filter((b) => (isShard(a) && CLIENTS.includes(b)) || isCut(a, b) || isCut(b, a))
+          .filter((b) => (isShard(a) && CLIENTS.includes(b)) || isCutEitherWay(a, b))
           .map((b) => <Link key={a + b} a={a} b={b} {...pathOf(a, b)} />),
       )}
       {messages

@@ -8,6 +8,7 @@ import {
   color,
   Emblem,
   FAINT,
+  LabNode,
   Link,
   Person,
   SCENERY,
@@ -18,7 +19,6 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { LabButton } from "../primary-backup/parts/LabButton.tsx";
 import { StampedPhoto } from "./parts/Epoch.tsx";
 import { Server } from "./parts/Server.tsx";
 import { Yard } from "./parts/Yard.tsx";
@@ -52,7 +52,7 @@ const OFF_CENTER: Readonly<Record<string, number>> = { "n1 n2": 0.25, "n3 disk":
 
 /** Returns the photo that an upload or a write carries, with a write's epoch. */
 function cargoOf({ label }: Traveler) {
-  const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload|write y) (\w+)$/.exec(label) ?? [];
+  const [, epoch, photo] = /^(?:e(\d+), block \d+:|upload) (\w+)$/.exec(label) ?? [];
   return photo === undefined
     ? null
     : { photo, epoch: epoch === undefined ? undefined : Number(epoch) };
@@ -73,8 +73,8 @@ interface OffCenterLinkProps {
 
 /** Draws a link whose button and scissors aren't in its middle. */
 function OffCenterLink({ a, b, from, to, at }: OffCenterLinkProps) {
-  const { isCut } = useEnvironment();
-  const cut = isCut(a, b) || isCut(b, a);
+  const { isCutEitherWay } = useEnvironment();
+  const cut = isCutEitherWay(a, b);
   return (
     <>
       <polyline
@@ -100,7 +100,7 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, you } = useEnvironment();
+  const { isCut, isCutEitherWay, you } = useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const endsOf = (a: string, b: string) => {
     const [start, end] = [places[a]!, places[b]!];
@@ -136,7 +136,7 @@ function Network({
         );
         const isPrimary = keepers.some(({ id, role }) => id === b && role === "primary");
         const isUsual =
-          !CLIENTS.includes(a) || (isLab ? isPrimary || isCut(a, b) || isCut(b, a) : a[1] === b[1]);
+          !CLIENTS.includes(a) || (isLab ? isPrimary || isCutEitherWay(a, b) : a[1] === b[1]);
         if (!isUsual && !isUsed) return null;
         const { from, to } = endsOf(a, b);
         const at = isLab ? OFF_CENTER[`${a} ${b}`] : undefined;
@@ -237,13 +237,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <>
           {facts.keepers.map((keeper) => (
             <At key={keeper.id} x={places[keeper.id]![0]} y={places[keeper.id]![1]}>
-              <LabButton
-                id={keeper.id}
-                isLab={isLab}
-                x={-body.width / 2}
-                y={-body.height / 2}
-                {...body}
-              >
+              <LabNode id={keeper.id} x={-body.width / 2} y={-body.height / 2} {...body}>
                 <Server
                   keeper={keeper}
                   voters={facts.keepers.length}
@@ -251,15 +245,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   time={time}
                   isHidden={deciding !== null && deciding !== keeper.id}
                 />
-              </LabButton>
+              </LabNode>
             </At>
           ))}
           {isLab && network}
           {CLIENTS.map((id, i) => (
             <At key={id} x={places[id]![0]} y={places[id]![1]}>
-              <LabButton
+              <LabNode
                 id={id}
-                isLab={isLab}
                 x={-person / 2}
                 y={-person / 2 - 2}
                 width={person}
@@ -267,12 +260,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               >
                 <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
                 <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
-              </LabButton>
+              </LabNode>
               {deciding === null && (
                 <Speech
                   id={id}
+                  x={isLab ? (1 - 2 * i) * 14 : 0}
                   y={isWide ? -46 : -24}
-                  shift={(i === 0 ? 1 : -1) * ((isWide ? 24 : 40) + (isLab ? 10 : 0))}
+                  shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
                   size={isWide ? 15 : 13}
                 />
               )}

@@ -173,7 +173,7 @@ function Road(props: PictureProps<Valley>) {
   const { facts, width, deciding } = props;
   const messages = props.messages.filter(({ fate }) => fate === "flying");
   const [a, b] = facts.generals as [string, string];
-  const { isCut, isLab } = useEnvironment();
+  const { isCutEitherWay, isLab } = useEnvironment();
   const { road, margin, scale } = placesOf(props);
   const [start, length] = [margin + 44, width - 2 * margin - 88];
   /** Returns the position of the `i`th of `count` copies, which all stay clear of the generals. */
@@ -197,7 +197,7 @@ function Road(props: PictureProps<Valley>) {
         width={length}
         height={34}
       >
-        {(isCut(a, b) || isCut(b, a)) && (
+        {isCutEitherWay(a, b) && (
           <At x={width / 2} y={road + 6} scale={scale}>
             <Roadblock />
           </At>

@@ -8,6 +8,7 @@ import {
   Chip,
   Clickable,
   hueOf,
+  LabNode,
   Link,
   Person,
   SCENERY,
@@ -19,7 +20,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Cuts, LabNode, useCuts } from "../raft-replication/parts/lab.tsx";
+import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 

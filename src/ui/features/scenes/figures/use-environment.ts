@@ -84,6 +84,8 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
       run: (at) => code.makeOrOffer(lab, playing, { target: subject, at }, "click"),
     };
   };
+  const isCut = (from: string, to: string): boolean =>
+    run.network.cut.some((link) => link.from === from && link.to === to);
   const environment: Environment = {
     measure: (text, size, weight = 680) => measureText(rename(text), size, weight),
     measureAsWritten: (text, size) => measureText(text, size, 680),
@@ -96,7 +98,8 @@ export function usePageEnvironment(run: Run): [Environment, deciding: string | n
     isForChild,
     isLab: false,
     you,
-    isCut: (from, to) => run.network.cut.some((link) => link.from === from && link.to === to),
+    isCut,
+    isCutEitherWay: (a, b) => isCut(a, b) || isCut(b, a),
     actionOn,
   };
   return [environment, isAsking ? you : null];

@@ -4,6 +4,7 @@ import {
   Chip,
   EDGE,
   Emblem,
+  LabNode,
   Mark,
   Person,
   SCENERY,
@@ -13,7 +14,6 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { LabButton } from "./LabButton.tsx";
 import { Photo } from "./Photo.tsx";
 
 interface ClientProps {
@@ -50,9 +50,8 @@ export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
         : undefined;
   const left = -width / 2 - 0.34 * size;
   return (
-    <LabButton
+    <LabNode
       id={id}
-      isLab={isLab}
       x={left - 0.32 * size}
       y={-size / 2 - 5}
       width={width + 0.66 * size + 5}
@@ -84,26 +83,24 @@ export function Client({ id, isRobbed, size, isLab, ...props }: ClientProps) {
       )}
       {isRobbed && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
       {isDown && <Mark kind="cross" size={0.3 * size} />}
-    </LabButton>
+    </LabNode>
   );
 }
 
 interface OperatorProps {
   readonly size: number;
   readonly time: number;
-  readonly isLab: boolean;
 }
 
 /** Draws the operator at a desk, with the timer that runs out if the primary stays silent. */
-export function Operator({ size, time, isLab }: OperatorProps) {
+export function Operator({ size, time }: OperatorProps) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const timer = nodeOf("op")?.timers.find(({ label }) => label === "suspicion");
   const isDown = nodeOf("op")?.status === "crashed";
   return (
     <At x={-0.3 * size}>
-      <LabButton
+      <LabNode
         id="op"
-        isLab={isLab}
         x={-0.68 * size - 4}
         y={-0.46 * size}
         width={1.34 * size + 8}
@@ -141,7 +138,7 @@ export function Operator({ size, time, isLab }: OperatorProps) {
           style={{ fill: isDown ? SCENERY.stone : SCENERY.wood, stroke: EDGE }}
         />
         <Text y={0.22 * size + 11} text={you === "op" ? "You" : "op"} />
-      </LabButton>
+      </LabNode>
     </At>
   );
 }

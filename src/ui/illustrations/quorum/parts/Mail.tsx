@@ -35,7 +35,7 @@ function Token({ message: { value, label }, size }: { message: Traveler; size: n
 }
 
 export function Mail({ facts: { copies, clients, rounds }, layout, messages }: MailProps) {
-  const { isCut, nodeOf } = useEnvironment();
+  const { isCut, isCutEitherWay, nodeOf } = useEnvironment();
   const ids = copies.map(({ id }) => id);
   const cast = layout.person > 0 ? [...ids, ...clients] : ids;
   // An acknowledgment doesn't name its key, so the lab, where y is busy too, leaves them all out.
@@ -52,7 +52,7 @@ export function Mail({ facts: { copies, clients, rounds }, layout, messages }: M
   const linked = copies.flatMap(({ id, isStandIn }) => (layout.isLab && isStandIn ? [] : id));
   const isDrawn = (a: string, b: string): boolean =>
     (linked.length <= 3 && linked.includes(a) && linked.includes(b)) ||
-    (layout.isLab ? isCut(a, b) || isCut(b, a) : isCut(a, b) && isUp(a) && isUp(b));
+    (layout.isLab ? isCutEitherWay(a, b) : isCut(a, b) && isUp(a) && isUp(b));
   const isInUse = (server: string, client: string): boolean =>
     layout.isLab && rounds.some((one) => one.client === client && one.coordinator === server);
   const pairs = ids

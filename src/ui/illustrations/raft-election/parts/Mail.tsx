@@ -78,7 +78,7 @@ interface MailProps {
 }
 
 export function Mail({ layout, messages, deciding, isLab }: MailProps) {
-  const { isCut, actionOn, you } = useEnvironment();
+  const { isCut, isCutEitherWay, actionOn, you } = useEnvironment();
   const { seated, isWide, width, top, floor, xOf, seatOf, step } = layout;
   const ids = seated.map(({ id }) => id);
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
@@ -91,7 +91,7 @@ export function Mail({ layout, messages, deciding, isLab }: MailProps) {
   // The lab has every link between servers and any cut link of Alice's, except for those that cross the wall.
   const alices = ids
     .slice(0, wall < 0 ? undefined : wall)
-    .flatMap((id) => (isCut("c1", id) || isCut(id, "c1") ? [["c1", id] as const] : []));
+    .flatMap((id) => (isCutEitherWay("c1", id) ? [["c1", id] as const] : []));
   // A lesson has intact links only in an exercise, until the learner has cut one.
   const pairs = isLab
     ? [...links.filter(([a, b]) => seatOf(a) >= wall || seatOf(b) < wall), ...alices]

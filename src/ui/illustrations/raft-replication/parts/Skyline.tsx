@@ -8,6 +8,7 @@ import {
   EDGE,
   Emblem,
   Head,
+  LabNode,
   Person,
   SCENERY,
   Text,
@@ -15,7 +16,6 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { LabNode } from "./lab.tsx";
 
 /** Each city's emblem, and that of the place that stands in for it in the child's story. */
 const LANDMARKS: Readonly<Record<string, readonly [string, string]>> = {

@@ -29,7 +29,7 @@ const WIDE = {
 const NARROW = { boothY: 96, scale: 1, arc: 17, personY: 210, person: 42, tokenY: 246, shift: 0 };
 
 export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet>) {
-  const { nodeOf, isCut, isForChild } = useEnvironment();
+  const { nodeOf, isCut, isCutEitherWay, isForChild } = useEnvironment();
   const isWide = width > 500;
   const { boothY, scale, arc, personY, person, tokenY, shift } = isWide ? WIDE : NARROW;
   const { counters, customers } = facts;
@@ -72,7 +72,7 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
       )}
       {customers.flatMap(({ id, server }, i) =>
         ids
-          .filter((one) => one === server || isCut(id, one) || isCut(one, id))
+          .filter((one) => one === server || isCutEitherWay(id, one))
           .map((one) => (
             <Link
               key={id + one}

@@ -6,6 +6,7 @@ import {
   EDGE,
   FAINT,
   hueOf,
+  LabNode,
   Mark,
   Person,
   SCENERY,
@@ -13,7 +14,6 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { LabButton } from "../../primary-backup/parts/LabButton.tsx";
 import { StampedPhoto } from "./Epoch.tsx";
 
 interface YardProps {
@@ -102,9 +102,8 @@ export function Yard({
         hue={isDown ? "bad" : fence === null || isHidden ? "gray" : hueOf(fence)}
         look={fence === null && !isDown ? "open" : "solid"}
       />
-      <LabButton
+      <LabNode
         id="disk"
-        isLab={isLab}
         x={-half - 10}
         y={top - 7}
         width={2 * half + (isWide ? 98 : 20)}
@@ -167,7 +166,7 @@ export function Yard({
           </At>
         )}
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
-      </LabButton>
+      </LabNode>
       {rejected && !isHidden && (
         <At x={-half - (isWide ? 140 : 52)} y={isWide ? -4 : -2} rotate={-6}>
           <Reject snapshot={rejected} size={isWide ? 70 : 40} />

@@ -218,14 +218,14 @@ export function Visitor({ facts: { isLab }, width, height }: PictureProps<Street
 
 /** Lists the nodes that each client is cut off from, because the street has no wires for those links. */
 export function CutNotes({ facts: { shops }, width, height }: PictureProps<Street>) {
-  const { isCut } = useEnvironment();
+  const { isCutEitherWay } = useEnvironment();
   const { isNarrow } = layoutOf(width, height);
   const places = {
     [CLIENT]: { x: 3, y: isNarrow ? 137 : 178, anchor: "start" },
     [SECOND_CLIENT]: { x: width - 3, y: height - 12, anchor: "end" },
   } as const;
   return Object.entries(places).map(([client, place]) => {
-    const isOutOfReach = (id: string) => isCut(client, id) || isCut(id, client);
+    const isOutOfReach = (id: string) => isCutEitherWay(client, id);
     const lost = shops.map(({ id }) => id).filter(isOutOfReach);
     const names = client !== CLIENT && isOutOfReach(COORDINATOR) ? [COORDINATOR] : [];
     if (lost.length > 0) names.push(lost.length > 1 ? `${lost.length} shops` : lost[0]!);
