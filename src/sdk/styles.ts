@@ -147,7 +147,7 @@ export function createMessageRenderer<M extends Message>(
  */
 export interface NodeStyle<C, D> extends Pick<
   NodeRenderer,
-  "body" | "room" | "answer" | "randomTimers"
+  "body" | "room" | "answer" | "request" | "randomTimers"
 > {
   readonly stateStyles: Readonly<Record<string, StateStyle>>;
   readonly logEvents: LogEvents;
@@ -169,7 +169,7 @@ export interface NodeStyle<C, D> extends Pick<
 
 /** Creates the renderer for one kind of node from its style tables and view functions. */
 export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRenderer {
-  const { body, room, answer, randomTimers, logEvents, message, help = {} } = style;
+  const { body, room, answer, request, randomTimers, logEvents, message, help = {} } = style;
   const stateStyles = Object.fromEntries(
     Object.entries(style.stateStyles).map(([name, own]) => [
       name,
@@ -190,6 +190,7 @@ export function createRenderer<C, D = Disk>(style: NodeStyle<C, D>): NodeRendere
     body,
     room,
     ...(answer && { answer }),
+    ...(request && { request }),
     ...(randomTimers && { randomTimers }),
     tone: (stateName) => styleOf(stateName)?.tone ?? "plain",
     view(state, { isBrief }) {

@@ -34,6 +34,7 @@ export interface Library {
 type Seek = Extract<Request, { readonly type: "seek" }>;
 type Spans = Extract<Request, { readonly type: "spans" }>;
 type Occasional = Extract<Request, { readonly type: "export" | "chaos" | "follow" }>;
+type Graded = Extract<Request, { readonly type: "round" }>;
 type Opened = Extract<Request, { readonly type: "open" }>;
 
 /** A parsed script with its scenario and the function that formats it back into text. */
@@ -96,6 +97,7 @@ export class Host {
     try {
       if (request.type === "open")
         return (await this.openPreloaded(request)) ?? (await this.open(request));
+      if (request.type === "round") return await this.grade(request);
       if (!this.session) throw new ActionError("no lesson is open yet");
       if (request.type === "spans") return await this.spans(this.session.run, request);
       if (this.session.run.scenario.recorded && CHANGES.has(request.type))
@@ -158,6 +160,13 @@ export class Host {
       if (!(await this.shouldContinue({ type: "progress", ...value })))
         throw new ActionError("the trace was canceled");
     }
+  }
+
+  /** Grades a round of a final challenge. Its first line names its scenario. */
+  private async grade({ round, options }: Graded): Promise<Reply> {
+    const { scenario } = await this.read(round.lines[0]!.text);
+    const { gradeRound } = await import("../sdk/teaching/round.ts");
+    return { type: "round", result: gradeRound(scenario, round, options) };
   }
 
   private async read(given: string, changes?: ScriptChanges): Promise<Read> {
@@ -258,7 +267,7 @@ export class Host {
 
   private answerOpen(
     session: Session,
-    request: Exclude<Request, Opened | Seek | Spans | Occasional>,
+    request: Exclude<Request, Opened | Graded | Seek | Spans | Occasional>,
   ): Reply {
     const { run, print } = session;
     switch (request.type) {

@@ -84,7 +84,7 @@ export const LAYERS = [
   {
     name: "lesson content",
     files:
-      /^lessons\/([^/]+)\/(?:meta\.ts|glossary\.ts|lesson\.md|reference\.mdx|picture\.svg|recordings\/)/,
+      /^lessons\/([^/]+)\/(?:meta\.ts|glossary\.ts|lesson\.md|final-challenge\.md|reference\.mdx|picture\.svg|recordings\/)/,
     types: ["#sdk"],
   },
   {

@@ -1,11 +1,13 @@
-/** Compiles each `lesson.md` at build time. An error fails the build and names the file and the line. */
+/** Compiles each `lesson.md` and `final-challenge.md` at build time. An error fails the build and names the file and the line. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
 import { LESSON_FILE, LessonError } from "../../src/course/lessons/error.ts";
+import { readFinalChallenge } from "../../src/course/lessons/final-challenge.ts";
 import { markdown, type Node } from "../../src/course/lessons/markdown.ts";
 import { readLesson } from "../../src/course/lessons/parse.ts";
 import { runReader, type LessonSource } from "../../src/course/lessons/source.ts";
+import type { FinalChallenge } from "../../src/sdk/teaching/final-challenge.ts";
 import type { SceneLesson } from "../../src/sdk/teaching/scenes.ts";
 
 /** Reads a `lesson.md` file and the `runs` folder next to it. */
@@ -20,9 +22,21 @@ export function readLessonSource(file: string, text = readFileSync(file, "utf8")
 
 /** Reads and parses a `lesson.md` file. @throws Error that names the file and the line if the lesson is malformed. */
 export function readLessonFile(file: string, text = readFileSync(file, "utf8")): SceneLesson {
+  const readRun = runReader(readLessonSource(file, text));
+  return namingFile(file, () => readLesson(markdown.parse(text) as Node, readRun, "required"));
+}
+
+/** Reads and parses a `final-challenge.md` file. @throws Error that names the file and the line if it's malformed. */
+export function readFinalChallengeFile(
+  file: string,
+  text = readFileSync(file, "utf8"),
+): FinalChallenge {
+  return namingFile(file, () => readFinalChallenge(markdown.parse(text) as Node));
+}
+
+function namingFile<T>(file: string, parse: () => T): T {
   try {
-    const readRun = runReader(readLessonSource(file, text));
-    return readLesson(markdown.parse(text) as Node, readRun, "required");
+    return parse();
   } catch (error) {
     if (error instanceof LessonError) error.message = `${file}: ${error.message}`;
     throw error;
@@ -34,8 +48,13 @@ export function lessons(): Plugin {
     name: "netsplit:lessons",
     enforce: "pre",
     transform: {
-      filter: { id: /\/lesson\.md$/ },
+      filter: { id: /\/(lesson|final-challenge)\.md$/ },
       handler(text, file) {
+        if (!file.endsWith(LESSON_FILE))
+          return {
+            code: `export default ${JSON.stringify(readFinalChallengeFile(file, text))};`,
+            map: null,
+          };
         const runs = join(dirname(file), "runs");
         if (existsSync(runs))
           for (const run of readdirSync(runs)) this.addWatchFile(join(runs, run));

@@ -25,6 +25,9 @@ const LESSON_PARTS = [
   "ui/features/scenes/figures/Illustrated.tsx",
   "ui/features/scenes/Turn.tsx",
   "ui/store/role-player.ts",
+  "ui/store/challenge-player.ts",
+  "ui/features/final-challenge/FinalChallenge.tsx",
+  "sdk/teaching/round.ts",
   "sdk/teaching/attempt.ts",
   "ui/store/exercise-moves.ts",
   "ui/features/scenes/EndOfLesson.tsx",
@@ -181,6 +184,10 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
       }),
     ),
   );
+  const finalChallengeOf = (lesson: string): string[] =>
+    chunksOf(bundle)
+      .filter(({ facadeModuleId }) => facadeModuleId?.endsWith(`/${lesson}/final-challenge.md`))
+      .map(({ fileName }) => fileName);
   const needs = (path: string): number[] => [
     ...indexesOf([...directImports(bundle, path), ...emblemsNamedBy(bundle[path])]),
     ...indexesOf(drawingsNamedBy(bundle[path], drawings)),
@@ -197,7 +204,10 @@ function listFiles(bundle: Rolldown.OutputBundle): SiteFiles {
       ...needs(path),
     ]),
     lessons: Object.fromEntries(
-      [...lessons].map(([id, { text, scenarios }]) => [id, indexesOf([text, ...scenarios])]),
+      [...lessons].map(([id, { text, scenarios }]) => [
+        id,
+        indexesOf([text, ...scenarios, ...finalChallengeOf(id)]),
+      ]),
     ),
     lessonParts: parts(LESSON_PARTS),
   };

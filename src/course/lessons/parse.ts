@@ -108,7 +108,7 @@ const DEFAULT_DURATION = 30_000_000;
  * Parses a goal such as `after 4.2s c2 RETURNS read: ok`. The `after` and `before` times are optional, and `then`
  * separates events in a sequence.
  */
-function taskEvent(text: string, line: number): TaskEvent {
+export function taskEvent(text: string, line: number): TaskEvent {
   const [, after, before, rest] = /^(?:after (\S+) )?(?:before (\S+) )?(.*)$/.exec(text)!;
   const events = rest!.split(" then ");
   if (events.some((event) => /^(after|before|then)\b|(^| then)$/.test(event)))
@@ -169,7 +169,8 @@ function parseHint(item: Node): Hint {
   return { type, conditions, tries, text: renderParagraph(nodes.slice(start)) };
 }
 
-function parseHints(list: Node | undefined): readonly Hint[] {
+/** Parses a numbered list of hints. @throws LessonError */
+export function parseHints(list: Node | undefined): readonly Hint[] {
   const items = list?.children ?? [];
   const hints = items.map(parseHint);
   const unreachable = items.find((_, i) => hints[i - 1]?.type === "else");

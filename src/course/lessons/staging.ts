@@ -163,7 +163,7 @@ export function parseStep(
   };
 }
 
-const DEFAULT_SETTING: Setting = {
+export const DEFAULT_SETTING: Setting = {
   script: "",
   opens: 0,
   pace: DEFAULT_PACE,

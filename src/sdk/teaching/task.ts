@@ -132,7 +132,7 @@ function observeAll(
  * Returns the ways to write an event. The link `n1-n5` is also `n5-n1`. A plain `heal` is also `heal all`, so that a
  * condition can tell it apart from healing one link.
  */
-function spellingsOf(event: TraceEvent, scenario: LessonScenario): readonly string[] {
+export function spellingsOf(event: TraceEvent, scenario: LessonScenario): readonly string[] {
   const text = formatEvent(event, scenario);
   if (event.type !== "intervention" || !("link" in event.data.what)) return [text];
   const { type, link } = event.data.what;

@@ -1,5 +1,5 @@
-/** Draws a key-value store as a photo album: each value is a photo, and the key x is the album's cover. */
-import type { Message } from "../../sim/behavior.ts";
+/** Draws a key-value store as a photo album: each value is a photo, the key x is its cover, and y is its back cover. */
+import type { Message, Operation } from "../../sim/behavior.ts";
 import { formatValue } from "../../sim/operation.ts";
 import type { ClientReply, ClientRequest } from "../clients/client.ts";
 import { clientRenderer } from "../clients/client-view.ts";
@@ -22,27 +22,31 @@ export function photoOf(write: { readonly key: string; readonly value: unknown }
   return { value, label, subject: SUBJECTS.get(value) ?? "landscape" };
 }
 
+function requestOf({ f, key, value }: Operation): string {
+  if (f !== "read") return `upload ${formatValue(value)}`;
+  return key === "x" ? "get cover" : "get back cover";
+}
+
 /** Returns the label of a client's request or reply in the album's words, or undefined if it has none. */
 export function photoLabel(message: Message): string | undefined {
   const sent = message as ClientRequest | ClientReply;
   if (sent.type === "ClientReply")
     return sent.ok && typeof sent.value === "string" ? sent.value : undefined;
-  if (sent.type !== "ClientRequest" || sent.operation.key !== "x") return undefined;
-  const { f, value } = sent.operation;
-  return f === "read" ? "get cover" : `upload ${formatValue(value)}`;
+  return sent.type === "ClientRequest" ? requestOf(sent.operation) : undefined;
 }
 
 /** Creates the renderer for a standard client that says which photo it saved or sees. */
 export function photoClientRenderer(message: (message: Message) => MessageView): NodeRenderer {
   return {
     ...clientRenderer(message, ({ f, key, value }) => {
-      if (key !== "x") return undefined;
-      return f === "read" ? "Opening the photo…" : `Saving ${formatValue(value)}…`;
+      if (f !== "read") return `Saving ${formatValue(value)}…`;
+      return key === "x" ? "Opening the photo…" : "Back cover?";
     }),
+    request: requestOf,
     answer({ operation, outcome, value }) {
-      if (outcome !== "ok" || operation.key !== "x") return {};
+      if (outcome !== "ok") return {};
       return operation.f === "read"
-        ? { text: `I see ${formatValue(value)}` }
+        ? { text: `${operation.key === "x" ? "I see" : "Back cover:"} ${formatValue(value)}` }
         : { text: `Saved ${formatValue(operation.value)}` };
     },
   };

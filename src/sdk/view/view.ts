@@ -2,7 +2,7 @@
  * The plain data that describes how nodes and messages look. A protocol's `view.ts` produces it in the worker, and
  * the canvas and panels draw it without knowing anything about the protocol.
  */
-import type { Message, NodeId } from "../../sim/behavior.ts";
+import type { Message, NodeId, Operation } from "../../sim/behavior.ts";
 import type { Chart, ChartState } from "../../sim/chart.ts";
 import type { Micros } from "../../sim/time.ts";
 import type { TraceData } from "../../sim/trace.ts";
@@ -141,6 +141,8 @@ export interface NodeRenderer {
   readonly room: Room;
   /** Overrides how the result of a request is shown at the user, for example to mark a fallback as degraded. `took` is the request's latency in simulated µs, which is unknown in a design with heavy traffic. */
   answer?(result: TraceData["return"], took?: Micros): Partial<Answer>;
+  /** Words a request in the story's terms, such as `add milk`. By default, it's written as in a script. */
+  request?(operation: Operation): string | undefined;
   /**
    * Returns the color family for a state name such as `up.leader`. Timelines use it to color the periods that a node
    * spent in that state.

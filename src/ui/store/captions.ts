@@ -11,7 +11,7 @@ import type { Captions } from "./slices/presenter.ts";
 /** The parts of the `Lab` object that the lecturer's captions and links depend on. */
 interface LectureDependencies extends LessonPlayerDependencies {
   readonly notifications: NotificationActions;
-  readonly queries: Pick<Queries, "link">;
+  readonly queries: Pick<Queries, "link" | "gradeRound">;
 }
 
 const inScenes = (lab: LectureDependencies): boolean => lab.page.getState().route.type === "scenes";

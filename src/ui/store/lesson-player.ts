@@ -9,6 +9,7 @@ import type { Question, SceneLesson } from "../../lessons/catalog/lesson-scenes.
 import { splitIntoSegments, type SceneSegment } from "../../worker/messages/stops.ts";
 import { namesAt } from "../../worker/messages/names.ts";
 import { BeatPlayer, type Approach } from "./beat-player.ts";
+import type { ChallengePlayer } from "./challenge-player.ts";
 import { ExercisePlayer } from "./exercise-player.ts";
 import {
   LessonSession,
@@ -19,7 +20,7 @@ import type { LessonEvents } from "./lesson-events.ts";
 import { isCustomLesson, lessonLoader, LessonLinkError, preloadedLesson } from "./lesson-loader.ts";
 import { readPresentation, withPresentation } from "./presentation.ts";
 import { progress } from "./progress.ts";
-import { EXERCISE, linkToExercise, linkToScene, readAddress } from "./routes.ts";
+import { EXERCISE, FINAL_CHALLENGE, linkToExercise, linkToScene, readAddress } from "./routes.ts";
 import {
   beatAt,
   CARD,
@@ -42,6 +43,8 @@ export class LessonPlayer {
   readonly exercise: ExercisePlayer;
   /** Plays role-plays. It loads when the first one starts. */
   role: RolePlayer | null = null;
+  /** The final challenge that was opened last. It keeps its plans while the learner rereads the lesson. */
+  #challenge: ChallengePlayer | null = null;
   readonly #session: LessonSession;
   readonly #runs: SceneRuns;
   readonly #beats: BeatPlayer;
@@ -111,7 +114,8 @@ export class LessonPlayer {
     if (!lesson || lesson === state.lesson) return;
     const position = nearestPosition(lesson, { scene: state.scene, part: state.part });
     const moves = position.scene !== state.scene || position.part !== state.part;
-    const endsExercise = (state.exercise ?? state.role) && !hasTurn(lesson, state.scene);
+    const endsExercise =
+      (state.exercise ?? state.role ?? state.challenge) && !hasTurn(lesson, state.scene);
     if (endsExercise) this.lab.notifications.toast("This level doesn’t have that exercise.");
     this.state.setState({ lesson, answer: null });
     if (state.exercise && !endsExercise) this.state.setState(position);
@@ -149,8 +153,13 @@ export class LessonPlayer {
     this.#source = source;
     this.#lectureScenes = part?.type === "lesson" ? part.scenes : undefined;
     const exercise = at?.endsWith(EXERCISE) ? Number.parseInt(at) - 1 : -1;
-    // The child's story has only some of the exercises.
-    if (hasTurn(source, exercise) && !hasTurn(this.#trackOf(source), exercise)) {
+    const isFinal = at === FINAL_CHALLENGE;
+    // The child's story has only some of the exercises, and no final challenge.
+    if (
+      isFinal
+        ? this.#trackOf(source) !== source
+        : hasTurn(source, exercise) && !hasTurn(this.#trackOf(source), exercise)
+    ) {
       this.#source = null;
       this.lab.page.setState({ level: "student" });
       this.#source = source;
@@ -165,6 +174,7 @@ export class LessonPlayer {
       ...((present || !known || Object.keys(captions).length > 0) && { playList, captions }),
     });
     if (hasTurn(lesson, exercise)) return this.goToExercise(exercise);
+    if (isFinal) return this.startChallenge();
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     await this.#moveTo(position, play === false ? "end" : "play");
@@ -192,10 +202,11 @@ export class LessonPlayer {
 
   /** Returns the URL hash of the current position, with any captions. A lecturer's link also includes the presentation settings. */
   link(audience: "lecturer" | "class"): string {
-    const { id, lesson, scene, part, playList, captions, exercise, role } = this.state.getState();
+    const { id, lesson, scene, part, playList, captions, exercise, role, challenge } =
+      this.state.getState();
     if (id === null || !lesson) return this.lab.loader.address;
     const { presenter: present, level, lecture, embed } = this.lab.page.getState();
-    const at = formatPosition(lesson, { scene, part });
+    const at = challenge ? FINAL_CHALLENGE : formatPosition(lesson, { scene, part });
     const hash =
       (exercise ?? role)
         ? linkToExercise(id, scene + 1)
@@ -244,8 +255,9 @@ export class LessonPlayer {
    * Otherwise moves to the next step or question.
    */
   async next(): Promise<void> {
-    const { lesson, moving, answer, role, scene, part } = this.state.getState();
+    const { lesson, moving, answer, role, challenge, scene, part } = this.state.getState();
     if (!lesson || !this.#source) return;
+    if (challenge) return challenge.next();
     if (this.role?.isUnsolved) return this.role.next();
     const here = this.#session.part;
     if (moving) return this.#moveTo({ scene, part }, "end");
@@ -329,6 +341,23 @@ export class LessonPlayer {
     if (isCurrent()) await this.role.start(rolePlay);
   }
 
+  /** Starts the lesson's final challenge. If it has none, shows the summary. */
+  startChallenge(): Promise<void> {
+    return this.lab.openings.track(async () => {
+      const { id, lesson } = this.state.getState();
+      const isCurrent = this.#session.interrupt();
+      const load = () => import("./challenge-player.ts");
+      const file = await loadReporting(this.lab.page, "Couldn’t load the challenge.", load);
+      if (this.#challenge?.lesson !== id)
+        this.#challenge = await file.ChallengePlayer.load(id!, this.#session, this.#beats);
+      if (!isCurrent()) return;
+      const end = { scene: lesson!.scenes.length, part: 0 };
+      if (!this.#challenge) return this.#moveTo(end, "end");
+      this.state.setState({ ...end, challenge: this.#challenge });
+      await this.#challenge.preview(0);
+    });
+  }
+
   /** Highlights these nodes on the opening card. An empty list shows all nodes normally. */
   introduce(nodes: readonly string[]): void {
     const { staged } = this.lab.page.getState();
@@ -391,7 +420,7 @@ export class LessonPlayer {
     this.#runs.forget();
     this.lab.playbackControls.pause();
     if (this.state.getState().exercise) void this.lab.attempts.follow(null);
-    this.state.setState({ moving: false, exercise: null, role: null, toy: null });
+    this.state.setState({ moving: false, exercise: null, role: null, challenge: null, toy: null });
   }
 
   /** Moves to a position. That counts as an opening until the playhead is in place, but not while the beat plays. */
@@ -409,7 +438,7 @@ export class LessonPlayer {
 
   async #move(wanted: Position, how: Approach): Promise<void> {
     const isCurrent = this.#session.interrupt();
-    const { lesson, toy, moving } = this.state.getState();
+    const { lesson, toy, moving, challenge } = this.state.getState();
     if (!lesson) return;
     const position = nearestPosition(lesson, wanted);
     const scene = lesson.scenes[position.scene];
@@ -420,7 +449,8 @@ export class LessonPlayer {
     const paused = this.lab.page.getState().reducedMotion;
     this.exercise.cancelStart();
     this.toy.cancel();
-    if (toy) this.lab.playbackControls.pause();
+    if (toy ?? challenge) this.lab.playbackControls.pause();
+    if (challenge) this.#runs.forget();
     if (this.state.getState().exercise) await this.lab.attempts.follow(null);
     this.lab.tools.setTool("point");
     this.state.setState({
@@ -428,6 +458,7 @@ export class LessonPlayer {
       answer: null,
       exercise: null,
       role: null,
+      challenge: null,
       toy: isToy ? (kept ?? { values: {}, paused }) : null,
       moving: false,
       settled: false,

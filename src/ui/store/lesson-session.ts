@@ -3,11 +3,13 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SceneLesson, ScenePart } from "../../lessons/catalog/lesson-scenes.ts";
 import type { AttemptStatus, BranchFrame } from "../../worker/messages/frame.ts";
 import type { Attempts } from "./attempts.ts";
+import type { ChallengePlayer } from "./challenge-player.ts";
 import type { ComparisonRun } from "./comparison-run.ts";
 import type { WorkerLike } from "./port.ts";
 import type { Interventions } from "./interventions.ts";
 import type { RunLoader } from "./load-run.ts";
 import type { Openings } from "./openings.ts";
+import type { Queries } from "./queries.ts";
 import type { Run } from "./run.ts";
 import type { Position } from "./scene-positions.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
@@ -60,6 +62,8 @@ export interface LessonPlayerState extends Position {
     /** The index of the choice whose outcome or reply is on the screen, or null while the question is. */
     readonly choice: number | null;
   } | null;
+  /** The final challenge in progress, or null if there is none. */
+  readonly challenge: ChallengePlayer | null;
   /** Whether the exercise's run will start without the learner pressing Play. */
   readonly startsItself: boolean;
   /** The exercise in progress, or null if there is none. */
@@ -96,6 +100,7 @@ export interface LessonPlayerDependencies {
   readonly attempts: Attempts;
   readonly playback: Playback;
   readonly openings: Openings;
+  readonly queries: Pick<Queries, "gradeRound">;
   makeWorker(): WorkerLike;
   readonly interventions: Pick<Interventions, "tryIntervene">;
   readonly loader: Pick<RunLoader, "open" | "address">;
@@ -120,6 +125,7 @@ export class LessonSession {
     answer: null,
     exercise: null,
     role: null,
+    challenge: null,
     playList: false,
     captions: {},
   }));

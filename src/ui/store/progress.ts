@@ -7,7 +7,8 @@ import { createStore, type StoreApi } from "zustand/vanilla";
 /**
  * The kinds of progress entries. Only earlier versions created `tour` entries, which are now kept but not counted. A
  * `prediction` is a question that the learner got right on the first try. A `revealed` entry says that the learner has
- * seen the solution to a challenge or an exercise.
+ * seen the solution to a challenge or an exercise. A `medal` comes from a lesson's final challenge, and its `stars` are 1
+ * for bronze, 2 for silver, and 3 for gold.
  */
 export const ACHIEVEMENTS = [
   "opened",
@@ -19,6 +20,7 @@ export const ACHIEVEMENTS = [
   "lesson",
   "experiment",
   "revealed",
+  "medal",
 ] as const;
 export type Achievement = (typeof ACHIEVEMENTS)[number];
 
@@ -29,7 +31,7 @@ export interface Done {
   readonly what: Achievement;
   /**
    * Identifies what was completed. A challenge uses its ID, and a scene or an exercise (`turn`) uses the scene's
-   * number. `opened` and `lesson` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
+   * number. `opened`, `lesson`, and `medal` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
    * own number, as in `web-app-2`.
    */
   readonly id: string;

@@ -1,5 +1,6 @@
 import type { StoreApi } from "zustand/vanilla";
 import type { NodeFrame } from "../../worker/messages/frame.ts";
+import type { PlanOption, Round, RoundResult } from "../../worker/messages/plan.ts";
 import type { Plot } from "../../worker/messages/plots.ts";
 import type {
   ClientOperation,
@@ -12,7 +13,7 @@ import type {
 import { challengeIn, isWorkshop, linkTo, linkToWorkshop, withSource } from "./routes.ts";
 import { fitsLink, pack } from "./link.ts";
 import { withPresentation } from "./presentation.ts";
-import { formatRejection, getRejection } from "./rejection.ts";
+import { formatRejection, getRejection, type Rejection } from "./rejection.ts";
 import type { Simulation } from "./simulation.ts";
 import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { ComparisonSlice } from "./slices/comparison.ts";
@@ -122,6 +123,15 @@ export function createQueries(simulation: Simulation, page: StoreApi<State>) {
      */
     async exportRun(as: TraceFormat): Promise<string> {
       return (await read({ type: "export", as }, "export")).text;
+    },
+
+    /** Simulates a round of a final challenge. Returns its result, or the reason why the worker couldn't. */
+    async gradeRound(
+      round: Round,
+      options: readonly PlanOption[],
+    ): Promise<RoundResult | Rejection> {
+      const reply = await simulation.request({ type: "round", round, options });
+      return reply.type === "round" ? reply.result : getRejection(reply)!;
     },
 
     /** Returns the state of every node one step before the playhead, or an empty list at the start of the run. */

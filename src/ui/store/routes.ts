@@ -244,6 +244,8 @@ export function linkToScene(lesson: string, at: string | null): string {
 
 /** Ends the position of a scene's exercise, as in `2.exercise`. */
 export const EXERCISE = ".exercise";
+/** The position of a lesson's final challenge. */
+export const FINAL_CHALLENGE = "final";
 
 /** Returns the URL hash that starts an exercise. `scene` counts from 1. */
 export function linkToExercise(lesson: string, scene: number): string {

@@ -1,6 +1,7 @@
 import type { ClientOperation } from "../../checker/formats/client-operations.ts";
 import type { Plot } from "./plots.ts";
 import type { AttemptTarget } from "../../sdk/teaching/attempt.ts";
+import type { PlanOption, Round, RoundResult } from "./plan.ts";
 import type { RequestTrace, TraceQuery } from "../../sandbox/tracing/spans.ts";
 import type { SourceLine } from "../../sim/program.ts";
 import type { Micros } from "../../sim/time.ts";
@@ -77,6 +78,8 @@ export type Request =
   | { readonly type: "chaos"; readonly level: ChaosLevel }
   /** Requests all nodes as they were one step before the playhead. The reply is `before`. */
   | { readonly type: "before" }
+  /** Simulates a round of a final challenge, apart from the open run. The reply is `round`. */
+  | { readonly type: "round"; readonly round: Round; readonly options: readonly PlanOption[] }
   /** Exports the trace up to the playhead. The reply is `export`. */
   | { readonly type: "export"; readonly as: TraceFormat }
   /**
@@ -173,6 +176,7 @@ export type Reply =
   | { readonly type: "recording"; readonly text: string }
   | { readonly type: "before"; readonly nodes: readonly NodeFrame[] }
   | { readonly type: "export"; readonly text: string }
+  | { readonly type: "round"; readonly result: RoundResult }
   /** `trace` is null if no request fits the query. */
   | { readonly type: "spans"; readonly trace: RequestTrace | null }
   /** `stack` starts with the innermost call. It's empty if a client or a service sent the message. */

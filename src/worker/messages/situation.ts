@@ -166,10 +166,16 @@ function effectOnRequests(
   const total = succeeded.length + failed.length + stuck.length;
   if (total === 0 || !guide.requests) return null;
   const verb = wording === "eli5" ? "worked" : "succeeded";
-  const count =
+  const tally =
     total > 1
-      ? `${scope.intro}, ${succeeded.length} of ${total} requests ${verb}.`
-      : `${scope.intro}, ${succeeded.length === 1 ? "one" : "no"} request has ${verb}.`;
+      ? `${succeeded.length} of ${total} requests`
+      : `${succeeded.length === 1 ? "one" : "no"} request has`;
+  const earlier = requests.succeeded.length - succeeded.length;
+  const aside =
+    earlier > 0
+      ? `, ${succeeded.length > 0 ? "plus" : "apart from"} ${earlier} that began earlier`
+      : "";
+  const count = `${scope.intro}, ${tally} ${verb}${aside}.`;
   if (succeeded.length === total) {
     const flaw = flawIn(succeeded, run, guide, scope, wording);
     if (flaw) return { ...flaw, facts: [count, ...flaw.facts] };
@@ -258,7 +264,7 @@ function flawIn(
  */
 function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effect {
   const { delivered, lost, stalled } = messagesIn(run, scope);
-  const noRequest = guide.requests ? ["No request has finished in that time."] : [];
+  const noRequest = guide.requests ? ["No request sent in that time has succeeded yet."] : [];
   if (lost + stalled > 0) {
     const problems = [
       ...(lost > 0 ? [plural(lost, "{n} message was lost", "{n} messages were lost")] : []),

@@ -66,12 +66,12 @@ export function SceneLayout({ route }: SceneLayoutProps) {
   const place = usePage((page) => page.lecture);
   const stacked = useMedia(STACKED);
   const title = usePage((page) => page.lessonMeta?.title);
-  const flags = useStore(getLessonPlayer(lab).state, ({ lesson, scene }) =>
-    flagsViolations(lesson, scene),
+  const flags = useStore(getLessonPlayer(lab).state, ({ lesson, scene, challenge }) =>
+    challenge ? challenge.flagsViolations : flagsViolations(lesson, scene),
   );
   const finished = useStore(
     getLessonPlayer(lab).state,
-    ({ lesson, scene }) => scene === lesson?.scenes.length,
+    ({ lesson, scene, challenge }) => scene === lesson?.scenes.length && !challenge,
   );
   const lecture = useLecture({
     pagedown: { down: () => void getLessonPlayer(lab).next() },

@@ -24,10 +24,10 @@ export function listenToSceneKeys(lab: Lab, player: LessonPlayer): () => void {
       // Don't intercept Space on a focused button or the arrow keys in a focused input.
       if (key === " " && isKeyboardActivated(target)) return;
       if (key.startsWith("Arrow") && target instanceof HTMLInputElement) return;
-      const { exercise, settled } = player.state.getState();
+      const { exercise, challenge, settled } = player.state.getState();
       // A stray arrow key must not discard an exercise in progress.
       const trying = exercise !== null && !exercise.status?.met;
-      if ((trying || player.role?.isUnsolved) && key.startsWith("Arrow")) return;
+      if ((trying || challenge || player.role?.isUnsolved) && key.startsWith("Arrow")) return;
       const actions: Readonly<Record<string, () => void>> = {
         a: () => void player.again(),
         ...(!embed && { f: () => lab.page.setState({ presenter: true, selected: null }) }),

@@ -19,12 +19,14 @@ export function progressMark(list: readonly Done[], lesson: string): Mark {
   const scenes = count("scene");
   const exercises = count("turn");
   const finished = count("lesson") > 0;
+  const medal = doneIn(list, lesson, "medal")[0]?.stars;
   const parts = [
     ...(finished ? ["finished"] : scenes > 0 ? [plural(scenes, "{n} scene", "{n} scenes")] : []),
     ...(exercises > 0
       ? [plural(exercises, "{n} exercise completed", "{n} exercises completed")]
       : []),
     ...describeChallenges(done),
+    ...(medal ? [`${["bronze", "silver", "gold"][medal - 1]} medal`] : []),
   ];
   if (done.length === 0) return { type: "new", label: "Not started" };
   return {

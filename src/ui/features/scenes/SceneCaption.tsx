@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import { usePage } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import { CARD, hasTurn } from "../../store/scene-positions.ts";
+import { LazyFinalChallenge } from "../final-challenge/LazyFinalChallenge.tsx";
 import { LazyTurn } from "./LazyTurn.tsx";
 import styles from "./SceneCaption.module.css";
 import { useLessonPlayer } from "./use-lesson-player.ts";
@@ -17,10 +18,13 @@ interface SceneCaptionProps {
 export function SceneCaption({ lecture }: SceneCaptionProps) {
   const tap = useTap();
   const player = useLessonPlayer();
-  const { lesson, scene, part, settled, answer, exercise, role, toy } = useStore(player.state);
+  const { lesson, scene, part, settled, answer, exercise, role, challenge, toy } = useStore(
+    player.state,
+  );
   const loading = usePage((page) => page.staged === null);
   const parts = lesson?.scenes[scene]?.parts;
   if (!lesson) return null;
+  if (challenge) return <LazyFinalChallenge player={challenge} part="controls" />;
   if (exercise ?? role) return <LazyTurn part="controls" />;
   const here = parts?.[part];
   const awaitsAnswer = here?.type === "question" && answer === null;

@@ -4,6 +4,7 @@ import { useStore } from "zustand";
 import type { Question, SceneLesson, ScenePart } from "../../../lessons/catalog/lesson-scenes.ts";
 import { isCustomLesson } from "../../store/lesson-loader.ts";
 import { linkToReference } from "../../store/routes.ts";
+import { LazyFinalChallenge } from "../final-challenge/LazyFinalChallenge.tsx";
 import { SceneLegend } from "../overlays/Legend.tsx";
 import { Figures } from "./figures/Figures.tsx";
 import { NodePeek } from "./NodePeek.tsx";
@@ -41,8 +42,8 @@ interface ScenePaneProps {
  */
 export function ScenePane({ brief, notes }: ScenePaneProps) {
   const player = useLessonPlayer();
-  const { id, lesson, scene, part, ...state } = useStore(player.state);
-  const inTurn = (state.exercise ?? state.role) !== null;
+  const { id, lesson, scene, part, challenge, ...state } = useStore(player.state);
+  const inTurn = (state.exercise ?? state.role ?? challenge) !== null;
   const level = usePage((page) => page.level);
   const presenter = usePage((page) => page.presenter);
   const pane = useRef<HTMLElement>(null);
@@ -64,7 +65,9 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
         <EarlierText lesson={lesson} scene={scene} part={part} level={level} />
       )}
       <div ref={current} className={styles.current}>
-        {scene < 0 ? (
+        {challenge ? (
+          <LazyFinalChallenge player={challenge} part="card" />
+        ) : scene < 0 ? (
           <OpeningCard key={id} opening={lesson.opening} />
         ) : !here ? (
           brief ? (

@@ -1,14 +1,16 @@
 import { Star } from "lucide-react";
 import { useStore } from "zustand";
+import { finalChallengeLoader } from "../../../lessons/catalog/final-challenges.ts";
 import { Button } from "../../components/Button.tsx";
 import { useLab, usePage } from "../../components/lab-context.ts";
 import { countScenes } from "../../store/scene-positions.ts";
+import { Medal, MEDALS, useBestMedal } from "../final-challenge/Medal.tsx";
 import styles from "./Scorecard.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
-import { useLessonPlayer } from "./use-lesson-player.ts";
+import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
-/** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the first unsolved exercise and to the lab. */
+/** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the final challenge, an unsolved exercise, and the lab. */
 export function Scorecard() {
   const lab = useLab();
   const player = useLessonPlayer();
@@ -42,6 +44,7 @@ export function Scorecard() {
           <dt>Exercises solved</dt>
           <dd>{tally("turn")}</dd>
         </dl>
+        <ChallengeOffer />
         <p className={styles.actions}>
           {unsolved && (
             <Button onClick={() => void player.goToExercise(unsolved.scene)}>
@@ -54,6 +57,23 @@ export function Scorecard() {
         </p>
       </div>
     </section>
+  );
+}
+
+function ChallengeOffer() {
+  const player = useLessonPlayer();
+  const id = useStore(player.state, (state) => state.id ?? "");
+  const best = useBestMedal(id);
+  const isChild = useIsChildTrack();
+  if (isChild || !finalChallengeLoader(id)) return null;
+  return (
+    <button type="button" className={styles.challenge} onClick={() => void player.startChallenge()}>
+      <Medal rank={best || 3} />
+      <span>
+        <b>Take the final challenge</b>{" "}
+        {best === 0 ? "Make a plan, test it, and go for gold." : `Your best medal: ${MEDALS[best]}`}
+      </span>
+    </button>
   );
 }
 

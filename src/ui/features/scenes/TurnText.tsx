@@ -1,4 +1,4 @@
-/** The text that exercises and role-plays have in common. */
+/** The text that exercises, role-plays, and final challenges have in common. */
 import { Check, Link, Star } from "lucide-react";
 import type { Html } from "../../../lessons/catalog/lesson-scenes.ts";
 import { Button } from "../../components/Button.tsx";
@@ -11,11 +11,17 @@ import { useStars } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
-export function TurnHeading({ task }: { readonly task: Html }) {
+export function TurnHeading({
+  task,
+  label = "Your turn",
+}: {
+  readonly task: Html;
+  readonly label?: string;
+}) {
   return (
     <>
       <p className={styles.where}>
-        Your turn <CopyLink />
+        {label} <CopyLink />
       </p>
       <div role="heading" aria-level={2} className={own.task}>
         <Text html={task} />

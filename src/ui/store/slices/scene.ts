@@ -13,10 +13,12 @@ export interface SceneView {
   readonly span: { readonly from: number; readonly to: number };
   /** The time at which the current step or exercise starts, in simulated µs, or null if messages leave no trails. */
   readonly since: number | null;
+  /** How long a finished message stays in an illustration, in simulated µs. By default, it stays for the whole step. */
+  readonly linger?: number | null;
   /** For each run, the link directions that carry a message during the current step, or that the step highlights. */
   readonly busy?: readonly ReadonlySet<string>[] | undefined;
-  /** Set during an exercise. It says whether the learner clicks links, and whether they change the links' latencies. */
-  readonly exercise?: { readonly picksLinks: boolean; readonly showsConditions: boolean };
+  /** Set during an exercise. It says whether the learner clicks links, changes their latencies, and draws a partition. */
+  readonly exercise?: Readonly<Record<"picksLinks" | "showsConditions" | "takesLine", boolean>>;
   /** The ID of the event that solved the exercise. Only the messages that led to it leave trails. */
   readonly decisiveEvent?: number | undefined;
   /** The names of the figures beside the text. */

@@ -1,0 +1,26 @@
+/**
+ * Tries every plan for every final challenge, and lists the results in the lesson's `golden/plans.golden.txt`. Read each
+ * hint against the plans that get it.
+ *
+ *     npx vitest run --project=slow src/lessons/final-challenges --update
+ */
+import { expect, test } from "vitest";
+import { finalChallengeLoader } from "./catalog/final-challenges.ts";
+import { scenarioNamedIn } from "./testing/load-scenario.ts";
+import { describeTrials, findFlaws, tryEveryPlan } from "./testing/plans.ts";
+
+const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
+  (path) => path.split("/")[1]!,
+);
+
+test.each(ids)("%s", async (id) => {
+  const challenge = await finalChallengeLoader(id)!();
+  const trials = tryEveryPlan(
+    await scenarioNamedIn(challenge.rounds[0]!.lines[0]!.text),
+    challenge,
+  );
+  await expect(describeTrials(challenge, trials)).toMatchFileSnapshot(
+    `./${id}/golden/plans.golden.txt`,
+  );
+  expect(findFlaws(challenge, trials)).toEqual([]);
+});

@@ -1,0 +1,16 @@
+import { lazy } from "../../components/lazy.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import type { FinalChallengeProps } from "./FinalChallenge.tsx";
+
+const FinalChallenge = lazy(() =>
+  import("./FinalChallenge.tsx").then((file) => ({ default: file.FinalChallenge })),
+);
+
+/** Loads the final challenge's card or controls when the learner starts it. */
+export function LazyFinalChallenge(props: FinalChallengeProps) {
+  return (
+    <LazyBoundary>
+      <FinalChallenge {...props} />
+    </LazyBoundary>
+  );
+}

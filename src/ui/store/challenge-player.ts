@@ -1,0 +1,189 @@
+/** Plays a lesson's final challenge: it previews the learner's plan, runs it through the rounds, and scores it. */
+import { createStore, type StoreApi } from "zustand/vanilla";
+import { finalChallengeLoader } from "../../lessons/catalog/final-challenges.ts";
+import type { Beat, LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
+import {
+  medalOf,
+  optionsOf,
+  roundScript,
+  scoreOf,
+  type FinalChallenge,
+  type Plan,
+  type Round,
+  type RoundResult,
+} from "../../worker/messages/plan.ts";
+import type { BeatPlayer } from "./beat-player.ts";
+import { wait, type LessonSession } from "./lesson-session.ts";
+import { loadReporting, repeatReporting } from "./lost-files.ts";
+import { progress } from "./progress.ts";
+import { formatRejection } from "./rejection.ts";
+
+/** How long a passed round stays on the stage before the next one, in wall ms. */
+const ROUND_REST = 900;
+/** A round that the learner has passed before plays this many times faster, if they pass it again. */
+const REPEAT_SPEED = 3;
+
+/** A plan that has been run. */
+export interface Attempt {
+  readonly plan: Plan;
+  /** How many rounds it passed. */
+  readonly passed: number;
+  /** Its score, or null unless it passed every round. */
+  readonly score: number | null;
+}
+
+export interface ChallengeState {
+  readonly plan: Plan;
+  /** The index of the round on the stage. */
+  readonly round: number;
+  readonly phase: "planning" | "running" | "finished";
+  /** The results of the current plan's rounds so far, including the round that is playing. */
+  readonly results: readonly RoundResult[];
+  /** How many of those rounds have finished playing. */
+  readonly played: number;
+  /** The plans that the learner has run, oldest first. Running a plan again moves it to the end. */
+  readonly attempts: readonly Attempt[];
+}
+
+export class ChallengePlayer {
+  readonly state: StoreApi<ChallengeState>;
+  /** Whether the remaining rounds of this attempt jump straight to their results. */
+  #skips = false;
+
+  /** Loads a lesson's final challenge. Returns null if the lesson has none. */
+  static async load(lesson: string, session: LessonSession, beats: BeatPlayer) {
+    const load = finalChallengeLoader(lesson);
+    if (!load) return null;
+    const challenge = await loadReporting(session.lab.page, "Couldn’t load the challenge.", load);
+    return new ChallengePlayer(lesson, challenge, session, beats);
+  }
+
+  private constructor(
+    readonly lesson: string,
+    readonly challenge: FinalChallenge,
+    private readonly session: LessonSession,
+    private readonly beats: BeatPlayer,
+  ) {
+    this.state = createStore<ChallengeState>(() => ({
+      plan: challenge.questions.map(({ initial }) => initial),
+      round: 0,
+      phase: "planning",
+      results: [],
+      played: 0,
+      attempts: [],
+    }));
+  }
+
+  /** Whether any round can flag a violation on the stage. */
+  get flagsViolations(): boolean {
+    return this.challenge.rounds.some(({ setting }) => setting.flags?.length);
+  }
+
+  /** Changes one answer of the plan, which ends any attempt in progress. */
+  choose(question: number, option: number): Promise<void> {
+    const { plan, round } = this.state.getState();
+    return this.preview(round, plan.with(question, option));
+  }
+
+  /** Shows the beginning of a round with a plan, and waits for the learner to run it. */
+  async preview(round: number, plan = this.state.getState().plan): Promise<void> {
+    const isCurrent = this.#begin();
+    this.state.setState({ plan, round, phase: "planning", results: [], played: 0 });
+    await this.#stage(round, isCurrent);
+    if (isCurrent()) this.session.state.setState({ settled: true });
+  }
+
+  /** Runs the plan, or skips to the result if it's already running. */
+  async next(): Promise<void> {
+    if (this.state.getState().phase !== "running") return this.#run();
+    this.#skips = true;
+    this.session.lab.playbackControls.pause();
+  }
+
+  async #run(): Promise<void> {
+    const isCurrent = this.#begin();
+    const { plan } = this.state.getState();
+    const { page, queries } = this.session.lab;
+    this.#skips = page.getState().reducedMotion;
+    this.state.setState({ round: 0, phase: "running", results: [], played: 0 });
+    const results: RoundResult[] = [];
+    for (const [index, round] of this.challenge.rounds.entries()) {
+      const grade = () => queries.gradeRound(round, optionsOf(this.challenge, plan));
+      const result = await repeatReporting(page, grade, isCurrent);
+      if (!isCurrent()) return;
+      if ("why" in result) {
+        await this.preview(index);
+        return page.setState({ notice: formatRejection(result) });
+      }
+      results.push(result);
+      const isLast = !result.passed || results.length === this.challenge.rounds.length;
+      if (isLast || !this.#skips) await this.#play(index, [...results], isCurrent);
+      if (!isCurrent()) return;
+      this.state.setState({ results: [...results], played: results.length });
+      if (isLast) break;
+      if (!this.#skips) await wait(ROUND_REST);
+    }
+    this.#finish(plan, results);
+  }
+
+  /** Plays a round, whose result is the last of `results`. */
+  async #play(index: number, results: readonly RoundResult[], isCurrent: () => boolean) {
+    const { playbackControls } = this.session.lab;
+    const { passed, stops } = results.at(-1)!;
+    await this.#stage(index, isCurrent);
+    if (!isCurrent()) return;
+    this.state.setState({ round: index, results });
+    const isRepeat = passed && this.state.getState().attempts.some((old) => old.passed > index);
+    const pace = this.challenge.rounds[index]!.setting.pace * (isRepeat ? REPEAT_SPEED : 1);
+    const arrived = !this.#skips && (await playbackControls.playTo(stops, pace));
+    if (!arrived && isCurrent()) await playbackControls.seek(stops);
+  }
+
+  #finish(plan: Plan, results: readonly RoundResult[]): void {
+    const passed = results.filter((result) => result.passed).length;
+    const score = passed === results.length ? scoreOf(this.challenge, plan, results) : null;
+    const earlier = this.state.getState().attempts.filter((old) => old.plan.join() !== plan.join());
+    this.state.setState({ phase: "finished", attempts: [...earlier, { plan, passed, score }] });
+    this.session.state.setState({ settled: true });
+    if (score === null) return;
+    const stars = medalOf(this.challenge.scoring, score);
+    progress.done({ lesson: this.lesson, what: "medal", id: this.lesson, stars });
+  }
+
+  /** Stops what is playing. Returns a function that is true until the next interruption. */
+  #begin(): () => boolean {
+    const isCurrent = this.session.interrupt();
+    this.session.lab.playbackControls.pause();
+    this.session.lab.page.setState({ selected: null });
+    this.session.state.setState({ settled: false });
+    return isCurrent;
+  }
+
+  /** Opens a round with the current plan, at its beginning. */
+  async #stage(index: number, isCurrent: () => boolean): Promise<void> {
+    const round = this.challenge.rounds[index]!;
+    const script = roundScript(round, optionsOf(this.challenge, this.state.getState().plan));
+    await this.beats.play(sceneOf(round, script), 0, "end");
+    const { page } = this.session.lab;
+    const { staged } = page.getState();
+    // Any link may carry a message later in the round.
+    if (isCurrent() && staged)
+      page.setState({ staged: { ...staged, busy: undefined, linger: round.linger } });
+  }
+}
+
+/** Returns a scene whose first beat shows a round's beginning, and whose second one reaches its end. */
+function sceneOf({ setting, ends }: Round, script: string): LessonScene {
+  const still: Beat = {
+    type: "beat",
+    caption: "",
+    watch: "",
+    texts: {},
+    run: null,
+    moves: [],
+    light: null,
+    figures: null,
+  };
+  const parts = [still, { ...still, moves: [{ to: { at: ends }, pace: null }] }];
+  return { ...setting, script, title: "", parts, turn: null };
+}
