@@ -78,6 +78,23 @@ test("a right-click in the picture opens the node's menu", async ({ page }) => {
   await expect.poll(() => statusOf(lab, "g2")).toBe("paused");
 });
 
+test("a line drawn on the picture partitions the network", async ({ page }) => {
+  const lab = await openPicture(page, "cap");
+  await lab.goTo(2);
+  const centerOf = (id: string) =>
+    lab.centerOf(picture(page).locator(`[data-subject="node ${id}"]`));
+  const [left, right] = [await centerOf("n2"), await centerOf("n3")];
+  const x = (left.x + right.x) / 2;
+  await page.mouse.move(x, right.y);
+  await page.mouse.down();
+  await page.mouse.move(x, left.y, { steps: 8 });
+  await expect(page.locator("[data-partition-layer] [data-apart=true]")).toHaveCount(4);
+  await page.mouse.up();
+  await expect(page.locator("[data-partition-layer] > *")).toHaveCount(0);
+  await expect.poll(() => lab.script()).toContain("partition n1 n2 c1 | n3 n4 n5 c2");
+  expect(lab.consoleErrors).toEqual([]);
+});
+
 test("the choice carries over to the next lab, unless it has no picture", async ({ page }) => {
   const lab = await openPicture(page, "two-generals");
   await page.evaluate(() => void (location.hash = "#/quorum/lab"));

@@ -102,9 +102,11 @@ export function findIllustrationProblems(page: Page): Promise<string[]> {
 const IN_PANE = /^((client|lie|rule|set) |heal$)/;
 const ON_NODE = /^(?:crash|restart|pause|resume|fire|traitor) (\S+)/;
 const ON_LINK = /^(?:cut|heal|stall) ([^\s>-]+)[>-](\S+)$/;
+/** One line makes two groups. */
+const BY_LINE = /^(?:partition|stall) ([^|]+) \| ([^|]+)$/;
 
 /**
- * Returns a sentence for each move in the open exercise's solution that its illustration has no button for. A move on a
+ * Returns a sentence for each move in the open exercise's solution that its illustration has no way to make. A move on a
  * message counts only if it's the first one, and the run is put back at its start after checking it.
  */
 export async function findUnreachableMoves(
@@ -112,14 +114,29 @@ export async function findUnreachableMoves(
   { solution, opens }: Exercise,
 ): Promise<string[]> {
   const has = async (selector: string) => (await page.locator(`#stage ${selector}`).count()) > 0;
+  const appears = (selector: string) =>
+    page
+      .locator(`#stage ${selector}`)
+      .first()
+      .waitFor({ state: "attached", timeout: 5_000 })
+      .then(
+        () => true,
+        () => false,
+      );
   const missing: string[] = [];
   for (const [i, step] of solution.entries()) {
     const [, amount, unit, move = step] = /^at ([\d.]+)(m?s) (.+)$/.exec(step) ?? [];
     if (IN_PANE.test(move)) continue;
     const [, node] = ON_NODE.exec(move) ?? [];
     const [, a, b] = ON_LINK.exec(move) ?? [];
+    const divided = BY_LINE.exec(move)?.slice(1).join(" ").split(" ");
     let isReachable = false;
-    if (node) isReachable = await has(`[data-subject="node ${node}"]`);
+    if (divided) {
+      const nodes = divided.map((id) => `:is([data-subject="node ${id}"], [data-person="${id}"])`);
+      isReachable = (await Promise.all(["[data-partition-layer]", ...nodes].map(appears))).every(
+        Boolean,
+      );
+    } else if (node) isReachable = await has(`[data-subject="node ${node}"]`);
     else if (a)
       isReachable = await has(
         `:is([data-subject="link ${a} ${b}"], [data-subject="link ${b} ${a}"])`,
@@ -128,11 +145,7 @@ export async function findUnreachableMoves(
       if (i > 0) continue;
       const time = amount ? Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) : opens;
       await page.evaluate((to) => window.netsplit.seek(to), time);
-      const button = page.locator('#stage [data-subject^="message"][role=button]').first();
-      isReachable = await button.waitFor({ state: "attached", timeout: 5_000 }).then(
-        () => true,
-        () => false,
-      );
+      isReachable = await appears('[data-subject^="message"][role=button]');
       await page.evaluate((to) => window.netsplit.seek(to), opens);
     }
     if (!isReachable) missing.push(`the picture has no way to “${move}”`);

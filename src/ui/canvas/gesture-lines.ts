@@ -45,9 +45,17 @@ export function partitionLine(
   overTcp = false,
 ): string | null {
   const split = splitBy(stroke, [...plan.layout.positions.values()], box);
-  if (!split) return null;
+  return split && splitLine(split, within, overTcp);
+}
+
+/** Returns the command that separates the two sides of a drawn line, within each of the groups in `within` if given. */
+export function splitLine(
+  split: readonly [readonly string[], readonly string[]],
+  within: NetworkFrame["partition"],
+  overTcp: boolean,
+): string {
   const [one] = split;
-  const groups = within
+  const groups: readonly (readonly string[])[] = within
     ? within
         .flatMap((group) => [
           group.filter((id) => one.includes(id)),

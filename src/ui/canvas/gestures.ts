@@ -5,6 +5,7 @@
 import type { Point } from "./geometry.ts";
 import { distance } from "./geometry.ts";
 import type { Target, Tool } from "./scene.ts";
+import { MIN_STROKE } from "./stroke.ts";
 
 /** The callbacks through which the gesture recognizer queries the canvas and reports gestures to it. */
 export interface GestureHost {
@@ -59,11 +60,6 @@ interface Press {
 
 /** A press becomes a drag once it moves this far, in client pixels. */
 const DRAG_THRESHOLD = { mouse: 5, touch: 12 };
-/**
- * The minimum drag distance for drawing a line, in client pixels. Anything shorter counts as a click, so that a shaky
- * click doesn't partition the network.
- */
-const MIN_STROKE = 24;
 /** How long a finger must stay down to open the context menu, in milliseconds. */
 const LONG_PRESS = 550;
 /**

@@ -2,6 +2,12 @@
 import { crossings, distance, insidePolygon, lengthOf, type Box, type Point } from "./geometry.ts";
 import { toPolyline, type LinkPath } from "./link-paths.ts";
 
+/**
+ * The minimum drag distance for drawing a line, in client pixels. Anything shorter counts as a click, so that a shaky
+ * click doesn't partition the network.
+ */
+export const MIN_STROKE = 24;
+
 /** Returns the links that a line drawn by the user (a stroke) crosses. */
 export function crossedBy(stroke: readonly Point[], paths: Iterable<LinkPath>): LinkPath[] {
   const crossed: LinkPath[] = [];

@@ -141,6 +141,7 @@ export class ExercisePlayer {
     const { time: began, rows, branches } = lab.live.getState();
     const setup = branches.find(({ current }) => current)?.interventions ?? [];
     const ways = new Set([...staged.ways, ...waysBetween(rows.all, -1, began)]);
+    const takesLine = task.tools.some((tool) => tool === "partition" || tool === "stall |");
     lab.page.setState({
       staged: {
         ...staged,
@@ -154,6 +155,7 @@ export class ExercisePlayer {
         exercise: {
           picksLinks: task.tools.some((tool) => LINK_TOOLS.has(tool)),
           showsConditions: task.tools.includes("latency"),
+          takesLine,
         },
         light: null,
         shows: beside ? null : task.shows === undefined ? shows : task.shows,
@@ -162,9 +164,7 @@ export class ExercisePlayer {
         figures: task.figures ?? (beside && shows !== null ? [shows] : []),
       },
       speed: task.pace ?? EXERCISE_PACE,
-      tool: task.tools.some((tool) => tool === "partition" || tool === "stall |")
-        ? "partition"
-        : "point",
+      tool: takesLine ? "partition" : "point",
       overTcp: task.tools.includes("stall |"),
     });
     const attempt = (this.session.state.getState().exercise?.attempt ?? 0) + 1;

@@ -9,7 +9,7 @@ import { asWritten, NamesContext } from "../../components/names-context.ts";
 import { SceneLegend } from "../../features/overlays/Legend.tsx";
 import figures from "../../features/scenes/figures/Figures.module.css";
 import { LazyFigure } from "../../features/scenes/figures/LazyFigure.tsx";
-import { Flags } from "../../features/scenes/RunStage.tsx";
+import { Flags } from "../../features/scenes/Flags.tsx";
 import { RunTitle } from "../../features/scenes/RunTitle.tsx";
 import type { CameraProps } from "../../features/sheet/pictures.ts";
 import type { ComparisonRun } from "../../store/comparison-run.ts";

@@ -26,16 +26,14 @@ export function GestureHint({ touch, narrow, showsLinks, showsPicture }: Gesture
     ? {
         crash: `${click} someone for a nap`,
         cut: `${click} a ${showsPicture ? "dot" : "line"} to snip it`,
-        partition: showsPicture ? "To draw a wall, switch views" : "Draw a wall",
+        partition: "Draw a wall",
       }
     : {
         crash: `${click} a ${hasClients ? "server" : "node"} to crash it`,
         cut: showsPicture
           ? `${click} a dot to cut${narrow ? "" : " a link"}`
           : `${click} a link to cut it`,
-        partition: showsPicture
-          ? "To split the network, switch views"
-          : `Draw a line to split${touch || narrow ? "" : " the network"}`,
+        partition: `Draw a line to split${touch || narrow ? "" : " the network"}`,
       };
   const tips: readonly (readonly [Gesture, string])[] = [
     ["crash", words.crash],

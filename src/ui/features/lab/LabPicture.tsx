@@ -3,12 +3,17 @@ import type { Environment } from "../../illustrations/kit/drawing.ts";
 import { clickAction } from "../../store/clicks.ts";
 import { recordGesture } from "../../store/gestures-used.ts";
 import { Illustrated } from "../scenes/figures/Illustrated.tsx";
+import { PartitionLayer } from "../scenes/figures/PartitionLayer.tsx";
+import { Flags } from "../scenes/Flags.tsx";
 import styles from "./LabPicture.module.css";
 
 /** How long a message stays in the picture after it has arrived or been lost, in real µs at the lab's initial speed. */
 const LINGER = 1_000_000;
 
-/** Shows the lab's run in the lesson's illustration. A click on a node or a link does what it does on the canvas. */
+/**
+ * Shows the lab's run in the lesson's illustration, under a flag for its violations. A click on a node or a link, or a
+ * drawn line, does what it does on the canvas.
+ */
 export function LabPicture() {
   const lab = useLab();
   const manifest = usePage((page) => page.manifest);
@@ -30,13 +35,17 @@ export function LabPicture() {
     };
   };
   return (
-    <div className={styles.picture} data-key-figure>
-      <Illustrated
-        figure={figure}
-        run={run}
-        since={run.time - LINGER * manifest.pace}
-        overrides={{ isLab: true, actionOn }}
-      />
+    <div className={styles.picture}>
+      <Flags run={run} ids={manifest.invariants.map(({ id }) => id)} />
+      <div className={styles.room} data-key-figure>
+        <Illustrated
+          figure={figure}
+          run={run}
+          since={run.time - LINGER * manifest.pace}
+          overrides={{ isLab: true, actionOn }}
+        />
+        <PartitionLayer onPartition={recordGesture} />
+      </div>
     </div>
   );
 }

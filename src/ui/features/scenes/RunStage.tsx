@@ -1,13 +1,11 @@
-import { OctagonAlert } from "lucide-react";
 import { useSyncExternalStore, type ReactNode } from "react";
 import type { StoreApi } from "zustand/vanilla";
-import { namesAt } from "../../../worker/messages/names.ts";
 import { usePage } from "../../components/lab-context.ts";
 import type { Run } from "../../store/run.ts";
-import { flaggedVerdicts } from "../overlays/highlighted.ts";
 import { Board } from "./figures/Board.tsx";
 import styles from "./figures/Board.module.css";
 import { ShownFigure } from "./figures/Figures.tsx";
+import { Flags } from "./Flags.tsx";
 
 interface RunStageProps {
   /** The second run's snapshots, or null for the main run. */
@@ -35,31 +33,5 @@ export function RunStage({ store, paired, children }: RunStageProps) {
       <ShownFigure run={run} />
       <Flags run={run} ids={staged?.flags} />
     </div>
-  );
-}
-
-/** Names the invariants among `ids` that the run violates. */
-export function Flags({
-  run,
-  ids,
-}: {
-  readonly run: Run;
-  readonly ids: readonly string[] | undefined;
-}) {
-  const invariants = usePage((page) => page.manifest?.invariants);
-  const child = usePage((page) => page.level === "five");
-  // The page doesn't rename quoted text, so the titles get their display names here.
-  const rename = usePage((page) => namesAt(page.manifest, page.level)?.rename ?? String);
-  // A long title has its name before a colon.
-  const titles = flaggedVerdicts(run, ids).flatMap(
-    ({ id }) => invariants?.find((invariant) => invariant.id === id)?.title.split(":")[0] ?? [],
-  );
-  return titles.length === 0 ? null : (
-    <p className={styles.flag}>
-      <OctagonAlert aria-hidden="true" />
-      <span>
-        {child ? "Uh-oh!" : `Violated: “${titles.map((title) => rename(title)).join("” and “")}”`}
-      </span>
-    </p>
   );
 }

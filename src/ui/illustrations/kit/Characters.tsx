@@ -45,12 +45,17 @@ export function Person(props: PersonProps) {
   const { x = 0, y = 0, size = 60, shirt } = props;
   const { look, mood, animal } = useCharacter(props);
   const isIntroduced = useEnvironment().isIntroduced(props.id ?? "");
-  if (animal) return <Head {...props} size={0.7 * size} />;
   return (
-    <At x={x} y={y} scale={size / 80}>
-      {isIntroduced && <circle r={42} className={styles.spotlight} />}
-      {sketch((pen) => drawUser(pen, look, mood, false, shirt && color(shirt)))}
-    </At>
+    <g data-person={props.id}>
+      {animal ? (
+        <Head {...props} size={0.7 * size} />
+      ) : (
+        <At x={x} y={y} scale={size / 80}>
+          {isIntroduced && <circle r={42} className={styles.spotlight} />}
+          {sketch((pen) => drawUser(pen, look, mood, false, shirt && color(shirt)))}
+        </At>
+      )}
+    </g>
   );
 }
 

@@ -1,6 +1,8 @@
 import { use } from "react";
 import { useStore } from "zustand";
 import { usePage } from "../../../components/lab-context.ts";
+import { lazy } from "../../../components/lazy.tsx";
+import { LazyBoundary } from "../../../components/LazyBoundary.tsx";
 import type { Run } from "../../../store/run.ts";
 import { useIsChildTrack, useLessonPlayer } from "../use-lesson-player.ts";
 import styles from "./Figures.module.css";
@@ -8,6 +10,10 @@ import { FitBox } from "./FitBox.tsx";
 import { Stacked } from "./stacked.ts";
 import { isCanvasFigure } from "./canvas-figure.ts";
 import { LazyFigure } from "./LazyFigure.tsx";
+
+const PartitionLayer = lazy(() =>
+  import("./PartitionLayer.tsx").then((file) => ({ default: file.PartitionLayer })),
+);
 
 const NONE: readonly string[] = [];
 
@@ -56,9 +62,15 @@ function useSmallFigures(): {
 /** Shows the large figure that replaces the canvas, if the scene has one. With two runs, each shows its own. */
 export function ShownFigure({ run }: { readonly run: Run }) {
   const name = usePage((page) => page.staged?.shows ?? null);
+  const takesLine = usePage((page) => page.staged?.exercise?.takesLine);
   return name === null ? null : (
     <FitBox key={name} className={styles.large}>
       <NamedFigures names={[name]} className={styles.shown} of={run} />
+      {takesLine && run.figures[name]?.type === "illustration" && (
+        <LazyBoundary>
+          <PartitionLayer />
+        </LazyBoundary>
+      )}
     </FitBox>
   );
 }
