@@ -181,10 +181,13 @@ export function describeIntervention(
         what.on ? `The rule “${label}” is turned on.` : `The rule “${label}” is turned off.`,
       );
     }
-    case "client":
+    case "client": {
+      const { kind = "" } = scenario.nodes.find(({ id }) => id === what.client) ?? {};
+      const request = scenario.renderers[kind]?.request?.(what.operation);
       return inBothWordings(
-        `${what.client} is told to send a request: ${describeOperation(what.operation)}.`,
+        `${what.client} is told to send a request: ${request ?? describeOperation(what.operation)}.`,
       );
+    }
     default:
       return inBothWordings(`${formatIntervention(what satisfies never)}.`);
   }

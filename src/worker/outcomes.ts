@@ -84,19 +84,20 @@ export class OutcomeTracker {
 
   private answerOf(node: NodeId, result: TraceData["return"], took?: Micros): Answer {
     const renderer = this.scenario.renderers[this.kinds.get(node)!];
+    const request = renderer?.request?.(result.operation) ?? describeOperation(result.operation);
     return {
-      ...defaultAnswer(result, this.scenario.keys.length > 1),
+      ...defaultAnswer(result, request, this.scenario.keys.length > 1),
       ...renderer?.answer?.(result, took),
     };
   }
 }
 
-function defaultAnswer(result: TraceData["return"], namesKey: boolean): Answer {
+function defaultAnswer(result: TraceData["return"], request: string, namesKey: boolean): Answer {
   const { operation, outcome, value, data } = result;
   if (outcome !== "ok") {
     const silent = data?.["answered"] === false;
     const text = silent ? "No answer" : outcome === "fail" ? "Refused" : "Outcome unknown";
-    return { service: "failed", text, note: describeOperation(operation) };
+    return { service: "failed", text, note: request };
   }
   const subject = namesKey && operation.key !== undefined ? ` ${operation.key} = ` : ": ";
   if (operation.f === "read")
@@ -104,6 +105,6 @@ function defaultAnswer(result: TraceData["return"], namesKey: boolean): Answer {
   if (operation.f === "write")
     return { service: "served", text: `Saved${subject}${formatValue(operation.value)}` };
   const returned = value === undefined || value === null || value === operation.value;
-  const note = `${describeOperation(operation)}${returned ? "" : `: ${formatValue(value)}`}`;
+  const note = `${request}${returned ? "" : `: ${formatValue(value)}`}`;
   return { service: "served", text: "Done", note };
 }

@@ -235,7 +235,7 @@ export class Rows {
           weight: "event",
         };
       case "call": {
-        const operationText = describeOperation(event.data.operation);
+        const operationText = this.requestOf(event);
         return {
           ...plain(`requests ${operationText}`, `${node} asked for “${operationText}.”`),
           expert: `${node} sent a request: ${operationText}.`,
@@ -350,15 +350,21 @@ export class Rows {
     return { ...waits, expert: `${message} is waiting. ${why.expert}`, glyph, tone };
   }
 
+  private requestOf({ node, data }: TraceEventOf<"call"> | TraceEventOf<"return">): string {
+    return this.kinds.get(node!)?.request?.(data.operation) ?? describeOperation(data.operation);
+  }
+
   private describeReturn(event: TraceEventOf<"return">): RowDescription {
     const { operation, outcome, value, began, data } = event.data;
-    const operationText = describeOperation(operation);
+    const operationText = this.requestOf(event);
     // An operation on nodes isn't quoted, because IDs in quotation marks don't get display names.
     const ids = operation.key === undefined ? String(operation.value).split("+") : [""];
     const onNodes =
       ids.every((id) => this.kinds.has(id)) && `${ids.length > 1 ? "for" : "to"} ${operationText}`;
     const asked = (comma = "") =>
-      `${event.node} asked ${onNodes ? onNodes + comma : `for “${operationText}${comma}”`}`;
+      operationText === "request"
+        ? `${event.node} asked${comma}`
+        : `${event.node} asked ${onNodes ? onNodes + comma : `for “${operationText}${comma}”`}`;
     // If the operation is itself named “request,” omit the name to avoid “c1’s request ‘request.’”
     const request = `${event.node}’s request${operationText === "request" ? "" : ` ${onNodes || `“${operationText}”`}`}`;
     const after = formatSpan(event.time - began);

@@ -57,6 +57,25 @@ test("“still working” waits for a request that began after the fault", async
   expect(waited).toBeLessThan(2 * SECOND);
 });
 
+test.each(["crash n1", "crash n3", "cut n1-c1"])(
+  "after %s, the text accounts for successes that began earlier",
+  async (fault) => {
+    await lab.act("set workload off");
+    await lab.play(5 * SECOND);
+    await lab.act("client c2 write x Oslo");
+    await lab.play(SECOND / 10);
+    await lab.act(fault);
+    await lab.play(SECOND);
+    expect(lab.run.nodes.get("c2")!.outcomes!.latest.text).toContain("Oslo");
+    expect(lab.situation().facts).toContain("No request sent in that time has succeeded yet.");
+    await lab.act(`client c${fault === "crash n3" ? 2 : 1} read x`);
+    await lab.play(1.2 * SECOND);
+    expect(lab.situation().facts.join(" ")).toMatch(
+      /(no request has succeeded, apart from|one request has succeeded, plus) 1 that began earlier\./,
+    );
+  },
+);
+
 test("stale answers are never reported as working", async () => {
   await lab.act(`set mode AP; ${SPLIT}`);
   await lab.play(5 * SECOND);

@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Some animal friends need a captain, and they want the tallest one who’s awake. Can they all agree on who that is?",
     student:
-      "The nodes want the one with the highest ID as their [leader](term:leader). The bully algorithm contacts every higher node directly, while the ring algorithm passes candidates around a circle.",
+      "Maya’s bank needs exactly one [leader](term:leader) to pay her rent, and its nodes pick the one with the highest ID. The bully algorithm contacts every higher node directly, while the ring algorithm passes candidates around a circle.",
   },
   picture: "either-algorithm",
   mainSetting: { parameter: "algorithm" },

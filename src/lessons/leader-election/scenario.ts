@@ -67,7 +67,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       forwarded: "passed on",
       candidate: "trying",
       leader: "captain",
-      "If the rent were due now": "Who brings the ball?",
+      "If Maya’s bank paid her rent now": "Who brings the ball?",
       "acting leaders": "captains",
       Algorithm: "How to pick",
       Bully: "Ask someone taller",

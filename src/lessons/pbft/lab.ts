@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Some animal friends each keep a copy of the kids’ vacation wish list. One of them might be fibbing, so they check with each other before they write anything in ink.",
     student:
-      "The replicas keep one log of where to ship the gold, even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones.",
+      "The replicas keep one log of where to ship the gold, even if some of them are [Byzantine](term:byzantine-fault), which means that they can lie. It takes 3f + 1 replicas to tolerate f faulty ones. Each primary’s turn in charge is a [view](term:pbft-view).",
     expert:
       "PBFT replicates a register on n ≥ 3f + 1 replicas, up to f of which can be [Byzantine](term:byzantine-fault). It’s safe under any timing and live under partial synchrony.",
   },

@@ -227,11 +227,12 @@ const membershipRenderer = createRenderer<MembershipContext, MembershipContext>(
 const clientRenderer = createRenderer<ClientContext, ClientContext>({
   body: "user",
   room: {},
+  request: requestOf,
   answer: ({ operation, outcome, value }) =>
     operation.f !== "read" || outcome !== "ok"
       ? {}
       : value === null
-        ? { service: "failed", text: "No such key", note: describeOperation(operation) }
+        ? { service: "failed", text: "No such key", note: requestOf(operation) }
         : {
             text: `Got ${formatValue(value)}!`,
             // The value already identifies a key that is named after it.
@@ -260,8 +261,17 @@ const clientRenderer = createRenderer<ClientContext, ClientContext>({
   down,
 });
 
-const describeWait = (operation: Operation): string =>
-  operation.f === "read" ? `I need ${operation.key}` : `${describeOperation(operation)} …`;
+function requestOf(operation: Operation): string {
+  const { f, key, value } = operation;
+  if (f === "write") return `save ${key} = ${formatValue(value)}`;
+  return f === "read" ? `look up ${key}` : describeOperation(operation);
+}
+
+function describeWait(operation: Operation): string {
+  const { f, key, value } = operation;
+  if (f === "write") return `Saving ${key} = ${formatValue(value)}…`;
+  return f === "read" ? `I need ${key}` : `${describeOperation(operation)} …`;
+}
 
 function outcomeOf(last: ClientContext["last"]): string | undefined {
   if (last === null) return undefined;

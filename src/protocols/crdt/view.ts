@@ -156,7 +156,10 @@ export function crdtRenderers(config: ViewConfig): Readonly<Record<string, NodeR
       fields: fieldsOf(schema, disk),
     }),
   });
-  return { [REPLICA]: replica, client: { ...clientRenderer(message, ask), answer } };
+  return {
+    [REPLICA]: replica,
+    client: { ...clientRenderer(message, ask), answer, request: requestOf },
+  };
 }
 
 /** Words a request in the story's terms, or returns undefined if its usual label is clear. */

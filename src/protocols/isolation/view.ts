@@ -160,6 +160,15 @@ function modeOf(db: Database): string {
   return db.parameters["data"] === "document" ? "one document" : "two documents";
 }
 
+/** The ward's words for the operations whose names in a script aren't plain English. */
+const REQUESTS: Readonly<Record<string, string>> = {
+  "sign-off": "sign off",
+  "sign-on": "sign on",
+  "icu-admit": "move Lee in",
+  "icu-discharge": "move Lee out",
+  "icu-list": "check the ICU",
+};
+
 /** What a doctor says when an operation succeeds, given its result. */
 const ANSWERS: Readonly<Record<string, (result: string) => string>> = {
   admit: (result) => `Saved ${result}`,
@@ -215,6 +224,7 @@ export const renderers = {
     room: {},
     ...shared,
     stateStyles: { idle: doctor, busy: doctor, waiting: doctor },
+    request: ({ f }) => REQUESTS[f],
     answer: ({ operation, outcome, value }) =>
       outcome === "ok" ? { text: ANSWERS[operation.f]!(value as string), note: undefined } : {},
     view(context, stateName) {
@@ -222,7 +232,7 @@ export const renderers = {
       const ended =
         stateName === "waiting"
           ? "trying again …"
-          : `${task}: ${last ? (last.value as string) : "gave up"}`;
+          : `${REQUESTS[task] ?? task}: ${last ? (last.value as string) : "gave up"}`;
       const caption = stateName === "busy" ? progressOf(context) : ended;
       return { ...(task && { caption }), fields: onDisk({ transactions: number }) };
     },

@@ -40,7 +40,7 @@ export interface Towers {
   readonly carried: Readonly<Record<NodeId, number>>;
 }
 
-const RENT_TITLE = "If the rent were due now";
+const RENT_TITLE = "If Maya’s bank paid her rent now";
 
 type Counts = Pick<Towers, "messages" | "replies" | "carried">;
 

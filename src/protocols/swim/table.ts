@@ -88,7 +88,7 @@ function tableOf(
   return {
     type: "illustration",
     name: "swim/table",
-    title: "Who’s still in the game?",
+    title: `Who’s still in the game?${isLab ? " (each # is an incarnation number)" : ""}`,
     facts: { players: playersIn(world), hops, watched, timeout, isLab },
   };
 }

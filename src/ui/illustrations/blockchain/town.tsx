@@ -9,6 +9,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  Head,
   hueOf,
   Link,
   Machine,
@@ -63,25 +64,43 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you } = useEnvironment();
+  const { you, isForChild, isLab, nodeOf } = useEnvironment();
   const height = 28 + 0.72 * rig;
   const below = height / 2 + (id === you ? 31 : 18);
+  const status = nodeOf(id)?.status;
+  // A machine wears a child's face on its corner, where it would cover the next name in a phone's lab.
+  const isBare = isForChild && isLab && scale < 1;
+  const cube = (
+    <Cube
+      size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}
+      hue={hueFor(tip.ink)}
+      text={String(tip.height)}
+    />
+  );
   return (
     <g>
       <Emblem
         name="pick"
+        x={isBare ? 14 : 0}
         y={-height / 2 - 12 * scale}
         size={(22 + 0.6 * share) * Math.max(0.7, scale)}
       />
-      <Machine id={id} hue={hueOf(ink)} width={rig} height={height}>
-        <At x={-2} y={2}>
-          <Cube
-            size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}
-            hue={hueFor(tip.ink)}
-            text={String(tip.height)}
-          />
-        </At>
-      </Machine>
+      {isBare ? (
+        <Clickable subject={{ type: "node", id }} x={-23} y={-40} width={46} height={76}>
+          <Head id={id} y={-24} size={26} mood={status === "up" ? "happy" : "asleep"} />
+          <Chip text={id} hue={status === "up" ? hueOf(ink) : "gray"} size={13} />
+          <At y={25}>{cube}</At>
+          {status !== "up" && (
+            <Mark kind={status === "crashed" ? "cross" : "waiting"} x={-14} y={-35} size={16} />
+          )}
+        </Clickable>
+      ) : (
+        <Machine id={id} hue={hueOf(ink)} width={rig} height={height}>
+          <At x={-2} y={2}>
+            {cube}
+          </At>
+        </Machine>
+      )}
       {ticket ? (
         <Chip
           y={below}

@@ -35,6 +35,8 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
 /** What every payment costs, in dollars. */
 const PRICE = 20;
 
+const isCustomer = ({ label }: Traveler) => label.includes(" ");
+
 /** Draws what the balancer knows about a server: its open requests, and its failed health checks. */
 function Sign({
   counter: { count, fails, isOut },
@@ -124,7 +126,7 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf } = useEnvironment();
+  const { you, nodeOf, isLab } = useEnvironment();
   const { counters, picked, compared, algorithm, charges } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
@@ -146,6 +148,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         [post + 0.5 * usher, door.y - 14],
         t,
       );
+    // A long line ends in its length, which a message would cover.
+    if (isLab && counters[i]!.length > 3) return along(hub, signOf(i), t);
     const tail = Math.max(
       checkoutsX + 30,
       checkoutsX + front - Math.min(3, counters[i]!.length) * 52,
@@ -154,7 +158,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ? along(hub, signOf(i), t / 0.3)
       : along(signOf(i), [tail, yOf(i)], (t - 0.3) / 0.7);
   };
-  const isCustomer = ({ label }: Traveler) => label.includes(" ");
   const shown = messages.filter(
     (one) =>
       isTall &&
@@ -165,7 +168,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           nodeOf(one.to)?.status === "up")),
   );
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
-  const isQuiet = shown.filter(isCustomer).length <= 2 && isWide;
+  const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -232,7 +235,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               style={{ stroke: color("gray") }}
             />
           )}
-          <Link a="lb" b={counter.id} from={signOf(i)} to={[checkoutsX + front, yOf(i)]} />
+          {/* The lab's long lines would hide a link's dot, so its links end at the signs. */}
+          <Link
+            a="lb"
+            b={counter.id}
+            from={signOf(i)}
+            to={isLab ? hub : [checkoutsX + front, yOf(i)]}
+            isBare={isLab}
+          />
           <At x={checkoutsX} y={yOf(i)}>
             <Checkout counter={counter} {...checkout} time={time} isHidden={deciding !== null} />
           </At>
@@ -278,21 +288,25 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Receipt charges={charges} />
         </At>
       )}
-      {shown.map((message) => {
-        const [x, y] = placeOf(message);
-        return (
-          <At key={message.id} x={x} y={y}>
-            <g pointerEvents="none">
-              <Message message={message} size={0.48 * size} isNamed={isQuiet} />
-            </g>
-          </At>
-        );
-      })}
+      {shown
+        .toSorted((a, b) => Number(isCustomer(a)) - Number(isCustomer(b)))
+        .map((message) => {
+          const [x, y] = placeOf(message);
+          // A customer's label would pass under the signs on the way to the checkouts.
+          const isNamed = isQuiet && !(isLab && x > checkoutsX - 76 && x < checkoutsX + 46);
+          return (
+            <At key={message.id} x={x} y={y}>
+              <g pointerEvents="none">
+                <Message message={message} size={0.48 * size} isNamed={isNamed} />
+              </g>
+            </At>
+          );
+        })}
       {/* On a phone, customers pass behind the algorithm's name, and a receipt takes its place. */}
       {isTall && !isWide && !charges && (
         <Chip
           x={post + 8}
-          y={hub[1] + usher / 2 + 42}
+          y={hub[1] + usher / 2 + (isLab ? 62 : 42)}
           text={ALGORITHMS[algorithm] ?? algorithm}
           max={84}
           size={13}

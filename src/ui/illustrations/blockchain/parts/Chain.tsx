@@ -159,10 +159,13 @@ export function Chain({ facts, width, heights, largest }: ChainProps) {
         if (block.mark === undefined || isCrowded(block)) return null;
         const text = block.mark.replace("self", block.by);
         const { x, y } = placeOf(block);
+        const half = measure(text, 13) / 2 + 8;
+        // The lab's names can take several lines, so a label stays to their left.
+        const limit = isLab && isLast(block) ? x + 0.67 * size + 6 - half : x;
         return (
           <Chip
             key={block.id}
-            x={Math.max(x, measure(text, 13) / 2 + 8)}
+            x={Math.max(Math.min(x, limit), half)}
             y={y + size / 2 + 11}
             text={text}
             hue={block.by === facts.customer ? "purple" : "good"}

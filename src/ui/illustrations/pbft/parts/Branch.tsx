@@ -81,7 +81,7 @@ interface BranchProps {
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
 export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
   const { id, gold, request } = bank;
-  const { nodeOf, isForChild, you } = useEnvironment();
+  const { nodeOf, isForChild, isLab, you } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
   const { width, height, roof, seals, line, seal, road } = layout;
   const node = nodeOf(id);
@@ -128,9 +128,9 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
           ) : (
             <Chip
               x={-width / 2}
-              y={-12}
+              y={isLab && !isWide ? -19 : -12}
               anchor="start"
-              text={`v${bank.view}`}
+              text={`${isLab ? `view${isWide ? " " : "\n"}` : "v"}${bank.view}`}
               hue={hueOf(bank.view)}
               size={13}
             />
@@ -178,7 +178,7 @@ export function Branch({ bank, isWide, isShut, isSplit, time }: BranchProps) {
               x={width / 2}
               y={street}
               anchor="end"
-              text={isForChild ? "New caller!" : `wants v${bank.view}`}
+              text={isForChild ? "New caller!" : `wants ${isLab ? "view " : "v"}${bank.view}`}
               hue="warning"
               size={13}
             />

@@ -35,7 +35,7 @@ export function Server({
   time,
   isHidden,
 }: ServerProps) {
-  const { isForChild, you, nodeOf } = useEnvironment();
+  const { isForChild, isLab, you, nodeOf } = useEnvironment();
   const [right, low] = isWide ? [48, 40] : [34, 27];
   const isDown = role === "down" && !isHidden;
   const isPrimary = role === "primary" && !isHidden;
@@ -43,6 +43,8 @@ export function Server({
   const silence = nodeOf(id)?.timers.find(({ label }) => label === "silence");
   const status =
     nodeOf(id)?.status === "paused" ? "frozen" : role === "starting" ? "standby" : role;
+  // The lab draws links over the animals, so the left one wears its epoch on the outside.
+  const side = isLab && id === "n1" ? -1 : 1;
   const slot = isWide ? 22 : 15;
   return (
     <>
@@ -97,7 +99,7 @@ export function Server({
         />
       )}
       {!isHidden && (
-        <At x={(isForChild ? 1 : 0.52) * right} y={(isForChild ? -0.1 : -0.37) * low}>
+        <At x={(isForChild ? side : 0.52) * right} y={(isForChild ? -0.1 : -0.37) * low}>
           <Epoch epoch={epoch} size={isWide ? 18 : 13} />
         </At>
       )}
