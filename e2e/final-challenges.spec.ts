@@ -1,0 +1,98 @@
+/** Tests final challenges. Every plan of every challenge is tested without a browser. */
+import { existsSync, readFileSync } from "node:fs";
+import { expect, test, type Page } from "@playwright/test";
+import { readFinalChallengeFile } from "../tools/vite/lessons.ts";
+import { Lab } from "./pages/lab.ts";
+import { expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
+import { LESSONS } from "./pages/lessons.ts";
+import { Reader } from "./pages/reader.ts";
+import { axeViolations } from "./pages/scan.ts";
+
+const fileOf = (lesson: string): string => `src/lessons/${lesson}/final-challenge.md`;
+
+const option = (page: Page, question: string, name: string) =>
+  page
+    .getByRole("group", { name: question, exact: true })
+    .getByRole("radio", { name, exact: true });
+
+/** Picks an option for each question, by their labels. */
+async function choose(page: Page, lesson: string, labels: readonly string[]): Promise<void> {
+  const { questions } = readFinalChallengeFile(fileOf(lesson));
+  for (const [i, { label }] of questions.entries()) await option(page, label, labels[i]!).check();
+}
+
+async function runPlan(reader: Reader): Promise<void> {
+  await reader.button("Run my plan").click();
+  await expect(reader.button("Watch again")).toBeVisible();
+}
+
+for (const lesson of LESSONS.filter((id) => existsSync(fileOf(id))))
+  test(`${lesson}: the initial plan gets a hint, and the best one wins gold`, async ({ page }) => {
+    const lab = new Lab(page);
+    const reader = new Reader(page);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`./#/${lesson}?scene=final`);
+    await runPlan(reader);
+    await expect(page.locator("[data-outcome=failed]")).toBeVisible();
+    await expectLegibleCloseUps(page, "failed, on a laptop");
+
+    // The best plan is on the fourth line, followed by its score.
+    const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
+    const [, plan, score] = /^ +(.+): (.+) \(gold\)$/.exec(golden.split("\n")[3]!)!;
+    await page.setViewportSize(SCREENS.phone);
+    await choose(page, lesson, plan!.split(" | "));
+    await runPlan(reader);
+    await expect(reader.caption).toContainText("Gold!");
+    await expect(reader.caption).toContainText(score!);
+    await expectLegibleCloseUps(page, "gold, on a phone");
+    expect(lab.consoleErrors).toEqual([]);
+  });
+
+test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {
+  const reader = new Reader(page);
+  const rounds = page.getByRole("list", { name: "Rounds" });
+  await page.goto("./#/quorum?scene=end");
+  await reader.button("Take the final challenge").click();
+  await expect(page).toHaveURL(/scene=final/);
+
+  // The rounds play in motion, and stop at the first failure.
+  await choose(page, "quorum", ["1", "5"]);
+  await reader.button("Run my plan").click();
+  await expect(reader.caption).toContainText("only four replicas", { timeout: 60_000 });
+  await expect(rounds.getByRole("button", { name: "(passed)" })).toHaveCount(1);
+  await expect(rounds.getByRole("button", { name: "(failed)" })).toHaveCount(1);
+  await expect(page.getByText("Alice’s write succeeds. (failed)")).toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+
+  // Changing the plan ends a run, which then earns nothing.
+  await choose(page, "quorum", ["2", "4"]);
+  await reader.button("Run my plan").click();
+  await choose(page, "quorum", ["3", "3"]);
+  await reader.button("Run my plan").click();
+  await reader.button("Skip ahead").click();
+  await expect(reader.caption).toContainText("Silver!");
+  const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
+  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 3/]);
+  await tried.last().click();
+  await expect(option(page, "Write quorum (W)", "5")).toBeChecked();
+
+  await reader.button("Back to summary").click();
+  await expect(page).toHaveURL(/scene=end/);
+  await page.reload();
+  await expect(reader.button("Your best medal: Silver")).toBeVisible();
+});
+
+test("the keyboard plays a challenge, and the child's story leaves it", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=final");
+  await option(page, "Read quorum (R)", "1").press("ArrowRight");
+  await expect(option(page, "Read quorum (R)", "2")).toBeChecked();
+  await reader.button("Run my plan").press("Enter");
+  await expect(reader.caption).toContainText("No replica was in both quorums");
+
+  await reader.setLevel("Like I’m five");
+  await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
+  await expect(reader.button("Take the final challenge")).toHaveCount(0);
+});

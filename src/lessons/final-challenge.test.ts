@@ -1,0 +1,75 @@
+/** Tests how final challenges are parsed, graded, and checked for flaws, using edits to the quorum lesson's. */
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { readFinalChallengeFile } from "../../tools/vite/lessons.ts";
+import type { Plan } from "../sdk/teaching/final-challenge.ts";
+import { medalOf, optionsOf, roundScript } from "../sdk/teaching/plan.ts";
+import { gradeRound } from "../sdk/teaching/round.ts";
+import { scenario } from "./quorum/scenario.ts";
+import { findFlaws, tryEveryPlan } from "./testing/plans.ts";
+
+const FILE = fileURLToPath(new URL("quorum/final-challenge.md", import.meta.url));
+const TEXT = readFileSync(FILE, "utf8");
+
+const parseWith = (old: string | RegExp, text: string) =>
+  readFinalChallengeFile(FILE, TEXT.replace(old, text));
+
+function grade(round: number, plan: Plan, challenge = parseWith("", "")) {
+  return gradeRound(scenario, challenge.rounds[round]!, optionsOf(challenge, plan));
+}
+
+test("an option's settings come last in the setup, and its actions are merged by time", () => {
+  const challenge = parseWith("`do set r 1`", "`do at 950ms crash n2; set n 3`");
+  const script = roundScript(challenge.rounds[1]!, optionsOf(challenge, [0, 0]));
+  expect(script).toMatch(/set n 5\n.*set n 3\n.*900ms crash n3\nat 950ms crash n2\nat 1s /s);
+});
+
+test("a missed deadline stops the round before its later checks are decided", () => {
+  const { passed, checks, stops, hint } = grade(1, [0, 4]);
+  expect({ passed, stops, hint }).toEqual({ passed: false, stops: 2_620_000, hint: 0 });
+  expect(checks[1]!.at).toBeGreaterThan(stops);
+});
+
+test("a hint can depend on the plan", () => {
+  const challenge = parseWith("`if FAILED 1`", "`if CHOSE set r 2 then FAILED 1`");
+  expect([grade(1, [1, 4], challenge).hint, grade(1, [0, 4], challenge).hint]).toEqual([0, 1]);
+});
+
+test.each([
+  ["at-least 4 count c2 RETURNS", true, 4],
+  ["at-most 3 count c2 RETURNS", false, 4],
+  ["at-most 1 time after 1s c1 RETURNS", true, 0.64],
+  ["at-most 1 wait c2 RETURNS", true, 0.14],
+  ["at-most 1 wait c3 RETURNS", false, null],
+])("the limit “%s” is %s, with the value %s", (limit, passed, value) => {
+  const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
+  expect(grade(2, [1, 3], challenge).checks[0]).toMatchObject({ passed, value });
+});
+
+test("higher scores are better if gold is above silver", () => {
+  const { scoring } = parseWith("`gold 0.24 s`", "`gold 0.50 s`");
+  expect([0.3, 0.35, 0.5].map((score) => medalOf(scoring, score))).toEqual([1, 2, 3]);
+});
+
+test.each([
+  ["`gold 0.24 s`", "`gold 0.30 s`", "A plan beats gold."],
+  ["at-most 0.55", "at-most 9", "No plan fails in “The holiday rush.”"],
+  ["`if FAILED 1`", "`if FAILED 3`", "No plan gets hint 1 of “A replica is down.”"],
+])("replacing %s with %s is a flaw", (old, text, flaw) => {
+  const challenge = parseWith(old, text);
+  expect(findFlaws(challenge, tryEveryPlan(scenario, challenge))).toContain(flaw);
+});
+
+test.each([
+  ["## Gold", "## Solved", "the sections must be"],
+  ["`gold 0.24 s`", "", "give a score and its medals"],
+  ["wait RETURNS", "delay RETURNS", "must be count EVENT"],
+  ["scenario quorum\n", "", "starts like: scenario"],
+  ["- [x] _1_", "- [ ] _1_", "mark the initial option"],
+  ["`ends 2.5s`", "", "a round needs an end"],
+  ["`never c1", "`goal x` `never c1", "a check has one directive"],
+  ["`if FAILED 1`", "`reject FAILED 1`", "only “if” or “else”"],
+])("replacing %s with “%s” is an error", (old, text, message) => {
+  expect(() => parseWith(old, text)).toThrow(message);
+});
