@@ -9,6 +9,7 @@ import { NodeSample } from "../NodeSample.tsx";
 
 import { Segmented } from "../../components/Segmented.tsx";
 import { OverTcp } from "../controls/OverTcp.tsx";
+import type { Lab } from "../../store/lab.ts";
 import styles from "./Dialogs.module.css";
 
 /**
@@ -19,6 +20,11 @@ type Side = string;
 /** Groups have numbers because nodes can have letters as their display names. */
 const GROUPS: readonly Side[] = ["1", "2", "3", "4", "5", "6", "7", "8"];
 const ALL_GROUPS: Side = "all";
+
+/** Returns to the pointer after a partition, except in a lesson, whose exercise keeps its tool. */
+function putToolAway({ page, tools }: Lab): void {
+  if (!page.getState().staged?.exercise) tools.setTool("point");
+}
 
 /** Creates a partition without drawing on the canvas. The user picks a preset or assigns each node to a group. */
 export function PartitionDialog() {
@@ -50,7 +56,7 @@ export function PartitionDialog() {
           event.preventDefault();
           if (line === null) return;
           void lab.interventions.tryIntervene(line);
-          lab.tools.setTool("point");
+          putToolAway(lab);
           close();
         }}
       >
@@ -140,7 +146,7 @@ function PresetPicker({ onDone }: { readonly onDone: () => void }) {
             title={help}
             onClick={() => {
               void lab.interventions.tryIntervene(overTcpIf(lab.page.getState().overTcp, script));
-              lab.tools.setTool("point");
+              putToolAway(lab);
               onDone();
             }}
           >
