@@ -103,6 +103,8 @@ export function Handset(props: HandsetProps) {
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
   const hasVector = hasStamps && !isForChild && vector !== null;
   const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
+  // A full chat has tighter rows, so that it ends above the tray.
+  const chatRow = Math.min(row, (height - tray - 7 - top) / chat.length);
   const cell = isLarge ? 25 : 18;
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
@@ -147,11 +149,11 @@ export function Handset(props: HandsetProps) {
           <At
             key={keyOf(line)}
             x={side * Math.max(0, (width - length) / 2 - 13)}
-            y={top + (i + 0.55) * row}
+            y={top + (i + 0.55) * chatRow}
           >
             <Balloon
               width={length}
-              height={row - 5}
+              height={chatRow - 5}
               hue={isEarly ? "bad" : hueFor(sender)}
               side={side}
             />
