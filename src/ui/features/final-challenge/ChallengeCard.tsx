@@ -36,7 +36,9 @@ export function ChallengeCard({ player }: Props) {
           <div key={label}>
             <p className={styles.label}>
               <b aria-hidden="true">{label}</b>
-              {scoring.type === "cost" && <span>{formatScore(scoring, chosen[i]!.cost)}</span>}
+              {options.some((option) => option.cost !== 0) && (
+                <span>{formatScore(scoring, chosen[i]!.cost)}</span>
+              )}
             </p>
             <Segmented
               wide

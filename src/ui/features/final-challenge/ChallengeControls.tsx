@@ -27,6 +27,7 @@ export function ChallengeControls({ player }: Props) {
   return (
     <div className={`${bar.under} ${styles.controls}`} data-rounds>
       <Rounds player={player} />
+      <Clock />
       <div className={styles.report} data-outcome={outcome}>
         <div className={styles.message}>
           {hint && <Lightbulb aria-hidden="true" />}
@@ -63,6 +64,12 @@ export function ChallengeControls({ player }: Props) {
       </div>
     </div>
   );
+}
+
+/** Shows the run's time, because options and checks can refer to it. */
+function Clock() {
+  const time = useRun((run) => run.time);
+  return <p className={styles.clock}>Time: {(time / 1e6).toFixed(2)} s</p>;
 }
 
 /** Shows which rounds the plan has passed. A click shows a round's beginning and its checks. */
