@@ -66,7 +66,8 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     { name: "canvas", test: (id) => id === CANVAS },
     {
       name: "illustration-kit",
-      test: /\/src\/ui\/illustrations\/kit\/|\/Illustrated\.module\.css/,
+      // Only the lab and a few exercises draw lines.
+      test: /\/src\/ui\/illustrations\/kit\/(?!strokes)|\/Illustrated\.module\.css/,
     },
     // The Raft lessons share these small modules, and Raft replication has the largest first visit.
     {

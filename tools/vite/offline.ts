@@ -33,6 +33,7 @@ const LESSON_PARTS = [
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",
   "ui/features/scenes/Dials.tsx",
+  "ui/features/scenes/figures/PartitionLayer.tsx",
   "ui/features/menu/CanvasMenu.tsx",
   "ui/features/inspect/NodeInspector.tsx",
   "ui/features/inspect/LieForm.tsx",

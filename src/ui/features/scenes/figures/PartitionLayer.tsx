@@ -1,7 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import type { Point } from "../../../canvas/geometry.ts";
-import { splitLine } from "../../../canvas/gesture-lines.ts";
-import { extensions } from "../../../canvas/stroke.ts";
+import { extensions, splitLine, type Point } from "../../../illustrations/kit/strokes.ts";
 import { useLab } from "../../../components/lab-context.ts";
 import type { Lab } from "../../../store/lab.ts";
 import { listenForLines } from "./listen-for-lines.ts";
@@ -29,7 +27,8 @@ export function PartitionLayer({ onPartition }: PartitionLayerProps) {
         setLine(shown);
       },
       drawn(shift) {
-        if (shown) void partition(lab, shown, shift).then((done) => done && onPartition?.(done));
+        if (shown)
+          void partition(lab, shown, shift).then((script) => script && onPartition?.(script));
       },
     });
   }, [lab, onPartition]);

@@ -1,6 +1,5 @@
 /** Recognizes the lines that a mouse, a pen, or a finger draws on an element whose parts take ordinary clicks. */
-import { distance, type Point } from "../../../canvas/geometry.ts";
-import { MIN_STROKE } from "../../../canvas/stroke.ts";
+import { distance, MIN_STROKE, type Point } from "../../../illustrations/kit/strokes.ts";
 
 interface LineHandlers {
   /** Called with the points so far, in client coordinates, and with null when the line is finished or canceled. */

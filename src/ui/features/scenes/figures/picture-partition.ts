@@ -1,7 +1,6 @@
 /** Turns a line that the user drew on an illustration into a partition. */
 import { linked, type Manifest } from "../../../../worker/messages/manifest.ts";
-import type { Box, Point } from "../../../canvas/geometry.ts";
-import { splitBy } from "../../../canvas/stroke.ts";
+import { splitBy, type Box, type Point } from "../../../illustrations/kit/strokes.ts";
 
 /** A place where a picture draws a node, in client coordinates. A picture can draw a node more than once. */
 interface Spot extends Point {
