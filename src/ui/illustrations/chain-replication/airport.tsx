@@ -320,6 +320,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             height={row.height}
             // The lab's version numbers are too long to fit.
             isCraq={isCraq && !isLab}
+            isCrowded={boards.length > 3}
             isHidden={deciding !== null && deciding !== one.id}
           >
             {one.lease && isLeaseEnding(one) && (

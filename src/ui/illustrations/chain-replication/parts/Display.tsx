@@ -23,6 +23,8 @@ interface DisplayProps {
   readonly width: number;
   readonly height: number;
   readonly isCraq: boolean;
+  /** Whether the row has so many boards that a version number would cover the gate. */
+  readonly isCrowded: boolean;
   /** Whether the learner plays another server, and so can't see this one's data. */
   readonly isHidden: boolean;
   /** Takes the place of an empty Sent list. */
@@ -30,7 +32,15 @@ interface DisplayProps {
 }
 
 /** Draws a server as a departure board, with its committed gate above its Sent list. The origin is its top center. */
-export function Display({ board, width, height, isCraq, isHidden, children }: DisplayProps) {
+export function Display({
+  board,
+  width,
+  height,
+  isCraq,
+  isCrowded,
+  isHidden,
+  children,
+}: DisplayProps) {
   const { isForChild, you } = useEnvironment();
   const { id, role, isDown, committed, sent } = board;
   const [left, header, tray] = [-width / 2, height > 110 ? 28 : 20, height > 110 ? 36 : 24];
@@ -82,7 +92,7 @@ export function Display({ board, width, height, isCraq, isHidden, children }: Di
         weight={800}
         fill={ink ? "var(--ink)" : SURFACE}
       />
-      {!isHidden && hasVersions && committed && isWide && (
+      {!isHidden && hasVersions && committed && isWide && !isCrowded && (
         <Chip x={left + 22} y={header + 15} text={`v${committed.seq}`} size={13} />
       )}
       {!isHidden && hasNotice && (
