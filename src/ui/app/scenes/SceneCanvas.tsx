@@ -38,6 +38,8 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
   const lab = useLab();
   // During an exercise, the node details must not cover the canvas, so they appear beside it.
   const turn = useStore(getLessonPlayer(lab).state, (player) => player.exercise !== null);
+  // A final challenge is graded from its plan, so a fault from the canvas would make the picture disagree with the result.
+  const acts = useStore(getLessonPlayer(lab).state, (player) => player.challenge === null);
   const second = useStore(getLessonPlayer(lab).state, (player) => player.second);
   // The canvas is hidden when a figure replaces it.
   const hidden = usePage((page) => (page.staged?.shows ?? null) !== null);
@@ -83,7 +85,8 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
         },
         menu(target, at) {
           if (getLessonPlayer(lab).exercise.playing) void offerMoves(lab, target, at, "menu");
-          else lab.selection.openMenu(target, at);
+          else if (!getLessonPlayer(lab).state.getState().challenge)
+            lab.selection.openMenu(target, at);
         },
         describeSelection(target) {
           const { playing } = getLessonPlayer(lab).exercise;
@@ -126,7 +129,7 @@ export function SceneCanvas({ grows }: SceneCanvasProps) {
           </RunStage>
         </div>
       )}
-      {!turn && <NodePeek acts />}
+      {!turn && <NodePeek acts={acts} />}
       <LazyCanvasMenu />
     </>
   );
