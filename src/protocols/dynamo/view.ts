@@ -112,8 +112,11 @@ const client: NodeRenderer = {
     return f === "read" ? "Which city?" : `Saving ${formatValue(value)}…`;
   }),
   answer({ operation, outcome, value }) {
-    if (outcome !== "ok" || operation.key !== "x") return {};
-    if (operation.f === "write") return { text: `Saved ${formatValue(operation.value)}` };
+    if (operation.key !== "x") return {};
+    const city = formatValue(operation.value);
+    const isWrite = operation.f === "write";
+    if (outcome !== "ok") return { note: isWrite ? `saving ${city}` : "no address" };
+    if (isWrite) return { text: `Saved ${city}` };
     return value === null ? {} : { text: `Ship to ${formatValue(value)}!` };
   },
 };
