@@ -8,6 +8,14 @@ test("Rosa’s piggy bank is $50 short", () => {
   });
 });
 
+test("matching balances can miss the final challenge’s target", () => {
+  const updates = ["p", "q", "r"].map((id) => `at 1s fire ${id} nextUpdate`);
+  const script = ["set workload off", ...updates].join("\n");
+  expect(figureOf(play(scenario, script, 3), "target-banks")).toMatchObject({
+    facts: { banks: [{ balance: "$320", error: 10 }, { error: 10 }, { error: 10 }] },
+  });
+});
+
 test("a path leads from a to e, and f is concurrent with e", () => {
   expect(figureOf(play(scenario, "3-a-path.txt", 1.45), "path")).toMatchObject({
     facts: { path: [0, 1, 2, 3, 4], concurrent: [5] },

@@ -15,7 +15,12 @@ import {
 } from "#sdk";
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
-import { labBanks, piggyBanks, sortedQueueAt } from "../../protocols/lamport-clocks/banks.ts";
+import {
+  labBanks,
+  piggyBanks,
+  sortedQueueAt,
+  targetBanks,
+} from "../../protocols/lamport-clocks/banks.ts";
 import { updateLists } from "../../protocols/lamport-clocks/close-ups.ts";
 import { trailPictures } from "../../protocols/lamport-clocks/trails.ts";
 import { orderingCosts } from "../../protocols/lamport-clocks/metrics.ts";
@@ -108,7 +113,15 @@ export const scenario = lesson({
   monitors: [invariants.clockCondition, invariants.sameOrder, invariants.causesFirst].map(
     (monitor) => assuming(monitor, disksSurvive),
   ),
-  metrics: [orderingCosts, updateLists, piggyBanks, labBanks, sortedQueueAt("q"), ...trailPictures],
+  metrics: [
+    orderingCosts,
+    updateLists,
+    piggyBanks,
+    labBanks,
+    targetBanks,
+    sortedQueueAt("q"),
+    ...trailPictures,
+  ],
   dashboard: ["lists"],
   board: { figure: "spacetime", side: "below" },
   faults: { ...DEFAULT_FAULTS, loss: 0.3, duplication: 0.3 },

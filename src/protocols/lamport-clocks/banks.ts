@@ -17,7 +17,7 @@ export interface Bank {
   readonly isDown: boolean;
   /** The balance, or in a long run, a count such as `144 updates`. */
   readonly balance: string;
-  /** How many dollars the balance is above what timestamp order would give. */
+  /** How many dollars the balance is above the target, or else above what timestamp order would give. */
   readonly error: number;
   /** The applied updates, followed by the queued ones. */
   readonly entries: readonly Entry[];
@@ -95,18 +95,21 @@ function queueAt(world: World, owner: NodeId): Queue {
 function pictureOf(
   world: World,
   title: string,
-  { owner, isLab = false }: { owner?: NodeId; isLab?: boolean } = {},
+  { owner, isLab = false, target }: { owner?: NodeId; isLab?: boolean; target?: number } = {},
 ): Illustration<Banks> | null {
   if (world.nodes.length !== PROCESSES) return null;
   const banks = processesOf(world).map((node): Bank => {
     const disk = contextOrDisk(node);
     const { applied = 0, log = [], clock = 0, queue = [] } = disk;
     const isWhole = applied === log.length;
+    // A target applies once there's been an update for each process.
+    const expected =
+      (applied === PROCESSES ? target : undefined) ?? valueAfter(log.toSorted(compare));
     return {
       id: node.spec.id,
       isDown: node.status === "crashed",
       balance: isWhole ? formatDollars(valueAfter(log)) : `${applied} updates`,
-      error: isWhole ? valueAfter(log) - valueAfter(log.toSorted(compare)) : 0,
+      error: isWhole ? valueAfter(log) - expected : 0,
       entries: entriesOf(disk, isLab ? MAX_WAITING : undefined),
       clock,
       applied,
@@ -138,4 +141,9 @@ export const sortedQueueAt = (id: NodeId) =>
 
 export const labBanks = figureMetric("lab-banks", (world) =>
   pictureOf(world, "Same updates, same order?", { isLab: true }),
+);
+
+/** Shows the lab's picture for the final challenge, in which matching balances can still be wrong. */
+export const targetBanks = figureMetric("target-banks", (world) =>
+  pictureOf(world, "Will every piggy bank reach $310?", { isLab: true, target: 310 }),
 );
