@@ -12,12 +12,13 @@ import {
   Text,
   useEnvironment,
   type Drawing,
+  type Mood,
   type PictureProps,
   type Point,
   type Traveler,
 } from "../kit/index.ts";
 import { Busy } from "./parts/Busy.tsx";
-import { Contents, emblemOf, isSame } from "./parts/Contents.tsx";
+import { Contents, emblemOf, emblemOfWord, isSame } from "./parts/Contents.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
@@ -57,9 +58,17 @@ function openedOf(letters: readonly Letter[], messages: readonly Traveler[]) {
   return message && { message, ...letters.find(({ id }) => id === message.id)! };
 }
 
+/** Returns whether the replicas agree on a text that isn't a word. */
+function isGarbled(replicas: readonly Replica[]): boolean {
+  const { type, value, items } = replicas[0]!.copy;
+  const isAgreed = replicas.every(({ copy }) => copy.value === value);
+  return type === "rga" && items.length > 0 && isAgreed && !emblemOfWord(value);
+}
+
 interface GuestProps {
   readonly replica: Replica;
-  readonly isOversold: boolean;
+  /** Overrides the client's own mood when the merged result is bad for everyone. */
+  readonly mood: Mood | undefined;
   readonly size: number;
   /** The direction of the room's middle: 1 for the right, and −1 for the left. */
   readonly inward: number;
@@ -67,11 +76,11 @@ interface GuestProps {
 }
 
 /** Draws a replica's client, with anything that a merge threw away. */
-function Guest({ replica: { client, lost }, isOversold, size, inward, hasRoom }: GuestProps) {
+function Guest({ replica: { client, lost }, mood, size, inward, hasRoom }: GuestProps) {
   const [side, text] = [inward > 0 ? ("right" as const) : ("left" as const), size > 60 ? 15 : 13];
   return (
     <>
-      <Person id={client} size={size} mood={lost !== null || isOversold ? "sad" : undefined} />
+      <Person id={client} size={size} mood={lost === null ? mood : "sad"} />
       <Text y={0.5 * size + 9} text={client} size={text} />
       {lost === null && hasRoom && (
         <Speech
@@ -159,7 +168,7 @@ function Exchange({
           <At key={replica.id} x={i === 0 ? x : width - x} y={height - 0.5 * person - 22}>
             <Guest
               replica={replica}
-              isOversold={isOversold}
+              mood={isOversold ? "sad" : isGarbled(replicas) ? "worried" : undefined}
               size={person}
               inward={i === 0 ? 1 : -1}
               hasRoom={isPair && (deciding === null || deciding === replica.id)}

@@ -30,6 +30,9 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 };
 export const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
 
+/** Returns the emblem of a word or its plural, if the invitation could say it. */
+export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word.replace(/s$/, "")];
+
 /** Returns the color of everything that a replica wrote. */
 export const hueOfReplica = (id: string): Hue =>
   ({ n1: "purple", n2: "orange", n3: "cyan" } as const)[id] ?? "gray";
@@ -189,7 +192,7 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
   return (
     <>
       <Emblem
-        name={EMBLEMS[value.replace(/s$/, "")] ?? "red-question-mark"}
+        name={emblemOfWord(value) ?? "red-question-mark"}
         y={0.17 * height}
         size={0.3 * height}
       />
