@@ -17,6 +17,12 @@ test("a slot is a gap, chosen, or chosen twice", () => {
   expect(factsOf<Airport>("airport", "1-no-phase-1", 3.05).verdicts[0]).toBe("two values");
 });
 
+test("the quorums keep their members after a takeover", () => {
+  const { accepted, promised } = factsOf<Airport>("airport", "7-two-of-five", 2.6).members;
+  expect(accepted).toEqual(["n1", "n2"]);
+  expect(promised.toSorted()).toEqual(["n2", "n3", "n4", "n5"]);
+});
+
 test("the second booking skips phase 1", () => {
   expect(factsOf<Booking[]>("trips", "2-one-phase-1", 2.3).map(({ isFirst }) => isFirst)).toEqual([
     true,

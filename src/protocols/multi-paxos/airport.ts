@@ -9,6 +9,7 @@ import {
   type World,
 } from "#sdk";
 import { entryAt, lastSlot, type Log } from "./log.ts";
+import type { MultiPaxosMessage } from "./messages.ts";
 import { EMPTY, PHASE_1, phase1Quorum, phase2Quorum, servers } from "./state.ts";
 import type { logEvents } from "./text.ts";
 import { SEATS, shortName } from "./view.ts";
@@ -44,6 +45,8 @@ export interface Airport {
   readonly first: number;
   readonly verdicts: readonly Verdict[];
   readonly quorums: readonly [phase1: number, phase2: number];
+  /** The servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later ballot. */
+  readonly members: { readonly accepted: readonly NodeId[]; readonly promised: readonly NodeId[] };
   /** Whether the picture has the passengers and the seating charts, or only the logs. */
   readonly hasPassengers: boolean;
   /** Whether this is the lab's picture, which follows the end of the log. */
@@ -63,7 +66,25 @@ function verdictOn(slot: number, logs: readonly Log[], quorum: number): Verdict 
   return entries.length > 0 ? "not chosen" : null;
 }
 
-function airportIn(world: World, hasPassengers: boolean, isLab = false): Illustration<Airport> {
+/** Remembers who was in each quorum, which the logs don't show once a new leader has rewritten them. */
+interface History {
+  /** The first ballot in which slot 1 was accepted, and the servers that accepted it then. */
+  readonly ballot: number;
+  readonly accepted: readonly NodeId[];
+  /** The latest candidate, and the servers whose promises it has received. */
+  readonly heard: readonly NodeId[];
+  /** The servers whose promises elected a later leader, if there is one. */
+  readonly electors: readonly NodeId[] | null;
+}
+
+const NO_HISTORY: History = { ballot: Infinity, accepted: [], heard: [], electors: null };
+
+function airportIn(
+  world: World,
+  hasPassengers: boolean,
+  isLab = false,
+  { ballot, accepted, electors } = NO_HISTORY,
+): Illustration<Airport> {
   const nodes = servers.all(world);
   const logs = nodes.map((node) => servers.contextOrDisk(node).log ?? EMPTY.log);
   const first = isLab ? Math.max(SLOTS, ...logs.map(lastSlot)) - SLOTS + 1 : 1;
@@ -91,6 +112,8 @@ function airportIn(world: World, hasPassengers: boolean, isLab = false): Illustr
   });
   const quorums = [phase1Quorum(world.settings), phase2Quorum(world.settings)] as const;
   const verdicts = slots.map((slot) => verdictOn(slot, logs, quorums[1]));
+  const promised = electors ?? desks.filter((desk) => desk.promised > ballot).map(({ id }) => id);
+  const members = { accepted, promised };
   return {
     type: "illustration",
     name: "multi-paxos/airport",
@@ -98,11 +121,35 @@ function airportIn(world: World, hasPassengers: boolean, isLab = false): Illustr
       hasPassengers && nodes.length <= 3
         ? "Each log fills its own seating chart"
         : "Each server’s log",
-    facts: { desks, first, verdicts, quorums, hasPassengers, isLab },
+    facts: { desks, first, verdicts, quorums, members, hasPassengers, isLab },
   };
 }
 
-export const airport = figureMetric("airport", (world) => airportIn(world, true));
+export const airport = defineChecks<typeof logEvents, MultiPaxosMessage>().defineMetric<History>({
+  id: "airport",
+  current: true,
+  start: () => NO_HISTORY,
+  on: {
+    deliver: {
+      Promise: (history, _, { node, peer }) =>
+        node === history.heard[0] ? { ...history, heard: [...history.heard, peer] } : history,
+    },
+    log: {
+      preparing: (history, _, { node }) => ({ ...history, heard: [node] }),
+      leading: (history, { ballot }) =>
+        ballot > history.ballot ? { ...history, electors: history.heard } : history,
+      accepted: (history, { ballot, slot }, { node }) =>
+        slot > 1 || ballot > history.ballot
+          ? history
+          : { ...history, ballot, accepted: [...history.accepted, node] },
+    },
+  },
+  // A figure is redrawn only when its metric's state changes, and any step can change the logs.
+  step: (history) => ({ ...history }),
+  read: () => [],
+  figure: (history, world) => airportIn(world, true, false, history),
+});
+
 export const belts = figureMetric("belts", (world) => airportIn(world, false));
 
 /** The lab's picture. With more than three servers, there is no room for their links. */

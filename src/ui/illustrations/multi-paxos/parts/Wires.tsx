@@ -79,15 +79,11 @@ export function Wires({
   );
 }
 
-/** Marks the servers that accepted slot 1 in its first ballot, and those that have promised a later one. */
-export function Quorums({ facts: { desks, quorums }, x, yOf }: Column) {
-  const first = Math.min(...desks.map(({ bags }) => bags[0]?.ballot ?? Infinity));
-  // A new leader copies the entry from a promise, so it wasn't in the quorum that chose it.
-  const accepted = desks.map(
-    ({ bags, role, promised }) =>
-      bags[0]?.ballot === first && !(role === "leader" && promised > first),
-  );
-  const promised = desks.map((desk) => desk.promised > first);
+/** Marks the servers that accepted slot 1 in its first ballot, and the phase 1 quorum of a later one. */
+export function Quorums({ facts, x, yOf }: Column) {
+  const { desks, quorums } = facts;
+  const accepted = desks.map(({ id }) => facts.members.accepted.includes(id));
+  const promised = desks.map(({ id }) => facts.members.promised.includes(id));
   const groups = [
     { members: accepted, verb: "accepted", needed: quorums[1], hue: "orange" },
     { members: promised, verb: "promised", needed: quorums[0], hue: "purple" },
