@@ -11,6 +11,9 @@ test.each([
   ["4-a-lease", 1.115, "story", "3.verdict", "refused"],
   ["8-write-back", 1.52, "cafeteria", "kiosks.0.isLost", true],
   ["8-write-through", 1.52, "cafeteria", "kiosks.0.isLost", false],
+  ["8-write-back", 1.52, "cafeteria", "kiosks.1.isOld", true],
+  ["8-write-through", 1.52, "cafeteria", "kiosks.1.isOld", false],
+  ["3-an-old-value-comes-late", 1.15, "cafeteria", "kiosks.0.isOld", false],
   ["6-single-flight", 1.5, "crowd", "queries", 1],
 ])("%s at %d s: “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);

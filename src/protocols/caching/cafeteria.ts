@@ -12,6 +12,7 @@ import type { Database } from "./database.ts";
 import { LEASE, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 import type { WebServer } from "./web-server.ts";
+import { notWriteBack } from "./writes.ts";
 
 export interface Kiosk {
   readonly id: NodeId;
@@ -22,6 +23,8 @@ export interface Kiosk {
   readonly lease: number | null;
   /** Whether its acknowledged write was lost in a crash. */
   readonly isLost: boolean;
+  /** Whether its read missed a write that was stored before the read began. */
+  readonly isOld: boolean;
 }
 
 export interface Cafeteria {
@@ -54,6 +57,10 @@ interface Notes {
   readonly refused: string | null;
   /** The web server whose write reached the cache last. */
   readonly writer: NodeId | null;
+  /** The last write that the database or a write-back cache stored. */
+  readonly latest: { readonly value: unknown; readonly at: Micros } | null;
+  /** The web servers whose last operation was a read that missed that write. */
+  readonly behind: readonly NodeId[];
 }
 
 /** The most web servers that the picture has room for. */
@@ -75,6 +82,8 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     answers: [],
     refused: null,
     writer: null,
+    latest: null,
+    behind: [],
   }),
   on: {
     send: {
@@ -108,6 +117,15 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     log: {
       deleted: (notes) => ({ ...notes, revoked: notes.issued }),
       refused: (notes, { value }) => ({ ...notes, refused: String(value) }),
+      committed: (notes, { value }, { time }, { settings }) =>
+        notWriteBack(settings) ? { ...notes, latest: { value, at: time } } : notes,
+      "kept-back": (notes, { value }, { time }) => ({ ...notes, latest: { value, at: time } }),
+    },
+    return(notes, { node, data: { operation, value, began } }) {
+      const { latest } = notes;
+      const isOld = operation.f === "read" && latest && latest.at < began && latest.value !== value;
+      const others = notes.behind.filter((id) => id !== node);
+      return { ...notes, behind: isOld ? [...others, node].slice(-SHOWN) : others };
     },
     crash(notes, { node }) {
       if (node === "cache") return { ...notes, revoked: notes.issued, refused: null };
@@ -117,7 +135,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
   read: () => [],
   figure(notes, world): Illustration<Cafeteria> | null {
     if (webs.all(world).length > SHOWN) return null;
-    const { issued, revoked, issuedAt, held, answers, refused, writer } = notes;
+    const { issued, revoked, issuedAt, held, answers, refused, writer, behind } = notes;
     const cache = caches.getContext(caches.one(world));
     const copy = cache?.copy ? String(cache.copy.value) : null;
     const menu = dishOn(world.node("db").disk);
@@ -126,11 +144,11 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     const kiosks = webs.all(world).map((node): Kiosk => {
       const { id } = node.spec;
       const server = webs.getContext(node);
-      if (!server?.operation) return { id, dish: null, doing: "idle", lease: null, isLost: false };
+      const blank = { id, dish: null, lease: null, isLost: false, isOld: false };
+      if (!server?.operation) return { ...blank, doing: "idle" };
       const { operation, last } = server;
       const isDone = last?.operation === operation;
-      if (isDone && last.outcome !== "ok")
-        return { id, dish: null, doing: "timed out", lease: null, isLost: false };
+      if (isDone && last.outcome !== "ok") return { ...blank, doing: "timed out" };
       const writes = operation.f === "write";
       const value = writes ? operation.value : isDone ? last.value : null;
       const dish = typeof value === "string" ? value : null;
@@ -147,6 +165,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
           writes &&
           dish !== copy &&
           dish !== menu,
+        isOld: isDone && behind.includes(id),
       };
     });
     const isLoading = hasLeases && !!cache?.loader && issued > revoked;

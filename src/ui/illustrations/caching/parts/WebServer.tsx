@@ -10,7 +10,7 @@ interface Props {
 }
 
 /** Draws a web server and the student who uses it, or only a kid in the child's story. */
-export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: Props) {
+export function WebServer({ kiosk: { id, dish, doing, isLost, isOld }, menu, isWide }: Props) {
   const { nodeOf, isForChild } = useEnvironment();
   const { status = "up", annotation } = nodeOf(id) ?? {};
   const isStale = doing === "read" && dish !== menu;
@@ -18,7 +18,7 @@ export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: 
   const isHurt = hasTimedOut || isLost || (isStale && annotation === "stale");
   const isBusy = doing === "reading" || doing === "writing";
   const calm = isBusy || isStale || !dish ? "neutral" : "happy";
-  const mood: Mood = isHurt ? "sad" : status === "up" ? calm : "worried";
+  const mood: Mood = isHurt ? "sad" : status === "up" && !isOld ? calm : "worried";
   const [width, height] = isWide ? [100, 92] : [68, 68];
   const size = isWide ? 58 : 38;
   const verb = isForChild ? "" : `${doing} `;
@@ -30,7 +30,9 @@ export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: 
       ? `${dish} lost!`
       : isHurt
         ? `${dish}: wrong!`
-        : `${verb}${dish ?? ""}`;
+        : isOld
+          ? `old ${dish}`
+          : `${verb}${dish ?? ""}`;
   const halted = isForChild ? "frozen" : "paused";
   const words = status === "paused" ? halted : doing === "idle" ? "" : news.trim();
   const meal = dish ? <Dish dish={dish} size={size} /> : isBusy && <Text text="?" size={26} />;
@@ -74,9 +76,9 @@ export function WebServer({ kiosk: { id, dish, doing, isLost }, menu, isWide }: 
         <Chip
           x={isWide ? 0 : -10}
           y={height / 2 + (isWide ? 33 : 30)}
-          text={isWide || isHurt || status !== "up" ? words : (dish ?? words)}
+          text={isWide || isHurt || isOld || status !== "up" ? words : (dish ?? words)}
           size={isWide ? 15 : 13}
-          hue={isHurt ? "bad" : status === "paused" ? "warning" : "gray"}
+          hue={isHurt ? "bad" : isOld || status === "paused" ? "warning" : "gray"}
           look={isHurt ? "solid" : "soft"}
         />
       )}
