@@ -33,3 +33,15 @@ test("the lab shows no finished tasks from earlier jobs", () => {
 test("the lab counts a job that was done twice", () => {
   expect(labAt("3-twice.txt", 8).repeats).toBe(1);
 });
+
+test("the winner of a second auction charges its second bid", () => {
+  const script =
+    "seed 1; set workload off; set accuracy 100%; rule one-award off; latency all 100ms; at 1s client c1 delegate; at 2.3s cut c1-a2; at 2.3s cut c1-b1";
+  const billsAt = (seconds: number) => figureOf(play(scenario, script, seconds), "bills");
+  expect(billsAt(2)).toHaveProperty("facts.contractors.0.bid", 8);
+  expect(billsAt(9)).toHaveProperty("facts.contractors.0.bid", 9);
+  expect(billsAt(9)).toHaveProperty("facts.charges", [
+    { agent: "a2", number: "1", price: 6 },
+    { agent: "a1", number: "1", price: 9 },
+  ]);
+});

@@ -42,7 +42,9 @@ export interface Contractor {
 interface History {
   readonly job: number;
   readonly heard: TaskState | null;
-  readonly prices: Readonly<Record<NodeId, number>>;
+  /** Each agent's latest winning bid, and what that bid was when each task was created. */
+  readonly awards: Readonly<Record<NodeId, number>>;
+  readonly prices: Readonly<Record<`${NodeId} ${string}`, number>>;
   readonly charges: readonly {
     readonly agent: NodeId;
     readonly number: string;
@@ -55,7 +57,7 @@ interface History {
   readonly repeats: number;
 }
 
-export interface Restaurant extends Omit<History, "prices" | "completed"> {
+export interface Restaurant extends Omit<History, "awards" | "prices" | "completed"> {
   /** What the lower part of the picture shows. */
   readonly detail: "none" | "states" | "menu" | "bill" | "race";
   readonly contractors: readonly Contractor[];
@@ -68,10 +70,18 @@ export interface Restaurant extends Omit<History, "prices" | "completed"> {
   readonly isLab: boolean;
 }
 
-const NEW_JOB = { job: 0, heard: null, prices: {}, charges: [], save: null, cancel: null };
+const NEW_JOB = {
+  job: 0,
+  heard: null,
+  awards: {},
+  prices: {},
+  charges: [],
+  save: null,
+  cancel: null,
+};
 
 function factsOf(
-  { prices: _, completed: __, ...history }: History,
+  { awards: _, prices: __, completed: ___, ...history }: History,
   world: World,
   cast: readonly NodeId[],
   isLab: boolean,
@@ -117,7 +127,11 @@ function factsOf(
 }
 
 function withCompletion(before: History, job: number, agent: NodeId, taskId: string): History {
-  const charge = { agent, number: taskId.slice(1), price: before.prices[agent] ?? 0 };
+  const charge = {
+    agent,
+    number: taskId.slice(1),
+    price: before.prices[`${agent} ${taskId}`] ?? 0,
+  };
   return {
     ...before,
     charges: job === before.job ? [...before.charges, charge] : before.charges,
@@ -141,8 +155,6 @@ const restaurantOf = (
       call: (before, { data }) =>
         data.operation.f === "delegate" ? { ...before, ...NEW_JOB, job: data.op } : before,
       send: {
-        Bid: (before, { job, price }, { node }) =>
-          job === before.job ? { ...before, prices: { [node]: price, ...before.prices } } : before,
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
       deliver: {
@@ -158,8 +170,16 @@ const restaurantOf = (
           ...before,
           save: { from: time, to: time + DELAYS.save },
         }),
-        stored: (before, { job, taskId, state }, { node }) =>
-          state === "completed" ? withCompletion(before, job, node, taskId) : before,
+        awarded(before, { to }, _, world) {
+          const price = managers.getContext(managers.one(world))?.bids[to] ?? 0;
+          return { ...before, awards: { ...before.awards, [to]: price } };
+        },
+        stored(before, { job, taskId, state }, { node }) {
+          if (state === "completed") return withCompletion(before, job, node, taskId);
+          if (state !== "submitted") return before;
+          const price = before.awards[node] ?? 0;
+          return { ...before, prices: { ...before.prices, [`${node} ${taskId}`]: price } };
+        },
       },
     },
     read: () => [],
