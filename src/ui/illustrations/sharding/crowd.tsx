@@ -7,6 +7,9 @@ import { Chart, Visitors } from "./parts/Reads.tsx";
 /** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
 const [PER_VISITOR, SWAMPED] = [2, 50];
 
+/** The most ranges that a counter lists, and the height of each one. */
+const [MAX_RANGES, ROW] = [3, 22];
+
 /** The chart's and the counters' heights, and the crowd's grid, for each height of the picture. */
 const LAYOUTS = {
   450: { chart: 122, booth: 128, columns: 7, step: 23 },
@@ -16,7 +19,12 @@ const LAYOUTS = {
 };
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
-  const { chart, booth, columns, step } = LAYOUTS[height as keyof typeof LAYOUTS];
+  const { chart, columns, step, ...layout } = LAYOUTS[height as keyof typeof LAYOUTS];
+  // The pandas take the last range's row, so the counters grow if a shard needs both.
+  const isFull = ({ pandas, ranges }: Crowd["counters"][number]) =>
+    chart > 0 && pandas > 0 && ranges.length >= MAX_RANGES;
+  const extra = facts.counters.some(isFull) ? ROW : 0;
+  const booth = layout.booth + extra;
   const isWide = width > 500;
   const top = chart + 14;
   const floor = top + booth;
@@ -44,13 +52,13 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             >
               {chart > 0 && (
                 <Ranges
-                  counter={{ ...counter, ranges: counter.ranges.slice(0, 3) }}
+                  counter={{ ...counter, ranges: counter.ranges.slice(0, MAX_RANGES) }}
                   size={13}
-                  step={22}
+                  step={ROW}
                 />
               )}
-              {chart > 0 && pandas > 0 && counter.ranges.length < 3 && (
-                <At y={56}>
+              {chart > 0 && pandas > 0 && (
+                <At y={56 + extra}>
                   <Emblem name="panda" x={-14} size={26} />
                   <Text x={16} text={`× ${pandas}`} size={13} />
                 </At>
