@@ -69,6 +69,8 @@ function Messages(props: Props) {
   const calls =
     facts.view === "trail" ? facts.calls.filter(({ result }) => result === "news") : current;
   const wasted = calls.filter(({ result }) => result === "wasted").length;
+  // Questions from fans who already know aren't recorded, so only a round of pushes has a complete count.
+  const hasCount = wasted >= 10 && calls.every(({ result }) => result !== "asked");
   const isQuiet = focus !== null || flying.length + calls.length === 1;
   const named = isQuiet && flying.length === 0 ? calls.at(-1) : undefined;
   return (
@@ -94,8 +96,13 @@ function Messages(props: Props) {
           </g>
         );
       })}
-      {wasted >= 10 && (
-        <Chip x={cx} y={cy} text={`${wasted} of ${calls.length} wasted`} size={17} />
+      {hasCount && (
+        <Chip
+          x={cx}
+          y={cy}
+          text={`Round ${roundAt(props)}: ${wasted} of ${calls.length} wasted`}
+          size={props.width > 500 ? 17 : 13}
+        />
       )}
     </g>
   );
