@@ -64,7 +64,8 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await expect(page.getByText("Alice’s write succeeds. (failed)")).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
 
-  // Changing the plan ends a run, which then earns nothing.
+  // Changing the plan ends a run, which then earns nothing. The scan turned motion off.
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await choose(page, "quorum", ["2", "4"]);
   await reader.button("Run my plan").click();
   await choose(page, "quorum", ["3", "3"]);
