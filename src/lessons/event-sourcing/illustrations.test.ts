@@ -45,3 +45,11 @@ test("a new request clears the last version check", () => {
   const script = "at 1s client c1 deposit 20; at 3s client c1 read";
   expect(labAt(script, 3.5)).toHaveProperty("facts.tellers.0.check", null);
 });
+
+test.each([
+  ["1s", true],
+  ["3s", false],
+])("with the version check off from %s, whether an append skipped it is %s", (time, isSkipped) => {
+  const script = `at 1s client c1 deposit 20; at ${time} rule expected-version off`;
+  expect(labAt(script, 4)).toHaveProperty("facts.tellers.0.check.isSkipped", isSkipped);
+});

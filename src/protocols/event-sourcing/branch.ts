@@ -20,6 +20,8 @@ export interface Check {
   readonly expected: number;
   readonly found: number;
   readonly isAppended: boolean;
+  /** Whether the store appended the event without comparing the versions. */
+  readonly isSkipped: boolean;
 }
 
 /** A client and its handler. */
@@ -170,10 +172,20 @@ export const branch = (id: string, title: string, cast: Cast) =>
       deliver: { Append: (state, { event }) => ({ ...state, client: event.client }) },
       log: {
         folded: (state) => ({ ...state, hasFolded: true }),
-        appended: (state, { expected, version }) =>
-          withCheck(state, state.client, { expected, found: version - 1, isAppended: true }),
+        appended: (state, { expected, version }, _, { settings }) =>
+          withCheck(state, state.client, {
+            expected,
+            found: version - 1,
+            isAppended: true,
+            isSkipped: settings.rules["expected-version"] === false,
+          }),
         conflict: (state, { expected, version }) =>
-          withCheck(state, state.client, { expected, found: version, isAppended: false }),
+          withCheck(state, state.client, {
+            expected,
+            found: version,
+            isAppended: false,
+            isSkipped: false,
+          }),
       },
     },
     // Any event can change the picture, and a new state makes the page redraw it.

@@ -1,5 +1,5 @@
 /** A client, and the handler that adds up the log for them. */
-import type { Teller } from "../../../../protocols/event-sourcing/branch.ts";
+import type { Check, Teller } from "../../../../protocols/event-sourcing/branch.ts";
 import {
   At,
   Bubble,
@@ -134,6 +134,16 @@ export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]
     ({ from, to, fate }) => fate === "lost" && ends.includes(from) && ends.includes(to),
   );
 
+function describeCheck(check: Check, isWide: boolean, isLab: boolean): string {
+  const { expected, found, isAppended, isSkipped } = check;
+  if (isSkipped) return isWide ? `not checked\nsaved as v${found + 1}` : "no check";
+  if (!isWide) return `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
+  const verdict = isAppended ? "saved" : "conflict";
+  return isLab
+    ? `expects v${expected}\nfinds v${found}: ${verdict}`
+    : `expects v${expected}, finds v${found}\n${verdict}`;
+}
+
 /** The centers of the client and the handler, and the handler's width. */
 export const COUNTER = {
   wide: { client: 66, handler: 284, width: 108 },
@@ -170,8 +180,6 @@ export function Counter({
     size: isWide && !isRace ? 17 : 13,
     max: isWide ? 140 : 100,
   };
-  const verdict = check && (check.isAppended ? "saved" : "conflict");
-  const sign = check?.expected === check?.found ? "=" : "≠";
   return (
     <>
       <Clickable
@@ -219,14 +227,8 @@ export function Counter({
         <Chip
           x={(at.handler + at.width / 2 + right) / 2}
           y={middle + (isWide ? 24 : 14)}
-          text={
-            !isWide
-              ? `v${check.expected} ${sign} v${check.found}`
-              : isLab
-                ? `expects v${check.expected}\nfinds v${check.found}: ${verdict}`
-                : `expects v${check.expected}, finds v${check.found}\n${verdict}`
-          }
-          hue={sign === "=" ? "good" : check.isAppended ? "bad" : "warning"}
+          text={describeCheck(check, isWide, isLab)}
+          hue={check.expected === check.found ? "good" : check.isAppended ? "bad" : "warning"}
           look="solid"
           size={13}
         />
