@@ -68,3 +68,12 @@ test("a request that the network duplicates is charged twice", () => {
 test("in the lab, two quick clicks are two payments", () => {
   expect(alice(`at 1s ${PAY}; at 1.1s ${PAY}`, 4).isOverpaid).toBe(false);
 });
+
+test.each([
+  ["on", 3],
+  ["off", 2],
+])("with durable IDs %s, a payment makes %d changes on disk", (rule, count) => {
+  const start = `set workload off; set mode effectively-once; rule durable-dedupe ${rule}`;
+  const run = play(scenario, `${start}; at 1s ${PAY}`, 3);
+  expect(figureOf(run, "writes")).toHaveProperty("facts.bank.changes.length", count);
+});

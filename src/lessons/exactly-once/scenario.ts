@@ -126,6 +126,7 @@ export const scenario = lesson({
     ID: "Note",
     "Did the payment go through?": "Did the coins move?",
     "All in one write": "One stamp",
+    "Two writes": "One at a time",
     "Three writes": "One at a time",
     Guarantee: "Note rule",
     "Effectively once": "Numbered notes",

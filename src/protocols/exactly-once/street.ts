@@ -12,6 +12,7 @@ import type { PayerContext, Payment } from "./client.ts";
 import { accountsOf, bankIn, bankOf, openingOf } from "./selectors.ts";
 import {
   DURABLE_DEDUPE,
+  isRecorded,
   ONE_TRANSACTION,
   totalOf,
   type Answered,
@@ -31,7 +32,7 @@ export interface Customer {
   readonly isOverpaid: boolean;
 }
 
-/** One of the changes that make up a payment. */
+/** One of the changes that a payment makes on disk. */
 export interface Change {
   readonly text: string;
   readonly state: "writing" | "saved" | "lost";
@@ -56,7 +57,12 @@ export interface Street {
   readonly isLab: boolean;
 }
 
-type Writing = { readonly job: Job; readonly phase: "writing" | "done" | "crashed" } | null;
+type Writing = {
+  readonly job: Job;
+  readonly phase: "writing" | "done" | "crashed";
+  /** Whether the job's ID goes to disk. */
+  readonly savesId: boolean;
+} | null;
 
 interface History {
   readonly attempts: Attempts;
@@ -72,13 +78,17 @@ const clients = nodeSelectors<PayerContext>("client");
 
 function writingAfter(old: Writing, world: World): Writing {
   const bank = bankOf(world);
-  if (bank?.job) return bank.job === old?.job ? old : { job: bank.job, phase: "writing" };
+  if (bank?.job) {
+    const { job, rules } = bank;
+    const savesId = isRecorded(job.request) && rules[DURABLE_DEDUPE] !== false;
+    return job === old?.job && savesId === old.savesId ? old : { job, phase: "writing", savesId };
+  }
   return old?.phase === "writing" ? { ...old, phase: bank ? "done" : "crashed" } : old;
 }
 
 function changesOf(writing: Writing): Change[] {
   if (writing?.job.answer !== "Done") return [];
-  const { job, phase } = writing;
+  const { job, phase, savesId } = writing;
   const { client, to, amount, id } = job.request;
   const change = (text: string, isSaved: boolean): Change => ({
     text,
@@ -87,7 +97,7 @@ function changesOf(writing: Writing): Change[] {
   return [
     change(`${client}\n−${amount}`, job.debited),
     change(`${to}\n+${amount}`, job.credited),
-    ...(id === null ? [] : [change(`ID\n#${id}`, false)]),
+    ...(savesId ? [change(`ID\n#${id}`, false)] : []),
   ];
 }
 

@@ -133,13 +133,15 @@ const CHANGES = {
 } as const;
 
 /** Draws a payment's changes, in one box if they're a transaction and otherwise in a box each. */
-function Writes({ bank: { changes, isAtomic }, width, height }: RoomProps) {
-  const column = width / 3;
+function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, height }: RoomProps) {
+  const count = changes?.length || (ids && !keepsIdsInMemory ? 3 : 2);
+  const separate = count === 3 ? "Three writes" : "Two writes";
+  const column = width / count;
   const boxes = isAtomic ? changes?.slice(0, 1) : changes;
   const boxWidth = isAtomic ? width : column;
   return (
     <>
-      <Text x={width / 2} y={9} text={isAtomic ? "All in one write" : "Three writes"} size={13} />
+      <Text x={width / 2} y={9} text={isAtomic ? "All in one write" : separate} size={13} />
       {changes?.length === 0 && (
         <Panel x={1} y={22} width={width - 2} height={height - 24} hue="gray" isDashed />
       )}
