@@ -16,6 +16,12 @@ const ACKS = ["written", "deleted"];
 
 const layoutOf = (width: number) => (width > 500 ? WIDE : NARROW);
 
+/** Rounds the time left up to whole seconds, or to tenths in the last second. */
+function countdownOf(left: number): string {
+  const tenths = Math.max(0, Math.ceil((10 * left) / SECOND));
+  return `${tenths < 10 ? tenths / 10 : Math.ceil(tenths / 10)} s`;
+}
+
 /** Draws what's written on the chalkboard, with the origin at its center. */
 function Chalk({ facts, width, time }: Props) {
   const { copy, menu, isDirty, refused, validFrom, loader } = facts;
@@ -45,13 +51,7 @@ function Chalk({ facts, width, time }: Props) {
       {copy && timer && (
         <At x={side}>
           <Timer y={-size} size={2.2 * size} left={(timer.due - time) / (timer.due - timer.set)} />
-          {!isForChild && (
-            <Text
-              y={size}
-              size={size}
-              text={`${Math.max(0, Math.ceil((timer.due - time) / SECOND))} s`}
-            />
-          )}
+          {!isForChild && <Text y={size} size={size} text={countdownOf(timer.due - time)} />}
         </At>
       )}
       {!copy && !refused && !loader && <Text y={4} text="empty" size={1.4 * size} />}
