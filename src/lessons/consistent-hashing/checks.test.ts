@@ -63,3 +63,7 @@ test.each([
   );
   expect(ring.headline).toMatchObject({ title: `${count} of 16`, text: "keys moving" });
 });
+
+test("the percentage of moved keys isn’t rounded, because the final challenge averages it", () => {
+  expect(metricValueOf(play(scenario, "4-a-node-joins.txt", 3), "moved").value).toBe(18.75);
+});

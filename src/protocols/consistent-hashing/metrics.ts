@@ -91,8 +91,7 @@ export const keysMoved = defineMetric<Moves>({
   read({ last }, world) {
     const expected = last === null ? null : expectedOf(last.change, last.change.now.placement);
     const fault = last && transferFault(world);
-    const moved =
-      last === null || fault !== null ? null : Math.round(percent(last.keys.size, keysIn(world)));
+    const moved = last === null || fault !== null ? null : percent(last.keys.size, keysIn(world));
     const assumption = fault ?? (last && changeFault(last.change, last.change.now.placement));
     return [
       metricValue("moved", "keys moved", moved, {
