@@ -5,13 +5,22 @@ import { List } from "./Groceries.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 import { hueFor, Stamp } from "./Vectors.tsx";
 
+const itemsOf = ({ versions }: Roommate) => versions.flatMap(({ items }) => items);
+
 /** Draws a person with their name and their clock. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
   const { id, isDown, clock, isReset, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;
-  const content = isReset ? "worried" : versions.length === 1 ? "happy" : "neutral";
+  const { roommates } = props.facts;
+  // During a role-play's choice, the shopper's face must not reveal what's on the hidden lists.
+  const isMissingItem =
+    id === roommates[0]!.id &&
+    props.deciding === null &&
+    roommates.flatMap(itemsOf).some((item) => !itemsOf(who).includes(item));
+  const isHappy = versions.length === 1 && !isMissingItem;
+  const content = isReset ? "worried" : isHappy ? "happy" : "neutral";
   const mood = isDown ? "asleep" : lost.length > 0 ? "sad" : isHidden ? "neutral" : content;
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
