@@ -62,6 +62,8 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await expect(rounds.getByRole("button", { name: "(passed)" })).toHaveCount(1);
   await expect(rounds.getByRole("button", { name: "(failed)" })).toHaveCount(1);
   await expect(page.getByText("Alice’s write succeeds. (failed)")).toBeVisible();
+  await page.getByRole("slider", { name: "Time" }).press("Home");
+  await expect(page.getByRole("timer")).toHaveText(/0\.95/);
   expect(await axeViolations(page)).toEqual([]);
 
   // Changing the plan ends a run, which then earns nothing. The scan turned motion off.

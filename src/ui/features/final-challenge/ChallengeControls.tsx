@@ -1,14 +1,22 @@
 import { Check, ChevronLeft, Circle, Lightbulb, Play, X } from "lucide-react";
 import { useStore } from "zustand";
-import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
-import { useRun } from "../../components/lab-context.ts";
+import {
+  formatScore,
+  medalOf,
+  optionsOf,
+  type FinalChallenge,
+} from "../../../worker/messages/plan.ts";
+import { useLab, useRun } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
+import { Timeline } from "../scenes/Timeline.tsx";
+import { MoveMark } from "../scenes/TimelineMarks.tsx";
 import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./ChallengeControls.module.css";
 import { Medal, MEDALS } from "./Medal.tsx";
+import { roundMarks } from "./round-marks.ts";
 
 interface Props {
   readonly player: ChallengePlayer;
@@ -27,7 +35,6 @@ export function ChallengeControls({ player }: Props) {
   return (
     <div className={`${bar.under} ${styles.controls}`} data-rounds>
       <Rounds player={player} />
-      <Clock />
       <div className={styles.report} data-outcome={outcome}>
         <div className={styles.message}>
           {hint && <Lightbulb aria-hidden="true" />}
@@ -43,6 +50,7 @@ export function ChallengeControls({ player }: Props) {
         </div>
         {score === null && <Checks player={player} />}
       </div>
+      <RoundTimeline player={player} />
       <div className={`${bar.steps} ${styles.buttons}`}>
         <button
           type="button"
@@ -51,7 +59,7 @@ export function ChallengeControls({ player }: Props) {
           onClick={tap(() => lessonPlayer.restore())}
         >
           <ChevronLeft aria-hidden="true" />
-          <span>Back to summary</span>
+          <span>Summary</span>
         </button>
         <button
           type="button"
@@ -66,10 +74,34 @@ export function ChallengeControls({ player }: Props) {
   );
 }
 
-/** Shows the run's time, because options and checks can refer to it. */
-function Clock() {
-  const time = useRun((run) => run.time);
-  return <p className={styles.clock}>Time: {(time / 1e6).toFixed(2)} s</p>;
+/** Shows when the round's faults and requests happen, and the plan's. A finished round can be replayed by dragging. */
+function RoundTimeline({ player }: Props) {
+  const lab = useLab();
+  const { plan, round, phase, results } = useStore(player.state);
+  const shown = player.challenge.rounds[round]!;
+  const marks = roundMarks(shown, optionsOf(player.challenge, plan)).map(
+    ({ at, verb, isPlanned }) => ({
+      at,
+      title: isPlanned ? "From your plan" : "Part of this round",
+      mark: (
+        <span className={styles.mark} data-planned={isPlanned}>
+          <MoveMark type={verb} />
+          <small aria-hidden="true">{Number((at / 1e6).toFixed(2))}</small>
+        </span>
+      ),
+    }),
+  );
+  const seek = (time: number) => lab.playbackControls.seek(Math.min(time, results[round]!.stops));
+  return (
+    <div className={styles.timeline}>
+      <Timeline
+        from={shown.setting.opens}
+        to={shown.ends}
+        seek={phase === "finished" ? seek : null}
+        marks={marks}
+      />
+    </div>
+  );
 }
 
 /** Shows which rounds the plan has passed. A click shows a round's beginning and its checks. */

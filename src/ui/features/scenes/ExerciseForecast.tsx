@@ -1,6 +1,6 @@
 import { usePage } from "../../components/lab-context.ts";
 import { describeMove } from "./attempt-events.ts";
-import styles from "./ExerciseTimeline.module.css";
+import styles from "./Timeline.module.css";
 import { ForecastMark, MoveMark } from "./TimelineMarks.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";

@@ -2,7 +2,7 @@
 import { Check, Settings2, X } from "lucide-react";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import type { ForecastEvent } from "./attempt-events.ts";
-import styles from "./ExerciseTimeline.module.css";
+import styles from "./Timeline.module.css";
 
 export function ForecastMark({ state }: Pick<ForecastEvent, "state">) {
   return (
