@@ -86,7 +86,7 @@ function RoundTimeline({ player }: Props) {
       mark: (
         <span className={styles.mark} data-planned={isPlanned}>
           <MoveMark type={verb} />
-          <small aria-hidden="true">{Number((at / 1e6).toFixed(2))}</small>
+          {!isPlanned && <small aria-hidden="true">{Number((at / 1e6).toFixed(2))}</small>}
         </span>
       ),
     }),

@@ -16,22 +16,23 @@ const VERBS =
 /** The least distance between two marks, as a share of the timeline. */
 const MIN_GAP = 0.06;
 
-/** Returns a round's faults and requests in time order. Of those that would overlap, it keeps the most important. */
+/** Returns the marks for a round's own faults and requests, followed by those for the plan's. */
 export function roundMarks(round: Round, options: readonly PlanOption[]): readonly RoundMark[] {
-  const { opens } = round.setting;
   const planned = options.flatMap(({ lines }) => lines);
-  const candidates = [...planned, ...round.lines]
-    .flatMap(({ at, text }, i) => {
+  return [...marksOf(round, round.lines, false), ...marksOf(round, planned, true)];
+}
+
+/** Returns the marks for some lines, in time order. Of those that would overlap, it keeps the most important. */
+function marksOf({ setting: { opens }, ends }: Round, lines: Round["lines"], isPlanned: boolean) {
+  const candidates = lines
+    .flatMap(({ at, text }) => {
       const verb = text.split(" ")[2] ?? "";
-      const isShown = at !== null && at >= opens && at <= round.ends && VERBS.includes(verb);
-      return isShown ? { at, verb, isPlanned: i < planned.length } : [];
+      const isShown = at !== null && at >= opens && at <= ends && VERBS.includes(verb);
+      return isShown ? { at, verb, isPlanned } : [];
     })
-    .toSorted(
-      (a, b) => +b.isPlanned - +a.isPlanned || VERBS.indexOf(a.verb) - VERBS.indexOf(b.verb),
-    );
+    .toSorted((a, b) => VERBS.indexOf(a.verb) - VERBS.indexOf(b.verb));
   const kept: RoundMark[] = [];
   for (const mark of candidates)
-    if (kept.every(({ at }) => Math.abs(at - mark.at) >= MIN_GAP * (round.ends - opens)))
-      kept.push(mark);
+    if (kept.every(({ at }) => Math.abs(at - mark.at) >= MIN_GAP * (ends - opens))) kept.push(mark);
   return kept.toSorted((a, b) => a.at - b.at);
 }
