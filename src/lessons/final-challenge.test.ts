@@ -1,5 +1,5 @@
 /** Tests how final challenges are parsed, graded, and checked for flaws, using edits to the quorum lesson's. */
-import { readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { readFinalChallengeFile } from "../../tools/vite/lessons.ts";
@@ -18,6 +18,15 @@ const parseWith = (old: string | RegExp, text: string) =>
 function grade(round: number, plan: Plan, challenge = parseWith("", "")) {
   return gradeRound(scenario, challenge.rounds[round]!, optionsOf(challenge, plan));
 }
+
+// The other tests find challenges by their files, so they wouldn't notice a missing one.
+test("every illustrated lesson has a final challenge", () => {
+  const lessons = readdirSync("src/ui/illustrations").filter((id) =>
+    existsSync(`src/lessons/${id}/meta.ts`),
+  );
+  expect(lessons).toContain("quorum");
+  expect(lessons.filter((id) => !existsSync(`src/lessons/${id}/final-challenge.md`))).toEqual([]);
+});
 
 test("an option's settings come last in the setup, and its actions are merged by time", () => {
   const challenge = parseWith("`do set r 1`", "`do at 950ms crash n2; set n 3`");

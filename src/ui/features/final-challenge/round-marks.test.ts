@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { PlanOption, Round } from "../../../worker/messages/plan.ts";
+import type { PlanOption } from "../../../worker/messages/plan.ts";
 import { roundMarks } from "./round-marks.ts";
 
 const linesOf = (...lines: (readonly [number, string])[]) =>
@@ -13,7 +13,7 @@ test("the timeline marks faults and requests, and a crowded spot keeps the round
     [1_990, "client c1 read x"],
     [2_000, "crash n1"],
   );
-  const round = { setting: { opens: 1_000_000 }, ends: 3_000_000, lines } as unknown as Round;
+  const round = { setting: { opens: 1_000_000 }, ends: 3_000_000, lines };
   const option: PlanOption = { label: "", help: "", cost: 0, lines: linesOf([2_010, "heal"]) };
   expect(roundMarks(round, [option])).toEqual([
     { at: 1_200_000, verb: "client", isPlanned: false },

@@ -1,6 +1,11 @@
 /** Chooses what to mark on the timeline of a final challenge's round. */
 import type { PlanOption, Round } from "../../../worker/messages/plan.ts";
 
+/** The parts of a round that say when things happen. */
+interface Schedule extends Pick<Round, "lines" | "ends"> {
+  readonly setting: Pick<Round["setting"], "opens">;
+}
+
 export interface RoundMark {
   /** In simulated µs. */
   readonly at: number;
@@ -17,13 +22,17 @@ const VERBS =
 const MIN_GAP = 0.06;
 
 /** Returns the marks for a round's own faults and requests, followed by those for the plan's. */
-export function roundMarks(round: Round, options: readonly PlanOption[]): readonly RoundMark[] {
+export function roundMarks(round: Schedule, options: readonly PlanOption[]): readonly RoundMark[] {
   const planned = options.flatMap(({ lines }) => lines);
   return [...marksOf(round, round.lines, false), ...marksOf(round, planned, true)];
 }
 
 /** Returns the marks for some lines, in time order. Of those that would overlap, it keeps the most important. */
-function marksOf({ setting: { opens }, ends }: Round, lines: Round["lines"], isPlanned: boolean) {
+function marksOf(
+  { setting: { opens }, ends }: Schedule,
+  lines: Round["lines"],
+  isPlanned: boolean,
+) {
   const candidates = lines
     .flatMap(({ at, text }) => {
       const verb = text.split(" ")[2] ?? "";
