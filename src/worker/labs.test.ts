@@ -175,6 +175,14 @@ describe.each(labIds)("the %s lab", (id) => {
   });
 });
 
+/** Returns what the event log calls a request, which is the story's wording if the client's view has one. */
+function wordsForRequest(scenario: LessonScenario, client: string, request: string): string {
+  const { what } = parseActions(`client ${client} ${request}`, scriptSchemaOf(scenario), 0)[0]!;
+  const { kind } = scenario.nodes.find(({ id }) => id === client)!;
+  if (what.type !== "client") throw new Error(`${request} isn't a request`);
+  return scenario.renderers[kind]?.request?.(what.operation) ?? request;
+}
+
 test.each(labsWith("requests"))(
   "the %s lab sends a request for every click on a client",
   async (_id, scenario) => {
@@ -186,10 +194,11 @@ test.each(labsWith("requests"))(
         const request = nextRequest(session.run, guide, client)!;
         const { event } = session.run;
         await session.act(`client ${client} ${request}`);
+        const words = wordsForRequest(scenario, client, request);
         const isSent = (): boolean =>
           session.run.rows.all.some(
             ({ id, type, node, label }) =>
-              id > event && type === "call" && node === client && label.includes(request),
+              id > event && type === "call" && node === client && label.includes(words),
           );
         // Allow some time, because a busy client finishes its current request before it sends this one.
         if ((await session.timeUntil(isSent, 6 * SECOND)) === Infinity)
