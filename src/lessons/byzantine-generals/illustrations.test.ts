@@ -29,3 +29,10 @@ test("a paused general’s old decision doesn’t split the army", () => {
     expect(figureOf(run, "siege")).toMatchObject({ facts: { outcome: "safe" } });
   }
 });
+
+test("every loyal lieutenant ends up with the same notes on Fay", () => {
+  const votes = ["attack", "retreat", "attack", "retreat", "attack"].map((plan) => ({ plan }));
+  expect(figure("retold", "5-seven", 3.5)).toMatchObject({
+    facts: { lieutenants: [...Array.from({ length: 5 }, () => ({ votes })), { votes: [] }] },
+  });
+});

@@ -1,15 +1,18 @@
 /** Byzantine generals: a commander and two to nine lieutenants exchange oral messages. The user picks the traitors. */
 import { lesson, definePresets, SECOND, type FaultPreset } from "#sdk";
-import {
-  cockpit,
-  cost,
-  notes,
-  relayedReports,
-} from "../../protocols/byzantine-generals/close-ups.ts";
+import { cost } from "../../protocols/byzantine-generals/close-ups.ts";
 import { reportedOrders } from "../../protocols/byzantine-generals/figures.ts";
 import { interactiveConsistency } from "../../protocols/byzantine-generals/invariants.ts";
 import { loyalty, messagesPerOrder } from "../../protocols/byzantine-generals/metrics.ts";
-import { pairs, reportTree, siege, threeWorlds } from "../../protocols/byzantine-generals/siege.ts";
+import {
+  cockpit,
+  pairs,
+  relayedReports,
+  reportTree,
+  siege,
+  threeWorlds,
+  twoWorlds,
+} from "../../protocols/byzantine-generals/siege.ts";
 import { topics } from "../../protocols/byzantine-generals/topics.ts";
 import { byzantineBehaviors } from "../../protocols/byzantine-generals/byzantine-behaviors.ts";
 import { GENERALS, LATENCY, variant } from "./topology.ts";
@@ -63,7 +66,7 @@ export const scenario = lesson({
     reportedOrders,
     relayedReports,
     reportTree,
-    notes,
+    twoWorlds,
     cost,
     threeWorlds,
     cockpit,
@@ -90,6 +93,7 @@ export const scenario = lesson({
     retreats: "leaves",
     lieutenant: "friend",
     traitor: "fibber",
+    lies: "fibs",
     forged: "fake",
     Generals: "Kids",
     "Relay rounds (m)": "Rounds of calls",

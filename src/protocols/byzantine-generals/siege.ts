@@ -1,6 +1,6 @@
 /** Collects the facts for the pictures of the siege, of the three-generals proof, and of a lieutenant's reports. */
 import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
-import { loyalIn, without } from "./figures.ts";
+import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import { RETREAT, usesSignatures, type Plan } from "./messages.ts";
 import { valueOf } from "./relay-tree.ts";
@@ -20,7 +20,7 @@ export interface General {
   readonly isTraitor: boolean;
   /** A loyal general's decision, or null until then. */
   readonly obeys: Plan | null;
-  /** A loyal lieutenant's order, and then one vote for each other lieutenant. */
+  /** A loyal lieutenant's votes, one for each lieutenant in order. The commander's order takes its own place. */
   readonly votes: readonly Vote[];
 }
 
@@ -29,10 +29,13 @@ export interface Siege {
   readonly lieutenants: readonly General[];
   /** Null until every loyal lieutenant has decided. */
   readonly outcome: "victory" | "safe" | "split" | null;
+  readonly isSigned: boolean;
+  /** The lieutenant whose reports the votes are versions of, if they aren't about the commander's order. */
+  readonly about?: NodeId;
 }
 
 function votesOf(lieutenant: LieutenantContext): Vote[] {
-  const { commander, others, tree, depth, obeys, forgery } = lieutenant;
+  const { id, commander, others, tree, depth, obeys, forgery } = lieutenant;
   const isCounted = obeys !== null && !usesSignatures(lieutenant);
   const reports = (depth === 0 ? [] : others).map((from): Vote => {
     if (forgery?.path.at(-1) === from) return { from, plan: forgery.plan, isForged: true };
@@ -43,7 +46,8 @@ function votesOf(lieutenant: LieutenantContext): Vote[] {
     return { from, plan, isAssumed: heard === null && depth === 1 };
   });
   const isAssumed = isCounted && tree.heard === null;
-  return [{ from: commander, plan: isAssumed ? RETREAT : tree.heard, isAssumed }, ...reports];
+  const order = { from: commander, plan: isAssumed ? RETREAT : tree.heard, isAssumed };
+  return reports.toSpliced(namesOf(lieutenant).indexOf(id), 0, order);
 }
 
 function siegeIn(world: World): Siege {
@@ -64,7 +68,12 @@ function siegeIn(world: World): Siege {
   const isDecided = plans.size > 0 && !plans.has(null);
   if (isDecided && commander!.obeys) plans.add(commander!.obeys);
   const result = plans.size > 1 ? "split" : plans.has("attack") ? "victory" : "safe";
-  return { commander: commander!, lieutenants, outcome: isDecided ? result : null };
+  return {
+    commander: commander!,
+    lieutenants,
+    outcome: isDecided ? result : null,
+    isSigned: usesSignatures(world.settings),
+  };
 }
 
 /** The most generals that the siege has room for. */
@@ -81,18 +90,58 @@ export const siege = figureMetric("siege", (world): Illustration<Siege> | null =
       },
 );
 
+/** Puts each loyal lieutenant's notes on the last lieutenant's reports on its board. It needs two relay rounds. */
+export const relayedReports = figureMetric("retold", (world): Illustration<Siege> | null => {
+  const loyal = loyalIn(world);
+  if (loyal[0]?.depth !== 2 || world.nodes.length > MAX_GENERALS) return null;
+  const facts = siegeIn(world);
+  const about = facts.lieutenants.at(-1)!.id;
+  const witnesses = without(namesOf(loyal[0]), about);
+  const lieutenants = facts.lieutenants.map((general): General => {
+    const own = loyal.find(({ id }) => id === general.id && id !== about);
+    const branch = own?.tree.reports[about];
+    const votes = witnesses.map((from) => ({
+      from,
+      plan: (from === general.id ? branch : branch?.reports[from])?.heard ?? null,
+    }));
+    return { ...general, votes: own ? votes : [] };
+  });
+  return {
+    type: "illustration",
+    name: "byzantine-generals/siege",
+    title: `What did ${about} say to each lieutenant?`,
+    facts: { ...facts, lieutenants, about },
+  };
+});
+
+export interface Worlds extends Siege {
+  /** How many of the proof's three worlds to draw. */
+  readonly count: number;
+}
+
 /** The proof needs a run of three generals in which the commander gives two orders. */
-export const threeWorlds = figureMetric("worlds", (world): Illustration<Siege> => ({
+const worldsMetric = (id: string, count: number, title: string) =>
+  figureMetric(id, (world): Illustration<Worlds> => ({
+    type: "illustration",
+    name: "byzantine-generals/worlds",
+    title,
+    facts: { ...siegeIn(world), count },
+  }));
+
+export const twoWorlds = worldsMetric("twins", 2, "Which one is it?");
+export const threeWorlds = worldsMetric("worlds", 3, "Three generals, three possible worlds");
+
+export const cockpit = figureMetric("cockpit", (world): Illustration<Siege> => ({
   type: "illustration",
-  name: "byzantine-generals/worlds",
-  title: "Three generals, three possible worlds",
+  name: "byzantine-generals/plane",
+  title: "The generals as flight computers",
   facts: siegeIn(world),
 }));
 
 export const pairs = figureMetric("pairs", (world): Illustration<Siege> => ({
   type: "illustration",
   name: "byzantine-generals/pairs",
-  title: "What if there were only six?",
+  title: "What if six generals were enough?",
   facts: siegeIn(world),
 }));
 

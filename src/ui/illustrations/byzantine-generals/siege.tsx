@@ -20,6 +20,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Decision } from "./parts/Decision.tsx";
 import { City, HUES, Officer, Token, Troops, Village } from "./parts/Props.tsx";
 import { Votes } from "./parts/Votes.tsx";
 
@@ -150,8 +151,18 @@ function featured({ facts, messages, deciding }: PictureProps<Siege>): readonly 
   const isSuspect = ({ from }: Traveler): boolean =>
     lieutenants.some(({ id, isTraitor }) => id === from && isTraitor);
   const last = messages.at(-1);
+  const relayed = messages.filter(
+    ({ to, label }) => to === lieutenants[0]!.id && label.startsWith(`${facts.about} said`),
+  );
+  if (relayed.length > 0) return relayed.filter(({ fate }) => fate === "flying");
   const shown = messages.filter((one) => {
-    if (isOrder(one) !== isOrder(last!) || one.label.includes("said")) return false;
+    if (one.label.includes("said")) return false;
+    // Once the army has acted, only the causes remain: the lost messages and the lies of a small army.
+    if (facts.outcome) {
+      const isLie = isOrder(one) ? commander.isTraitor : isSuspect(one);
+      return one.fate === "lost" || (isLie && lieutenants.length <= FEW);
+    }
+    if (isOrder(one) !== isOrder(last!)) return false;
     if (deciding !== null) return one.to === deciding;
     return (
       isOrder(one) ||
@@ -209,7 +220,7 @@ function Picture(picture: PictureProps<Siege>) {
     return outcome === "split" ? "worried" : "happy";
   };
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
-  const shown = outcome ? [] : featured(picture);
+  const shown = featured(picture);
   const verdict = outcome && VERDICTS[outcome];
   const nameOf = ({ id, isTraitor }: General) => (
     <Chip
@@ -256,7 +267,7 @@ function Picture(picture: PictureProps<Siege>) {
         />
       )}
       {generals.map((general) => {
-        const { id, votes, obeys } = general;
+        const { id, votes } = general;
         const [x, y] = places.get(id)!;
         const hasHorns = general.isTraitor && deciding === null;
         const isDown = nodeOf(id)?.status === "crashed";
@@ -276,17 +287,13 @@ function Picture(picture: PictureProps<Siege>) {
             {general !== commander && nameOf(general)}
             {votes.length > 0 && isKnown(general) && (
               <At y={person / 2 + 20}>
-                <Votes votes={votes} room={2 * inset - 10} largest={layout.cell} />
+                <Votes
+                  votes={votes}
+                  room={2 * inset - 10}
+                  largest={layout.cell}
+                  isSigned={facts.isSigned}
+                />
               </At>
-            )}
-            {obeys && general !== commander && count <= FEW && (
-              <Chip
-                y={-person / 2 - 14}
-                text={`${obeys}s`}
-                hue={HUES[obeys]}
-                look="solid"
-                size={13}
-              />
             )}
           </At>
         );
@@ -299,11 +306,19 @@ function Picture(picture: PictureProps<Siege>) {
           <Courier
             key={message.id}
             {...{ message, from, to, bend, layout }}
-            hasLabel={count === 2 && (isOrder || props === 1)}
+            hasLabel={count === 2 && (props === 1 || (isOrder && !outcome))}
           />
         );
       })}
-      {/* The orders start beside the commander's name, so it's drawn over them. */}
+      {/* The orders start at the commander's name and end at the decisions, so those are drawn over them. */}
+      {lieutenants.filter(isKnown).map((general) => {
+        const [x, y] = places.get(general.id)!;
+        return (
+          <At key={general.id} x={x} y={y - person / 2 - 14}>
+            <Decision {...{ general, facts }} isTight={width / count < 100} />
+          </At>
+        );
+      })}
       <At x={width / 2} y={layout.top}>
         {nameOf(commander)}
       </At>

@@ -12,13 +12,24 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { HUES, Officer, Token } from "./parts/Props.tsx";
+import { tallyOf } from "./parts/Votes.tsx";
 
 const WIDE = { top: 50, step: 36, votes: 290, person: 74, size: 16 };
 const NARROW = { top: 48, step: 25, votes: 212, person: 50, size: 13 };
 
-function Picture({ facts: { id, order, branches, obeys }, width, height }: PictureProps<Reports>) {
+function Picture({
+  facts: { id, order, branches, obeys },
+  width,
+  height,
+  deciding,
+}: PictureProps<Reports>) {
   const { top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
-  const columns = [{ about: order.from, versions: [order], result: order.plan }, ...branches];
+  const columns = [
+    { about: order.from, versions: [order], result: order.plan },
+    // The learner works out the majorities.
+    ...branches.map((branch) => (deciding === null ? branch : { ...branch, result: null })),
+  ];
+  const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -76,7 +87,7 @@ function Picture({ facts: { id, order, branches, obeys }, width, height }: Pictu
         x={width / 2 + person / 2}
         y={floor + 14}
         anchor="start"
-        text={obeys ? `${id} ${obeys}s` : id}
+        text={obeys ? `${id} ${obeys}s ${tally.count}` : id}
         hue={obeys ? HUES[obeys] : "gray"}
         look={obeys ? "solid" : "soft"}
         size={size}
@@ -96,7 +107,14 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts }) =>
-    `${facts.id} counts ${facts.branches.map(({ about, result }) => `${result ?? "nothing yet"} for ${about}`).join(", ")}.`,
+  describe: ({ facts, deciding }) =>
+    deciding !== null
+      ? facts.branches
+          .map(
+            ({ about, versions }) =>
+              `About ${about}: ${versions.map(({ plan }) => plan ?? "nothing yet").join(", ")}.`,
+          )
+          .join(" ")
+      : `${facts.id} counts ${facts.branches.map(({ about, result }) => `${result ?? "nothing yet"} for ${about}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Reports>;

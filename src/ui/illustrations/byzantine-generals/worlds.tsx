@@ -1,6 +1,6 @@
 /** The three-generals proof. This run is in the middle, and each side is a what-if that one lieutenant can't rule out. */
 import type { Plan } from "../../../protocols/byzantine-generals/messages.ts";
-import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import type { Worlds } from "../../../protocols/byzantine-generals/siege.ts";
 import {
   along,
   Arrow,
@@ -10,6 +10,7 @@ import {
   Panel,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -25,10 +26,12 @@ interface WorldProps {
   /** What each lieutenant is told, and what each reports. */
   readonly orders: readonly Plan[];
   readonly reports: readonly Plan[];
+  /** The lieutenants whose decisions the proof has fixed so far. */
+  readonly decided: readonly string[];
   readonly layout: typeof WIDE;
 }
 
-function World({ ids, liar, orders, reports, layout }: WorldProps) {
+function World({ ids, liar, orders, reports, decided, layout }: WorldProps) {
   const { top, low, person, token, spread, size } = layout;
   const places: Point[] = [
     [-spread, low],
@@ -60,7 +63,7 @@ function World({ ids, liar, orders, reports, layout }: WorldProps) {
               );
             })}
             <Text x={0.85 * own[0]} y={low + person / 2 + 16} text={ids[i]!} size={size} />
-            {ids[i] !== liar && (
+            {ids[i] !== liar && decided.includes(ids[i]!) && (
               <Chip
                 x={(liar === ids[2] ? 0.85 : 0.6) * own[0]}
                 y={low + person / 2 + 38}
@@ -81,40 +84,47 @@ function World({ ids, liar, orders, reports, layout }: WorldProps) {
           y={places[i]![1]}
           size={person}
           hasHorns={id === liar}
-          mood={id !== liar && liar === ids[2] ? "sad" : "neutral"}
+          mood={id !== liar && liar === ids[2] && decided.length > 1 ? "sad" : "neutral"}
         />
       ))}
     </g>
   );
 }
 
-function Picture({ facts: { commander, lieutenants }, width, height }: PictureProps<Siege>) {
+function Picture({
+  facts: { commander, lieutenants, count },
+  width,
+  height,
+}: PictureProps<Worlds>) {
+  const { isForChild } = useEnvironment();
   const [left, right] = lieutenants;
-  const [a, b] = [left?.votes[0]?.plan, right?.votes[0]?.plan];
+  const [a, b] = [left?.votes[0]?.plan, right?.votes[1]?.plan];
   if (!left || !right || !a || !b)
     return <Text x={width / 2} y={height / 2} text="No orders yet" />;
-  const layout = width > 500 ? WIDE : NARROW;
+  const base = width > 500 ? WIDE : NARROW;
+  const layout = { ...base, spread: (3 / count) * base.spread };
+  const decided = isForChild ? [] : [left.id, right.id].slice(0, count - 1);
   const { floor, size } = layout;
-  const third = width / 3;
+  const column = width / count;
   const worlds = [
     { liar: right.id, orders: [a, a], title: `If ${right.id} lies` },
     {
       liar: commander.id,
       orders: [a, b],
-      title: width > 500 ? `If ${commander.id} lies` : "If she lies",
+      title: column > 150 ? `If ${commander.id} lies` : "If she lies",
     },
     { liar: left.id, orders: [b, b], title: `If ${left.id} lies` },
   ];
   return (
     <g>
-      {worlds.map(({ title, ...world }, i) => (
-        <At key={i} x={third * (i + 0.5)}>
+      {worlds.slice(0, count).map(({ title, ...world }, i) => (
+        <At key={i} x={column * (i + 0.5)}>
           <Panel
-            x={2 - third / 2}
+            x={2 - column / 2}
             y={2}
-            width={third - 4}
+            width={column - 4}
             height={floor}
-            hue={i === 1 && a !== b ? "bad" : "gray"}
+            hue={i === 1 && decided.length > 1 ? "bad" : "gray"}
             isDashed={i !== 1}
           />
           <Text y={22} text={title} size={size} />
@@ -122,6 +132,7 @@ function Picture({ facts: { commander, lieutenants }, width, height }: PicturePr
             {...world}
             ids={[left.id, right.id, commander.id]}
             reports={[a, b]}
+            decided={decided}
             layout={layout}
           />
         </At>
@@ -131,32 +142,35 @@ function Picture({ facts: { commander, lieutenants }, width, height }: PicturePr
           [left.id, a, 0.5, 1.5],
           [right.id, b, 2.5, 1.5],
         ] as const
-      ).map(([id, plan, from, to], i) => {
-        const shift = (i === 0 ? -0.8 : 0.8) * layout.spread;
-        return (
-          <g key={id}>
-            <path
-              d={`M${from * third + shift} ${floor + 4} v16 H${to * third + shift} v-16`}
-              strokeWidth={3}
-              style={{ fill: "none", stroke: color(HUES[plan]) }}
-            />
-            <rect
-              x={(i * width) / 2 + 4}
-              y={floor + 28}
-              width={width / 2 - 8}
-              height={46}
-              rx={8}
-              style={{ fill: tint(HUES[plan]) }}
-            />
-            <Text
-              x={((2 * i + 1) * width) / 4}
-              y={floor + 51}
-              text={`${id} hears the same,\nso ${plan}s in both`}
-              size={size}
-            />
-          </g>
-        );
-      })}
+      )
+        .slice(0, count - 1)
+        .map(([id, plan, from, to], i) => {
+          const shift = (i === 0 ? -0.8 : 0.8) * layout.spread;
+          const room = width / (count - 1);
+          return (
+            <g key={id}>
+              <path
+                d={`M${from * column + shift} ${floor + 4} v16 H${to * column + shift} v-16`}
+                strokeWidth={3}
+                style={{ fill: "none", stroke: color(HUES[plan]) }}
+              />
+              <rect
+                x={i * room + 4}
+                y={floor + 28}
+                width={room - 8}
+                height={46}
+                rx={8}
+                style={{ fill: tint(HUES[plan]) }}
+              />
+              <Text
+                x={(i + 0.5) * room}
+                y={floor + 51}
+                text={`${id} hears the same${isForChild ? " thing!" : `,\nso ${plan}s in both`}`}
+                size={size}
+              />
+            </g>
+          );
+        })}
     </g>
   );
 }
@@ -166,7 +180,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "Each lieutenant hears the same as in a world where the other one lies, so each must obey the order that it got.",
+  describe: ({ facts }) =>
+    facts.count === 2
+      ? "The first lieutenant hears the same whether the other one lies or the commander does."
+      : "Each lieutenant hears the same as in a world where the other one lies, so each must obey the order that it got.",
   Picture,
-} satisfies Drawing<Siege>;
+} satisfies Drawing<Worlds>;

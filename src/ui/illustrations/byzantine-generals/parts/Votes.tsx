@@ -1,5 +1,5 @@
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { At, EDGE, Head, Mark, SCENERY } from "../../kit/index.ts";
+import { At, EDGE, Emblem, Head, Mark, SCENERY } from "../../kit/index.ts";
 import { Token } from "./Props.tsx";
 
 interface VotesProps {
@@ -7,12 +7,13 @@ interface VotesProps {
   /** The most width that the board may take. */
   readonly room: number;
   readonly largest: number;
+  readonly isSigned: boolean;
 }
 
 const SMALLEST = 17;
 
 /** Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. */
-export function Votes({ votes, room, largest }: VotesProps) {
+export function Votes({ votes, room, largest, isSigned }: VotesProps) {
   const hasFaces = room / votes.length >= SMALLEST;
   const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
   const cell = Math.min(largest, room / columns);
@@ -38,9 +39,21 @@ export function Votes({ votes, room, largest }: VotesProps) {
           <At opacity={isForged || isAssumed ? 0.4 : 1}>
             <Token plan={plan} size={0.9 * cell} />
           </At>
+          {isSigned && plan && !isForged && (
+            <Emblem name="fountain-pen" x={0.3 * cell} y={0.22 * cell} size={0.56 * cell} />
+          )}
           {isForged && <Mark kind="cross" size={0.6 * cell} />}
         </At>
       ))}
     </g>
   );
+}
+
+/** Returns the plan that most of the votes are for, and the count, such as “2–1.” A tie is a retreat. */
+export function tallyOf(votes: readonly Vote[]) {
+  const attacks = votes.filter(({ plan }) => plan === "attack").length;
+  const retreats = votes.length - attacks;
+  return attacks > retreats
+    ? ({ plan: "attack", count: `${attacks}–${retreats}` } as const)
+    : ({ plan: "retreat", count: `${retreats}–${attacks}` } as const);
 }

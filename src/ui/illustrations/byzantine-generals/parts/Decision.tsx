@@ -1,0 +1,27 @@
+import type { General, Siege } from "../../../../protocols/byzantine-generals/siege.ts";
+import { Chip } from "../../kit/index.ts";
+import { HUES } from "./Props.tsx";
+import { tallyOf } from "./Votes.tsx";
+
+interface DecisionProps {
+  readonly general: General;
+  readonly facts: Siege;
+  /** Whether there's room only for a word or a count. */
+  readonly isTight: boolean;
+}
+
+/** Draws what a lieutenant concludes from its board, and why. */
+export function Decision({ general: { votes, obeys }, facts, isTight }: DecisionProps) {
+  const tally = tallyOf(votes);
+  const isFull = votes.length > 0 && votes.every(({ plan }) => plan !== null);
+  const plan = facts.about && isFull ? tally.plan : obeys;
+  if (!plan) return null;
+  const verb = facts.about ? plan : `${plan}s`;
+  const signed = new Set(votes.flatMap((vote) => (!vote.isForged && vote.plan) || []));
+  const counted = isTight ? tally.count : `${verb} ${tally.count}`;
+  const reason = signed.size > 1 && !isTight ? `2 orders:\n${verb}` : verb;
+  const text = facts.isSigned || votes.length < 2 ? reason : counted;
+  return (
+    <Chip y={text.includes("\n") ? -8 : 0} text={text} hue={HUES[plan]} look="solid" size={13} />
+  );
+}

@@ -1,0 +1,97 @@
+/** The generals as an airplane's flight computers, for which “attack” means “climb.” */
+import type { General, Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  SCENERY,
+  SURFACE,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { HUES, Officer } from "./parts/Props.tsx";
+
+const WORDS = { attack: "climb", retreat: "descend" } as const;
+const TILTS = { victory: -7, safe: 7, split: 0 };
+const BODY = "M-330 -60 H230 Q310 -56 345 20 Q340 76 250 76 H-210 Q-300 50 -330 -60 Z";
+const CLOUD = "M-50 14 a18 18 0 0 1 8 -34 a28 28 0 0 1 52 -8 a22 22 0 0 1 36 42 Z";
+
+const wordFor = ({ isTraitor, obeys }: General) =>
+  isTraitor ? "faulty" : obeys ? WORDS[obeys] : "…";
+
+function Picture({
+  facts: { commander, lieutenants, outcome },
+  width,
+  height,
+}: PictureProps<Siege>) {
+  const scale = width / 720;
+  const computers = [commander, ...lieutenants].slice(0, 4);
+  const outline = { stroke: EDGE, strokeWidth: 2.5 };
+  return (
+    <g>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      {[0.45, 0.85, 0.2].map((x, i) => (
+        <At key={x} x={x * width} y={(i === 0 ? 0.14 : 0.9) * height} scale={scale}>
+          <path d={CLOUD} style={{ fill: SURFACE }} />
+        </At>
+      ))}
+      <At x={width / 2} y={height / 2} rotate={outcome ? TILTS[outcome] : 0}>
+        <At scale={scale}>
+          <path
+            d="M-330 -60 L-335 -150 H-290 L-215 -60 Z M-60 76 L-130 160 H-75 L90 76 Z"
+            {...outline}
+            style={{ fill: tint("blue", 0.6) }}
+          />
+          <path d={BODY} {...outline} style={{ fill: SURFACE }} />
+          <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
+        </At>
+        {computers.map((general, i) => {
+          const { id, isTraitor, obeys } = general;
+          const hue = isTraitor ? "bad" : obeys ? HUES[obeys] : "gray";
+          return (
+            <At key={id} x={(124 * i - 186) * scale}>
+              <At scale={scale}>
+                <rect
+                  x={-46}
+                  y={-50}
+                  width={92}
+                  height={78}
+                  rx={8}
+                  {...outline}
+                  style={{ fill: tint(hue) }}
+                />
+                <Officer
+                  id={id}
+                  y={-4}
+                  size={62}
+                  hasHorns={isTraitor}
+                  mood={obeys ? "happy" : "neutral"}
+                />
+              </At>
+              <Chip
+                y={50 * scale}
+                text={wordFor(general)}
+                hue={hue}
+                look="solid"
+                size={scale < 1 ? 13 : 18}
+              />
+            </At>
+          );
+        })}
+      </At>
+      <Text x={width / 2} y={height - 14} text="“Attack” means “climb.”" />
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts }) =>
+    [facts.commander, ...facts.lieutenants].map((one) => `${one.id}: ${wordFor(one)}.`).join(" "),
+  Picture,
+} satisfies Drawing<Siege>;
