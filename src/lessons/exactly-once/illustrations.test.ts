@@ -48,6 +48,12 @@ test("sending once fails Alice, and retrying fails Bob", () => {
   });
 });
 
+test("a crash stays on the receipt that it followed", () => {
+  expect(figureAt("5-crash-in-between", 2.6, "writes")).toMatchObject({
+    facts: { customers: [{ attempts: [{ precedesCrash: true }, { result: "twice" }] }] },
+  });
+});
+
 const alice = (script: string, seconds: number) => {
   const start = "set workload off; set mode at-least-once; latency all 200ms";
   const run = play(scenario, `${start}; ${script}`, seconds);

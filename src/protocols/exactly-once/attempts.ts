@@ -1,5 +1,5 @@
 /** Follows each copy of a request to the bank, and its response back to the client. */
-import { defineChecks, type NodeId } from "#sdk";
+import { defineChecks, type Micros, type NodeId } from "#sdk";
 import type { BankMessage } from "./messages.ts";
 import type { Request } from "./state.ts";
 import type { bankLogEvents, payerLogEvents } from "./text.ts";
@@ -10,9 +10,12 @@ export interface Leg {
   readonly fate: "flying" | "stalled" | "arrived" | "lost";
   /** How far it got before it was lost, from 0 to 1. */
   readonly lostAt?: number;
+  /** When it arrived or was lost. */
+  readonly ended?: Micros;
 }
 
 export interface Attempt extends Request {
+  readonly sent: Micros;
   readonly request: Leg;
   /** What the bank did with this copy, or null if it hasn't handled it. */
   readonly result: "paid" | "late" | "twice" | "seen" | "old" | "refused" | "crashed" | null;
@@ -20,6 +23,10 @@ export interface Attempt extends Request {
   /** Set if the bank will never respond to this copy. */
   readonly isClosed?: true;
   readonly isAbandoned?: true;
+  /** Whether the bank took the coins without giving them to anyone yet. */
+  readonly isHalfDone?: boolean;
+  /** Set if the bank crashed after it handled this copy, and before the client's next one. */
+  readonly precedesCrash?: true;
   /** How often TCP has tried to get the stalled request through. */
   readonly retransmissions: number;
 }
@@ -45,12 +52,17 @@ function withAttempt(all: Attempts, attempt: Attempt): Attempts {
   return [...all.filter((one) => one !== oldest), attempt];
 }
 
-const attemptOf = ({ client, op, id, to, amount }: Request, message: number): Attempt => ({
+const attemptOf = (
+  { client, op, id, to, amount }: Request,
+  message: number,
+  sent: Micros,
+): Attempt => ({
   client,
   op,
   id,
   to,
   amount,
+  sent,
   request: { message, fate: "flying" },
   result: null,
   response: null,
@@ -87,23 +99,37 @@ const respond = (
     response: { message, fate: "flying", answer: type },
   });
 
+/** Closes the copies that the bank was working on, and marks each client's last one that it had handled. */
+function afterCrash(all: Attempts): Attempts {
+  return all.map((one): Attempt => {
+    const isOpen = one.request.fate === "arrived" && !one.response;
+    const isLast = one === all.findLast(({ client, result }) => client === one.client && result);
+    return {
+      ...one,
+      ...(isOpen && { isClosed: true, result: one.result ?? "crashed" }),
+      ...(isLast && { precedesCrash: true }),
+    };
+  });
+}
+
 /** Returns the latest attempts after a step, in the order that they were sent. */
 export const attemptsAfter = defineChecks<
   typeof bankLogEvents & typeof payerLogEvents,
   BankMessage
 >().defineReducer<Attempts>({
   send: {
-    Transfer: (all, transfer, { node, message }) =>
-      withAttempt(all, attemptOf({ ...transfer, client: node }, message)),
+    Transfer: (all, transfer, { node, message, time }) =>
+      withAttempt(all, attemptOf({ ...transfer, client: node }, message, time)),
     Done: respond,
     Refused: respond,
   },
-  duplicate(all, { message, data }) {
+  duplicate(all, { message, data, time }) {
     const original = all.find(({ request }) => request.message === data.of);
-    return original ? withAttempt(all, attemptOf(original, message)) : all;
+    return original ? withAttempt(all, attemptOf(original, message, time)) : all;
   },
-  deliver: (all, { message }) => withLeg(all, message, { fate: "arrived" }),
-  drop: (all, { message, data }) => withLeg(all, message, { fate: "lost", lostAt: data.at }),
+  deliver: (all, { message, time }) => withLeg(all, message, { fate: "arrived", ended: time }),
+  drop: (all, { message, data, time }) =>
+    withLeg(all, message, { fate: "lost", lostAt: data.at, ended: time }),
   stalled: (all, { message }) => withLeg(all, message, { fate: "stalled" }),
   resent: (all, { message }) => withLeg(all, message, { fate: "flying" }),
   retransmit: (all, { node }) =>
@@ -113,19 +139,19 @@ export const attemptsAfter = defineChecks<
         : one,
     ),
   crash: (all, { node }, world) =>
-    world.node(node).spec.kind === "client"
-      ? all
-      : all.map((one) =>
-          one.request.fate === "arrived" && !one.response
-            ? { ...one, isClosed: true, result: one.result ?? "crashed" }
-            : one,
-        ),
+    world.node(node).spec.kind === "client" ? all : afterCrash(all),
   log: {
     moved(all, payment) {
-      if (payment.part === "credit") return all;
+      if (payment.part === "credit")
+        return all.map((one) =>
+          one.isHalfDone && !one.isClosed ? { ...one, isHalfDone: false } : one,
+        );
       const copies = all.filter((one) => isCopy(one, payment));
       const first = copies.some((one) => one.isAbandoned) ? "late" : "paid";
-      return fill(all, payment, "result", { result: copies.some(isCharged) ? "twice" : first });
+      return fill(all, payment, "result", {
+        result: copies.some(isCharged) ? "twice" : first,
+        isHalfDone: payment.part === "debit",
+      });
     },
     refused: (all, payment) => fill(all, payment, "result", { result: "refused" }),
     "answered-again": (all, payment) => fill(all, payment, "result", { result: "seen" }),

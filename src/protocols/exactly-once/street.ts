@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the clients' phones, their attempts to pay, and the inside of the bank. */
 import {
   defineChecks,
+  figureMetric,
   nodeSelectors,
   type Illustration,
   type NodeId,
@@ -227,3 +228,11 @@ export const dilemma = defineMetric<Attempts>({
     };
   },
 });
+
+/** A what-if that this lesson doesn't simulate, so it has no facts. */
+export const stream = figureMetric("stream", (): Illustration<null> => ({
+  type: "illustration",
+  name: "exactly-once/stream",
+  title: "What if a program adds up a log, and crashes?",
+  facts: null,
+}));

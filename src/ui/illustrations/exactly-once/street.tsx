@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   Clickable,
+  Envelope,
   FAINT,
   SCENERY,
   SURFACE,
@@ -14,6 +15,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Building } from "./parts/Building.tsx";
+import { Crossing, isOverlapping } from "./parts/Crossing.tsx";
 import { Payer } from "./parts/Payer.tsx";
 import { Trip } from "./parts/Trip.tsx";
 
@@ -22,12 +24,20 @@ const NARROW = { payer: 88, bank: 134, zoom: 1 };
 /** The height of a trip that isn't zoomed. */
 const TRIP = 56;
 const GROUND = 14;
+/** This many unhandled requests are drawn as a pile. */
+const PILE = 3;
 
-/** Returns the latest attempts that fit. A request that is still in flight, or is too old, counts as the latest. */
+/** Returns when a request reached the bank or was lost. One that is still in flight comes last. */
+const endOf = ({ request }: Attempt): number => request.ended ?? Number.MAX_SAFE_INTEGER;
+
+/** Returns the latest attempts that fit. The two charges for one payment are the last to go. */
 function latest(attempts: readonly Attempt[], room: number): Attempt[] {
-  const isStraggler = ({ request, result }: Attempt): boolean =>
-    request.fate === "flying" || result === "old" || result === "twice";
-  const kept = attempts.toSorted((a, b) => +isStraggler(a) - +isStraggler(b)).slice(-room);
+  const doubled = attempts.findLast(({ result }) => result === "twice");
+  const isEvidence = (one: Attempt): boolean =>
+    one === doubled || (one.op === doubled?.op && one.result === "paid");
+  const kept = attempts
+    .toSorted((a, b) => +isEvidence(a) - +isEvidence(b) || endOf(a) - endOf(b))
+    .slice(-room);
   return attempts.filter((one) => kept.includes(one));
 }
 
@@ -47,7 +57,7 @@ interface RowProps extends PictureProps<Street> {
 function Row({
   customer,
   band,
-  facts: { bank, isLab },
+  facts: { bank, customers, isLab },
   width,
   time,
   messages,
@@ -69,6 +79,12 @@ function Row({
   const shown = isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.3 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
+  const isCrossing = customers.length === 1 && !viewer && isOverlapping(shown);
+  const rows = isCrossing
+    ? []
+    : isLab || viewer === "client"
+      ? shown
+      : shown.toSorted((a, b) => endOf(a) - endOf(b));
   const area = { x: left - 4, y: 4 - band / 2, width: right - left + 8, height: band - 8 };
   const isBroken =
     (isCut(customer.id, bank.id) || (isLab && isCut(bank.id, customer.id))) && !viewer;
@@ -90,10 +106,19 @@ function Row({
             style={{ stroke: FAINT }}
           />
         )}
-        {shown.map((attempt, i) => (
+        {isCrossing && (
+          <Crossing
+            {...{ left, right, messages }}
+            attempts={shown}
+            height={band}
+            isGhost={(one) => isOvertaken(one, customer.attempts)}
+          />
+        )}
+        {rows.map((attempt, i) => (
           <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
+              hasRoom={width > 500 && pitch > 100}
               isGhost={width > 500 && !viewer && !isLab && isOvertaken(attempt, customer.attempts)}
             />
           </At>
@@ -130,6 +155,27 @@ function Row({
   );
 }
 
+/** Draws the requests that the bank hasn't handled yet, if there are enough to make a pile. */
+function Pile({ facts: { customers }, width }: PictureProps<Street>) {
+  const count = customers
+    .flatMap(({ attempts }) => attempts)
+    .filter(({ request, result }) => request.fate !== "lost" && result === null).length;
+  if (count < PILE) return null;
+  return (
+    <>
+      {Array.from({ length: Math.min(count, 8) }, (_, i) => (
+        <Envelope
+          key={i}
+          x={(width > 500 ? 18 : 12) * (i - (Math.min(count, 8) - 1) / 2)}
+          y={22 + 4 * (i % 2)}
+          size={26}
+        />
+      ))}
+      <Chip text={`${count} pending`} hue="warning" look="solid" size={13} />
+    </>
+  );
+}
+
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = width > 500 ? WIDE : NARROW;
@@ -153,6 +199,11 @@ function Picture(props: PictureProps<Street>) {
           isShut={deciding !== null && deciding !== facts.bank.id}
         />
       </At>
+      {ground > 0 && deciding === null && !facts.isLab && facts.customers.length > 1 && (
+        <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 70}>
+          <Pile {...props} />
+        </At>
+      )}
       {facts.customers.map((customer, i) => (
         <At key={customer.id} y={band * (i + 0.5)}>
           <Row {...props} customer={customer} band={band} />

@@ -99,15 +99,13 @@ interface PayerProps extends PhoneProps {
 
 /** Draws a client in an area that starts at x = 0 and is centered on y = 0. A narrow one has no room for the phone. */
 export function Payer({ customer, time, width, height, isHidden }: PayerProps) {
-  const { you, isLab, nodeOf } = useEnvironment();
+  const { isLab, nodeOf } = useEnvironment();
   const { id, screen, tries, isOverpaid } = customer;
   // In the lab, someone is always waiting, so only a retry or a long wait is a reason to worry.
   const isRoutine = isLab && screen === "waiting" && tries <= 1 && !nodeOf(id)?.overdue;
   const known: Mood = isOverpaid ? "sad" : isRoutine ? "neutral" : SCREENS[screen].mood;
   const mood = isHidden ? "neutral" : known;
-  const name = (
-    <Chip text={you === id ? "You" : id} hue={you === id ? "blue" : "ink"} look="solid" size={13} />
-  );
+  const name = <Chip text={id} hue="ink" look="solid" size={13} />;
   const isTall = height > 300;
   const isWide = width > 150;
   const size = isWide ? (isTall ? 130 : 96) : 58;

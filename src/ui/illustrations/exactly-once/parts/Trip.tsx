@@ -3,6 +3,7 @@ import type { Attempt, Leg } from "../../../../protocols/exactly-once/attempts.t
 import {
   Arrow,
   At,
+  Chip,
   Clickable,
   color,
   Emblem,
@@ -91,8 +92,15 @@ const RESULTS = {
 } as const;
 
 /** Draws a receipt if the bank moved coins, and otherwise a round stamp. It's 48 units wide. */
-function Result({ attempt: { result, amount } }: { readonly attempt: Attempt }) {
-  const { isForChild } = useEnvironment();
+export function Result({
+  attempt,
+  hasRoom,
+}: {
+  readonly attempt: Attempt;
+  readonly hasRoom: boolean;
+}) {
+  const { result, amount, isHalfDone, precedesCrash } = attempt;
+  const { isForChild, isLab } = useEnvironment();
   if (!result) return null;
   if (result === "crashed") return <Emblem name={isForChild ? "zzz" : "collision"} size={42} />;
   const { hue, text } = RESULTS[result];
@@ -110,13 +118,22 @@ function Result({ attempt: { result, amount } }: { readonly attempt: Attempt }) 
         <circle r={23} strokeWidth={2.4} style={style} />
       )}
       <Text
-        text={result === "paid" ? `${text}\n${amount}` : text}
+        text={result === "paid" ? `${isHalfDone ? "took" : text}\n${amount}` : text}
         size={13}
         hue={hue === "gray" ? undefined : hue}
       />
+      {precedesCrash && !isLab && (
+        <>
+          {hasRoom && !isForChild && <Chip x={-6} y={36} text="crash" hue="bad" size={13} />}
+          <Emblem name={isForChild ? "zzz" : "collision"} x={22} y={hasRoom ? 28 : 20} size={24} />
+        </>
+      )}
     </>
   );
 }
+
+export const nameOf = ({ id, amount }: Attempt): string =>
+  `${id === null ? "" : `#${id} `}pay ${amount}`;
 
 interface TripProps {
   readonly attempt: Attempt;
@@ -127,21 +144,32 @@ interface TripProps {
   readonly messages: readonly Traveler[];
   /** Whether a later request has overtaken this one. */
   readonly isGhost?: boolean;
+  /** Whether there is room for a note below the receipt. */
+  readonly hasRoom?: boolean;
   /** The side that the learner plays, while they decide. */
   readonly viewer?: "client" | "bank" | undefined;
 }
 
 /** Draws an attempt as a round trip, centered on y = 0. */
-export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: TripProps) {
+export function Trip({
+  attempt,
+  left,
+  right,
+  zoom,
+  messages,
+  viewer,
+  isGhost,
+  hasRoom,
+}: TripProps) {
   const { isForChild } = useEnvironment();
-  const { id, amount, request, response, retransmissions } = attempt;
+  const { request, response, retransmissions } = attempt;
   const end = right - 52 * zoom;
   const [offset, size] = [6.5 * zoom, Math.max(13, 11.5 * zoom)];
   const label = offset + 8.5 * zoom + 0.55 * size;
   const isBlind = viewer === "client" && response?.fate !== "arrived";
   const flight = { size: 21 * zoom, messages };
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
-  const name = `${id === null ? "" : `#${id} `}pay ${amount}`;
+  const name = nameOf(attempt);
   const answer = response && (isLost(response) ? `${response.answer}: lost` : response.answer);
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const stall = `TCP retries: ${retransmissions}`;
@@ -186,7 +214,7 @@ export function Trip({ attempt, left, right, zoom, messages, viewer, isGhost }: 
       {isGhost && <Emblem name="ghost" x={left + 12 * zoom} y={-label} size={22 * zoom} />}
       {viewer !== "client" && (
         <At x={right - 25 * zoom} scale={zoom}>
-          <Result attempt={attempt} />
+          <Result attempt={attempt} hasRoom={hasRoom ?? false} />
         </At>
       )}
     </>

@@ -1,0 +1,111 @@
+/** Attempts that overlap in time, as a sequence diagram in which time runs down and the arrows can cross. */
+import type { Attempt, Leg } from "../../../../protocols/exactly-once/attempts.ts";
+import {
+  along,
+  Arrow,
+  At,
+  Chip,
+  Emblem,
+  Envelope,
+  Text,
+  type Point,
+  type Traveler,
+} from "../../kit/index.ts";
+import { nameOf, Result } from "./Trip.tsx";
+
+/** The least distance between two events on one side, and the least drop of an arrow, before zooming. */
+const GAPS = { client: 24, bank: 50 };
+const DROP = 9;
+
+/** Returns whether a request was sent while an earlier one, or its response, was still going to get through. */
+export function isOverlapping(attempts: readonly Attempt[]): boolean {
+  return attempts.slice(1).some(({ sent }, i) => {
+    const { request, response, isClosed } = attempts[i]!;
+    const last = response ?? request;
+    if (last.fate === "lost" || isClosed) return false;
+    return !response || (last.ended ?? Infinity) > sent;
+  });
+}
+
+/** Returns the height of each attempt's send, arrival, and answer. Events keep their order, but not their spacing. */
+function levelsOf(attempts: readonly Attempt[]) {
+  const levels = attempts.map(() => [0, 0, 0]);
+  const events = attempts.flatMap(({ sent, request, response }, i) =>
+    [sent, request.ended, ...(response ? [response.ended] : [])].map((time, step) => ({
+      i,
+      step,
+      time: time ?? Number.MAX_SAFE_INTEGER,
+    })),
+  );
+  const last = { client: -Infinity, bank: -Infinity };
+  let level = 0;
+  for (const { i, step } of events.toSorted((a, b) => a.time - b.time)) {
+    const side = step === 1 ? "bank" : "client";
+    const cause = step > 0 ? levels[i]![step - 1]! + DROP : 0;
+    level = Math.max(level, cause, last[side] + GAPS[side]);
+    levels[i]![step] = last[side] = level;
+  }
+  return { levels, span: level };
+}
+
+interface CrossingProps {
+  readonly attempts: readonly Attempt[];
+  readonly left: number;
+  readonly right: number;
+  readonly height: number;
+  readonly messages: readonly Traveler[];
+  readonly isGhost: (attempt: Attempt) => boolean;
+}
+
+/** Draws the diagram, centered on y = 0. */
+export function Crossing({ attempts, left, right, height, messages, isGhost }: CrossingProps) {
+  const { levels, span } = levelsOf(attempts);
+  const [isWide, isTall] = [right - left > 200, height > 250];
+  const zoom = isWide && isTall ? 1.25 : 1;
+  const stretch = Math.min(2.6, (height - (isTall ? 110 : 36)) / span);
+  const yOf = (level: number): number => (level - span / 2) * stretch - (isTall ? 0 : 5);
+  const [near, far] = [left + (isWide ? 80 * zoom : 46), right - 52 * zoom];
+  const size = isWide && isTall ? 15 : 13;
+  const flight = (leg: Leg, from: Point, to: Point, hue: "blue" | "green", isHaunted = false) => {
+    const flown = messages.find(({ id }) => id === leg.message)?.progress ?? 0;
+    const progress = { arrived: 1, lost: 0.5, flying: flown, stalled: flown }[leg.fate];
+    const [x, y] = along(from, to, Math.min(progress, isHaunted ? 0.7 : 1));
+    return (
+      <>
+        <Arrow {...{ from, to, hue, progress }} width={3} isLost={leg.fate === "lost"} />
+        {isHaunted && <Emblem name="ghost" x={x} y={y} size={32 * zoom} />}
+        {!isHaunted && leg.fate === "flying" && <Envelope x={x} y={y} hue={hue} />}
+      </>
+    );
+  };
+  return (
+    <>
+      {isTall && <Text x={(left + right) / 2} y={20 - height / 2} text="time ↓" hue="gray" />}
+      {attempts.map((attempt, i) => {
+        const { id, request, response } = attempt;
+        const [sent, arrived, answered] = levels[i]!.map(yOf) as [number, number, number];
+        const name = isWide ? nameOf(attempt) : id === null ? "pay" : `#${id}`;
+        return (
+          <g key={request.message}>
+            {flight(request, [near, sent], [far, arrived], "blue", isGhost(attempt))}
+            {response && flight(response, [far, arrived + 6], [near, answered], "green")}
+            <Chip x={near - 2} y={sent} anchor="end" text={name} hue="blue" size={size} />
+            {response?.fate === "arrived" && (
+              <Chip
+                x={near - 2}
+                y={answered}
+                anchor="end"
+                text={response.answer}
+                hue="green"
+                size={size}
+              />
+            )}
+            <At x={right - 25 * zoom} y={arrived} scale={zoom}>
+              <Result attempt={attempt} hasRoom={isTall && isWide} />
+            </At>
+          </g>
+        );
+      })}
+    </>
+  );
+}
