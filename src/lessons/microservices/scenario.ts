@@ -15,6 +15,7 @@ import {
   paymentLine,
   store,
   storeNow,
+  threadPool,
 } from "../../protocols/microservices/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/microservices/text.ts";
@@ -88,7 +89,17 @@ export const scenario = lesson({
   lab,
   rules,
   monitors: [checkoutSurvives, boundedBacklog, freshBeforeExpired, keepsGoodput, customersServed],
-  metrics: [outcomes, goodput, store, availability, littlesLaw, paymentLine, monolith, storeNow],
+  metrics: [
+    outcomes,
+    goodput,
+    store,
+    availability,
+    littlesLaw,
+    paymentLine,
+    monolith,
+    storeNow,
+    threadPool,
+  ],
   // Calls use TCP, which never delivers a message twice.
   faults: { ...DEFAULT_FAULTS, stall: true, duplication: 0 },
   operations: ["order", "page"].map((f) => ({ f, label: f, arguments: [] })),

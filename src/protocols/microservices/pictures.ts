@@ -132,6 +132,11 @@ function drawStore({ pool, ...visits }: Visits, world: World, isLab: boolean): I
 
 export const store = following("store", (visits, world) => drawStore(visits, world, false));
 
+export const threadPool = following("pool", (visits, world) => ({
+  ...drawStore(visits, world, false),
+  name: "microservices/pool",
+}));
+
 /** The lab's store. It counts only the latest customers, and it has no room for a large pool or the bus's links. */
 export const storeNow = following("store-now", (visits, world) => {
   if (threadsOf(world.settings) > MAX_THREADS || hasBus(world)) return null;

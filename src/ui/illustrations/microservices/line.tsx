@@ -3,6 +3,7 @@ import type { Line } from "../../../protocols/microservices/pictures.ts";
 import {
   At,
   Chip,
+  Clickable,
   color,
   EDGE,
   Emblem,
@@ -82,7 +83,8 @@ function Counter({
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
   const { length, newestFirst, recent } = facts;
   const isHidden = deciding !== null;
-  const limit = isHidden ? null : facts.limit;
+  // The limit is the answer to the first decision, so it shows only once the line has reached it.
+  const limit = isHidden && length !== facts.limit ? null : facts.limit;
   const gone = isHidden ? 0 : facts.gone;
   const [isWide, isTall] = [width > 500, height > 250];
   const counter = {
@@ -143,6 +145,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
           />
         </g>
       ))}
+      {isHidden &&
+        length > 1 &&
+        Object.entries({ "The oldest": 0, "The newest": length - 1 }).map(([label, i]) => {
+          const [x, y] = placeOf(newestFirst ? length - 1 - i : i);
+          const area = {
+            x: x - 0.6 * cell,
+            y: y - 0.6 * cell,
+            width: 1.2 * cell,
+            height: 1.2 * cell,
+          };
+          return <Clickable key={label} subject={{ type: "choice", label }} {...area} />;
+        })}
       {limit !== null && (
         <At x={end[0] + (Math.floor((limit - 1) / columns) % 2 ? 0.6 : -0.6) * cell} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: color("bad") }} />

@@ -11,67 +11,24 @@ import {
   Link,
   Mark,
   Person,
-  SCENERY,
   SURFACE,
   Text,
-  Timer,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Clerk, seated } from "./parts/Clerk.tsx";
 import { Floor, hueAt, Leaving, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
-/** A thread that has waited this long, in simulated µs, is drawn as stuck. */
-const STUCK = 500_000;
 const PAGES = {
   served: ["sparkles", "Just for you"],
   fallback: ["glowing-star", "Bestsellers"],
   failed: ["collision", "Error"],
   unknown: ["collision", "Error"],
 } as const;
-
-interface ClerkProps {
-  readonly thread: Store["threads"][number];
-  readonly look: number;
-  readonly size: number;
-  readonly time: number;
-  readonly timeout: number;
-}
-
-function Clerk({ thread, look, size, time, timeout }: ClerkProps) {
-  const waited = time - (thread?.began ?? time);
-  const hue = thread ? hueAt(thread.service) : "gray";
-  return (
-    <>
-      <Person
-        look={look}
-        size={size}
-        shirt={hue}
-        mood={!thread ? "happy" : waited > STUCK ? "asleep" : "neutral"}
-      />
-      <rect
-        x={-0.56 * size}
-        y={0.4 * size}
-        width={1.12 * size}
-        height={0.17 * size}
-        rx={3}
-        strokeWidth={1.5}
-        style={{ fill: thread ? color(hue) : SCENERY.wood, stroke: EDGE }}
-      />
-      {thread && (
-        <Timer
-          x={0.48 * size}
-          y={0.18 * size}
-          size={0.38 * size}
-          left={1 - waited / timeout}
-          hue={hue}
-        />
-      )}
-    </>
-  );
-}
 
 /** Draws the latest customers below the origin. The only visitor so far gets a whole phone, if it's a page view. */
 function Customers({
@@ -145,9 +102,16 @@ function Customers({
   );
 }
 
+/** Returns the outline of the first `count` seats. */
+function wallAround(count: number, columns: number, width: number, row: number): string {
+  const [full, rest] = [Math.floor(count / columns) * row, ((count % columns) * width) / columns];
+  return `M0 0 H${full > 0 ? width : rest} V${full} ${rest > 0 ? `H${rest} v${row}` : ""} H0 Z`;
+}
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { nodeOf, you, isCutEitherWay } = useEnvironment();
-  const { threads, stalls, hasBus, bulkhead, timeout, isLab } = facts;
+  const { stalls, hasBus, bulkhead, timeout, isLab } = facts;
+  const threads = seated(facts);
   const isWide = width > 500;
   const shop = { x: isWide ? 136 : 84, y: 16, width: isWide ? 196 : 104, height: height - 30 };
   const stall = { width: isWide ? 188 : 124, height: isWide ? 96 : 66 };
@@ -158,7 +122,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     stallY(stalls.findIndex((one) => one.id === id)) + 0.6 * stall.height,
   ];
   const columns = threads.length > 8 ? 3 : 2;
-  const row = (shop.height - (isLab ? 110 : 84)) / Math.max(4, Math.ceil(threads.length / columns));
+  const row =
+    (shop.height - (isLab || bulkhead !== null ? 110 : 84)) /
+    Math.max(4, Math.ceil(threads.length / columns));
   const size = Math.min(0.78 * row, (0.72 * shop.width) / columns);
   const seatOf = (i: number): Point => [
     shop.x + (((i % columns) + 0.46) * shop.width) / columns,
@@ -206,7 +172,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           text={you === "shop" ? "You" : "shop"}
           size={isWide ? 19 : 14}
         />
-        {isLab && (
+        {bulkhead !== null && (
+          <path
+            d={wallAround(Math.min(bulkhead, threads.length), columns, shop.width, row)}
+            transform="translate(0 40)"
+            strokeWidth={isWide ? 5 : 3}
+            pointerEvents="none"
+            style={{ fill: tint(hueAt("recs")), stroke: color(hueAt("recs")) }}
+          />
+        )}
+        {(isLab || bulkhead !== null) && (
           <Chip
             x={shop.width / 2}
             y={shop.height - (isWide ? 50 : 45)}
@@ -214,16 +189,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             hue={bulkhead === null ? "gray" : hueAt("recs")}
             look={bulkhead !== null && pages >= bulkhead ? "solid" : "soft"}
             size={isWide ? 15 : 13}
-          />
-        )}
-        {!isLab && bulkhead !== null && threads.length <= 4 && (
-          <Chip
-            x={shop.width / 2}
-            y={shop.height - 92}
-            text={`Bulkhead: at most ${bulkhead} page views`}
-            max={shop.width - 24}
-            hue={hueAt("recs")}
-            size={isWide ? 16 : 13}
           />
         )}
         <Chip
