@@ -12,7 +12,7 @@ import {
 } from "../../protocols/circuit-breaker/nodes.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
-import { attempts, herd, store } from "../../protocols/circuit-breaker/store.ts";
+import { attempts, herd, store, worstCase } from "../../protocols/circuit-breaker/store.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { faultPresets } from "./presets.ts";
 import { parameters, rules } from "./text.ts";
@@ -58,6 +58,7 @@ export const scenario = lesson({
     "emblem shopping-bags": "pancakes",
     "emblem coin": "glowing-star",
     trial: "test",
+    "Rejected!": "Not now!",
     "The big sale": "Pancake day",
     "no queue": "no pile",
     queue: "pile",
@@ -86,7 +87,7 @@ export const scenario = lesson({
     invariants.retriesSpread,
     usersServed(callerConfig),
   ],
-  metrics: [loadAndGoodput, store, attempts, herd],
+  metrics: [loadAndGoodput, store, attempts, herd, worstCase],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },
   timers: callingTimers,
   operations: [{ f: "request", label: "request", arguments: [] }],

@@ -2,6 +2,7 @@
 import {
   contextOf,
   defineChecks,
+  figureMetric,
   MILLISECOND,
   ruleOn,
   SECOND,
@@ -20,7 +21,15 @@ import {
 } from "#sdk";
 import { callersIn, serverIn } from "./selectors.ts";
 import { speedOf } from "./server.ts";
-import { BREAKER, RETRY_BUDGET, type CallerConfig, type CallerContext } from "./state.ts";
+import {
+  mostAttempts,
+  BREAKER,
+  loadIn,
+  REJECTED,
+  RETRY_BUDGET,
+  type CallerConfig,
+  type CallerContext,
+} from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 type Flow = "first" | "retries" | "served";
@@ -28,6 +37,8 @@ type Flow = "first" | "retries" | "served";
 interface Ending {
   readonly at: Micros;
   readonly isOk: boolean;
+  /** Whether the breaker made it fail fast. */
+  readonly isRejected: boolean;
 }
 
 export interface Client {
@@ -71,6 +82,8 @@ export interface Store extends Pick<Notes, "tries" | "trip" | "since" | "past" |
   /** The same for each worker's attempt, or null for an idle worker. */
   readonly workers: readonly (boolean | null)[];
   readonly speed: number;
+  /** The fraction of the first caller's requests that the network loses. */
+  readonly loss: number;
   /** Per second, over the last four seconds. */
   readonly rates: Readonly<Record<Flow, number>>;
 }
@@ -120,6 +133,7 @@ function factsOf(notes: Notes, world: World): Store {
       return job ? job.attempt > 1 : null;
     }),
     speed: speedOf(settings),
+    loss: world.network.link(world.node(FIRST).index, serverIn(world).index)?.conditions.loss ?? 0,
     rates: { first: rate("first"), retries: rate("retries"), served: rate("served") },
   };
 }
@@ -170,7 +184,8 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
     },
     return(notes, { node, time: at, data }) {
       const isOk = data.outcome === "ok";
-      const own = [...(notes.endings[node] ?? []), { at, isOk }].slice(-MOST.endings);
+      const isRejected = data.data?.["reason"] === REJECTED;
+      const own = [...(notes.endings[node] ?? []), { at, isOk, isRejected }].slice(-MOST.endings);
       const flows = isOk ? counted(notes, "served", at) : notes.flows;
       return { ...notes, flows, endings: { ...notes.endings, [node]: own } };
     },
@@ -226,3 +241,19 @@ export const herd: VisualMetric<Notes> = {
     facts: factsOf(notes, world),
   }),
 };
+
+/** The most attempts that a request makes, and the load from first attempts in percent. */
+export interface WorstCase {
+  readonly attempts: number;
+  readonly load: number;
+}
+
+export const worstCase = figureMetric("worst-case", ({ settings }): Illustration<WorstCase> => ({
+  type: "illustration",
+  name: "circuit-breaker/worst",
+  title: "How much work reaches s1?",
+  facts: {
+    attempts: mostAttempts(settings.parameters),
+    load: Math.round(100 * loadIn(settings.parameters)),
+  },
+}));

@@ -1,6 +1,6 @@
 /** The store: shoppers wait at each client, whose wire runs through its breaker to the server's warehouse. */
 import type { Store } from "../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, Emblem, Link, Machine, Panel, SCENERY, Text } from "../kit/index.ts";
+import { At, Chip, Emblem, Link, Machine, Mark, Panel, SCENERY, Text } from "../kit/index.ts";
 import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Attempts, Herd, Load } from "./parts/Charts.tsx";
 import { Shoppers, SWAMPED, Switch, Warehouse } from "./parts/Floor.tsx";
@@ -24,11 +24,13 @@ function Chart(props: PictureProps<Store>) {
     );
   if (isBusy) return <Load {...props} />;
   if (endings.length + waiting <= 1) return <Attempts {...props} />;
-  return <Text x={props.width / 2} y={props.height / 2} text={`${queued} in the pile`} size={26} />;
+  return (
+    <Text x={props.width / 2} y={props.height / 2} text={`${queued} in the queue`} size={26} />
+  );
 }
 
 function Picture(props: PictureProps<Store>) {
-  const { facts, width, time, messages } = props;
+  const { facts, width, time, messages, deciding } = props;
   const { clients, config, isBusy } = facts;
   const { isForChild, nodeOf } = useEnvironment();
   const box = width > 500 ? WIDE : NARROW;
@@ -67,10 +69,18 @@ function Picture(props: PictureProps<Store>) {
         />
       ))}
       <At x={dock + box.server / 2} y={height / 2}>
-        <Warehouse facts={piled} width={box.server} height={height - 14} />
+        {deciding === null ? (
+          <Warehouse facts={piled} width={box.server} height={height - 14} />
+        ) : (
+          <Machine id={config.server} width={box.server} height={height - 14} hue="gray">
+            <Mark kind="unknown" y={-20} size={56} />
+            <Text y={34} text="You can’t see inside" max={box.server - 20} />
+          </Machine>
+        )}
       </At>
       {clients.map((client, i) => {
-        const { id, breaker, budget, waiting } = client;
+        const { id, breaker, budget, waiting, endings } = client;
+        const isRejecting = breaker !== "closed" && endings.at(-1)?.isRejected === true;
         const start = wire + (breaker ? box.lever + 20 : 2);
         const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
         const isQuiet = !isBusy || breaker === "halfOpen";
@@ -104,7 +114,11 @@ function Picture(props: PictureProps<Store>) {
               height={Math.min(pitch - 8, 66)}
               hue={waiting > SWAMPED ? "bad" : "green"}
             >
-              <Text text={`${waiting} waiting`} size={box === WIDE ? 15 : 13} />
+              {isRejecting ? (
+                <Text text="Rejected!" hue="bad" size={box === WIDE ? 17 : 13} />
+              ) : (
+                <Text text={`${waiting} waiting`} size={box === WIDE ? 15 : 13} />
+              )}
             </Machine>
             {breaker && (
               <At x={wire + 10}>
@@ -143,6 +157,16 @@ function Picture(props: PictureProps<Store>) {
           </At>
         );
       })}
+      {facts.loss > 0 && box === WIDE && (
+        <Chip
+          x={dock - 8}
+          y={pitch}
+          anchor="end"
+          text={`${Math.round(100 * facts.loss)}% get lost`}
+          hue="bad"
+          size={13}
+        />
+      )}
       {hasDesk && (
         <At y={height + 7}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
@@ -160,7 +184,7 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { queued, clients } }) =>
-    `Attempts in the queue: ${queued}. Requests waiting at c1: ${clients[0]!.waiting}.`,
+  describe: ({ facts: { queued, clients }, deciding }) =>
+    `${deciding ? "" : `Attempts in the queue: ${queued}. `}Requests waiting at c1: ${clients[0]!.waiting}.`,
   Picture,
 } satisfies Drawing<Store>;

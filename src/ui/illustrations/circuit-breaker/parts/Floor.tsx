@@ -143,7 +143,7 @@ export function Warehouse({
       <At x={left + across / 2} y={29 - height / 2}>
         {status === "paused" ? (
           <>
-            <Text text={isForChild ? "asleep" : "paused"} size={size} />
+            <Text text={isForChild ? "asleep" : "frozen"} size={size} />
             <Emblem name="sleeping-face" y={0.3 * tall} size={0.4 * Math.min(across, tall)} />
           </>
         ) : (

@@ -1,7 +1,7 @@
 /** The first client's breaker: its latest attempts, and its state machine. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import { Arrow, At, color, FAINT, SURFACE, Text, Timer, tint } from "../../kit/index.ts";
-import { Envelope, Mark, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Clickable, Envelope, Mark, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { SECOND } from "./Charts.tsx";
 
 export const STATES = {
@@ -10,8 +10,16 @@ export const STATES = {
   halfOpen: { name: "Half-open", hue: "warning" },
 } as const;
 
+/** The labels of the choices that lead to each state. */
+const MOVES = ["Close", "Open", "Allow a trial"];
+
 /** Draws the attempts that the first client's breaker remembers, oldest first, and how close it is to opening. */
-export function Tally({ facts: { clients, config }, width, height }: PictureProps<Store>) {
+export function Tally({
+  facts: { clients, config },
+  width,
+  height,
+  deciding,
+}: PictureProps<Store>) {
   const { isForChild } = useEnvironment();
   const { outcomes } = clients[0]!;
   const failed = outcomes.filter((isOk) => !isOk).length;
@@ -38,7 +46,7 @@ export function Tally({ facts: { clients, config }, width, height }: PictureProp
         text={
           isForChild
             ? `${failed} didn’t work. She stops at ${limit} out of ${config.window}.`
-            : `${failed} failed. The breaker opens at ${limit} of ${config.window}.`
+            : `${failed} failed.${deciding ? "" : ` The breaker opens at ${limit} of ${config.window}.`}`
         }
         size={size}
         hue={failed > 0 ? "bad" : undefined}
@@ -96,6 +104,13 @@ export function States({ facts, width, height, time, deciding }: PictureProps<St
                 ? { fill: tint(hue, 0.25), stroke: color(hue) }
                 : { fill: SURFACE, stroke: FAINT }
             }
+          />
+          <Clickable
+            subject={{ type: "choice", label: state === breaker ? `Stay ${state}` : MOVES[i]! }}
+            x={-half - 4}
+            y={-4}
+            width={2 * half + 8}
+            height={low - top + 8}
           />
           <Text
             y={size}
