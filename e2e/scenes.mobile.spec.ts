@@ -69,8 +69,8 @@ test("a crowded scene lists the words that the canvas has no room for", async ({
   const items = page.getByRole("list", { name: "Status" }).getByRole("listitem");
   await page.goto("./#/consistent-hashing?scene=1.2");
   await expect(items.first()).toHaveText(/^Alice Got pizza!/);
-  await visit(page, "#/client-server?scene=1.2");
-  await expect(page.getByText("Alice has her ticket.").first()).toBeVisible();
+  await visit(page, "#/circuit-breaker?scene=1.1");
+  await expect(page.getByText("but the network loses it.").first()).toBeVisible();
   await expect(items).toHaveCount(0);
 });
 

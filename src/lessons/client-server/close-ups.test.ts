@@ -1,12 +1,14 @@
-/** Tests what the close-ups show at the lesson's decisive moments. */
+/** Tests what the figures show at the lesson's decisive moments. */
 import { expect, test } from "vitest";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
-test.each([
-  ["1-one-call", 1.3, "layers", "rows.0.cards.2", { state: "current" }],
-  ["6-one-retry", 603, "server", "bars.1", { text: "120%" }],
-])("%s at %d s: the close-up “%s” has the right verdict", (run, time, id, path, part) => {
-  const figure = figureOf(play(scenario, `${run}.txt`, time), id);
-  expect(figure).toHaveProperty(path, expect.objectContaining(part));
+test("retries raise the server’s load to 120%", () => {
+  const figure = figureOf(play(scenario, "6-one-retry.txt", 603), "server");
+  expect(figure).toHaveProperty("bars.1.text", "120%");
+});
+
+test("the lost response stays in the picture after the retry", () => {
+  const figure = figureOf(play(scenario, "3-response-lost.txt", 5), "office");
+  expect(figure).toHaveProperty("facts.customers.0.lost", ["response"]);
 });

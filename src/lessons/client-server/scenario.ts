@@ -7,7 +7,6 @@ import {
   SERVICE,
   type ClientConfig,
 } from "../../protocols/client-server/machine.ts";
-import { layers } from "../../protocols/client-server/close-ups.ts";
 import {
   backoff,
   lateSales,
@@ -15,6 +14,7 @@ import {
   orderNumbers,
   rush,
   stormLoop,
+  stubs,
   theater,
   timeSpent,
 } from "../../protocols/client-server/pictures.ts";
@@ -68,15 +68,6 @@ export const scenario = lesson({
     s1: "Bear",
     response: "ticket",
     retry: "second note",
-    "Behind the Buy button": "There and back",
-    App: "Mia",
-    Stub: "Airplane",
-    Server: "Bear",
-    packs: "flies over",
-    unpacks: "flies back",
-    replies: "sends",
-    "Seat F7": "Hooray!",
-    calls: "asks",
     "Tickets for tonight": "Tickets for the merry-go-round",
     "over the network": "across the park",
     request: "note",
@@ -99,7 +90,7 @@ export const scenario = lesson({
     clients,
     server,
     doubleSales,
-    layers,
+    stubs,
     office,
     rush,
     timeSpent,

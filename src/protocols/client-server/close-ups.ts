@@ -1,8 +1,6 @@
-/** Follows each client's latest call, and shows the layers that it goes through. */
+/** Follows each client's latest call. */
 import {
   defineChecks,
-  valueColor,
-  type Card,
   type Micros,
   type NodeId,
   type Request,
@@ -13,6 +11,8 @@ import { idOf } from "./machine.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, Request | Response>();
+
+export type Loss = "request" | "retry" | "response";
 
 /** A client's latest call. Each time is in simulated µs, and is missing until that step happens. */
 export interface Journey {
@@ -26,6 +26,8 @@ export interface Journey {
   readonly ended?: Micros;
   readonly answered?: boolean;
   readonly sold: number;
+  /** Which kinds of its messages were lost. */
+  readonly lost?: readonly Loss[];
 }
 
 interface Journeys {
@@ -42,6 +44,9 @@ function update(all: Journeys, id: string, change: (old: Journey) => Partial<Jou
   if (old?.id !== id) return all;
   return { ...all, latest: { ...all.latest, [client]: { ...old, ...change(old) } } };
 }
+
+const lose = (all: Journeys, id: string, loss: Loss): Journeys =>
+  update(all, id, ({ lost = [] }) => ({ lost: [...new Set([...lost, loss])] }));
 
 /** Creates a metric that follows each client's latest call. */
 export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>["figure"]>) =>
@@ -65,40 +70,12 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
             finished: time,
           })),
       },
+      drop: {
+        Request: (all, { id, attempt }) => lose(all, id, attempt > 1 ? "retry" : "request"),
+        Response: (all, { id }) => lose(all, id, "response"),
+      },
       deliver: { Request: (all, { id }, { time }) => update(all, id, () => ({ arrived: time })) },
       return: (all, { node, time, data: { op, outcome } }) =>
         update(all, idOf(node, op), () => ({ ended: time, answered: outcome === "ok" })),
     },
   });
-
-/** Shows the layers that Alice's call goes through and back, with the step that is active lit up. */
-export const layers = following("layers", ({ latest: { c1: call } }) => {
-  const { arrived, finished, ended } = call ?? {};
-  // The cards for the way back are numbered from the server to the app.
-  const active = !call ? 0 : ended ? 5 : finished ? 4 : arrived ? 2 : 1;
-  const card = (step: number, emblem: string, text: string): Card => {
-    const epoch = valueColor(step < 3 ? "request" : "ticket");
-    return {
-      ...(step < 3 && { title: ["App", "Stub", "Server"][step]! }),
-      epoch,
-      tokens: [{ emblem, text, epoch }],
-      ...(step >= active && { state: step === active ? "current" : "idle" }),
-      ...(step % 5 > 0 && { link: { sign: step < 3 ? "to" : "from" } }),
-    };
-  };
-  const there = [
-    card(0, "mobile-phone", "calls"),
-    card(1, "envelope", "packs"),
-    card(2, "gear", "sells"),
-  ];
-  const back = [
-    card(5, "ticket", "Seat F7"),
-    card(4, "envelope", "unpacks"),
-    card(3, "envelope", "replies"),
-  ];
-  return {
-    type: "cards",
-    title: "Behind the Buy button",
-    rows: [{ cards: there }, { cards: back }],
-  };
-});

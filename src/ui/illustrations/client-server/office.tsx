@@ -6,14 +6,10 @@ import {
   Chip,
   Clickable,
   color,
-  EDGE,
   Link,
   Mark,
   Person,
-  SURFACE,
   Text,
-  Timer,
-  tint,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -22,58 +18,8 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Booth, Pile } from "./parts/Booth.tsx";
+import { Phone } from "./parts/Phone.tsx";
 import { Note, Street, Ticket } from "./parts/props.tsx";
-
-interface PhoneProps {
-  readonly customer: Customer;
-  /** The fraction of the timeout that is left. */
-  readonly left: number;
-  readonly height: number;
-}
-
-/** Draws what a customer's app shows. A child has a plain sign instead. */
-function Phone({ customer: { open, last }, left, height }: PhoneProps) {
-  const { isForChild } = useEnvironment();
-  const width = 0.62 * height;
-  const state = open > 0 ? "waiting" : (last ?? "idle");
-  const hasFailed = last === "gave up";
-  const words = {
-    idle: isForChild ? "Ride?" : "Buy",
-    waiting: "Waiting…",
-    answered: "1 ticket",
-    "gave up": "Gave up",
-  }[state];
-  const hasWords = height >= 110;
-  const [y, size] = [hasWords ? -0.1 * height : 0, 0.66 * width];
-  return (
-    <g>
-      <rect
-        x={-width / 2}
-        y={-height / 2}
-        width={width}
-        height={height}
-        rx={0.15 * width}
-        strokeWidth={isForChild ? 2 : Math.max(2.5, height / 30)}
-        style={{ fill: hasFailed ? tint("bad") : SURFACE, stroke: EDGE }}
-      />
-      {!isForChild && (
-        <path
-          d={`M${-0.14 * width} ${-0.43 * height} h${0.28 * width}`}
-          strokeWidth={height / 36}
-          style={{ stroke: EDGE }}
-        />
-      )}
-      {state === "waiting" && <Timer y={y} size={size} left={left} />}
-      {state === "gave up" && <Mark y={y} kind="cross" size={size} />}
-      {(state === "answered" || state === "idle") && (
-        <At y={y} opacity={state === "idle" ? 0.3 : 1}>
-          <Ticket size={1.15 * size} />
-        </At>
-      )}
-      {hasWords && <Text y={0.27 * height} text={words} size={height > 140 ? 18 : 13} />}
-    </g>
-  );
-}
 
 interface FlightProps {
   readonly message: Traveler;
@@ -126,9 +72,35 @@ function Flight({
   );
 }
 
-function moodOf({ open, last, sold }: Customer): Mood {
+/** How far along its link each kind of lost message lies. */
+const LOST_AT = { request: 0.75, retry: 0.45, response: 0.6 };
+/** A customer who has waited this long, in simulated µs, looks worried. */
+const LONG_WAIT = 1_500_000;
+
+/** Returns the call's lost messages. One that was lost during this step stays where it fell. */
+function lossesOf({ id, lost }: Customer, fallen: readonly Traveler[]): Traveler[] {
+  const kindOf = ({ from, value }: Traveler) =>
+    from === "s1" ? "response" : value === "retry" ? "retry" : "request";
+  return lost.map((kind, i) => {
+    const [from, to] = kind === "response" ? ["s1", id] : [id, "s1"];
+    return (
+      fallen.find((one) => kindOf(one) === kind) ?? {
+        id: -1 - i,
+        from,
+        to,
+        fate: "lost",
+        label: kind,
+        value: kind,
+        progress: LOST_AT[kind],
+      }
+    );
+  });
+}
+
+function moodOf({ open, last, sold, sent }: Customer, time: number): Mood {
   if (last === "gave up" || sold > 1) return "sad";
-  return open > 1 ? "worried" : open === 0 && last ? "happy" : "neutral";
+  if (open === 0) return last ? "happy" : "neutral";
+  return open > 1 || time - sent > LONG_WAIT ? "worried" : "neutral";
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Office>) {
@@ -169,19 +141,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const from: Point = [phoneX + 0.31 * phone + 6, phoneY];
         const end = hasPile && !isAlone ? wicket[0] - pile.width - 12 : wicket[0];
         const to: Point = [end, isAlone ? wicket[1] : (y + wicket[1]) / 2];
-        const own = messages.filter(
-          (one) =>
-            !isBlind &&
-            (one.from === id || one.to === id) &&
-            (one.fate === "flying" || (one.fate === "lost" && isAlone)),
-        );
+        const mine = messages.filter((one) => one.from === id || one.to === id);
+        const fallen = mine.filter(({ fate }) => fate === "lost");
+        const own = isBlind
+          ? []
+          : [
+              ...(isAlone ? lossesOf(customer, fallen) : []),
+              ...mine.filter(({ fate }) => fate === "flying"),
+            ];
+        const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
         return (
           <g key={id}>
             <path
-              d={`M${from.join(" ")} L${to.join(" ")}`}
+              d={`M${from.join(" ")} L${to.join(" ")} L${wicket.join(" ")}`}
               strokeWidth={2.5}
               strokeDasharray="1 8"
-              style={{ stroke: color("gray") }}
+              style={{ fill: "none", stroke: color("gray") }}
             />
             <Link a={id} b="s1" from={from} to={to} isBare />
             <Clickable
@@ -197,7 +172,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 y={y}
                 size={size}
                 mood={
-                  status === "up" ? moodOf(isBlind ? { ...customer, sold: 0 } : customer) : "asleep"
+                  status === "up"
+                    ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time)
+                    : "asleep"
                 }
               />
               {status === "crashed" && <Mark kind="cross" x={20} y={y - 0.35 * size} />}
@@ -215,12 +192,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 <Chip y={-phone / 2 - 4} text="You" hue="blue" look="solid" size={13} />
               )}
             </At>
-            {sold > 1 && !isBlind && (
+            {(sold > 1 || isUnserved) && !isBlind && (
               <Chip
                 x={from[0] + 4}
-                y={phoneY + 0.3 * phone + 6}
+                y={isAlone ? phoneY - 0.42 * phone : phoneY + 0.3 * phone + 6}
                 anchor="start"
-                text="Paid twice!"
+                text={isUnserved ? "Paid, no ticket!" : "Paid twice!"}
                 hue="bad"
                 look="solid"
                 size={isWide ? 18 : 13}

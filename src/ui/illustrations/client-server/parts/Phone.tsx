@@ -1,0 +1,55 @@
+/** A customer's phone. */
+import type { Customer } from "../../../../protocols/client-server/pictures.ts";
+import { At, EDGE, Mark, SURFACE, Text, Timer, tint, useEnvironment } from "../../kit/index.ts";
+import { Ticket } from "./props.tsx";
+
+interface PhoneProps {
+  readonly customer: Customer;
+  /** The fraction of the timeout that is left. */
+  readonly left: number;
+  readonly height: number;
+}
+
+/** Draws what a customer's app shows. A child has a plain sign instead. */
+export function Phone({ customer: { open, last }, left, height }: PhoneProps) {
+  const { isForChild } = useEnvironment();
+  const width = 0.62 * height;
+  const state = open > 0 ? "waiting" : (last ?? "idle");
+  const hasFailed = last === "gave up";
+  const words = {
+    idle: isForChild ? "Ride?" : "Buy",
+    waiting: "Waiting…",
+    answered: "1 ticket",
+    "gave up": "Gave up",
+  }[state];
+  const hasWords = height >= 110;
+  const [y, size] = [hasWords ? -0.1 * height : 0, 0.66 * width];
+  return (
+    <g>
+      <rect
+        x={-width / 2}
+        y={-height / 2}
+        width={width}
+        height={height}
+        rx={0.15 * width}
+        strokeWidth={isForChild ? 2 : Math.max(2.5, height / 30)}
+        style={{ fill: hasFailed ? tint("bad") : SURFACE, stroke: EDGE }}
+      />
+      {!isForChild && (
+        <path
+          d={`M${-0.14 * width} ${-0.43 * height} h${0.28 * width}`}
+          strokeWidth={height / 36}
+          style={{ stroke: EDGE }}
+        />
+      )}
+      {state === "waiting" && <Timer y={y} size={size} left={left} />}
+      {state === "gave up" && <Mark y={y} kind="cross" size={size} />}
+      {(state === "answered" || state === "idle") && (
+        <At y={y} opacity={state === "idle" ? 0.3 : 1}>
+          <Ticket size={1.15 * size} />
+        </At>
+      )}
+      {hasWords && <Text y={0.27 * height} text={words} size={height > 140 ? 18 : 13} />}
+    </g>
+  );
+}
