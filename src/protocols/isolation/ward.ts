@@ -32,6 +32,8 @@ export interface Attempt {
   readonly reads: readonly Values[];
   readonly write: Values | null;
   readonly outcome: "running" | "committed" | "aborted";
+  /** Whether it aborted because someone else changed a row that it had read. */
+  readonly isStale?: boolean;
 }
 
 export interface Ward {
@@ -85,9 +87,9 @@ function after(
 }
 
 const aborts =
-  (text: string) =>
+  (text: string, isStale = false) =>
   (seen: Seen, { by }: { readonly by: NodeId }, _: unknown, world: World) =>
-    after(seen, world, { by, kind: "abort", text }, () => ({ outcome: "aborted" }));
+    after(seen, world, { by, kind: "abort", text }, () => ({ outcome: "aborted", isStale }));
 
 /** A crash of the database rolls back the running transactions. */
 function afterCrash(seen: Seen, { node }: { readonly node: NodeId }): Seen {
@@ -171,9 +173,9 @@ const wardOf = (id: string, draw: (seen: Seen, world: World) => Illustration<War
               : { by, kind: "commit", text: "commit" },
             () => ({ outcome: "committed" }),
           ),
-        late: aborts("abort"),
-        invalid: aborts("abort"),
-        dangerous: aborts("abort"),
+        late: aborts("abort", true),
+        invalid: aborts("abort", true),
+        dangerous: aborts("abort", true),
         refused: aborts("rejected"),
         "rolled-back": aborts("roll back"),
       },

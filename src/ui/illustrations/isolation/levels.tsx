@@ -15,16 +15,18 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 
-/** Each anomaly's heading, and a reminder of the scene that showed it. */
+/** Each anomaly's heading, and a reminder of the scene that showed it. The easiest to prevent come first. */
 const COLUMNS: Readonly<Record<string, readonly [heading: string, emblem: string]>> = {
   "dirty read": ["dirty\nread", "wastebasket"],
+  "non-repeatable read": ["non-repeatable\nread", "clipboard"],
   "lost update": ["lost\nupdate", "pot-of-food"],
   "write skew": ["write\nskew", "house"],
   phantom: ["phantom", "ghost"],
-  "non-repeatable read": ["non-rep.\nread", "clipboard"],
 };
 
-function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<Levels>) {
+function Picture({ facts, width, height }: PictureProps<Levels>) {
+  const { levels } = facts;
+  const anomalies = Object.keys(COLUMNS).filter((name) => facts.anomalies.includes(name));
   const isNarrow = width < 500;
   const [frame, left, top, size] = isNarrow ? [3, 88, 74, 13] : [16, 186, 112, 17];
   const column = (width - left - frame - 2) / anomalies.length;
@@ -47,8 +49,8 @@ function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<L
           <Emblem name={COLUMNS[name]![1]} y={frame + 1.5 * size} size={2.1 * size} />
           <Text
             y={top - 1.4 * size}
-            text={COLUMNS[name]![0]}
-            size={size}
+            text={isNarrow ? COLUMNS[name]![0].replace("eatable", ".") : COLUMNS[name]![0]}
+            size={isNarrow ? size : 15}
             weight={isNarrow ? 500 : 680}
           />
         </At>

@@ -3,6 +3,7 @@ import type { Ward } from "../../../protocols/isolation/ward.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   EDGE,
@@ -81,10 +82,16 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const { facts, width, deciding } = props;
   const { isForChild, nodeOf } = useEnvironment();
   const layout = layoutOf(props);
-  const { id } = facts.doctors[side]!;
+  const { id, outcome } = facts.doctors[side]!;
   const { size, doctor } = layout;
   const isAway = (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
-  const isDown = nodeOf(id)?.status === "crashed";
+  const node = nodeOf(id);
+  const isDown = node?.status === "crashed";
+  // The database reports no anomaly, so the doctor sees an ordinary answer.
+  const isFooled = !facts.showsAll && facts.steps.some(({ by, anomaly }) => by === id && anomaly);
+  const answer = isFooled && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
+  const isWorried = outcome === "aborted" && !isDown && deciding === null;
+  const bubble = { y: -size / 2 - 2, shift: side === 0 ? 20 : -20 };
   return (
     <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>
       <Clickable
@@ -110,7 +117,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
             id={id}
             size={80}
             shirt={HUES[side]}
-            mood={deciding === null ? undefined : "neutral"}
+            mood={isWorried ? "worried" : deciding !== null || answer ? "neutral" : undefined}
           />
           {!isForChild && !isAway && (
             <g strokeWidth={2.2} style={{ fill: "none", stroke: EDGE }}>
@@ -122,9 +129,12 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
       </Clickable>
       <Chip y={size / 2 + 6} text={id} hue={HUES[side]} look="solid" size={size > 60 ? 15 : 13} />
       {isDown && <Mark kind="cross" x={0.36 * size} y={-0.36 * size} size={0.34 * size} />}
-      {layout === LAYOUTS.wide && deciding === null && (
-        <Speech id={id} y={-size / 2 - 2} shift={side === 0 ? 20 : -20} />
+      {node?.status === "paused" && (
+        <Mark kind="waiting" x={0.36 * size} y={-0.2 * size} size={0.34 * size} />
       )}
+      {layout === LAYOUTS.wide &&
+        deciding === null &&
+        (answer ? <Bubble text={answer} {...bubble} /> : <Speech id={id} {...bubble} />)}
     </At>
   );
 }

@@ -138,7 +138,7 @@ const sizeFor = (text: string, isSmall: boolean): number =>
 
 /** Draws what a transaction has read, on a clipboard or as a photo. */
 export function Clipboard({
-  attempt: { reads },
+  attempt: { reads, isStale },
   hue,
   isSmall,
   isPhoto,
@@ -152,6 +152,8 @@ export function Clipboard({
           .join("\n")
       : lines[0]!;
   const differs = lines.length > 1 && lines[0] !== lines[1];
+  const kind = isPhoto ? "snapshot" : "read";
+  const heading = !isStale ? kind : isSmall ? "stale" : `stale ${kind}`;
   const [w, h] = isSmall ? [33, 29] : [60, 36];
   return (
     <>
@@ -161,8 +163,11 @@ export function Clipboard({
         width={2 * w}
         height={2 * h}
         rx={4}
-        strokeWidth={differs ? 4 : 2.5}
-        style={{ fill: isPhoto ? SURFACE : SCENERY.wood, stroke: color(differs ? "bad" : hue) }}
+        strokeWidth={differs || isStale ? 4 : 2.5}
+        style={{
+          fill: isPhoto ? SURFACE : SCENERY.wood,
+          stroke: color(differs ? "bad" : isStale ? "warning" : hue),
+        }}
       />
       <rect
         x={4 - w}
@@ -171,7 +176,7 @@ export function Clipboard({
         height={2 * h - 24}
         style={{ fill: isPhoto ? tint(hue, 0.22) : SURFACE }}
       />
-      <Text y={10 - h} text={isPhoto ? "snapshot" : "read"} size={isSmall ? 13 : 14} />
+      <Text y={10 - h} text={heading} size={isSmall ? 13 : 14} />
       <Text
         y={8}
         text={text}
