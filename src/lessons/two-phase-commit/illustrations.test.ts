@@ -29,12 +29,16 @@ test.each([
   });
 });
 
-test("after a quick restart, each lock was held for 0.45 seconds", () => {
-  const lock = { kind: "lock", from: 1_200_000, to: 1_650_000 };
-  expect(factsAt("7-quick-restart", 3, "lock-times")).toMatchObject({
+test("each lock is held until the coordinator is back", () => {
+  const lock = { kind: "lock", from: 1_200_000, to: 2_950_000 };
+  expect(factsAt("5-no-record", 3.3, "lock-times")).toMatchObject({
     periods: [lock, lock, lock, { kind: "down", node: "tm" }],
     decision: { text: "abort" },
   });
+});
+
+test("the street remembers a crash after the restart", () => {
+  expect(factsAt("3-a-yes-binds", 2, "street")).toMatchObject({ crashed: ["p3"] });
 });
 
 /** Returns the lab's facts at every tenth of a second. */

@@ -1,5 +1,6 @@
 /** Collects the facts for the picture of the street: each shop's state, lock, and log, and the coordinator's count. */
 import {
+  defineChecks,
   figureMetric,
   nodeSelectors,
   type Illustration,
@@ -62,6 +63,8 @@ export interface Street {
   readonly hasPeers: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
+  /** The nodes that have crashed so far, even if they're running again. The lab leaves this out. */
+  readonly crashed?: readonly NodeId[];
   /** In the lab, the nodes can be at different transactions. */
   readonly isLab: boolean;
 }
@@ -135,8 +138,25 @@ export function streetOf(world: World, isLab = false): Street {
   };
 }
 
+/** Creates a metric that adds the run's crashes to the street that `draw` returns. */
+export function withCrashes(id: string, draw: (world: World) => Illustration<Street>) {
+  return defineChecks().defineMetric<readonly NodeId[]>({
+    id,
+    start: () => [],
+    step: (crashed, { node }) =>
+      node?.status === "crashed" && !crashed.includes(node.spec.id)
+        ? [...crashed, node.spec.id]
+        : crashed,
+    read: () => [],
+    figure(crashed, world) {
+      const picture = draw(world);
+      return { ...picture, facts: { ...picture.facts, crashed } };
+    },
+  });
+}
+
 const streetMetric = (id: string, title: string, marksView: boolean) =>
-  figureMetric(id, (world): Illustration<Street> => ({
+  withCrashes(id, (world) => ({
     type: "illustration",
     name: "two-phase-commit/street",
     title,

@@ -36,6 +36,7 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const slip = facts.isLab && last && !isForChild ? `T${facts.tx}: ${last}` : records;
   const isPaused = facts.isLab && nodeOf(COORDINATOR)?.status === "paused";
   const isYou = you === COORDINATOR && isLarge;
+  const hasRestarted = !facts.isDown && !isHidden && facts.crashed?.includes(COORDINATOR);
   const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
   return (
     <At x={desk[0]} y={desk[1]}>
@@ -65,7 +66,11 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
                 <Bubble x={-24} y={-18} side="right" text={last} hue={hueOfWord(last)} />
               )}
             </At>
-            <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
+            {hasRestarted && isLarge && !isForChild ? (
+              <Chip x={-0.7 * half} y={-14} text="restarted" hue="bad" size={13} />
+            ) : (
+              <Emblem name="laptop" x={-0.64 * half} y={-0.2 * person} size={0.52 * person} />
+            )}
           </>
         )}
         <rect

@@ -187,10 +187,11 @@ interface StorefrontProps extends WindowProps {
   readonly time: number;
   /** Whether the learner's node can't see inside. */
   readonly isHidden: boolean;
+  readonly hasCrashed?: boolean;
 }
 
 /** Draws a shop with the origin at the top center of its roof. */
-export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
+export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontProps) {
   const { shop, index, width, height, isLab } = props;
   const { you, isForChild, nodeOf } = useEnvironment();
   const isLarge = height > 140;
@@ -258,6 +259,9 @@ export function Storefront({ time, isHidden, ...props }: StorefrontProps) {
         <At x={width / 2 - 10} y={isLarge ? 2 : -6}>
           <Countdown id={shop.id} time={time} size={isLarge ? 30 : 20} />
         </At>
+      )}
+      {hasCrashed && !shop.isDown && !isHidden && !isForChild && isLarge && (
+        <Chip x={width / 2 - 6} y={roof + 11} anchor="end" text="restarted" hue="bad" size={13} />
       )}
       {!isHidden && shop.isBackup && (
         <Crown x={0.14 * width - width / 2} y={-6} size={isLarge ? 48 : 30} />

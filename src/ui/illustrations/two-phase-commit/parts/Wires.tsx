@@ -30,6 +30,12 @@ const PAIRS = [
 ] as const;
 /** On a phone, a label that is longer than this appears on only one of the coordinator's wires. */
 const SHORT_LABEL = 4;
+/** A node that is deciding can read an incoming message once it has come this far. */
+const READABLE = 0.85;
+/** An acknowledgment appears once it has come this far, so that a step can end on the decision that it answers. */
+const DEPARTED = 0.2;
+/** The state of a shop that ignores each decision. */
+const OPPOSITES: Readonly<Record<string, string>> = { commit: "aborted", abort: "committed" };
 
 function wiresOf({ facts, width, height }: PictureProps<Street>): Wire[] {
   const { client, person, desk, deskWidth, columns, top, shopHeight, isNarrow } = layoutOf(
@@ -74,24 +80,45 @@ function isShown(message: Traveler, newest: Traveler, deciding: string | null): 
   if (fate === "flying") return true;
   // Older traffic makes way for what the step is about.
   if (label === "decision?" || from === CLIENT) return label === newest.label;
-  return label !== "ack" && (involvesCoordinator(newest) || !involvesCoordinator(message));
+  return involvesCoordinator(newest) || !involvesCoordinator(message);
 }
 
+/** Returns whether a message would distract from the ones that decide the outcome. */
+function isNoise(message: Traveler, { shops, log }: Street): boolean {
+  const { from, to, fate, label, progress } = message;
+  const receiver = shops.find(({ id }) => id === to);
+  if (label === "ack") return fate !== "flying" || progress < DEPARTED;
+  if (from === COORDINATOR && label === "decision?") return true;
+  if (fate === "lost") return from === CLIENT ? log.length > 0 : from !== COORDINATOR;
+  return fate === "arrived" && receiver !== undefined && receiver.state === OPPOSITES[label];
+}
+
+/** Hides the contents of a message that is still far from the node that is deciding. */
+const sealed = (message: Traveler, deciding: string | null): Traveler =>
+  message.to === deciding && message.fate === "flying" && message.progress < READABLE
+    ? { ...message, label: "?", value: undefined }
+    : message;
+
 export function Wires(props: PictureProps<Street>) {
-  const { isCut } = useEnvironment();
+  const { isCut, actionOn } = useEnvironment();
   const { isNarrow } = layoutOf(props.width, props.height);
   const { isLab, shops } = props.facts;
   // A cut wire's scissors already say that its messages are lost.
   const shown = props.messages
     .filter(({ fate }) => !isLab || fate === "flying")
+    .filter((message) => isLab || !isNoise(message, props.facts))
     .map((message) =>
       isLab ? { ...message, label: message.label.replace(/^T\d+: /, "") } : message,
     )
-    .filter(({ from, to, fate }) => fate !== "lost" || !isCut(from, to))
-    .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding));
+    .filter(({ from, to, fate }) => isLab || fate === "arrived" || !isCut(from, to))
+    .filter((message, _, all) => isShown(message, all.at(-1)!, props.deciding))
+    .map((message) => sealed(message, props.deciding));
   const wires = wiresOf(props).map((wire) => {
     const ends = [wire.a, wire.b];
-    const own = shown.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
+    const all = shown.filter(({ from, to }) => ends.includes(from) && ends.includes(to));
+    // What the learner's node is about to receive matters more than what it sent.
+    const incoming = all.filter(({ to, fate }) => to === props.deciding && fate === "flying");
+    const own = incoming.length > 0 ? incoming : all;
     // Of the messages in flight in one direction, only the first is drawn.
     const messages = own.filter(
       (one) =>
@@ -104,6 +131,8 @@ export function Wires(props: PictureProps<Street>) {
     const { a, b, from, to, rise = 0 } = wire;
     const cut = isCut(a, b);
     const isCutHidden = cut && props.deciding !== null;
+    const isInUse = last !== undefined || (cut && !isCutHidden);
+    if (rise > 0 && !isLab && !isInUse && !actionOn({ type: "link", from: a, to: b })) return null;
     const isRepeat = wires
       .slice(0, i)
       .some((other) => other.wire.a === a && other.last?.label === last?.label);

@@ -124,6 +124,31 @@ function Bar({ period: { node, kind, from, to }, ...props }: Props & { readonly 
   );
 }
 
+/** Draws the time that the coordinator spends waiting for votes. */
+function Wait(props: Props) {
+  const { hops, decision, tracks } = props.facts;
+  const { xOf, yOf } = scalesOf(props);
+  const [from, to] = [hops[0]?.sent ?? props.time, decision?.at ?? props.time];
+  const width = xOf(to) - xOf(from);
+  const verb = decision?.text === "abort" ? "timed out after" : "waited";
+  const seconds = `${((to - from) / 1_000_000).toFixed(2)} s`;
+  return (
+    <At x={xOf(from)} y={yOf(tracks[0]!)}>
+      <rect
+        y={-9}
+        width={width}
+        height={18}
+        rx={5}
+        strokeWidth={1.5}
+        style={{ fill: tint("orange", 0.25), stroke: color("orange") }}
+      />
+      {width > 56 && (
+        <Text x={width / 2} text={width > 170 ? `${verb} ${seconds}` : seconds} size={13} />
+      )}
+    </At>
+  );
+}
+
 function Message({ hop, ...props }: Props & { readonly hop: Hop }) {
   const { xOf, yOf, isTall, isDetailed } = scalesOf(props);
   const kind = KINDS[hop.type];
@@ -180,6 +205,7 @@ function Picture(props: Props) {
       {facts.periods.map(
         (period, i) => tracks.includes(period.node) && <Bar key={i} period={period} {...props} />,
       )}
+      {!isDetailed && <Wait {...props} />}
       {decision && (
         <At x={xOf(decision.at)} y={yOf(tracks[0]!)}>
           <circle

@@ -53,6 +53,21 @@ function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Stre
     );
 }
 
+/** Draws a crack across the lawn if the coordinator can't reach any shop. */
+function Rift({ facts: { shops }, width, height, deciding }: PictureProps<Street>) {
+  const { isCut } = useEnvironment();
+  const { desk, top, isFull } = layoutOf(width, height);
+  if (!isFull || deciding !== null || !shops.every(({ id }) => isCut("tm", id))) return null;
+  const step = width / 24;
+  return (
+    <path
+      d={`M0 ${(desk[1] + DESK_HEIGHT + top) / 2 - 4} ${`l${step} 10 l${step} -10 `.repeat(12)}`}
+      strokeWidth={4}
+      style={{ fill: "none", stroke: color("bad") }}
+    />
+  );
+}
+
 /** Frames the shops, which is all that the participants can see. */
 function View({ width, height }: PictureProps<Street>) {
   const { columns, top, shopWidth, isNarrow } = layoutOf(width, height);
@@ -72,6 +87,7 @@ function Picture(props: PictureProps<Street>) {
       <Backdrop {...props} />
       {facts.marksView && <View {...props} />}
       <Cracks {...props} />
+      <Rift {...props} />
       <Desk {...props} />
       <Client {...props} />
       {isFull && tally && (deciding ?? tally.owner) === tally.owner && (
@@ -88,6 +104,7 @@ function Picture(props: PictureProps<Street>) {
             height={shopHeight}
             time={time}
             isLab={facts.isLab}
+            hasCrashed={facts.crashed?.includes(shop.id) ?? false}
             isHidden={deciding !== null && deciding !== shop.id}
           />
         </At>
