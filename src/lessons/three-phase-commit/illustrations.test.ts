@@ -16,15 +16,18 @@ test("a partition commits the hall and aborts its peers", () => {
 });
 
 test.each([
-  ["3-no-pre-commit", "0 committable"],
-  ["4-one-pre-commit", "1 committable"],
-])("in %s, the backup counts %s", (run, verdict) => {
-  expect(factsAt(run, 3.5, "street")).toMatchObject({ tally: { owner: "p1", verdict } });
+  ["3-no-pre-commit", "uncertain"],
+  ["4-one-pre-commit", "got it"],
+])("in %s, the backup’s last answers are all “%s”", (run, answer) => {
+  expect(factsAt(run, 3.5, "street")).toMatchObject({
+    tally: { owner: "p1", answers: [answer, answer, answer] },
+  });
 });
 
 test.each([
   [1.7, "tm", "1 of 3: too few"],
-  [3.6, "p2", "2 of 3 replied"],
+  [2.7, "p2", "2 of 3 replied"],
+  [3.6, "p2", "2 of 3: enough"],
 ])("with quorums, at %s s, %s has %s", (seconds, owner, verdict) => {
   expect(factsAt("7-quorums", seconds, "street")).toMatchObject({ tally: { owner, verdict } });
 });

@@ -11,6 +11,7 @@ import { COORDINATOR, PARTICIPANT } from "../two-phase-commit/selectors.ts";
 import {
   labPictureOf,
   streetOf,
+  withCrashes,
   type Shop,
   type Street,
   type Tally,
@@ -50,13 +51,13 @@ function withStance(shop: Shop, node: NodeState, world: World): Shop {
 }
 
 /** Compares a number of answers with a majority, if the protocol needs one. */
-function countOf(heard: number, world: World): string | null {
+function countOf(heard: number, world: World, otherwise = "too few"): string | null {
   const all = participants.all(world).length;
   if (!needsQuorum(world.settings)) return null;
-  return `${heard} of ${all}: ${isEnough(world.settings, heard, all) ? "enough" : "too few"}`;
+  return `${heard} of ${all}: ${isEnough(world.settings, heard, all) ? "enough" : otherwise}`;
 }
 
-/** Returns the states that the best-informed running backup has collected, or null if there is no backup. */
+/** Returns the latest answers that the best-informed running backup has collected, or null if there is no backup. */
 function backupTally(shops: readonly Shop[], latest: number, world: World): Tally | null {
   const size = ({ reports }: Participant) => Object.keys(reports).length;
   const [backup] = shops
@@ -64,6 +65,13 @@ function backupTally(shops: readonly Shop[], latest: number, world: World): Tall
     .flatMap(({ id }) => participants.getContext(world.node(id)) ?? [])
     .toSorted((a, b) => size(b) - size(a));
   if (!backup) return null;
+  if (backup.acks.length > 0)
+    return {
+      owner: backup.id,
+      title: `${backup.id} heard`,
+      answers: shops.map(({ id }) => (backup.acks.includes(id) ? "got it" : null)),
+      verdict: countOf(backup.acks.length, world, "waiting"),
+    };
   const answers = shops.map(({ id }) => backup.reports[id]?.stance ?? null);
   const isOver = shops.some(({ id, lock }) => id === backup.id && lock === null);
   const rule = `${answers.filter((answer) => answer === "committable").length} committable`;
@@ -97,7 +105,7 @@ function threePhaseStreet(world: World, isLab = false): Street {
   };
 }
 
-export const street = figureMetric("street", (world): Illustration<Street> => ({
+export const street = withCrashes("street", (world) => ({
   type: "illustration",
   name: "three-phase-commit/street",
   title: "A room, a cake, and a band",
