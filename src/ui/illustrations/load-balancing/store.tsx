@@ -48,7 +48,16 @@ function Sign({
   readonly size: number;
 }) {
   const hasCounts = facts.algorithm === "least-connections" || facts.algorithm === "two-choices";
-  if (isOut) return <Chip text="out" hue="bad" look="solid" size={14} />;
+  const failed = fails > 0 && (
+    <Chip x={0.6 * size} anchor="start" text={`${fails} failed`} hue="warning" size={13} />
+  );
+  if (isOut)
+    return (
+      <>
+        <Chip text="out" hue="bad" look="solid" size={14} />
+        {size > 30 && facts.hasChecks && failed}
+      </>
+    );
   if (hasCounts)
     return (
       <>
@@ -60,9 +69,7 @@ function Sign({
   return (
     <>
       <Emblem name={fails > 0 ? "broken-heart" : "green-heart"} size={0.85 * size} />
-      {fails > 0 && (
-        <Chip x={0.5 * size} anchor="start" text={`${fails} failed`} hue="warning" size={13} />
-      )}
+      {failed}
     </>
   );
 }
@@ -167,6 +174,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           isCustomer(one) &&
           nodeOf(one.to)?.status === "up")),
   );
+  // In a quiet store, the latest customer to be served stays at the door.
+  const served = messages.findLast(({ to, fate }) => to === "c1" && fate === "arrived");
+  if (served && isTall && !isLab && !deciding && !shown.some(isCustomer))
+    shown.push({ ...served, progress: 0.6 });
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet = shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide;
   return (
