@@ -18,9 +18,9 @@ test("a forged order is rejected only if signatures are on", () => {
     stamp: "believed",
   });
   expect(stamps(closeUp("forgery", "6-signed", 1.25))[0]).toBe("rejected");
-  expect(closeUp("forgery", "6-certificate", 3.15).rows[0]!.cards[0]).toMatchObject({
+  expect(closeUp("forgery", "6-you-are-b", 2.85).rows[0]!.cards[0]).toMatchObject({
     title: "r0’s certificate",
-    value: "Rome",
+    value: "Bern",
     stamp: "rejected",
   });
 });

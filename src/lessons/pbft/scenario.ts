@@ -17,7 +17,7 @@ import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.t
 import { banks, labBanks, pattern } from "../../protocols/pbft/banks.ts";
 import { waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
-import { conflicts, phases } from "../../protocols/pbft/figures.ts";
+import { phases } from "../../protocols/pbft/figures.ts";
 import {
   agreement,
   assumptionsFor,
@@ -88,7 +88,6 @@ export const scenario = lesson({
   metrics: [
     phases,
     throughput,
-    conflicts,
     banks,
     labBanks,
     replies,

@@ -1,7 +1,5 @@
-/** Shows the votes that each replica has counted, and conflicts between logs. */
+/** Shows the votes that each replica has counted. */
 import {
-  defineChecks,
-  metricValue,
   valueColor,
   figureMetric,
   type TableCell,
@@ -64,25 +62,3 @@ function phasesOf(world: World, seq: number): Extract<Figure, { type: "table" }>
     }),
   };
 }
-
-/** Counts the sequence numbers at which the logs of correct replicas hold different executed requests. */
-export const conflicts = defineChecks().defineMetric<null>({
-  id: "conflicts",
-  start: () => null,
-  step: (state) => state,
-  read(_, world) {
-    const executed = replicas
-      .all(world)
-      .filter(({ traitor }) => traitor === null)
-      .flatMap((node) => Object.entries(replicas.contextOrDisk(node).done ?? {}));
-    const last = new Map(executed);
-    const { size } = new Set(
-      executed.filter(([seq, digest]) => last.get(seq) !== digest).map(([seq]) => seq),
-    );
-    return [
-      metricValue("conflicts", "conflicting log entries", size, {
-        tone: size > 0 ? "bad" : "plain",
-      }),
-    ];
-  },
-});

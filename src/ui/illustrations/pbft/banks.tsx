@@ -44,6 +44,8 @@ const NARROW = {
 };
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
+/** Until a letter has come this far, the wave that caused it stays in the picture. */
+const UNDER_WAY = 0.15;
 /** A label stays this far from the sides, clear of the banks. */
 const LABEL_INSET = 252;
 
@@ -58,11 +60,14 @@ function featured({ facts, messages, deciding }: PictureProps<Banks>): readonly 
   const all = messages.filter(
     (one) => !ignored.includes(kindOf(one)) && (deciding === null || one.to === deciding),
   );
-  const flying = all.filter(({ fate }) => fate === "flying");
+  const past = all.filter(({ fate }) => fate !== "flying");
+  const flying = all.filter(
+    ({ fate, progress }) => fate === "flying" && (progress > UNDER_WAY || past.length === 0),
+  );
   const isReply = ({ to }: Traveler): boolean => facts.clients.includes(to);
   const isLike = (one: Traveler, other: Traveler): boolean =>
     kindOf(one) === kindOf(other) && (!isReply(one) || one.to === other.to);
-  const wave = flying.length > 0 ? flying : all.filter((one) => isLike(one, all.at(-1)!));
+  const wave = flying.length > 0 ? flying : past.filter((one) => isLike(one, past.at(-1)!));
   // Lost letters stay with their wave, and so do the answers that a client is comparing.
   const ended = all.filter(
     (one) =>
@@ -124,8 +129,12 @@ function Picture(picture: PictureProps<Banks>) {
     ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
     ...clients.map((id, i) => [id, [width / 2, seat(i) + (1 - 2 * i) * layout.porch]] as const),
   ]);
-  const letters = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
-  const reader = you ?? banks.at(letters.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
+  const wave = featured(picture).filter(({ from, to }) => doors.has(from) && doors.has(to));
+  const reader = you ?? banks.at(wave.some((one) => kindOf(one) === "view-change") ? 1 : -1)?.id;
+  // Once a big wave has arrived, the seals show it, so only one bank's letters and the lost ones remain.
+  const letters = wave.filter(
+    ({ fate, to }) => wave.length <= FEW || fate !== "arrived" || to === reader,
+  );
   // The labels of two letters that pass each other would overlap.
   const isPassing = (one: Traveler): boolean =>
     isLab && letters.some(({ from, to }) => from === one.to && to === one.from);
@@ -189,7 +198,6 @@ function Picture(picture: PictureProps<Banks>) {
       ))}
       {letters.map(
         ({ id, from, to, value, fate }) =>
-          fate !== "lost" &&
           (letters.length <= FEW || to === reader) && (
             <Arrow
               key={id}
@@ -199,7 +207,8 @@ function Picture(picture: PictureProps<Banks>) {
               gap={9}
               width={1.8}
               hue={value === undefined ? "gray" : hueOf(value)}
-              isDashed={fate === "flying"}
+              progress={fate === "lost" ? 0.41 : 1}
+              isDashed={fate !== "arrived"}
             />
           ),
       )}
